@@ -1,12 +1,12 @@
 /**
  * The cluster layer: runs nodes in other processes and on other machines.
  *
- * - host/: the server that exposes shards of the engine on a port, and its client.
+ * - host/: the server that simulates a range of nodes on request, and its client.
  * - transport/: carries the exchanges between hosts.
  * - http/: serves gRPC, gRPC-web and Connect on one port.
  * - tls/: encrypts the connections of transport/ and http/.
  * - telemetry/: metrics and traces.
- * - processes/: the executor that drives hosts. The runner obtains it through on-processes.ts.
+ * - processes/: the executor that drives hosts. The runner obtains this executor through on-processes.ts.
  * - kubernetes/: submit/ creates a Simulation, operator/ creates its pods, and assignment/ is the code that the
  *   runner's pod executes. All three call the API server through api/.
  * - published/: implements the protocol of the original Python implementation.

@@ -6,10 +6,16 @@ import { createFast } from './rounds/fast.ts';
 import { createGeneral } from './rounds/general.ts';
 import { chooseLoop } from './rounds/loops.ts';
 
-/** A host that holds nodes. This is the common interface through which runs in rounds are executed. */
+/**
+ * Holds the nodes of a graph and executes their rounds. All round-based runs use this interface, whether the nodes are
+ * in this process or elsewhere.
+ */
 export interface Host {
   configure(configuration: HostConfiguration): Promise<void>;
-  /** Begins a run (repetition counts from 1): sets the start values and clears participations and memory. */
+  /**
+   * Begins a run (repetition counts from 1). Sets the nodes' start values, and clears their exchange counts and their
+   * memory of earlier partners.
+   */
   reset(repetition: number): Promise<Progress>;
   /** Executes one round (counted from 1). */
   play(round: number): Promise<RoundActivity & Progress>;
@@ -18,8 +24,8 @@ export interface Host {
   /** Returns the number of exchanges of this run in which each node took part, valid until the next call. */
   participations(): Promise<Uint32Array>;
   /**
-   * Returns the time of the exchange at position `place` in a round's order, in rounds since the start of the run. Only
-   * valid with the asynchronous schedule. Hosts that do not support that schedule omit this method.
+   * Returns the time of the exchange at position `place` in a round. The time is measured in rounds since the start of
+   * the run. Only valid with the asynchronous schedule. Hosts that do not support that schedule omit this method.
    */
   timeOf?(round: number, place: number): Promise<number>;
   /**

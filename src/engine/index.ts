@@ -1,11 +1,11 @@
 /**
- * The engine layer, which simulates the model and also runs in browsers. host.ts is the interface through which runs in
- * rounds are executed.
+ * The engine layer, which simulates the model and also runs in browsers. host.ts is the interface through which
+ * round-based runs are executed.
  *
- * rounds/ has four loops that produce identical results, down to each random draw:
+ * rounds/ has four implementations of the simulation loop. They produce identical results, down to each random draw:
  * - general.ts supports all settings and simulates one exchange at a time. Read it first to understand the gossip rule.
  * - fast.ts simulates one run in WebAssembly that is compiled for the settings of its simulation.
- * - lanes/ simulates the plain exchange in WebAssembly, several repetitions at a time.
+ * - lanes/ simulates plain push-pull exchanges in WebAssembly, several repetitions at a time.
  * - shards/ simulates a subset of the nodes, and exchanges messages with the other shards.
  *
  * rounds/loops.ts lists the settings that each fast loop supports, and chooses a loop. rounds/steps.ts and
@@ -15,8 +15,8 @@
  * events/ runs timed simulations. run.ts connects a workload, such as broadcast.ts, to driver.ts, which calls the
  * nodes' handlers. post.ts carries their messages, and scheduler.ts and queue.ts keep events in order.
  *
- * live/ runs the same driver by a real clock. hosted-run.ts runs the nodes of one host and records what they do as
- * facts (trace.ts), from which judge.ts computes the outcomes.
+ * live/ runs the same driver by a real clock. hosted-run.ts runs the nodes of one host and records what they do in a
+ * trace (trace.ts). judge.ts computes the outcomes from that trace.
  */
 export type { TimedMeasurements } from './events/measurements.ts';
 export { createTimedRun } from './events/run.ts';

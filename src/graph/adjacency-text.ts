@@ -2,9 +2,9 @@ import { inputError } from '../base/errors/index.ts';
 import { type Graph, numberOf } from './graph.ts';
 
 /**
- * Formats a graph as the adjacency list of a Graph resource, with lines joined by commas and no trailing comma ("0 2
- * 6,1 3"). There is one line per node, in ascending order. A line has the node's numeric id, then the ids of its
- * neighbors with higher ids, so each edge occurs once. Nodes with text labels are written as their indices.
+ * Formats a graph as the adjacency list of a Graph resource, for example "0 2 6,1 3". There is one line per node, in
+ * ascending order, and lines are joined by commas, with no trailing comma. A line has the node's numeric id, then the
+ * ids of its neighbors with higher ids, so each edge occurs once. Nodes with text labels are written as their indices.
  *
  * @throws GossipError if the text would be too long for a string (about 500 MB)
  */

@@ -7,8 +7,8 @@ import { firstFrom } from './search.ts';
 export { type BuiltGraph, graphFromEdges } from './csr.ts';
 
 /**
- * The name of a node in a file. A number must be a non-negative safe integer, and is the same label as its decimal
- * string.
+ * The name of a node in a file. A numeric label must be a non-negative safe integer. The number 7 and the string "7"
+ * name the same node.
  */
 export type Label = string | number;
 
@@ -30,7 +30,7 @@ interface NumberedEdges {
   readonly targets: Uint32Array;
 }
 
-/** Placeholder for the second node of a pair, for a node that was added without an edge. */
+/** Takes the place of the second endpoint in `pairs` when a node is added without an edge. */
 const NO_NODE = -1;
 
 /** Maximum size of a JavaScript Map. */
@@ -44,8 +44,8 @@ const MAX_TEXT_LABELS = 2 ** 24 - 1;
  * 16,777,215 of them.
  */
 export function createGraphBuilder(): GraphBuilder {
-  // While `texts` is null, pairs hold the integer labels themselves. After that, they hold the indices that `texts`
-  // assigns to labels.
+  // As long as all labels are integers, `texts` is null and `pairs` holds the labels themselves. After the first
+  // non-integer label, `texts` maps each label to an index, and `pairs` holds those indices.
   let pairs = createCompactPairs();
   let texts: Map<string, number> | null = null;
   let largest = -1;
@@ -92,7 +92,7 @@ export function createGraphBuilder(): GraphBuilder {
   };
 }
 
-/** Returns the integer that a label represents, or -1. */
+/** Returns the non-negative integer that a label represents, or -1 if the label is not an integer in canonical form. */
 export function parseIntegerLabel(label: Label): number {
   if (typeof label === 'number') return label;
   if (!/^(0|[1-9]\d{0,15})$/.test(label)) return -1;
@@ -145,9 +145,10 @@ interface NodeNumbers {
 }
 
 /**
- * Assigns node indices to the ids in a list of pairs, in ascending order; negative entries are ignored. Ids are looked
- * up in a table of all possible ids if that needs no more memory than sorting, and otherwise by binary search. A Map
- * cannot be used, because it holds at most 2^24 entries.
+ * Assigns node indices to the ids in a list of pairs, in ascending order of id. Negative entries are ignored.
+ *
+ * The mapping uses a lookup table indexed by id, unless that table would need more memory than sorting the ids. In that
+ * case it uses binary search in the sorted ids. A Map cannot be used, because it holds at most 2^24 entries.
  */
 function orderNumbers(pairs: CompactPairs, largest: number): NodeNumbers {
   return largest < 4 * pairs.length + 1024 && largest < 2 ** 32 - 1

@@ -32,10 +32,13 @@ export function wordsOfHash(hash: Uint8Array): number[] {
 }
 
 /**
- * Computes the SHA-256 (32 bytes) of only a graph's edges and labels, so that the same graph has the same hash in every
- * format and file. The hashed bytes are: the version, how nodes are identified, the node and edge counts (float64),
- * offsets and neighbors (uint32), and then either the numeric ids (float64) or the labels (for each, its UTF-8 length
- * as float64, then its UTF-8 bytes). All numbers are little-endian.
+ * Computes the SHA-256 (32 bytes) of a graph. Only the edges and labels are hashed, so the same graph has the same hash
+ * in every format and file. All numbers are little-endian, and the data is hashed in this order:
+ *
+ * 1. the version, and how nodes are identified
+ * 2. the node and edge counts (float64)
+ * 3. offsets and neighbors (uint32)
+ * 4. either the numeric ids (float64) or the labels (each as its UTF-8 length in float64, then its UTF-8 bytes)
  */
 export function contentHash(graph: Graph): Uint8Array {
   const { nodeCount, edgeCount, offsets, neighbors, numbers, labels } = graph;
@@ -57,10 +60,12 @@ export function contentHash(graph: Graph): Uint8Array {
 }
 
 /**
- * Computes the SHA-256, in hex, of everything in a source that results depend on, which excludes its labels, file and
- * warnings. The order of properties matters, because results list them in that order. The source's adjacency list is
- * hashed only if it differs from the canonical form of `adjacencyText`, since only then does it change the results. A
- * graph therefore has the same hash as a file and as a resource.
+ * Computes the SHA-256, in hex, of all fields of a graph source that affect results. The fields `labels`, `file` and
+ * `warnings` are not hashed. The order of `properties` affects the hash, because results list them in that order.
+ *
+ * The source's adjacency list is hashed only if it differs from the canonical text that `adjacencyText` returns, since
+ * only then does it change the results. A graph therefore has the same hash whether it comes from a file or from a
+ * Graph resource.
  */
 export function sourceHash(source: GraphSource): string {
   const { name, graph, graphType, valueList, communities, properties, adjacencyText } = source;

@@ -6,11 +6,11 @@ export interface BuiltGraph {
   readonly graph: Graph;
   /** Number of edges that joined a node with itself. */
   readonly loops: number;
-  /** Number of edges that already existed, in either direction. */
+  /** Number of duplicate edges. An edge and its reverse count as the same edge. */
   readonly doubles: number;
 }
 
-/** Rows up to this length use insertion sort, which is faster than calling the built-in sort. */
+/** Neighbor lists up to this length are sorted by insertion sort, which is faster for them than the built-in sort. */
 const shortRow = 32;
 
 /**
@@ -26,9 +26,10 @@ export function graphFromEdges(
 }
 
 /**
- * Like `graphFromEdges`, but also counts the removed edges. In addition to its arguments and the graph's arrays (8
- * bytes per edge and 4 per node), it temporarily needs 4 bytes per edge, plus a second copy of the neighbors if there
- * are duplicate edges.
+ * Like `graphFromEdges`, but also counts the removed edges.
+ *
+ * The resulting graph takes 8 bytes per edge and 4 bytes per node. Building it temporarily takes another 4 bytes per
+ * edge, plus a second copy of the neighbors if there are duplicate edges.
  *
  * @throws GossipError if an edge has a node index of `nodeCount` or more
  */
@@ -80,7 +81,10 @@ export function buildFromEdges(
   };
 }
 
-/** Adds the total degree of block i to counts[i + 1]. A block has 2^shift nodes. Returns the number of self-loops. */
+/**
+ * Adds the degrees of all nodes in block i to counts[i + 1], where a block is 2^shift consecutive nodes. Returns the
+ * number of self-loops.
+ */
 function countByBlock(
   counts: Uint32Array,
   shift: number,
@@ -109,8 +113,9 @@ function countByBlock(
 }
 
 /**
- * Writes each neighbor to its block in `neighbors`, and its row within the block to the same index of `rows`. Advances
- * each entry of `next` from the start of its block to the end.
+ * Groups the neighbor entries by block of nodes. Each entry goes to its block's range of `neighbors`. The same index of
+ * `rows` records which node of the block the entry belongs to. `next` holds each block's write position, which moves
+ * from the start of the block's range to its end.
  */
 function fillBlocks(
   neighbors: Uint32Array,
@@ -134,7 +139,10 @@ function fillBlocks(
   }
 }
 
-/** Distributes the neighbors of the block that begins at `start` to their rows, and sets the offsets of those rows. */
+/**
+ * Groups the neighbor entries of one block by row (node), and sets the offsets of those rows. `start` is the index in
+ * `neighbors` at which the block begins.
+ */
 function fillRows(
   neighbors: Uint32Array,
   offsets: Uint32Array,
@@ -149,7 +157,10 @@ function fillRows(
   for (let i = rows.length - 1; i >= 0; i--) neighbors[--offsets[rows[i]]] = ofBlock[i];
 }
 
-/** Sorts every row, removes duplicates and closes the gaps in place. Returns the remaining length. */
+/**
+ * Sorts each node's neighbors, removes duplicates and compacts the array in place. Returns the number of entries that
+ * remain.
+ */
 function sortRows(offsets: Uint32Array, neighbors: Uint32Array, nodeCount: number): number {
   let length = 0;
   let start = 0;

@@ -2,7 +2,8 @@ import { firstFrom } from './search.ts';
 
 /**
  * An undirected graph without self-loops and duplicate edges, in compressed sparse row (CSR) format. Nodes have the
- * indices 0..nodeCount-1, in ascending order of their numeric ids, and take their turns in this order.
+ * indices 0..nodeCount-1, in ascending order of their numeric ids. Unless the schedule is randomized, nodes also take
+ * their turns in this order.
  */
 export interface Graph {
   readonly nodeCount: number;
@@ -10,7 +11,7 @@ export interface Graph {
   readonly edgeCount: number;
   /** An array of nodeCount + 1 entries: the neighbors of node i are neighbors[offsets[i]..offsets[i + 1]). */
   readonly offsets: Uint32Array;
-  /** An array of 2 * edgeCount entries, ascending within each node. */
+  /** The neighbor lists of all nodes, concatenated, each in ascending order. Has 2 * edgeCount entries. */
   readonly neighbors: Uint32Array;
   /**
    * The numeric id of each node in the original file, ascending but not necessarily contiguous. Null if every id equals
@@ -44,8 +45,8 @@ export function slotOf({ offsets, neighbors }: Graph, from: number, to: number):
 
 /**
  * Returns, for each entry of `graph.neighbors` (the edge from i to j), the index of the reverse entry (from j to i).
- * Takes O(m): rows are sorted and visited in ascending order, so the reverse entries within each row are reached in
- * order.
+ * Takes O(m) and needs no search: neighbor lists are sorted and nodes are visited in ascending order, so the reverse
+ * entry is always the next unused entry in j's list.
  */
 export function reverseEdges(graph: Graph): Uint32Array {
   const { nodeCount, offsets, neighbors } = graph;

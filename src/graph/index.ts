@@ -1,9 +1,12 @@
 /**
  * Undirected graphs stored in typed arrays (compressed sparse rows), which the engine's loops read directly.
  *
- * formats/ reads files, through builder.ts, and generators/ generates graphs of a family. writers.ts writes graphs, and
- * node-data/ adds node tables, communities and start values. measures/ computes the graph properties that strategies
- * and reports need. content-hash.ts identifies a graph by its edges and labels; every random draw depends on that hash.
+ * - formats/ reads graph files, using builder.ts to assemble the graph.
+ * - generators/ generates graphs from families such as Erdős-Rényi.
+ * - writers.ts writes graphs.
+ * - node-data/ adds node tables, communities and start values.
+ * - measures/ computes the graph properties that strategies and reports need.
+ * - content-hash.ts identifies a graph by its edges and labels. Every random draw depends on that hash.
  */
 export { adjacencyLines, adjacencyText } from './adjacency-text.ts';
 export { components } from './components.ts';

@@ -3,7 +3,7 @@ import { firstFrom } from './search.ts';
 
 /**
  * The edges of a file as listed, in their original order and direction, including self-loops and duplicates. Edge
- * attributes stay in this form until a simulation uses them, because most simulations do not.
+ * attributes are converted from this form only when a simulation needs them, because most simulations use none.
  */
 export interface ListedEdges {
   /** Edge i leads from the node sources[i] to the node targets[i]. */
@@ -12,8 +12,8 @@ export interface ListedEdges {
   /** Numeric attributes by name, then by edge; NaN if an edge has no value. */
   readonly attributes: ReadonlyMap<string, Float64Array>;
   /**
-   * Set if these are the edges of a subgraph. The whole graph determines whether the file lists edges in both
-   * directions.
+   * If these are the edges of a subgraph, the full graph and its edges. They are needed to decide whether the file
+   * lists every edge in both directions.
    */
   readonly whole?: { readonly graph: Graph; readonly edges: ListedEdges };
 }
@@ -85,15 +85,20 @@ function sumByDirection(graph: Graph, { sources, targets, attributes }: ListedEd
   return { sums, counts, reverse, isMirrored };
 }
 
-/** The prefix that marks a used edge attribute as latencies: "latency:x" holds the latencies derived from attribute x. */
+/**
+ * A prefix for names of edge attributes. The attribute "latency:x" holds the latencies that were derived from attribute
+ * x.
+ */
 export const LATENCY_PREFIX = 'latency:';
 
 /**
- * Returns an edge attribute as latencies, in the order of `graph.neighbors`. A repeated edge gets the smallest of its
- * values, or NaN if any of them is missing.
+ * Reads an edge attribute as latencies. An edge that is listed several times gets the smallest of its values, or NaN if
+ * any of them is missing.
  *
- * @returns the `values`, and in `differing` the first entry whose edge is listed with different values, or -1 if there
- * is none; null if the edges have no such attribute
+ * Returns null if the edges have no such attribute. Otherwise returns:
+ *
+ * - `values`: the latencies, in the order of `graph.neighbors`
+ * - `differing`: the index in `values` of the first edge that is listed with different values, or -1 if there is none
  */
 export function latenciesByEntry(graph: Graph, edges: ListedEdges, name: string) {
   const { sources, targets, attributes } = edges;
@@ -113,8 +118,8 @@ export function latenciesByEntry(graph: Graph, edges: ListedEdges, name: string)
 }
 
 /**
- * Lists each edge once, from its lower to its higher node index, in ascending order, with its index in
- * `graph.neighbors`.
+ * Lists each edge once, in ascending order, with the lower node index in `sources` and the higher in `targets`.
+ * `entries` holds each edge's index in `graph.neighbors`.
  */
 export function ascendingEdges({ nodeCount, edgeCount, offsets, neighbors }: Graph) {
   const sources = new Uint32Array(edgeCount);

@@ -7,15 +7,19 @@ import type { GraphSource } from './source.ts';
 /** Resolves the names that users write for nodes to node indices. */
 export interface NodeNames {
   /**
-   * Returns the nodes that a string names, using the first of these rules that matches any node: the label; the
-   * attribute `name`, `label` or `alias`; the attribute `id`; a numerically equal label, as 1.0e+00 is for 1.
+   * Returns the nodes that a string names. These rules are tried in order, until one matches at least one node:
+   *
+   * 1. The string is the node's label.
+   * 2. It is the node's `name`, `label` or `alias` attribute.
+   * 3. It is the node's `id` attribute.
+   * 4. It is numerically equal to the label. For example, 1.0e+00 matches the label 1.
    */
   find(text: string): readonly number[];
   /** Splits a list such as "ann,bob" at its commas, except for commas within a node's name. */
   split(text: string): string[];
   /**
-   * Explains why a string does not name exactly one node, and what to write instead. The result is a phrase to append
-   * to the string.
+   * Explains why `text` does not name exactly one node, and what to write instead. The result is meant to follow `text`
+   * in a message, as in "is not a node of the graph …".
    */
   findProblem(text: string): string;
   /** Returns a hint for a string that names no node: the most similar names, or else examples of valid names. */
@@ -30,13 +34,16 @@ const MAX_SHOWN = 3;
 /** Names longer than this are truncated in messages. */
 const MAX_SHOWN_LENGTH = 200;
 /**
- * Number of lookups that scan all nodes before an index is built. Building the index costs as much as many scans, and
- * only tables need that many lookups.
+ * The first lookups scan all nodes, and an index is built only after this many lookups. Building the index costs as
+ * much as many scans, so it pays off only for tables, which look up every row.
  */
 const MAX_SCANS_BEFORE_INDEX = 16;
-/** Number of batches into which names are divided when searching for similar names. */
+/** When searching for similar names to suggest, the known names are split into this many batches. */
 const BATCHES = 10_000;
-/** Maximum number of comma-separated pieces that a single name in a list may span. */
+/**
+ * A node name may contain commas. When a list is split at commas, at most this many adjacent pieces are tried as a
+ * single name.
+ */
 const MAX_PIECES = 8;
 
 /** Creates the node name lookup for a graph. All work is deferred until a name is looked up. */
@@ -206,7 +213,8 @@ function createSearch<Key>(
 function nearestNames(text: string, known: readonly string[]): string[] {
   const word = text.trim().toLowerCase();
   const found = new Set<string>();
-  // Keep only the best match of each batch, so that millions of names are compared once instead of once per suggestion.
+  // First reduce each batch to its closest name, and choose the suggestions from those. This way, a list of millions of
+  // names is scanned only once, instead of once per suggestion.
   const best: string[] = [];
   const size = Math.ceil(known.length / BATCHES);
   const closestIn = (names: readonly string[]) => {
@@ -227,8 +235,8 @@ function nearestNames(text: string, known: readonly string[]): string[] {
 }
 
 /**
- * Formats names as a quoted list. Names are shown in full where possible, so that users can copy them; the public key
- * of a Lightning node has 66 characters.
+ * Formats names as a quoted list. Even long names, such as the 66-character public key of a Lightning node, are shown
+ * in full so that users can copy them. Only names longer than `MAX_SHOWN_LENGTH` are truncated.
  */
 function formatNames(names: readonly string[]): string {
   return names

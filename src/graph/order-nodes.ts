@@ -8,9 +8,9 @@ import type { GraphSource, NodeAttributes } from './source.ts';
 export const NODE_ORDERS = ['file', 'name'] as const;
 
 /**
- * Sorts the nodes of a source. `file` keeps the order in which they first appear in the file; `name` sorts by the
- * UTF-16 code units of their labels. Start values and communities move with their nodes. Nodes with integer labels
- * always stay in ascending order.
+ * Reorders the nodes of a graph source. `file` keeps the order in which they first appear in the file. `name` sorts
+ * them by label, comparing UTF-16 code units. Start values and communities are reordered to match. Nodes with integer
+ * labels always stay in ascending order.
  */
 export function orderNodes(
   source: GraphSource,
@@ -59,13 +59,15 @@ export function pickNodes(source: GraphSource, nodes: Uint32Array): GraphSource 
       ),
     }),
     ...(listedEdges && { listedEdges: pickedEdges(listedEdges, whole, nodes) }),
-    // The original adjacency list no longer applies: it has other nodes, or refers to nodes by indices that have
-    // changed.
+    // Drop the original adjacency list, because nodes may have been removed or renumbered.
     adjacencyText: null,
   };
 }
 
-/** Returns the labels or numeric ids of the given nodes, in the form that a file with only those nodes would produce. */
+/**
+ * Returns the labels or numeric ids of the given nodes. The result is the same as if a file with only these nodes had
+ * been read.
+ */
 function pickNames(graph: Graph, nodes: Uint32Array): Pick<Graph, 'labels' | 'numbers'> {
   const { labels } = graph;
   if (labels !== null) return { labels: Array.from(nodes, (node) => labels[node]), numbers: null };

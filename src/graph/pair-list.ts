@@ -13,7 +13,10 @@ export interface PairList<Chunk = Float64Array> {
 const MIN_CHUNK_LENGTH = 1 << 10;
 const MAX_CHUNK_LENGTH = 1 << 21;
 
-/** A pair list that uses 8 bytes per pair until a number is not a 32-bit integer, and 16 bytes per pair from then on. */
+/**
+ * A pair list that uses 8 bytes per pair as long as all numbers are 32-bit integers. Once any other number is added,
+ * further pairs take 16 bytes each.
+ */
 export type CompactPairs = PairList<Int32Array | Float64Array>;
 
 /** Creates an empty list that takes 16 bytes per pair. */

@@ -10,8 +10,8 @@ import {
 } from './listed-edges.ts';
 
 /**
- * Records how a graph was generated, so that it can be regenerated. The graph itself is still defined by its edges, not
- * by this record.
+ * Records how a graph was generated, so that it can be regenerated. This is only metadata: the graph is defined by its
+ * edges, even if they differ from what this record would generate.
  */
 export interface Origin {
   readonly family: string;
@@ -20,7 +20,7 @@ export interface Origin {
   readonly connect: 'edges' | 'largest' | 'none';
   /** The version of the generators. A different version may produce a different graph. */
   readonly generator: number;
-  /** The measure and target value by which this graph was selected among candidates. */
+  /** Set if this graph was selected from several generated candidates because a measure was near a target value. */
   readonly near?: {
     readonly measure: string;
     readonly value: number;
@@ -65,8 +65,9 @@ export interface GraphSource {
   /** The community of each node, in the order of the nodes, as written ("0,0,1"). Missing if the file has none. */
   readonly communities?: string;
   /**
-   * The node attributes in the file, such as names and communities. If nodes are named by their labels, their ids are
-   * in the attribute `id`. An empty string means no value. These attributes are not part of any hash.
+   * The node attributes in the file, such as names and communities. If the file gives nodes both ids and labels, and
+   * the labels are used as node names, the ids are kept in the attribute `id`. An empty string means no value. These
+   * attributes are not part of any hash.
    */
   readonly attributes?: NodeAttributes;
   /** Numeric node attributes. Only the attributes in `usedAttributes` are included in hashes and resources. */
@@ -74,13 +75,17 @@ export interface GraphSource {
   /** The numeric node attributes that a Simulation uses, in alphabetical order; absent if it uses none. */
   readonly usedAttributes?: readonly string[];
   /**
-   * Set if a node table has added attributes. `text` is the table, with nodes identified by label, and `columns` lists
-   * the added attributes. These never appear in `usedAttributes`, because the spec already contains the table.
+   * Set if a node table has added attributes. `text` is the table as CSV, with nodes identified by label, and `columns`
+   * lists the added attributes. These attributes never appear in `usedAttributes`, because the Simulation's spec
+   * already contains the whole table.
    */
   readonly nodeTable?: { readonly text: string; readonly columns: readonly string[] };
   /** The edges with their numeric attributes, such as `weight`; absent if they have none. */
   readonly listedEdges?: ListedEdges;
-  /** The edge attributes that a Simulation uses, in alphabetical order. Only these are part of hashes and resources. */
+  /**
+   * The edge attributes that a Simulation uses, in alphabetical order. Other edge attributes are left out of hashes and
+   * Graph resources.
+   */
   readonly usedEdgeAttributes?: readonly string[];
   /** How the graph was generated, if it was. */
   readonly origin?: Origin;
@@ -145,8 +150,8 @@ export function usedTexts(source: GraphSource) {
   const formatValues = (name: string): string => {
     const values = numericAttributes?.get(name) ?? '';
     if (typeof values !== 'string') return String(values);
-    // Keep incomplete attributes, because the nodes without a numeric value may be outside the subgraph that is
-    // simulated.
+    // Some nodes have no number for this attribute. Write the raw values anyway, because the simulation may use a
+    // subgraph that excludes those nodes.
     const getText = (node: number) => attributes?.get(name)?.get(labelOf(graph, node)) ?? '';
     return Array.from({ length: graph.nodeCount }, (_, node) =>
       getText(node).replaceAll(',', ';'),

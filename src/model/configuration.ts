@@ -26,7 +26,7 @@ export interface HostConfiguration extends ChoiceSettings {
   readonly aggregate: Aggregate;
   readonly schedule: Schedule;
   readonly start: Start;
-  /** `graph` draws start values once for all runs, `run` draws new ones for each repetition. */
+  /** When start values are drawn: once for all runs (`graph`), or again for each run (`run`). */
   readonly redraw: 'graph' | 'run';
   /**
    * For the mean: a run has converged when the spread of the values (max - min) is at most this fraction of the initial
@@ -41,7 +41,7 @@ export interface HostConfiguration extends ChoiceSettings {
   readonly faults?: FaultSettings;
   /** The stopping rule. By default, a run ends when all running nodes agree. */
   readonly until?: Until;
-  /** Whether a run also ends when its nodes are permanently cut off from each other and no value can change anymore. */
+  /** If set, a run also ends when its nodes are permanently cut off from each other and no value can change anymore. */
   readonly endsCutOff?: true;
   /** Set for a timed simulation, which runs on the event engine instead of in rounds. */
   readonly time?: TimeSettings;
@@ -53,7 +53,10 @@ export interface HostConfiguration extends ChoiceSettings {
 export type Until =
   /** Stop when the nodes (running nodes only, or all nodes) have agreed for `rounds` consecutive rounds. */
   | { readonly kind: 'agreement'; readonly among: 'up' | 'all'; readonly rounds: number }
-  /** Stop when this share of all nodes holds the final value or, for the mean, a value within the tolerance. */
+  /**
+   * Stop when the fraction `share` of all nodes holds the final value. When computing the mean, any value within the
+   * tolerance of the final value counts.
+   */
   | { readonly kind: 'coverage'; readonly share: number }
   /** Stop after a fixed number of rounds. */
   | { readonly kind: 'rounds'; readonly rounds: number };

@@ -14,8 +14,8 @@ import {
 export type SettingValues = Readonly<Record<string, number | string>>;
 
 /**
- * The settings to omit, because they are part of the graph or its start values, only select which runs are made, or do
- * not affect the runs.
+ * The settings that `settingValues` leaves out. Each of them either is part of the graph or its start values, or only
+ * selects which runs are simulated, or has no effect on the runs.
  */
 const OMITTED_SETTINGS: readonly SettingName[] = [
   ...(['orderNodes', 'connect', 'randomInitialization', 'seed', 'repetitions'] as const),
@@ -27,10 +27,14 @@ const INCLUDED_SETTINGS = settingsWhere(({ role }) => role !== 'parameter').filt
 );
 
 /**
- * Flattens the settings of a spec, filling in defaults and listing nested settings field by field. Omits settings that
- * do not apply, such as `source` without a rumor, and the fields of faults that the spec does not have. `loss` is
- * always included. A quantity with a unit becomes a number, with the unit in its name: `jitter_ms`, `crash_at_ms`. That
- * includes a constant latency; any other latency is a string named `latency`.
+ * Converts the settings of a spec to a flat map of scalar values. Defaults are filled in, and each field of a nested
+ * setting gets its own entry.
+ *
+ * Settings that do not apply are omitted, such as `source` if there is no rumor. Faults that the spec does not use are
+ * omitted too, except for `loss`, which is always included.
+ *
+ * A quantity with a unit becomes a number, and the unit is appended to the key: `jitter_ms`, `crash_at_ms`. A constant
+ * latency is converted in the same way. Any other latency stays a string, under the key `latency`.
  */
 export function settingValues(spec: Partial<SimulationSpec>): SettingValues {
   const isSource = spec.start === 'source' && spec.items !== 0;
@@ -44,7 +48,8 @@ export function settingValues(spec: Partial<SimulationSpec>): SettingValues {
   const filled: Record<string, unknown> = {
     ...Object.fromEntries(values),
     source: isSource ? String(spec.source ?? 'random') : undefined,
-    // A rate shared by all nodes is already listed as the number upload_mbit, and an unlimited rate is omitted.
+    // Only the value `nodes` is kept under this key. A single rate for all nodes already appears as the number
+    // `upload_mbit`, and an unlimited rate is omitted.
     upload: spec.upload === 'nodes' ? spec.upload : undefined,
     nodeTable: spec.nodeTable && SETTINGS.nodeTable.text(spec.nodeTable),
     uplink: spec.uplink,

@@ -37,16 +37,18 @@ export type Mode = 'rounds' | 'exchanges' | 'broadcasts';
 /** The declaration of a setting. Only `schema`, `help` and `role` are required for a setting to work in every interface. */
 export interface Setting {
   /**
-   * The schema of the setting's values. The setting itself is optional. A zod `.default()` would become part of every
-   * simulation id, so new settings must use `default` instead.
+   * The zod schema of the setting's values. Do not add `.optional()`, because every setting is optional anyway. New
+   * settings must not use zod's `.default()`, because that value would become part of every simulation id. Use the
+   * `default` field below instead.
    */
   readonly schema: z.ZodType;
   readonly help: string;
   /**
-   * How comparisons treat the setting:
+   * How the setting is treated when runs are compared:
    * - `condition`: runs that differ in this setting are not compared with each other.
-   * - `compared`: runs that differ in this setting become rows of the same table.
-   * - `parameter`: it selects the strategy or one of its parameters, which every row already shows.
+   * - `compared`: runs that differ in this setting become rows of the same comparison table.
+   * - `parameter`: the setting selects the strategy or one of its parameters. Every row of a comparison already shows
+   *   these.
    * - `other`: none of the above.
    */
   readonly role: 'condition' | 'compared' | 'parameter' | 'other';
@@ -60,25 +62,32 @@ export interface Setting {
    * numbers; see `toNumericColumn`.
    */
   readonly dimension?: Dimension;
-  /** The value that is equivalent to omitting the setting. Ids, manifests and rows leave this value out. */
+  /**
+   * The value that is equivalent to omitting the setting. If the setting has this value, it is left out of simulation
+   * ids, manifests and result rows.
+   */
   readonly default?: unknown;
   /**
-   * The value that the planner fills in for new simulations, if that is a constant and differs from `default`. Analysis
-   * answers only mention the setting if it has another value.
+   * The value that the planner fills in when a new simulation omits the setting. Only declared if that value is a
+   * constant and differs from `default`. Analysis results only mention the setting if its value differs from this
+   * value.
    */
   readonly assumed?: number | string;
   /** Describes the default in the help, if the default is not a single value. */
   readonly defaultText?: string;
   /**
-   * Whether the setting is passed to the nodes as part of their behavior. With a non-default value, they then run in
-   * the general loop.
+   * Whether the setting is passed to the nodes as part of their behavior (see `NodeSettings`). If such a setting has a
+   * non-default value, the engine uses its general round loop instead of an optimized loop.
    */
   readonly isNodeSetting?: true;
-  /** False if a simulation's id already covers the setting through its graphs or executions. */
+  /**
+   * Set to false to leave the setting out of a simulation's id. This is for settings that the id already reflects
+   * through the simulation's graphs or executions.
+   */
   readonly isInId?: false;
   /**
-   * The placeholder for the flag's value in the help, or null if the setting has no flag. The flag itself is the
-   * setting's name in kebab case.
+   * The placeholder that the help shows for the flag's value, such as `file` in `--node-table <file>`. null if the
+   * setting has no command-line flag. The flag's name is always the setting's name in kebab case.
    */
   readonly flag?: string | null;
   /**
@@ -86,34 +95,37 @@ export interface Setting {
    * name in snake case, followed by its unit.
    */
   readonly column?: string | null;
-  /** Formats a value for columns and comparisons. Default: a list of its field names and values. */
+  /**
+   * Formats a value of the setting as text for result columns and comparisons. By default, an object value is shown as
+   * a list of its field names and values.
+   */
   text?(value: never): string;
   /**
-   * If set, flags and studies accept only one value, and error messages give this reason. Default: they accept a list,
-   * and every value is simulated.
+   * If set, the setting accepts only one value on the command line and in studies, and this text explains why in the
+   * error message. If not set, the setting accepts a list of values, and each value is simulated.
    */
   readonly singleValueReason?: string;
-  /** False if studies do not have this field. */
+  /** Set to false if the setting is not available in study files. */
   readonly isInStudy?: false;
-  /** False if the library's `simulate` does not have this option. */
+  /** Set to false if the setting is not available as an option of the library function `simulate`. */
   readonly isInLibrary?: false;
 }
 
 const text = z.string().max(1000);
 const list = <T extends z.ZodType>(item: T) => z.array(item).min(1).max(1000);
 const parameter = z.union([z.number(), text, z.boolean().transform(String)]);
-/** The maximum length of a label key: a prefix, a slash and a name. */
+/** The maximum length of a Kubernetes label key, which consists of a prefix, a slash and a name. */
 const MAX_LABEL_KEY_LENGTH = 317;
 
 /** The maximum length of the `source` string. */
 export const MAX_SOURCE_LENGTH = 10_000;
 
-/** Matches the file name of a table. */
+/** Matches file names whose extension indicates a table, such as .csv or .xlsx. */
 export const TABLE_FILE = /\.(csv|tsv|txt|md|xlsx|gz)$/i;
 
 /**
- * Returns the label that rows and comparisons use for a node table or latency table: a prefix of its hash, such as
- * table:3fa9c1d2.
+ * Returns a short name for a node table or latency table, such as table:3fa9c1d2, for use in result rows and
+ * comparisons. The name contains the first 8 hex digits of the hash of the table's content.
  */
 export function tableName(content: string): string {
   const hash = createSha256();
@@ -126,8 +138,8 @@ const node = z.union(
   `it must be a node or a list of nodes, with at most ${MAX_SOURCE_LENGTH} characters`,
 );
 /**
- * A list of nodes is converted to a JSON string, so that the field has the same type in manifests, rows and cluster
- * resources.
+ * The schema of the `source` setting. A list of several nodes is converted to a JSON string, so that the setting is a
+ * scalar in manifests, result rows and Kubernetes resources alike.
  */
 const source = z.preprocess((value) => {
   const { data: nodes } = list(node).safeParse(value);
@@ -175,8 +187,8 @@ const time = { schema: amountIn('duration', TIMES), dimension: 'duration', modes
 const positiveTime = { ...time, schema: amountIn('duration', { ...TIMES, least: 1 }) } as const;
 
 /**
- * A duration or a range of durations is normalized to its canonical string. Any other string is left for the planner to
- * interpret.
+ * The schema of the `latency` setting. A duration or a range of durations is normalized to its canonical string. Any
+ * other string, such as a file name, is left for the planner to interpret.
  */
 const latency = withUnit((text, reject) => {
   if (text.trim() === '') return reject('it is empty: use a duration, such as 50ms');
@@ -193,8 +205,8 @@ const latency = withUnit((text, reject) => {
 });
 
 /**
- * The default number of repetitions of a live simulation. It is low because live runs take real time, but confidence
- * intervals need at least this many runs.
+ * The default number of repetitions of a live simulation. It is low because live runs take real time. It cannot be
+ * lower, because confidence intervals need at least this many runs.
  */
 export const LIVE_REPETITIONS = 5;
 
@@ -498,7 +510,8 @@ export const SETTINGS = {
   streams: {
     schema: z.enum(STREAMS),
     help: 'the transport model for streams: tcp and quic have a congestion window and lose individual segments; retransmitted has no window and resends a lost message whole; reliable has no window and no random loss',
-    // The meaning of a stored spec that lacks this setting. For new simulations, the planner always records a value.
+    // `default` only applies to stored specs that lack this setting. For a new simulation, the planner always records
+    // an explicit value (`assumed`, unless the user sets another).
     default: 'retransmitted',
     assumed: DEFAULT_STREAMS,
     role: 'other',
@@ -625,15 +638,18 @@ export function namesWhere(test: (setting: Setting) => unknown): SettingName[] {
   return settingsWhere(test).map(([name]) => name);
 }
 
-/** The strategy parameters that accept a list of values to sweep. Each value is simulated. */
+/** The names of the strategy parameters that accept a list of values to sweep. Each value in such a list is simulated. */
 export const SWEEPS = namesWhere(({ role, schema }) => role === 'parameter' && isList(schema));
 
-/** Returns whether a planned spec is a timed simulation. The planner sets a latency on every timed spec. */
+/**
+ * Returns whether a spec describes a timed simulation. The spec must have been through the planner, which sets
+ * `latency` for every timed simulation.
+ */
 export function isTimed(spec: Partial<SimulationSpec>): boolean {
   return spec.latency !== undefined;
 }
 
-/** Returns the mode in which a planned spec runs. */
+/** Returns how a simulation runs (see `Mode`). The spec must have been through the planner. */
 export function inferMode(spec: Partial<SimulationSpec>): Mode {
   if (!isTimed(spec)) return 'rounds';
   return spec.period === undefined ? 'broadcasts' : 'exchanges';
@@ -644,7 +660,10 @@ export function appliesIn({ modes }: Setting, mode: Mode): boolean {
   return modes?.includes(mode) ?? true;
 }
 
-/** The unit that tables use for each dimension, and the size of that unit in microseconds, bytes or bits per second. */
+/**
+ * For each dimension, the unit that result tables use, and its conversion factor: the number of microseconds, bytes or
+ * bits per second in one such unit.
+ */
 const TABLE_UNITS = { duration: ['ms', 1e3], size: ['bytes', 1], rate: ['mbit', 1e6] } as const;
 
 /**
@@ -735,7 +754,10 @@ export const simulationSpec = z.strictObject({
   ) as { -readonly [Name in SettingName]: Field<Table[Name]['schema']> }),
 });
 
-/** The parsed spec of a Simulation. Only the defaults that are part of simulation ids are filled in. */
+/**
+ * The parsed spec of a Simulation. Parsing fills in only those defaults that are part of a simulation's id. Other
+ * omitted settings stay undefined.
+ */
 export type SimulationSpec = z.infer<typeof simulationSpec>;
 
 /** The settings that are passed to nodes. An omitted setting has its default, or null if it has no default. */

@@ -1,7 +1,7 @@
 /**
- * A setup is the serializable form of a host's configuration. Threads, hosts in other processes and exported pages
- * receive it, and all validate it with the schema in this file. The schema rejects unknown fields, so that no field can
- * be silently dropped in transit.
+ * A setup is the serializable form of a host's configuration. It is sent to worker threads and to hosts in other
+ * processes, and is embedded in exported pages. Every receiver validates it with the schema in this file. The schema
+ * rejects unknown fields, so that no field can be silently dropped in transit.
  */
 
 import * as z from 'zod';
@@ -34,7 +34,10 @@ export interface NodeCode {
   loadStrategy(origin: CodeOrigin): Promise<Strategy>;
 }
 
-/** Loads the protocol and strategy of a behavior. Errors from `code` propagate. */
+/**
+ * Builds `BehaviorSettings` from their serializable form, by loading the protocol and strategy code. Errors from `code`
+ * propagate.
+ */
 async function loadBehavior(origin: BehaviorOrigin, code: NodeCode): Promise<BehaviorSettings> {
   const { learning, ...settings } = origin;
   const protocol = await code.loadProtocol(origin.protocol);
@@ -90,7 +93,8 @@ export async function loadSetup<Given extends Setup>(
 /**
  * Validates a received setup. The graph itself is not validated here; the code that built it is responsible for that.
  *
- * @param formatPath returns the sender's name for a field, for error messages
+ * @param formatPath converts the path of a field to the name by which the sender of the setup knows it, for error
+ * messages
  * @throws GossipError `input`, naming the invalid field
  */
 export function parseSetup(
@@ -105,20 +109,21 @@ export function parseSetup(
       ? [error.issues[0].path, error.issues[0].message]
       : (findMismatch(data) ?? []);
   if (problem === undefined) return data!;
-  // zod's built-in messages are capitalized sentences, so separate them from the field name with a colon.
+  // Our own messages continue a sentence that starts with the field name. zod's built-in messages are complete,
+  // capitalized sentences, so they need a colon after the field name.
   throw inputError(
     `${formatPath(path!) || 'setup'}${/^[A-Z]/.test(problem) ? ':' : ''} ${problem}`,
   );
 }
 
 /**
- * The maximum number of outages, and the maximum number of partitions. Hosts evaluate each fault for every node in
- * every round.
+ * The maximum number of outages in a setup. The same limit applies to partitions. There is a limit because hosts
+ * evaluate each fault for every node in every round.
  */
 const MAX_FAULTS = 16;
 /**
- * The minimum scale of an outage's alternating up and down durations, in rounds. Shorter durations would need many
- * random draws per round.
+ * The lower limit, in rounds, for how long an outage keeps a node up or down. For a random duration, the limit applies
+ * to its mean, scale or minimum. Shorter durations would need many random draws per round.
  */
 const MIN_DURATION_ROUNDS = 0.001;
 
@@ -128,7 +133,10 @@ const atLeast = (min: number) => z.number('must be finite').min(min, `must be at
 const numbers = z.instanceof(Float64Array);
 const amounts = numbers.refine(areAmounts, 'must be finite and not negative');
 const degrees = numbers.refine((all) => all.every(Number.isFinite), 'must be finite');
-/** Validates the list as a whole, because zod would otherwise create one error message per item of a long list. */
+/**
+ * A list of non-negative integers. It is validated by a single check, because `z.array` would create one error message
+ * for each invalid item of a long list.
+ */
 const counts = z.custom<number[]>(
   (all) => Array.isArray(all) && all.every((item) => Number.isSafeInteger(item) && item >= 0),
   'must be a list of non-negative integers',
@@ -137,7 +145,10 @@ const word = <const Word extends string>(words: readonly Word[]) =>
   z.enum(words, 'is missing or unknown');
 const kind = <Kind extends string, Shape extends z.ZodRawShape>(name: Kind, shape: Shape) =>
   z.strictObject({ kind: z.literal(name), ...shape });
-/** Checks the length first, because zod would otherwise create one error message per item of a long list. */
+/**
+ * A list of faults. The length is checked before the items, because zod would otherwise create one error message for
+ * each invalid item of a long list.
+ */
 const faultList = <Item extends z.ZodType>(item: Item) =>
   z
     .array(z.unknown())

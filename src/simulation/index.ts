@@ -1,11 +1,13 @@
 /**
  * The simulation layer: turns a user's request into stored results.
  *
- * plan/ validates Simulation resources and graphs, and turns them into plans; plugins/ loads the code that they refer
- * to. estimate/ predicts the time, memory and disk space that a plan needs. run/ splits a plan into runs and hands them
- * to executors, which work in this thread, in worker threads, or on hosts that the caller provides. record/ turns each
- * finished run into objects and a row, and writes them to storage/ (a folder or S3). pictures/ draws the rounds of a
- * run.
+ * - plan/ validates Simulation resources and graphs, and turns them into plans.
+ * - plugins/ loads the code that plans refer to.
+ * - estimate/ predicts the time, memory and disk space that a plan needs.
+ * - run/ splits a plan into runs and hands them to executors. Executors work in this thread, in worker threads, or on
+ *   hosts that the caller provides.
+ * - record/ turns each finished run into stored objects and a result row, and writes them to storage/ (a folder or S3).
+ * - pictures/ draws the rounds of a run.
  */
 
 export { createRunRecord, toConfiguredAlgorithm } from './record/create-record.ts';

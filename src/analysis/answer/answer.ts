@@ -34,7 +34,7 @@ export interface Column {
   /** Columns of type `name` identify the row. */
   readonly type: 'name' | 'text' | 'number';
   /**
-   * When space is limited, columns with the highest number are dropped first. Columns with priority 1 are never
+   * When space is limited, columns are dropped in descending order of this number. Columns with priority 1 are never
    * dropped.
    */
   readonly priority: Priority;
@@ -45,8 +45,8 @@ export interface Column {
 /** A cell of a table. */
 export interface Cell {
   /**
-   * The unrounded value. Null if there is no value, or if the runs do not support the value; in that case `text` shows
-   * it with a qualifier.
+   * The unrounded value. Null if there is no value. Also null if the runs do not establish the value, for example if it
+   * is only a lower bound; `text` then shows the number with a qualifier such as "≥".
    */
   readonly value: number | string | null;
   /** The 95 % confidence interval of the value, if it has one. */
@@ -65,10 +65,11 @@ export interface Note {
    */
   readonly id: string;
   /**
+   * The role of the note:
    * - warning: the headline or the tables would be misleading without this note
-   * - context: the settings that differ from their defaults, the units, and the population that intervals apply to
+   * - context: non-default settings, units, or the population that confidence intervals generalize to
    * - finding: an additional conclusion
-   * - explanation: all settings, definitions and methods
+   * - explanation: the complete settings, a definition or a method
    */
   readonly level: 'warning' | 'context' | 'finding' | 'explanation';
   readonly text: string;
@@ -93,7 +94,8 @@ const MAX_HEADLINE_SENTENCES = 2;
 /**
  * Creates an answer.
  *
- * @param conclusions one sentence each, the most important first. Those that do not fit in the headline become notes.
+ * @param conclusions one sentence each, the most important first. Conclusions that do not fit in the headline become
+ * notes.
  */
 export function createAnswer(
   conclusions: readonly Note[],
@@ -127,7 +129,8 @@ export function buildCaption(answer: Answer, tables = answer.tables): string[] {
   const definitions = tables.flatMap(({ columns }) =>
     columns.flatMap(({ definition }) => definition ?? []),
   );
-  // A context note is the short form of the explanations with the same id, so omit it if such explanations exist.
+  // A context note is the short form of the explanations with the same id. Omit the context note if those explanations
+  // are present.
   const explained = answer.notes.flatMap(({ id, level }) => (level === 'explanation' ? id : []));
   const notes = answer.notes.filter(
     ({ id, level }) => level !== 'context' || !explained.includes(id),
@@ -164,8 +167,8 @@ export function selectColumns(table: Table, isKept: (column: Column) => boolean)
 }
 
 /**
- * Returns, for each column, whether to align it as numbers. This includes the columns of settings whose values are all
- * numeric.
+ * Returns, for each column, whether it should be right-aligned. This applies to number columns, and to `name` columns
+ * whose values are all numeric.
  */
 export function numericColumns({ columns, rows }: Table): boolean[] {
   return columns.map(

@@ -30,7 +30,7 @@ export interface Notation {
   readonly symbol: string;
 }
 
-/** Chooses the unit and precision for a value. Values with a unit get three digits. */
+/** Chooses the unit and precision for a value. Values with a unit get three significant digits. */
 export function chooseNotation(value: number, { dimension, decimals = 2 }: Quantity): Notation {
   if (dimension === 'share') return { digits: percentDigits, symbol: ' %' };
   if (dimension === 'event rate') return { digits: (rate) => rateDigits(rate), symbol: '' };
@@ -52,8 +52,8 @@ export function chooseNotation(value: number, { dimension, decimals = 2 }: Quant
 }
 
 /**
- * Formats a share as a percentage, with enough decimals to show two digits of its distance from 0 % or 100 %, whichever
- * is nearer. Thus only exactly 0 prints as 0 %, and only exactly 1 as 100 %.
+ * Formats a share as a percentage. Uses enough decimals to show two significant digits of the distance to 0 % or 100 %,
+ * whichever is nearer, as in 99.9987. As a result, no other share is rounded to 0 % or 100 %.
  */
 function percentDigits(share: number): string {
   if (share === 0 || share === 1) return `${100 * share}`;
@@ -70,7 +70,7 @@ export function rateDigits(value: number, isBound = false): string {
   });
 }
 
-/** Returns "412 ms", or with an interval "412 ±7 ms" or "5.40 (5.20 to 5.61)". */
+/** Formats a value with its unit and an optional confidence interval: "412 ms", "412 ±7 ms" or "5.40 (5.20 to 5.61)". */
 export function formatValue(
   value: number,
   quantity: Quantity = PLAIN,
@@ -79,7 +79,7 @@ export function formatValue(
   return numberCell(value, quantity, interval).text;
 }
 
-/** Returns "99.996 %". */
+/** Formats a share from 0 to 1 as a percentage, such as "99.996 %". */
 export function percentText(share: number): string {
   return formatValue(share, { dimension: 'share' });
 }
@@ -141,24 +141,33 @@ export function isZeroWidth(interval?: Interval | null): boolean {
   return !!interval && interval.high - interval.low <= 1e-12 * Math.abs(interval.high);
 }
 
-/** Returns the exact 95 % interval of a share of runs, rounded outward: "2.1 to 26.6 %". */
+/**
+ * Formats the exact 95 % confidence interval of the proportion `hits / runs`, such as "2.1 to 26.6 %". The lower bound
+ * is rounded down and the upper bound up.
+ */
 export function shareRangeText(hits: number, runs: number): string {
   const { low, high } = shareInterval(hits, runs);
   const scale = runs > 1000 ? 1000 : 10;
   return `${Math.floor(100 * scale * low) / scale} to ${Math.ceil(100 * scale * high) / scale} %`;
 }
 
-/** Returns "3 of 30 cut off (2.1 to 26.6 %)". */
+/**
+ * Formats a count of runs with the 95 % confidence interval of its proportion, such as "3 of 30 cut off (2.1 to 26.6
+ * %)".
+ */
 export function shareText(hits: number, runs: number, what = ''): string {
   return `${hits} of ${runs}${what && ` ${what}`} (${shareRangeText(hits, runs)})`;
 }
 
-/** Returns "2" or "1 to 3". */
+/** Formats a rank or a range of possible ranks, such as "2" or "1 to 3". */
 export function rankText(ranks: { readonly first: number; readonly last: number } | null): string {
   return ranks === null ? '-' : rangeText([ranks.first, ranks.last]);
 }
 
-/** Returns "0.013" or "< 0.001". A value just below 0.05 is "< 0.05", so that it still looks significant. */
+/**
+ * Formats a p-value, such as "0.013" or "< 0.001". A value that would round up to 0.050 is shown as "< 0.05", so that
+ * it still reads as significant.
+ */
 export function probabilityText(probability: number | null): string {
   if (probability === null) return '-';
   if (probability < 0.001) return '< 0.001';
@@ -172,7 +181,7 @@ export function formatApproximateCount(runs: number): string {
   return `about ${(Math.ceil(runs / step) * step).toLocaleString('en-US')}`;
 }
 
-/** Returns "20" or "20 to 30". */
+/** Formats the range of the given counts, such as "20 to 30", or just "20" if they are all equal. */
 export function rangeText(counts: readonly number[]): string {
   const sorted = counts.toSorted((a, b) => a - b);
   return [...new Set([sorted[0], sorted.at(-1)])].join(' to ');
@@ -189,7 +198,7 @@ export function settingAmount(value: number, unit: Unit): string {
   return amountText(Math.round(value * factor), dimension);
 }
 
-/** Returns "a, b and c". With 5 or more names, lists the first three and counts the rest. */
+/** Joins names as "a, b and c". With 5 or more names, lists the first three and then says how many more there are. */
 export function listText(names: readonly string[]): string {
   if (names.length < 2) return names.join('');
   const few = names.length < 5 ? names.slice(0, -1) : names.slice(0, 3);

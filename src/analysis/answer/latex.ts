@@ -10,11 +10,11 @@ import {
 } from './answer.ts';
 import { wrap } from './format.ts';
 
-/** Columns with a higher `priority` number are omitted, because they would not fit on the page. */
+/** Columns whose `priority` is greater than this are omitted, because they would not fit on the page. */
 const LOWEST_PRIORITY = 2;
-/** Number of lines that fit on a page below a long caption. */
+/** The number of table lines that fit on a page below a long caption. */
 const MAX_LINES = 36;
-/** Longer column labels are wrapped. */
+/** Column labels with more characters than this are wrapped. */
 const MAX_LABEL_LENGTH = 14;
 
 /**
@@ -90,7 +90,10 @@ function headText({ label, hint, type }: Column): string {
   return lines.length === 1 ? lines[0] : `\\shortstack[r]{${lines.join('\\\\{}')}}`;
 }
 
-/** Renders a cell with its interval and remarks below the value. LaTeX wraps name cells itself. */
+/**
+ * Renders a cell with its interval and remarks on lines below the value. Name cells are left on one line, because LaTeX
+ * wraps them automatically.
+ */
 function cellText({ text, lines: [value, ...details] }: Cell, { type }: Column): string {
   if (type === 'name' || details.length === 0) return escaped(text);
   const below = details.map((detail) => `\\\\[-2pt]\\scriptsize ${escaped(detail)}`).join('');

@@ -1,4 +1,4 @@
-/** The identity of a comparison row, apart from its graph, its conditions and its seed. */
+/** Defines `Combination`, which identifies a row of a comparison regardless of its graph, its conditions and its seed. */
 import { splitCamelCase } from '../../base/errors/index.ts';
 import type { SettingValues } from '../../model/setting-values.ts';
 import {
@@ -16,7 +16,7 @@ export interface Combination {
   readonly algorithm: string;
   /** Parameters as text: "factor=1.5 favor=inside". */
   readonly parameters: string;
-  /** What nodes do in an exchange. */
+  /** The settings that determine what nodes do in an exchange, such as the protocol and the fan-out. */
   readonly behavior: BehaviorTexts;
   /** All settings that apply to the runs, plus the version of the simulation rules. */
   readonly settings: SettingValues;
@@ -30,7 +30,10 @@ export interface Combination {
 const COMPARED = settingsWhere(({ role }) => role === 'compared');
 const OTHERS = settingsWhere(({ role }) => role === 'other').map(([name]) => name);
 
-/** Returns a key that is equal for rows that differ at most in their graph, their conditions and their seed. */
+/**
+ * Returns a grouping key. Two rows get the same key if they differ in nothing but their graph, their conditions or
+ * their seed.
+ */
 export function combinationKey(row: Combination): string {
   if (row.name !== undefined) return row.name;
   return JSON.stringify([row.algorithm, row.parameters, row.behavior, otherSettings(row)]);
@@ -44,7 +47,7 @@ export function subjectOf(
   return subject === 'algorithm' ? row.algorithm : row.behavior.protocol;
 }
 
-/** Returns the settings that are neither conditions nor behavior, such as `communities`, by readable name. */
+/** Returns the settings with the role `other`, such as `communities`, as pairs of readable name and value. */
 function otherSettings({ settings }: Combination): [name: string, value: string][] {
   return OTHERS.flatMap((name): [string, string][] => {
     const value = settings[splitCamelCase(name, '_')];
@@ -52,7 +55,7 @@ function otherSettings({ settings }: Combination): [name: string, value: string]
   });
 }
 
-/** Returns the compared settings of a spec, with defaults filled in. */
+/** Returns the settings with the role `compared`, such as the protocol, with defaults filled in. */
 export function behaviorTexts(spec: Partial<SimulationSpec>): BehaviorTexts {
   const shown = COMPARED.filter(
     ([name, setting]) => appliesIn(setting, 'rounds') || spec[name] !== undefined,
@@ -62,12 +65,15 @@ export function behaviorTexts(spec: Partial<SimulationSpec>): BehaviorTexts {
   );
 }
 
-/** The default values of the compared settings, which define the plain exchange. */
+/**
+ * The default values of the settings with the role `compared`. An exchange with these values is called the plain
+ * exchange.
+ */
 export const PLAIN_TEXTS = behaviorTexts({});
 
 /**
- * Checks whether all compared settings have their defaults (the plain exchange). The number of messages then follows
- * from the number of rounds.
+ * Checks whether all behavior settings have their default values, which is called the plain exchange. In that case, the
+ * number of messages follows from the number of rounds.
  */
 export function isPlain(behavior: BehaviorTexts): boolean {
   return Object.entries(PLAIN_TEXTS).every(

@@ -29,15 +29,18 @@ export interface ComparedRow extends RunsSummary, Omit<Sample, 'runs' | 'conditi
   readonly rounds: readonly (number | null)[];
   /** Sample standard deviation of the rounds (divisor n - 1). Null if a run did not converge or there is only one run. */
   readonly deviation: number | null;
-  /** Null if a run did not converge, if there are fewer than 5 runs, or if no other row can be ranked. */
+  /**
+   * The range of possible ranks. Null if a run did not converge, if there are fewer than 5 runs, or if no other row can
+   * be ranked.
+   */
   readonly ranks: Ranks | null;
   readonly isBaseline: boolean;
   /**
-   * The comparison with the baseline. Null for the baseline itself, if there is no baseline, or if a run did not
+   * The comparison with the baseline. Null if this row is the baseline, if there is no baseline, or if a run did not
    * converge.
    */
   readonly contrast: Contrast | null;
-  /** Why the row has no rank and no contrast. Absent if the runs support both. */
+  /** Why the row is neither ranked nor compared with the baseline. Absent if there is no such problem. */
   readonly objection?: Objection;
   /**
    * Whether items were published faster than an uplink could send them, so that delivery times depend on the number of
@@ -49,20 +52,23 @@ export interface ComparedRow extends RunsSummary, Omit<Sample, 'runs' | 'conditi
 /** One table: all results on one graph under the same conditions. */
 export interface ComparedGraph {
   readonly conditions: Conditions;
-  /** The outcome that the rows are ranked by, unless nodes can lose interest. */
+  /**
+   * The outcome that the rows are ranked by. If nodes can lose interest in a rumor, rows are ordered by their reach
+   * instead.
+   */
   readonly rankedBy: OutcomeName;
   /** The ranked outcome and the other relevant outcomes. Set only if a row has a membership protocol. */
   readonly main?: MainOutcomes;
   /** Ordered from best to worst mean of the compared outcome. Rows without a mean or with an objection come last. */
   readonly rows: readonly ComparedRow[];
   /**
-   * The indices in `rows` of the 95 % confidence set for the best row. When ranking by rounds, these are the fastest
-   * rows.
+   * The indices in `rows` of the rows that no other row beats significantly. They form a 95 % confidence set for the
+   * best row, which is the fastest row when ranking by rounds.
    */
   readonly fastest: readonly number[];
   /** Like `fastest`, but only among rows whose nodes need no knowledge of the graph. */
   readonly fastestKnowingNothing: readonly number[];
-  /** The number of comparisons per row, for which p-values, intervals and ranks are adjusted. */
+  /** The number of comparisons per row, used in the Bonferroni correction of p-values, intervals and ranks. */
   readonly comparisons: number;
   /**
    * The number of runs per row needed to detect a 5 % difference among the fastest rows. Null if only one row is
@@ -71,10 +77,13 @@ export interface ComparedGraph {
   readonly runsForDifference: number | null;
 }
 
-/** The relative difference for `runsForDifference`. */
+/** The relative difference between two rows that `runsForDifference` runs should be able to detect. */
 const NOTABLE_DIFFERENCE = 0.05;
 
-/** Builds the table for a group: its members with their contrasts, ranked by pairwise tests. */
+/**
+ * Builds the table for a group of samples. Each row is compared with the baseline, and rows are ranked by pairwise
+ * tests.
+ */
 export function compareOnGraph(group: SampleGroup): ComparedGraph {
   const { conditions, outcome, main, members, isComparable, comparisons } = group;
   const tested = members.filter(

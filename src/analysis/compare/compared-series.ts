@@ -11,29 +11,35 @@ import type { GroupMember, SampleGroup } from './groups.ts';
 import { kindOf } from './kinds/index.ts';
 import type { Sample } from './samples.ts';
 
-/** The results of one algorithm and its parameters over several graphs, which are treated as a sample of similar graphs. */
+/**
+ * The results of one algorithm and its parameters across several graphs. The graphs are treated as a random sample from
+ * a population of similar graphs.
+ */
 export interface SeriesRow extends Combination, Pick<Sample, 'knows'> {
-  /** Null with fewer than 5 graphs. */
+  /** The range of possible ranks. Null if there are fewer than 5 graphs. */
   readonly ranks: Ranks | null;
   readonly isBaseline: boolean;
   /** The geometric mean of the per-graph ratios to the baseline. Above 1, this row is better than the baseline. */
   readonly ratio: number;
-  /** Student's t interval over the log ratios, adjusted for all rows; null with fewer than 5 graphs. */
+  /**
+   * The 95 % confidence interval of `ratio` (Student's t on the log ratios), corrected for multiple comparisons. Null
+   * if there are fewer than 5 graphs.
+   */
   readonly interval: Interval | null;
   readonly probability: number | null;
   /** The ratio on each graph of the series. */
   readonly ratios: readonly number[];
   /** The mean rounds, or the mean time, on each graph of the series, with their 95 % confidence intervals. */
   readonly means: readonly { readonly value: number | null; readonly interval: Interval | null }[];
-  /** The lowest and the highest ratio on one graph. */
+  /** The lowest and the highest of the per-graph ratios. */
   readonly range: Interval;
   /** Whether the ratios differ significantly between graphs, at `DIFFERENCE_LEVEL`. Null if this cannot be tested. */
   readonly isHeterogeneous: boolean | null;
 }
 
 /**
- * A comparison over all graphs with the same conditions. Each graph contributes one log ratio of means, so graphs are
- * the sampling unit.
+ * A comparison across all graphs that were simulated under the same conditions. Each graph counts as one observation:
+ * the logarithm of the ratio of means on that graph.
  */
 export interface ComparedSeries {
   /** Indices of the graphs in the comparison. */
@@ -115,7 +121,7 @@ export function groupIntoSeries(groups: readonly SampleGroup[]): number[][] {
   ];
 }
 
-/** Returns the number of comparisons for which the results of a series are adjusted. */
+/** Returns the number of comparisons in a series of graphs, for use in the Bonferroni correction. */
 export function comparisonsOver(groups: readonly SampleGroup[]): number {
   return new Set(groups.flatMap(({ members }) => members.map(keyOf))).size - 1;
 }
@@ -125,8 +131,8 @@ function isBaselineMember({ sample, baseline }: GroupMember): boolean {
 }
 
 /**
- * Returns one member per combination. Prefers a baseline, and then the lowest seed, because picking the best result
- * would bias the comparison.
+ * Returns one member for each combination. If a combination ran several times, picks the baseline member, or else the
+ * member with the lowest seed. Picking the best result instead would bias the comparison.
  */
 function onePerCombination({ members }: SampleGroup): GroupMember[] {
   const order = (a: GroupMember, b: GroupMember) =>

@@ -15,29 +15,32 @@ import { findObjection } from './support/support.ts';
 import type { Disputed } from './support/texts.ts';
 import { computeTrend, isExplicitQuestion, type Question, type Trend } from './trend/trend.ts';
 
-/** The maximum of samples² × runs for one graph. A comparison of this size takes a few seconds. */
+/**
+ * Limits the work of a comparison on one graph, measured as (number of samples)² × (runs per sample). A comparison at
+ * this limit takes a few seconds.
+ */
 const MAX_COMPARISON_WORK = 1e9;
 
 /** A comparison of algorithms, with all the statistics that texts, figures and reports show. Plain JSON. */
 export interface Comparison {
   /**
-   * The name of the algorithm that the others are compared with, followed by its behavior if that varies between rows:
-   * "default (push)".
+   * The name of the algorithm that the others are compared with. If rows differ in settings such as the protocol, the
+   * baseline's values follow in parentheses: "default (push)".
    */
   readonly baseline: string;
   /** One table for each graph and each set of conditions, in the order given. */
   readonly graphs: readonly ComparedGraph[];
-  /** One table for each set of conditions that several graphs share. */
+  /** One table across graphs for each set of conditions under which several graphs were simulated. */
   readonly series: readonly ComparedSeries[];
   /** The effects of faults on the algorithms that also ran without faults. Absent if there are none. */
   readonly slowdowns?: readonly Slowdown[];
   /** The cheapest combination that meets the requirements. Absent if no choice was requested. */
   readonly choice?: Choice;
-  /** The outcome as a function of a variable. Absent if the choice or the ranking by rounds answers the question. */
+  /** The outcome as a function of a variable. Absent if `choice` or the ranking already answers the user's question. */
   readonly trend?: Trend;
   /**
-   * Whether to show the ranking (by rounds or by mean time), which consists of the tables of `graphs` and `series` and
-   * their sentences.
+   * Whether to show the ranking by rounds or by mean time. The ranking consists of the tables in `graphs` and `series`,
+   * and the conclusions about them.
    */
   readonly isRanked: boolean;
   /**
@@ -45,7 +48,10 @@ export interface Comparison {
    * the round-based runs.
    */
   readonly inTime?: Comparison;
-  /** If the samples mix round-based and timed runs and only one kind could be compared: why the other kind was excluded. */
+  /**
+   * A sentence that says why the round-based runs or the timed runs were excluded. Set only if the samples have both
+   * kinds of run and only one kind could be compared.
+   */
   readonly leftOut?: string;
   /** A sentence that says how many live runs were excluded because they were late. Absent if none were. */
   readonly late?: string;
@@ -69,9 +75,10 @@ export interface ComparisonRequest
 
 /**
  * Compares samples. Only samples with the same graph and the same conditions are compared with each other, and
- * round-based runs are never compared with timed runs. Late runs are excluded.
+ * round-based runs are never compared with timed runs. Late live runs are excluded.
  *
- * @param by the options; the baseline defaults to the algorithm `default`, or else to the first algorithm
+ * @param by the options. The baseline defaults to the algorithm `default` if present, and otherwise to the first
+ * algorithm.
  * @throws GossipError `input` if there are no samples, no samples of the baseline, or too many samples, or if the
  * samples cannot answer the question
  */
@@ -139,8 +146,8 @@ function compareWithoutLateRuns(given: readonly Sample[], by: ComparisonRequest)
   const choice = computeChoice(samples, by);
   const trend =
     choice && (by.by ?? by.panels) === undefined ? null : computeTrend(samples, by, control);
-  // If everything fits in one ranking and the user asked nothing else, that ranking is the answer. The findings of a
-  // trend might seem to contradict it.
+  // If there is only one ranking table and the user asked no specific question, that table is the answer. Omit the
+  // trend's findings then, because they might seem to contradict the table.
   const isAnswered = ranking.graphs.length === 1 && !choice && !isExplicitQuestion(by);
   return {
     ...ranking,
@@ -150,7 +157,7 @@ function compareWithoutLateRuns(given: readonly Sample[], by: ComparisonRequest)
   };
 }
 
-/** Like `compare`, for callers that show only the ranking, regardless of which variables vary. */
+/** Like `compare`, but computes only the ranking. It never adds a trend or a choice, even if a numeric setting varies. */
 export function compareByRounds(
   samples: readonly Sample[],
   by: Pick<ComparisonRequest, 'baseline' | 'preferred'>,
@@ -158,7 +165,7 @@ export function compareByRounds(
   return leavingOutLate(samples, (onTime) => ({ ...rank(onTime, by).ranking, isRanked: true }));
 }
 
-/** Returns the ranking and its first baseline sample. */
+/** Ranks the samples. Also returns the first sample that serves as a baseline, as `control`. */
 function rank(samples: readonly Sample[], by: ComparisonRequest) {
   if (samples.length === 0) throw inputError('there are no finished runs to compare');
   const outcome = by.rankedBy;

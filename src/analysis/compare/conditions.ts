@@ -6,7 +6,7 @@ import type { Connection } from '../../simulation/plan/graphs/connection.ts';
  * compared.
  */
 export interface Conditions {
-  /** The graph's name; for a network, its size: "200 nodes". */
+  /** The graph's name. If `isNetwork` is set, this is the node count instead, such as "200 nodes". */
   readonly graph: string;
   /** A hash of all graph data that results depend on, except edge attributes. Null if unknown. */
   readonly sha256: string | null;
@@ -19,17 +19,20 @@ export interface Conditions {
   /** Absent for round-based runs. */
   readonly isTimed?: true;
   /**
-   * Whether these are timed runs that specify only a node count, so that each protocol uses the graph that suits it.
-   * The node count then replaces the hash in `sha256`, which makes such runs comparable with each other.
+   * Set for timed runs that specify only a node count, so that each protocol uses the graph that suits it. `sha256`
+   * then holds the node count instead of a hash, so that such runs are comparable across protocols.
    */
   readonly isNetwork?: true;
   /** The condition values, keyed by readable name: schedule, aggregate, start and so on. Empty if unknown. */
   readonly fields: Readonly<Record<string, string>>;
-  /** The population that intervals apply to: "further runs on the same graph with the same start values". */
+  /**
+   * The population that confidence intervals generalize to, such as "further runs on the same graph with the same start
+   * values".
+   */
   readonly furtherRuns: string;
 }
 
-/** Returns a key that is equal for runs that can be compared. */
+/** Returns a grouping key. Runs are comparable if their conditions have the same key. */
 export function conditionsKey({ graph, sha256, fields }: Conditions): string {
   return JSON.stringify([sha256 ?? `name ${graph}`, fields]);
 }
@@ -41,8 +44,8 @@ export interface EndFields {
 }
 
 /**
- * Returns whether runs end or continue once nodes are permanently cut off. Returns null if no crash can cut nodes off
- * permanently.
+ * Infers what runs do once crashes have made some nodes permanently unreachable: they either end or go on. Returns null
+ * if the faults include no permanent crash that could cause this.
  */
 export function inferCutOffRule({ faults = '', end = '' }: EndFields): 'end' | 'go on' | null {
   if (end.includes(', or until')) return 'end';

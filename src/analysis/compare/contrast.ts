@@ -16,7 +16,10 @@ import { isLive } from './late-runs.ts';
 import type { ComparedRun, Sample } from './samples.ts';
 import { outcomeIn } from './statistic.ts';
 
-/** The difference in an outcome between two samples. P-value and interval are adjusted for all comparisons of the table. */
+/**
+ * The comparison of an outcome between a sample and the baseline. The p-value and the interval are corrected for
+ * multiple comparisons within the table.
+ */
 export interface Contrast {
   /**
    * The baseline's mean divided by this sample's mean, or the inverse if higher values are better. Above 1, this sample
@@ -25,13 +28,16 @@ export interface Contrast {
   readonly ratio: number;
   /** 95 % confidence interval of the ratio. It contains 1 if and only if the p-value is at least 0.05. */
   readonly interval: Interval | null;
-  /** P-value of the difference of means, times the number of comparisons (Bonferroni), at most 1. */
+  /**
+   * The p-value for the difference between the means, with the Bonferroni correction: it is multiplied by the number of
+   * comparisons and capped at 1.
+   */
   readonly probability: number | null;
   /** Probability that a run of this sample is better than a run of the baseline; ties count half. */
   readonly superiority: number;
   /**
-   * The number of run pairs with the same random draws. Null if there are fewer than 5 pairs; Welch's t-test then
-   * compares the samples.
+   * The number of pairs of runs that use the same random draws. Null if there are fewer than 5 such pairs, in which
+   * case Welch's t-test replaces the paired test.
    */
   readonly pairs: number | null;
   /** The means that the ratio, interval and p-value are computed from; null with fewer than 5 runs. */
@@ -111,7 +117,8 @@ export function haveSameDraws(sample: Sample, other: Sample): boolean {
  */
 function pairRuns(sample: Sample, other: Sample): TwoRunLists | null {
   if (!haveSameDraws(sample, other)) return null;
-  // Fast path for the common case: avoids the map lookup, which is slow with many runs.
+  // Fast path for the common case that both samples have the same run numbers. It avoids the map below, which is slow
+  // with many runs.
   const isAligned =
     sample.runs.length === other.runs.length &&
     sample.runs.every(({ run }, i) => run === other.runs[i].run);
@@ -124,7 +131,7 @@ function pairRuns(sample: Sample, other: Sample): TwoRunLists | null {
     : [paired, paired.map(({ run }) => others.get(run)!)];
 }
 
-/** Runs that agree in these fields almost certainly had the same exchanges. */
+/** Two runs with equal values in all these fields almost certainly consisted of the same exchanges. */
 const FINGERPRINT = [
   'num_rounds',
   'value',
@@ -150,10 +157,11 @@ export function isSameRun(run: ComparedRun, other: ComparedRun, outcome?: RunOut
 }
 
 /**
- * Returns the confidence interval of a ratio of means, and the p-value for the hypothesis that the ratio is 1. Both are
- * adjusted for the number of comparisons (Bonferroni), so in 95 % of studies, all intervals contain their true ratios.
- * An interval contains 1 if and only if its p-value is at least 0.05. Returns null if the runs do not vary, or vary too
- * much for an interval.
+ * Returns the confidence interval of a ratio of means, and the p-value for the hypothesis that the ratio is 1. Returns
+ * null if the runs do not vary, or vary too much for an interval.
+ *
+ * Both are corrected for multiple comparisons (Bonferroni), so all intervals together cover their true ratios with 95 %
+ * confidence. An interval contains 1 if and only if its p-value is at least 0.05.
  */
 function testRatio(
   means: TwoMeans,
@@ -166,8 +174,8 @@ function testRatio(
 }
 
 /**
- * Returns the p-value for the hypothesis of equal means. If the variance is zero, all runs differ in the same
- * direction, so the sign test applies.
+ * Returns the p-value for the hypothesis of equal means. If the variance is zero, a t-test is impossible. All runs then
+ * differ in the same direction, so the sign test is used instead.
  */
 export function differenceProbability(means: TwoMeans): number {
   if (means.numerator === means.denominator) return 1;
@@ -184,14 +192,18 @@ interface RatioOverGraphs {
   /** Geometric mean of the ratios. */
   readonly ratio: number;
   /**
-   * Student's t interval over the logarithms, one per graph; null with fewer than 5 graphs or if all ratios are equal.
+   * The confidence interval of `ratio` (Student's t on the per-graph log ratios). Null if there are fewer than 5 graphs
+   * or if all ratios are equal.
    */
   readonly interval: Interval | null;
   /** The p-value for the hypothesis that the ratio is 1, from the same test as the interval. */
   readonly probability: number | null;
 }
 
-/** Returns the mean ratio over graphs, with interval and p-value adjusted for the number of comparisons. */
+/**
+ * Returns the geometric mean of the per-graph ratios. Its interval and p-value are corrected for multiple comparisons
+ * (Bonferroni).
+ */
 export function ratioOverGraphs(ratios: readonly number[], comparisons: number): RatioOverGraphs {
   const logs = ratios.map(Math.log);
   const ratio = Math.exp(mean(logs));
@@ -206,7 +218,7 @@ export function ratioOverGraphs(ratios: readonly number[], comparisons: number):
   };
 }
 
-/** The 95 % confidence set of a true rank; 1 is the best. */
+/** The range of ranks that contains a row's true rank with 95 % confidence. Rank 1 is the best. */
 export interface Ranks {
   readonly first: number;
   readonly last: number;

@@ -18,10 +18,12 @@ import { pointsIn, type Trend } from './trend/trend.ts';
 type Cells = Readonly<Record<string, Cell>>;
 
 /**
- * Returns CSV with the candidates of a choice, the points of a requested trend, or else the rows of the ranking. Timed
- * rows follow round-based rows, and each row leaves the columns of the other kind empty.
+ * Formats a comparison as CSV. The rows are the candidates of a choice or the points of a requested trend, if there is
+ * one, and otherwise the rows of the ranking. Timed rows follow round-based rows. Columns that do not apply to a row
+ * are left empty.
  *
- * @param further additional tables to append in the same way, each starting with its header row
+ * @param further additional tables, each starting with its header row. Their rows are appended and their columns are
+ * merged by name.
  */
 export function formatComparisonCsv(
   comparison: Comparison | null,
@@ -130,7 +132,10 @@ function choiceRows({
   );
 }
 
-/** Merges the tables of all graphs into one. As in exported runs, every setting has a value. Unknown outcomes are empty. */
+/**
+ * Merges the tables of all graphs into one table. Setting columns are always filled, as in exported runs. The cells of
+ * unknown outcomes are left empty.
+ */
 function rankingTable({ graphs, baseline }: Comparison): Cell[][] {
   const all = graphs.flatMap((graph) => graph.rows.map((row) => ({ graph, row })));
   const resultCells = all.map(({ graph, row }) => buildResultCells(graph, row, baseline));
@@ -173,8 +178,9 @@ const ROUNDS_ONLY_COLUMNS =
   /^(mean_(rounds|low|high)|sd|median|must_know|busiest_node|t99|messages|residue|reached|traffic|t_last|interest)$/;
 
 /**
- * Returns all settings of a row, keyed by column name. Null represents an absent string. `taken` holds the names of the
- * other columns.
+ * Returns all settings of a row, keyed by column name. A text setting that the row does not have is null.
+ *
+ * @param taken the column names that are already in use for results
  */
 function buildSettingCells(
   { conditions }: ComparedGraph,

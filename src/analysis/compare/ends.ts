@@ -7,8 +7,8 @@ export const DEFAULT_END = 'until all nodes agree';
 export const RUMOR_END = 'until no node spreads the rumor';
 
 /**
- * Returns the distinct end rules, omitting any rule that another rule subsumes. The rule for runs with faults subsumes
- * the default rule, because without faults all nodes are up.
+ * Returns the distinct end rules, omitting any rule that is a special case of another. For example, "until all nodes
+ * agree" is a special case of "until all nodes that are up agree", because without faults all nodes are up.
  */
 function distinctEnds(ends: readonly string[]): string[] {
   const all = new Set(ends);
@@ -68,8 +68,8 @@ export function cutOffSentences(rows: readonly RunCounts[]): string[] {
 }
 
 /**
- * Explains why runs with crashes may have hit the round limit, if they come from an earlier version that did not end
- * cut-off runs.
+ * Returns a hint for runs with crashes that hit the round limit in an earlier version of Gossip. That version let runs
+ * continue even after nodes were permanently cut off.
  */
 export function limitHints(rows: readonly (RunCounts & EndFields)[]): string[] {
   if (!rows.some((row) => countStoppedAtLimit(row) > 0 && inferCutOffRule(row) === 'go on'))

@@ -29,7 +29,10 @@ import { isLowerBound } from './support/cut-short.ts';
 /** A value with its 95 % confidence interval. */
 export interface Mean {
   readonly value: number;
-  /** Null if there are too few runs. Also null if `allEqual` is true, unless the statistic is a share or a rate. */
+  /**
+   * Null if there are too few runs. Also null if all runs have the same value (`isAlike`), unless the statistic is a
+   * share or a rate.
+   */
   readonly interval: Interval | null;
   readonly runs: number;
   /** Whether there are several runs, and all have the same value. */
@@ -40,14 +43,14 @@ export interface Mean {
 export interface Estimate extends Omit<Mean, 'value'> {
   /** Null if the value is unknown or infinite, because runs ended too early or lack the outcome. */
   readonly value: number | null;
-  /** The number of runs that ended before the outcome was reached. */
+  /** The number of runs that ended before the outcome could be measured, for example without converging. */
   readonly unfinished: number;
   /**
-   * Set if some runs have no final value: the mean of all values that were measured, final or not. No conclusion is
-   * based on it.
+   * The mean of all values that were measured, including values from runs that ended too early. Set only if some runs
+   * lack a complete value. No conclusion is based on this mean.
    */
   readonly partial?: Mean & { readonly allRuns: number };
-  /** Whether runs ended too early for the outcome to have its final value. */
+  /** Whether the value is only a lower bound, because runs ended too early. */
   readonly isLowerBound?: true;
   /**
    * The mean share of (item, node) pairs that timed runs delivered. Set only if it is below 1 and the statistic is not
@@ -63,8 +66,8 @@ export interface Estimate extends Omit<Mean, 'value'> {
 
 /**
  * Estimates a statistic from all runs of the given experiments. Uses Student's t interval for a mean, an exact interval
- * for a share or a quantile, and a Poisson interval for a rate. With several graphs, the interval applies to further
- * runs on the same graphs.
+ * for a share or a quantile, and a Poisson interval for a rate. If the runs are on several graphs, the interval
+ * generalizes to further runs on those graphs, not to other graphs.
  */
 export function estimate(
   experiments: readonly Experiment[],
@@ -122,7 +125,7 @@ function estimateRate(experiments: readonly Experiment[], statistic: Statistic, 
     eventsIn(experiments, statistic),
     level,
   );
-  // With zero exposure, the upper bound is infinite, which JSON cannot represent.
+  // If no node-hours were observed, the upper bound is infinite, which JSON cannot represent.
   const interval = exposure > 0 ? { low, high } : null;
   return { value: rate, interval, events, nodeHours: exposure };
 }
@@ -151,7 +154,7 @@ export function detectedIn(experiments: readonly Experiment[]): number {
 }
 
 /**
- * Returns the mean of a share over all runs, or 1 if no run has it.
+ * Returns the mean of the outcome `name`, which must be a share, over all runs. Returns 1 if no run has that outcome.
  *
  * @param absent the value to use for a run without the outcome (default: skip the run)
  */
@@ -168,7 +171,10 @@ function meanShare(experiments: readonly Experiment[], name: OutcomeName, absent
   return count === 0 ? 1 : sum / count;
 }
 
-/** Returns the value that tables show for an estimate: the partial mean if there is one, and otherwise the final value. */
+/**
+ * Returns the value that tables show for an estimate: `estimate.partial` if it is set, and otherwise the estimate
+ * itself.
+ */
 export function measuredPart(estimate: Estimate | undefined): Pick<Estimate, keyof Mean> {
   return estimate?.partial ?? (estimate?.value == null ? EMPTY_MEAN : estimate);
 }
@@ -177,7 +183,7 @@ const EMPTY_MEAN = { value: null, interval: null, runs: 0, isAlike: false };
 
 /**
  * Formats an estimate as a cell: "5.40 (5.20 to 5.61)", "7.43 s (4 of 10 runs)" or "412 ±7 ms (97 % delivered)". The
- * cell's `value` is null unless the value is final in all runs.
+ * cell's `value` is null if any run ended too early to measure the outcome completely.
  *
  * @param unknown the text to show for a missing value
  */
@@ -202,7 +208,8 @@ export function estimateCell(estimate: Estimate, statistic: Statistic, unknown =
   const remarks = [
     isCensored && `${unfinished} of ${runs} ${reason}: ${shareRangeText(unfinished, runs)}`,
     share < 1 && `${partial!.runs} of ${partial!.allRuns} runs`,
-    // With one crash per run, the detected share equals the share of runs shown above, so omit it.
+    // With one crash per run, the share of detected crashes equals the share of runs in the previous remark, so do not
+    // repeat it.
     detected !== undefined &&
       Math.abs(detected - share) > 1e-9 &&
       `${percentText(detected)} detected`,

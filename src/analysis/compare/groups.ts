@@ -20,13 +20,16 @@ export interface SampleGroup {
   /** Set only if a member has a membership protocol. */
   readonly main?: MainOutcomes;
   /**
-   * Ordered from best to worst mean. Members without a mean follow, ordered by the share of their runs that have the
-   * outcome. Members with an objection come last.
+   * Ordered from best to worst mean. Next come the members without a mean, ordered by the share of their runs that have
+   * the outcome. Members with an objection come last.
    */
   readonly members: readonly GroupMember[];
-  /** Whether the outcome shows which member is better. False for rounds if runs can end before all nodes have the value. */
+  /**
+   * Whether the members can be ranked by the outcome. False if the outcome is rounds and runs can end before all nodes
+   * have the value.
+   */
   readonly isComparable: boolean;
-  /** The number of comparisons per member, for which p-values, intervals and ranks are adjusted. */
+  /** The number of comparisons per member, used in the Bonferroni correction of p-values, intervals and ranks. */
   readonly comparisons: number;
 }
 
@@ -37,15 +40,15 @@ export interface GroupMember {
   /** Mean of the compared outcome; null if a run lacks it. */
   readonly mean: number | null;
   /**
-   * The sample that this member is compared with, which can be its own sample. Null if the group has no runs of the
-   * baseline.
+   * The baseline sample that this member is compared with. For the baseline's own member, this is `sample` itself. Null
+   * if the group has no runs of the baseline.
    */
   readonly baseline: Sample | null;
   /** Why this member's value is not comparable with the other members' values. Null if it is comparable. */
   readonly objection: Objection | null;
   /**
-   * Null if there is no baseline, if the group is not comparable, or if the member or its baseline has an objection or
-   * a run without the outcome.
+   * The comparison with the baseline. Null if there is no baseline or the group is not comparable. Also null if the
+   * member or the baseline has an objection, or has a run that lacks the outcome.
    */
   readonly contrast: Contrast | null;
 }
@@ -53,15 +56,15 @@ export interface GroupMember {
 /** The outcome and the baseline to use in a comparison. */
 export interface ComparedBy {
   /**
-   * Defaults to rounds or, for timed runs, to the outcome that `mainOutcomes` selects for the samples with the same
-   * conditions.
+   * The outcome to compare. The default is rounds for round-based runs. For timed runs, `mainOutcomes` selects the
+   * default separately for each set of conditions.
    */
   readonly outcome?: RunOutcome;
   /** The algorithm that the others are compared with. For timed runs, this can also be a protocol. */
   readonly baseline: string;
   /**
-   * The sample of the baseline algorithm to use in its group (default: the first sample with the plain exchange, or
-   * else the first sample).
+   * Selects the baseline if a group has several samples of the baseline algorithm. The default is the first sample with
+   * the default exchange settings, or else the first sample.
    */
   readonly preferred?: Sample;
 }
@@ -136,8 +139,8 @@ function createGroup(samples: readonly Sample[], by: ComparedBy, main?: MainOutc
 }
 
 /**
- * Returns the samples that can serve as the baseline: those with the baseline algorithm and one common behavior. For
- * each seed, the first such sample is used.
+ * Returns the samples that can serve as the baseline. They all have the baseline algorithm and the same behavior
+ * settings. A member is compared with the first of them that has the member's seed, if there is one.
  */
 function findBaselineSamples(
   samples: readonly Sample[],

@@ -1,6 +1,9 @@
 /** Formats results as the JSON that commands print. */
 
-/** The fields that answers are built from. They are not part of the public output, so they can change. */
+/**
+ * Fields that are used only to build answers. They are omitted from the JSON output, so they can change without
+ * breaking users.
+ */
 const INTERNAL = new Set(['estimates', 'sample', 'summary']);
 
 /** Formats a comparison, or the rows of `gossip run`, as indented JSON with only the public fields. */

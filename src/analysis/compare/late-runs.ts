@@ -4,8 +4,8 @@ import type { Sample } from './samples.ts';
 import type { Experiment } from './support/claim.ts';
 
 /**
- * Returns the name of a live sample's measurement. It distinguishes the sample's runs from those of other commands,
- * which may have used different hosts.
+ * Returns the name of the measurement that a live sample belongs to. A measurement is the set of live runs of one
+ * command. Different measurements may have used different hosts.
  */
 export function measurementOf({ settings }: Pick<Sample, 'settings'>): string {
   return String(settings.measurement ?? 'unnamed');
@@ -24,15 +24,15 @@ export function withoutLate(sample: Sample): Sample[] {
   return runs.length === 0 ? [] : [{ ...sample, runs, lateRuns }];
 }
 
-/** Returns "2 of 5 runs were late". */
+/** Says how many runs were late, such as "2 of 5 runs were late". */
 export function lateText(late: number, runs: number): string {
   if (late === runs && runs <= 2) return runs === 1 ? 'The run was late' : 'Both runs were late';
   return `${late === runs ? 'All' : `${late} of`} ${runs} runs ${late === 1 ? 'was' : 'were'} late`;
 }
 
 /**
- * Calls `compare` on the samples without their late runs, and adds a sentence about the excluded runs to the result or
- * the error.
+ * Calls `compare` on the samples without their late runs. If any runs were excluded, a sentence that says so is added
+ * to the result, or to the error that `compare` throws.
  *
  * @throws GossipError `input` if all runs were late
  */

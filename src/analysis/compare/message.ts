@@ -32,8 +32,8 @@ export type { DescribedSample, Sample };
  * by the server, and by exported pages, which have no server.
  *
  * @param samples at least one sample
- * @param requestedBaseline the 1-based position of the baseline sample, or 0 to use the algorithm `default`, or else the first
- * sample
+ * @param requestedBaseline the 1-based position of the baseline sample. 0 selects the sample of the algorithm
+ * `default`, or the first sample if there is none.
  * @returns the fields of the response that depend on the comparison, and the comparison itself
  */
 export function comparisonMessage(samples: readonly Sample[], requestedBaseline: number) {
@@ -80,7 +80,8 @@ export function comparisonMessage(samples: readonly Sample[], requestedBaseline:
     };
   });
   const answer = createComparisonAnswer(comparison);
-  // The web UI shows neither the tables over several graphs nor the detail columns.
+  // The web UI shows neither the tables that summarize several graphs nor the detail columns (priority 4), so drop
+  // both.
   const tables = answer.tables
     .slice(comparison.series.length)
     .map((table) => selectColumns(table, ({ priority }) => priority <= 3));
@@ -161,7 +162,7 @@ function answerMessage(answer: Answer, tables: readonly Table[]) {
   };
 }
 
-/** Replaces lone surrogates, which names may contain but UTF-8 messages may not. */
+/** Replaces lone UTF-16 surrogates. Names may contain them, but they cannot be encoded in a UTF-8 message. */
 const wellFormed = (text: string) => text.toWellFormed();
 
 function speedUpMessage({

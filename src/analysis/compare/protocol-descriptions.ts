@@ -1,6 +1,6 @@
 /**
- * Applies the self-descriptions of timed protocols (methods, caveats and features) to the rows in which those protocols
- * ran.
+ * Each timed protocol can describe itself with method texts, caveats and features. This module selects the parts of
+ * those descriptions that apply to given rows.
  */
 import { parseAmount } from '../../base/schema/units.ts';
 import type { Caveat, ConditionalText } from '../../model/protocols/description.ts';
@@ -36,7 +36,7 @@ function holds(row: DescribedRow, { when = {} }: ConditionalText): boolean {
   });
 }
 
-/** Returns the methods sentences of the protocols in these rows, without duplicates. */
+/** Returns the sentences that the protocols of these rows declare for a report's methods section, without duplicates. */
 export function methodSentences(rows: readonly DescribedRow[]): string[] {
   const all = rows.flatMap((row) => row.timedKind?.description?.methods ?? []);
   const textOf = (method: string | ConditionalText) =>
@@ -98,8 +98,8 @@ export function absenceCaveats(rows: readonly DescribedRow[], outcome: string): 
 }
 
 /**
- * Maps each full-view outcome that only some protocols have to the description field that declares the required
- * feature.
+ * Some outcomes exist only if a full-view membership protocol has a certain feature. Maps each such outcome to the
+ * field of the protocol's description that declares the feature.
  */
 const FEATURES: ReadonlyMap<string, 'probes' | 'suspects'> = new Map([
   ['false_suspicions', 'probes'],
@@ -114,8 +114,8 @@ interface ObservedRun {
 }
 
 /**
- * Adds the features observed in runs to a protocol's description. For example, a protocol with failed probes evidently
- * probes, regardless of what it declares.
+ * Adds the features observed in runs to a protocol's description. For example, if runs recorded failed probes, the
+ * protocol must send probes, regardless of what it declares.
  */
 export function withObserved(kind: TimedKind, runs: readonly ObservedRun[]): TimedKind {
   if (kind.views !== 'full') return kind;
@@ -128,8 +128,9 @@ export function withObserved(kind: TimedKind, runs: readonly ObservedRun[]): Tim
 }
 
 /**
- * Checks whether a full-view outcome is meaningful for a row's protocol. Without probes, there are no false suspicions.
- * Without a suspect state, the time of the first suspicion equals the time of the first death.
+ * Checks whether an outcome is meaningful for a row's protocol. This can be false only for membership protocols with
+ * full views. A protocol without probes has no false suspicions. In a protocol without a suspect state, the time of the
+ * first suspicion is just the time of the first death.
  */
 export function isMeaningful(
   { timedKind }: Pick<DescribedRow, 'timedKind'>,

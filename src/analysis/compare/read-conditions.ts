@@ -26,8 +26,8 @@ interface ConditionsInput extends Pick<Manifest, 'spec' | 'schedule' | 'seed'> {
 export function readConditions(manifest: Manifest, index: number): Conditions {
   const graph = manifest.graphs[index];
   const start = startOn(manifest, index);
-  // Use the hash without edge weights. Weights affect only the algorithms that read them, so those algorithms stay
-  // comparable with all others on the graph.
+  // Use the graph hash that ignores edge weights. Weights affect only the algorithms that read them. Ignoring weights
+  // here keeps those algorithms comparable with all other algorithms on the same graph.
   const sha256 = ('unweightedSha256' in graph && graph.unweightedSha256) || graph.sha256;
   if (isTimed(manifest.spec)) return readTimedConditions(manifest, { ...graph, sha256 });
   const rules = { rules: rulesOf(manifest), isCutOffEnded: endsCutOff(manifest) };
@@ -35,8 +35,8 @@ export function readConditions(manifest: Manifest, index: number): Conditions {
 }
 
 /**
- * The conditions that exchange and broadcast protocols have in common. Other conditions must not split the two kinds
- * into separate tables.
+ * The conditions that apply to both exchange protocols and broadcast protocols. A condition that applies to only one
+ * kind is excluded, because it would put the two kinds in separate tables.
  */
 const TIMED_CONDITIONS = settingsWhere(
   (setting) =>
@@ -57,7 +57,7 @@ function readTimedConditions(manifest: Manifest, graph: ConditionsInput['graph']
     isTimed: true,
     fields: {
       ...formatSettings(spec, TIMED_CONDITIONS),
-      // A different measurement may have used different hosts.
+      // Live runs from different commands (measurements) may have used different hosts, so they are not comparable.
       ...(spec.measurement !== undefined && { measurement: spec.measurement }),
       ...(faults !== undefined && { faults: describeFields(faults) }),
       ...(aggregate === 'mean' && { aggregate, tolerance: String(tolerance) }),
@@ -87,7 +87,7 @@ export function unknownConditions(graph: string): Conditions {
   };
 }
 
-/** The conditions that `read` formats specially, because their meaning depends on other settings. */
+/** The conditions that `readRoundConditions` formats individually, because their meaning depends on other settings. */
 const SPECIALLY_FORMATTED: readonly SettingName[] = [
   ...(['schedule', 'aggregate', 'clock', 'tolerance', 'faults', 'until'] as const),
   ...(['randomInitialization', 'start', 'source', 'sources', 'redraw'] as const),

@@ -37,8 +37,8 @@ export interface Sample extends Combination {
   /** The Gossip version that produced the runs. Null if unknown. */
   readonly version: string | null;
   /**
-   * The first revision of the simulation rules that corrected something these runs recorded. Absent if the runs are
-   * current.
+   * Set if these runs are outdated: the first later revision of the simulation rules that corrected a result that they
+   * recorded.
    */
   readonly correctedIn?: number;
   /** The planned number of runs. Null if unknown. */

@@ -1,4 +1,4 @@
-/** Tests whether a statistic differs between samples, and computes the ratio. */
+/** Tests whether a statistic differs between two lists of samples, and computes the ratio of its two values. */
 import {
   type Interval,
   MIN_VALUES_FOR_INTERVAL,
@@ -18,8 +18,8 @@ import { type Statistic, valuesIn } from './statistic.ts';
 export interface Ratio {
   readonly ratio: number;
   /**
-   * 95 % confidence interval (Fieller), adjusted for the number of ratios computed together. Null unless this is a
-   * ratio of means and the runs vary.
+   * The 95 % confidence interval (Fieller's method), corrected for multiple comparisons. Null if the statistic is not a
+   * mean, or if the runs do not vary.
    */
   readonly interval: Interval | null;
   /** The means that the interval is computed from. */
@@ -116,7 +116,8 @@ export function differs(
 export function minRunsForTest({ kind, probability }: Statistic, level: number): number {
   if (kind === 'mean') return MIN_VALUES_FOR_INTERVAL;
   if (kind === 'rate') return 1;
-  // There must be enough runs for both intervals to be bounded and narrow enough not to overlap.
+  // These statistics differ only if their confidence intervals do not overlap. Return the number of runs at which both
+  // intervals can be finite and narrow enough for that.
   const likelier = Math.max(probability ?? 0.5, 1 - (probability ?? 0.5));
   return Math.ceil(Math.log(level / 2) / Math.log(likelier));
 }

@@ -8,19 +8,22 @@ import { defaultStatistic } from './statistic.ts';
 import { findObjection } from './support/support.ts';
 
 /**
- * The effect of simulated faults on an algorithm. `ratio` is how many times worse the outcome is with the faults than
- * without them.
+ * The effect of simulated faults on an algorithm. `ratio` is the factor by which the faults worsen the outcome; for
+ * example, 2 means twice as many rounds.
  */
 export interface Slowdown
   extends Combination,
     Pick<Sample, 'seed' | 'folder'>,
     Pick<Contrast, 'ratio' | 'interval'> {
-  /** The index of the table without faults. */
+  /** The index of the comparison table that holds the same algorithm's runs without faults. */
   readonly graph: number;
   readonly faults: string;
 }
 
-/** The default end rules. They are equivalent if the value reaches all nodes. */
+/**
+ * The default end rules, with and without faults. They all end a run at the same point, provided that the value reaches
+ * all nodes.
+ */
 const DEFAULT_ENDS = [
   undefined,
   describeEnd({}),
@@ -29,11 +32,11 @@ const DEFAULT_ENDS = [
 ];
 
 /**
- * Compares samples that differ only in whether they have faults. Intervals are adjusted for the number of these
- * comparisons. A sample is skipped unless all its runs deliver the final value to all nodes, because a run that loses
- * the value ends early.
+ * Compares samples that differ only in whether they have faults. Intervals are corrected for multiple comparisons. A
+ * sample is skipped unless all its runs deliver the final value to all nodes, because a run that loses the value ends
+ * early and would look fast.
  *
- * @param tables the samples by table, in the order given
+ * @param tables the samples of each comparison table, in table order
  */
 export function findSlowdowns(
   tables: readonly (readonly Sample[])[],

@@ -6,16 +6,19 @@ import type { SimulationSpec } from '../../simulation/plan/index.ts';
 export interface StartTexts {
   /** For example "random" or "source", or "random each run" if each run draws new values. */
   readonly start: string;
-  /** The population that intervals apply to: "further runs on the same graph with the same start values". */
+  /**
+   * The population that confidence intervals generalize to, such as "further runs on the same graph with the same start
+   * values".
+   */
   readonly furtherRuns: string;
 }
 
 const RUNS = 'further runs on the same graph';
 
 /**
- * Describes how runs start. `redraw: run` only affects random starts, not a named source.
+ * Describes how runs start. `redraw: run` has an effect only if the start values or sources are drawn at random.
  *
- * @param named the node ids of the sources as given in the spec, if there are several
+ * @param named if the spec names several source nodes, their ids as written in the spec
  */
 export function describeStart(
   start: Start,

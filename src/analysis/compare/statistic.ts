@@ -52,7 +52,10 @@ export interface Statistic {
   readonly caveats?: readonly string[];
 }
 
-/** An outcome that is stored in the rows of runs, or derived from them. */
+/**
+ * The definition of an outcome and the way to read it. The value is either stored in a run's row or derived from that
+ * row.
+ */
 interface Source extends Omit<OutcomeDeclaration, 'type'> {
   /** Whether each run's value is 1 or 0, so that the mean is a share of runs. */
   readonly isShare?: true;
@@ -84,7 +87,7 @@ export function statisticName({ name }: Pick<RunOutcome, 'name'>): string {
 const namedSources = (outcomes: readonly RunOutcome[]) =>
   outcomes.map((outcome): [string, Source] => [statisticName(outcome), createSource(outcome)]);
 
-/** From this node count on, the share of a single node rounds to 0 in stored rows. */
+/** On graphs with at least this many nodes, one node's share is so small that it rounds to 0 in stored rows. */
 export const SHARE_ROUNDING_NODE_COUNT = 2 * 10 ** OUTCOME.reached.storedDecimals!;
 
 /**
@@ -97,12 +100,14 @@ function reachesAll(run: ComparedRun, { conditions, settings }: Experiment): boo
   if (reached !== 1 || (nodes ?? 0) < SHARE_ROUNDING_NODE_COUNT) return reached === 1;
   if (time100 === null || run.cut_off) return false;
   const has = (names: RegExp) => Object.keys(settings).some((name) => names.test(name));
-  // Nodes that are down need not agree, and may have forgotten the value.
+  // With these faults, the result is unknown: nodes that are down are not required to agree, and may have forgotten the
+  // value.
   if (has(/^(crash|churn|pause)_/)) return null;
   if (time100 !== undefined) return true;
   if (!has(/^(interest_|until_(coverage|fixed))/)) return converged;
   const { source, sources, schedule, aggregate } = settings;
-  // If a received rumor takes effect immediately, each informed node accounts for exactly one useful exchange.
+  // If a received rumor takes effect immediately, each node is informed by exactly one useful exchange. The number of
+  // useful exchanges then shows whether all nodes were reached.
   const isCounted = schedule !== 'synchronous' && aggregate !== 'mean' && useful !== null;
   if (!isCounted || source === undefined || `${source}`.includes(',')) return null;
   return useful === nodes! - Number(sources);
@@ -181,8 +186,8 @@ const TIMED_SOURCES: ReadonlyMap<string, Source> = new Map([
 const SOURCES = new Map([...TIMED_SOURCES, ...ROUND_SOURCES]);
 
 /**
- * Returns the source of a statistic. A counter declared by a protocol is read directly from its column, because it may
- * share its name with a built-in outcome.
+ * Returns the `Source` that reads a statistic's outcome from runs. A counter declared by a protocol is read directly
+ * from its column, because a lookup by name could find a built-in outcome instead.
  */
 function findSource({ outcome, subject }: Statistic): Pick<Source, 'read'> & Partial<Source> {
   const source = subject === 'counter' ? undefined : SOURCES.get(outcome);
@@ -288,8 +293,8 @@ export function columnName(name: string): string {
 }
 
 /**
- * Returns the phrases for being best in a statistic: one for a single winner ("is fastest"), and one to follow "may
- * each" ("be the fastest").
+ * Returns two verb phrases that say that a row is the best by this statistic. The first is for a single winner: "is
+ * fastest". The second is for a tie, where it follows "may each": "be the fastest".
  */
 export function superlativePhrases(statistic: Statistic): [is: string, may: string] {
   const { dimension, lessIsBetter, label } = statistic;
@@ -305,13 +310,14 @@ export function isDetection({ subject, dimension }: Statistic): boolean {
 }
 
 /**
- * Returns the outcome's value in each run: Infinity if the run ended before the value was final, and NaN if it is
- * unknown. If only some runs happened to have a crash, detection outcomes include only those runs.
+ * Returns the outcome's value in each run. The value is Infinity if the run ended before the outcome could be measured,
+ * and NaN if it is unknown. For detection outcomes, runs without a crash are skipped, unless no run had a crash.
  */
 export function valuesIn(experiments: readonly Experiment[], statistic: Statistic): number[] {
   const { read, missing, isNullable } = findSource(statistic);
   const values = experiments.flatMap((experiment) => {
-    // A missing agreement time means that views failed to agree only if the experiment has a fault that ends.
+    // A missing agreement time normally means that the outcome does not apply. Only if the experiment has a fault that
+    // ends does it mean that the views failed to agree.
     const isAwaited =
       isNullable && missing && (statistic.subject !== 'agreement' || hasEndingFault(experiment));
     return experiment.runs.map((run) => {
@@ -326,7 +332,10 @@ export function valuesIn(experiments: readonly Experiment[], statistic: Statisti
   return known.length > 0 ? known : values;
 }
 
-/** Returns the values that runs measured for an outcome, final or not. Skips runs without a value. */
+/**
+ * Returns the values that runs measured for an outcome, including incomplete values from runs that ended too early.
+ * Skips runs without a value.
+ */
 export function measuredIn(experiments: readonly Experiment[], statistic: Statistic): number[] {
   const { read } = findSource(statistic);
   return experiments.flatMap((experiment) =>
@@ -335,8 +344,8 @@ export function measuredIn(experiments: readonly Experiment[], statistic: Statis
 }
 
 /**
- * Returns a run's value of an outcome, for use in a contrast. Returns null if the run ended too early or the value is
- * unknown, and undefined if the outcome does not exist for the run.
+ * Returns a run's value of an outcome, for comparison with the baseline. Returns null if the run ended too early or the
+ * value is unknown. Returns undefined if the outcome does not exist for the run.
  */
 export function outcomeIn(
   run: Pick<ComparedRun, 'converged' | 'exchanges'> & Partial<ComparedRun>,
@@ -368,7 +377,10 @@ export function checkOutcome(samples: readonly Sample[], statistic: Statistic, f
   throw inputError(`${flag} ${statistic.name}: ${why}`);
 }
 
-/** Checks, before anything is simulated, whether at least one sample has the faults that a statistic's outcome requires. */
+/**
+ * Checks whether at least one sample has the faults that a statistic needs; for example, a detection time needs a
+ * crash. Uses only the settings, so it works before anything is simulated.
+ */
 export function hasFaultsFor({ subject }: Statistic, samples: () => readonly Sample[]): boolean {
   if (subject === 'agreement') return samples().some(hasEndingFault);
   const crashes = (sample: Sample) => hasFault(sample, 'crash', 'churn', 'restart');

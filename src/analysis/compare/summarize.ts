@@ -24,16 +24,20 @@ export interface OutcomeMean {
   /** Null if a run has no value. For an event rate, the total number of events divided by the total node-hours. */
   readonly mean: number | null;
   /**
-   * 95 % confidence interval (Student's t), clamped to the outcome's bounds. Null with fewer than 5 runs, or if the
-   * outcome declares no interval. An event rate always has the interval from `rateInterval`.
+   * The 95 % confidence interval (Student's t), clamped to the outcome's bounds. Null if there are fewer than 5 runs,
+   * or if the outcome is declared without an interval. For an event rate, this is instead the Poisson interval from
+   * `rateInterval`.
    */
   readonly interval: Interval | null;
   /** Set only for an event rate: the total number of events and the total node-hours of all runs. */
   readonly events?: number;
   readonly nodeHours?: number;
-  /** Whether runs ended too early for the outcome to have its final value. */
+  /** Whether the mean is only a lower bound, because runs ended too early. */
   readonly isLowerBound?: true;
-  /** Set only for timed runs, if only some of them have a value: the number of runs with a value, and their summary. */
+  /**
+   * The summary of only those runs that have a value, and their number. Set only for timed runs, and only if some runs
+   * lack a value.
+   */
   readonly partial?: { readonly runs: number } & Pick<OutcomeMean, 'mean' | 'interval'>;
 }
 
@@ -52,13 +56,13 @@ export interface RunsSummary {
   /** Number of runs that converged. */
   readonly converged: number;
   /**
-   * The number of runs that ended without converging because nodes were cut off. Absent if there are none. Their rounds
-   * count like those of other runs.
+   * The number of runs that ended without converging because nodes were permanently unreachable. Absent if there are
+   * none. These runs are included in the statistics of rounds.
    */
   readonly cutOff?: number;
   /**
-   * The number of runs in which all nodes received the rumor, or null if unknown. Set only in tables in which nodes can
-   * lose interest.
+   * The number of runs in which all nodes received the rumor, or null if unknown. Set only if nodes can lose interest
+   * in at least one row of the table.
    */
   readonly reachedAll?: number | null;
   /** Mean rounds. Null if a run stopped at the round limit. */
@@ -68,11 +72,11 @@ export interface RunsSummary {
   /** Median rounds. Runs that stopped at the round limit count as infinite. Null if the median is infinite. */
   readonly medianRounds: number | null;
   /**
-   * A lower bound of the mean rounds, in which a run that did not converge counts with its last round. Null for timed
-   * runs.
+   * A lower bound on the mean rounds. A run that did not converge is counted as if it had converged in its last round.
+   * Null for timed runs.
    */
   readonly lowerBound: number | null;
-  /** Mean of the first round in which 99 % of the nodes hold the final value; null if a run has no such round. */
+  /** The mean number of rounds until 99 % of the nodes hold the final value. Null if a run never reached 99 %. */
   readonly t99: number | null;
   /** Mean exchanges per round of the busiest node; null if unknown for a run. */
   readonly maxLoad: number | null;
@@ -81,11 +85,14 @@ export interface RunsSummary {
   /** The reach and traffic of a rumor. Absent if nodes cannot lose interest. */
   readonly rumor?: RumorSummary;
   /**
-   * With node clocks: the mean time, in rounds, until all nodes hold the final value. Null if a run never reached that
-   * state.
+   * The mean time, in rounds, until all nodes hold the final value. Set only if nodes have their own clocks. Null if a
+   * run never reached that state.
    */
   readonly time?: number | null;
-  /** With simulated faults or an early end rule: the mean share of all nodes that hold the final value at the end. */
+  /**
+   * The mean share of all nodes that hold the final value at the end. Set only if there are simulated faults, or if the
+   * end rule can stop runs early.
+   */
   readonly reached?: number;
   /** The remaining outcomes that all runs have. Absent if there are none. */
   readonly outcomes?: Means;
@@ -93,11 +100,14 @@ export interface RunsSummary {
 
 type Means = Partial<Record<OutcomeName, OutcomeMean>>;
 
-/** Means over runs with a rumor in which nodes lose interest. */
+/** The mean results of rumor runs in which nodes can lose interest and stop spreading the rumor. */
 interface RumorSummary {
   /** Share of the nodes that never got the rumor. */
   readonly residue: number;
-  /** 95 % confidence interval of the residue (Student's t), within 0 and 1; null with fewer than 5 runs. */
+  /**
+   * The 95 % confidence interval of the residue (Student's t), clamped to the range 0 to 1. Null if there are fewer
+   * than 5 runs.
+   */
   readonly interval: Interval | null;
   /** Messages with the rumor, per node. */
   readonly traffic: number;
@@ -105,7 +115,7 @@ interface RumorSummary {
   readonly tLast: number;
 }
 
-/** Summarizes one or more round-based runs. Omits the results that can only be derived with the settings or the graph. */
+/** Summarizes one or more round-based runs. Omits the results that would require knowing the settings or the graph. */
 export function summarize(runs: readonly SummarizedRun[]): RunsSummary {
   const experiment = { runs: runs as ComparedRun[], settings: {}, conditions: { nodes: null } };
   return summarizeOutcomes([experiment], SUMMARIZED);
@@ -118,11 +128,12 @@ export function summarize(runs: readonly SummarizedRun[]): RunsSummary {
  */
 export function summarizeSamples(samples: readonly Sample[], table = samples): RunsSummary {
   const summary = summarizeOutcomes(samples, kindOf(samples[0]).summarized(samples));
-  // Only round-based runs count here (`lowerBound` is not null), because a timed protocol may have counters with the
-  // same names.
+  // Check round-based runs only (for which `lowerBound` is not null), because a timed protocol may have a counter with
+  // the same name as the outcome.
   const has = (name: OutcomeName) =>
     summary.lowerBound !== null && table.some(({ runs }) => runs[0][name] !== undefined);
-  // If the table has rumors, rows whose nodes never lose interest also get a residue.
+  // If nodes lose interest in any row of the table, compute the residue for the other rows too, so that the rows can be
+  // compared.
   const implied = has('residue') ? ['residue', 'reached_all'] : has('reached') ? ['reached'] : [];
   const further = implied.map((name) => [name, estimate(samples, parseStatistic(name))]);
   const estimates: Estimates = { ...Object.fromEntries(further), ...summary.estimates };
@@ -130,8 +141,8 @@ export function summarizeSamples(samples: readonly Sample[], table = samples): R
   const { rumor, runs } = summary;
   const share = estimates.reached_all!.value;
   const reachedAll = share === null ? null : Math.round(share * runs);
-  // The mean residue can be 0 through rounding although some runs missed a node. Do not report such residues as all
-  // equal.
+  // Rounding can make every stored residue 0 although some runs missed a node. In that case, do not report that all
+  // runs had the same residue.
   if (rumor?.residue !== 0 || reachedAll === runs) return { ...summary, estimates, reachedAll };
   return {
     ...summary,
@@ -203,7 +214,10 @@ const DEDICATED_FIELD_OUTCOMES: readonly OutcomeName[] = [
   'time100',
 ];
 
-/** Converts an estimate to its JSON output form, in which runs that all have the same value get a zero-width interval. */
+/**
+ * Converts an estimate to the form used in the JSON output. In that form, the interval has zero width if all runs have
+ * the same value.
+ */
 function toOutcomeMean(estimate: Estimate, { summary }: RunOutcome): OutcomeMean {
   const { partial, events, nodeHours, isLowerBound } = estimate;
   const { value, interval, runs, isAlike } = measuredPart(estimate);

@@ -25,13 +25,19 @@ export interface SummaryRow extends RunsSummary, StartTexts {
   /** The graph's name or, for a row over several graphs, a text such as "all 5 graphs". */
   readonly graph: string;
   /**
-   * The number of nodes. Null for a row over graphs of different sizes; such a row has no mean, median or lower bound
-   * of rounds.
+   * The number of nodes. Null if the row summarizes graphs of different sizes. Such a row has no mean, median or lower
+   * bound of rounds either.
    */
   readonly nodes: number | null;
-  /** How a disconnected input graph was made connected. Absent if that was not done, and in a row over several graphs. */
+  /**
+   * How a disconnected input graph was made connected. Absent if that was not done, or if the row summarizes several
+   * graphs.
+   */
   readonly connection?: Connection;
-  /** The population that `interval` applies to: further runs on this graph, or further graphs similar to these. */
+  /**
+   * The population that `interval` generalizes to: further runs on this graph (`runs`), or other graphs similar to the
+   * simulated ones (`graphs`).
+   */
   readonly population: 'runs' | 'graphs';
   readonly simulation: string;
   readonly algorithm: string;
@@ -40,7 +46,7 @@ export interface SummaryRow extends RunsSummary, StartTexts {
   readonly schedule: string;
   /** What nodes do in an exchange: protocol, fan-out and interest. */
   readonly behavior: BehaviorTexts;
-  /** Turns per round of each node: 1, degree or a node attribute. */
+  /** How many turns each node takes per round: "1", "degree", or the name of a node attribute. */
   readonly clock: string;
   readonly aggregate: string;
   /** Simulated faults, such as "loss 0.05"; "none" without any. */
@@ -57,17 +63,29 @@ export interface SummaryRow extends RunsSummary, StartTexts {
   /** Whether the other rows are compared with this one. */
   readonly isBaseline: boolean;
   /**
-   * The baseline's mean rounds divided by this row's mean rounds. Null if there is no baseline on this graph under the
-   * same conditions, if a run did not converge, if nodes can lose interest, or in a row over fewer than 5 graphs.
+   * The baseline's mean rounds divided by this row's mean rounds. Null in any of these cases:
+   * - the baseline has no runs on this graph under the same conditions
+   * - a run did not converge
+   * - nodes can lose interest
+   * - the row summarizes several graphs, but fewer than 5
    */
   readonly speedUp: SpeedUp | null;
   /** Why the runs do not support a comparison. Absent if they do. */
   readonly objection?: Objection;
-  /** The number of nodes, as estimated from the final values. Absent unless nodes compute the mean of a rumor. */
+  /**
+   * The network size as estimated from the nodes' values at the end. Set only if nodes compute the mean and the sources
+   * start with 1 and all other nodes with 0.
+   */
   readonly size?: SizeEstimate | null;
-  /** The lowest and highest per-graph values, in a row over several graphs. Null in a row for one graph. */
+  /**
+   * The lowest and highest per-graph values, if the row summarizes several graphs. Null if the row is for a single
+   * graph.
+   */
   readonly ranges: Ranges | null;
-  /** The row's sample, or the first sample in a row over several graphs. Omitted from the JSON output. */
+  /**
+   * The row's sample. If the row summarizes several graphs, this is the sample of the first graph. Omitted from the
+   * JSON output.
+   */
   readonly sample: Sample;
 }
 
@@ -79,7 +97,10 @@ interface Ranges {
   readonly speedUp: Interval | null;
 }
 
-/** A ratio of mean rounds with its 95 % interval, which is null with fewer than 5 runs or without variation. */
+/**
+ * A ratio of mean rounds with its 95 % confidence interval. The interval is null if there are fewer than 5 runs or the
+ * runs do not vary.
+ */
 interface SpeedUp {
   readonly ratio: number;
   readonly interval: Interval | null;
@@ -169,9 +190,11 @@ function createSummaryRow(
 }
 
 /**
- * Returns the row over all graphs of one execution. Graphs of the same size may be a sample of a population of graphs,
- * so the row shows means over them. Graphs of different sizes were chosen deliberately, so a mean of their rounds is
- * meaningless. Speed-ups are ratios and can be averaged over any graphs.
+ * Returns the row that summarizes all graphs of one execution.
+ *
+ * Graphs of the same size may be a random sample of similar graphs, so the row shows means across them. If the graphs
+ * differ in size, the sizes were chosen deliberately and a mean of their rounds would be meaningless. Speed-ups are
+ * ratios, so they can be averaged in either case.
  */
 function createAllGraphsRow(
   rows: readonly SummaryRow[],
@@ -210,8 +233,8 @@ function createAllGraphsRow(
 }
 
 /**
- * Replaces the intervals of the pooled runs, which would apply only to these particular graphs. Only the rounds get an
- * interval, which is computed over graphs.
+ * Removes the confidence intervals computed from the pooled runs, because they would not generalize to other graphs.
+ * Only the rounds keep an interval: the given `interval`, which is computed from the per-graph means.
  */
 function overGraphEstimates({ estimates }: RunsSummary, interval: Interval | null): Estimates {
   return Object.fromEntries(
@@ -237,8 +260,8 @@ const NO_MEANS = {
 } as const;
 
 /**
- * Returns the geometric mean of the per-graph speed-ups. Returns null with fewer than 5 graphs, where only the range is
- * shown.
+ * Returns the geometric mean of the per-graph speed-ups. Returns null if there are fewer than 5 graphs; the table then
+ * shows only the range of the speed-ups.
  */
 function commonSpeedUp(rows: readonly SummaryRow[], comparisons: number): SpeedUp | null {
   const ratios = rows.flatMap(({ speedUp }) => speedUp?.ratio ?? []);

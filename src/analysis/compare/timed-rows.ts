@@ -28,8 +28,9 @@ export interface TimedRow
   readonly lateRuns?: number;
   readonly isBaseline: boolean;
   /**
-   * The baseline's time divided by this row's time, for the outcome that `compare` ranks by, with its 95 % interval.
-   * Null if there is no baseline under the same conditions, or if the row or the baseline has an objection.
+   * The baseline's time divided by this row's time, with its 95 % confidence interval. The time is the outcome that
+   * `gossip compare` ranks by. Null if the baseline has no runs under the same conditions, or if the row or the
+   * baseline has an objection.
    */
   readonly speedUp: { readonly ratio: number; readonly interval: Interval | null } | null;
   /** Why the runs do not support a comparison of times or bytes. Absent if they do. */

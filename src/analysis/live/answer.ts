@@ -40,7 +40,7 @@ import {
 /** A caption sentence for tables and figures that show differences for late runs. */
 export const LATE_DIFFERENCE = "For late runs, the difference includes the hosts' lateness.";
 
-/** Returns "flood: 4 runs", or "flood: 1 late run". */
+/** Returns the title of a row's table, such as "flood: 4 runs" or "flood: 1 late run". */
 export function rowTitle({ name, runs, isLate }: LiveRow): string {
   return `${name}: ${runs} ${isLate ? 'late ' : ''}run${runs === 1 ? '' : 's'}`;
 }
@@ -162,7 +162,10 @@ function createLiveTable(part: LivePart): Table {
   return createTable(rowTitle(row), columns.slice(0, isPredicted(part) ? undefined : 2), shown);
 }
 
-/** Returns "+3.31 ms (+1.20 to +5.42)". Differences between shares are in percentage points. */
+/**
+ * Returns the cell for measured minus predicted, with its interval, such as "+3.31 ms (+1.20 to +5.42)". Differences
+ * between shares are in percentage points.
+ */
 function differenceCell(
   { difference, interval }: LiveOutcome,
   name: OutcomeName,
@@ -223,7 +226,8 @@ function latenessText(rows: readonly LiveRow[]): string {
 const NOTABLE_CLOCKS_MS = 1;
 
 /**
- * Describes each measurement: where it ran, what was emulated, and how well its hosts kept time.
+ * Describes each measurement: how many hosts it ran on, what was emulated, and how accurate the hosts' clocks and
+ * timers were.
  *
  * @param isVerbose whether to mention clock and timer accuracy even if it was good enough
  */
@@ -274,7 +278,10 @@ export function hostSentences({ parts }: LiveSummary, isVerbose = true): string[
   ];
 }
 
-/** Below this predicted mean time, in milliseconds, the hosts' processing time is a large part of the measured time. */
+/**
+ * If the predicted mean delivery time is below this many milliseconds, the hosts' processing time makes up a large part
+ * of the measured time.
+ */
 const SHORT_MS = 10;
 
 function tableNotes(parts: readonly LivePart[]): Note[] {

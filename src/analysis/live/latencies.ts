@@ -15,9 +15,9 @@ export function medianLatencies(runs: readonly Pick<LiveRun, 'hosts'>[]): number
 }
 
 /**
- * Returns the latencies between the hosts of live runs as a region table for `--latency`. If the runs used different
- * hosts, the table describes the measurement with the most hosts, and the latest of those in case of a tie. Late runs
- * are used only if there are no other runs.
+ * Returns the latencies between the hosts of live runs as a region table for `--latency`. If the runs come from several
+ * measurements, uses the measurement with the most hosts. In a tie, uses the most recent one. Late runs are used only
+ * if that measurement has no other runs.
  *
  * @param notice receives a message if the table omits runs or is based on late runs
  */

@@ -27,7 +27,10 @@ export type LiveRun = PartialRunRow &
   RunCurve & {
     /** The run's host processes, with the one-way latencies between them in microseconds. */
     readonly hosts: readonly TracedHost[];
-    /** The same repetition, simulated in the event engine with the measured latencies. Null if there is no plan. */
+    /**
+     * The result of simulating the same repetition in the event engine with the measured latencies. Null if the
+     * simulation's plan is not available.
+     */
     readonly predicted: RunRecord | null;
   };
 
@@ -40,7 +43,10 @@ export interface LiveSample extends Sample {
 interface MeasuredSimulation {
   readonly folder: string;
   readonly manifest: Manifest;
-  /** Null if the simulation cannot be run here. */
+  /**
+   * Null if the plan is not available, for example because it could not be rebuilt from the stored results. The runs
+   * then get no predictions.
+   */
   readonly plan: SimulationPlan | null;
   readonly rows: readonly (PartialRunRow & RunCurve)[];
 }
@@ -53,10 +59,10 @@ interface PredictOptions {
 }
 
 /**
- * Reads each run's latencies from its trace, and simulates the run with those latencies to get its prediction. Stores
- * nothing.
+ * Adds a prediction to each live run: reads the run's latencies from its trace, and simulates the run with those
+ * latencies. Stores nothing.
  *
- * @throws GossipError `input` if a trace is missing or invalid; the signal's reason if it aborts
+ * @throws GossipError `input` if a trace is missing or invalid. If `options.signal` aborts, throws its reason.
  */
 export async function withPredictions(
   storage: Storage,

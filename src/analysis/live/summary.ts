@@ -11,8 +11,8 @@ import { medianLatencies } from './latencies.ts';
 import type { LiveRun, LiveSample } from './predict.ts';
 
 /**
- * The minimum number of runs for a confidence interval of the difference. It is low because one or two of the default 5
- * runs are often late.
+ * The minimum number of runs for a confidence interval of measured minus predicted. The minimum is low because there
+ * are only 5 runs by default, and one or two of them are often late.
  */
 export const MIN_LIVE_RUNS = 3;
 
@@ -21,12 +21,12 @@ export interface LiveOutcome {
   /** The means over the runs that have a value. Null if no run has a value. */
   readonly measured: number | null;
   readonly predicted: number | null;
-  /** The number of runs behind each of the two means. */
+  /** The number of runs that contribute to `measured` and to `predicted`, respectively. */
   readonly measuredRuns: number;
   readonly predictedRuns: number;
   /**
-   * Measured minus predicted. Null if a run or its prediction has no value. For late runs, the difference includes
-   * their lateness.
+   * Measured minus predicted. Null if a run or its prediction has no value. For late runs, the difference includes the
+   * delays caused by overloaded hosts.
    */
   readonly difference: number | null;
   /**
@@ -36,7 +36,7 @@ export interface LiveOutcome {
   readonly interval: Interval | null;
 }
 
-/** Either the on-time runs or the late runs of one execution on one graph. Plain JSON. */
+/** The summary of the live runs of one execution on one graph. On-time runs and late runs get separate rows. Plain JSON. */
 export interface LiveRow
   extends Pick<
     Sample,
@@ -115,9 +115,10 @@ function selectShownOutcomes(sample: LiveSample): OutcomeName[] {
   const runs = sample.runs.flatMap((run) => [run, ...(run.predicted ? [run.predicted] : [])]);
   const { isMean, views } = sample.timedKind!;
   const further: Partial<Record<OutcomeName, OutcomeName[]>> = {
-    // All nodes agree on a mean at the same moment, so time quantiles would add nothing.
+    // If nodes compute a mean, it counts as delivered to all of them at the same moment, so quantiles of the delivery
+    // time would add nothing.
     mean_ms: isMean ? ['mean_error'] : ['p50_ms', 'p99_ms', 'max_ms'],
-    // With full views, most traffic is unrelated to items.
+    // If every node tracks all members (full views), most traffic is for membership and not for items.
     bytes_per_s: views === 'full' ? [] : ['bytes_per_item', 'duplicates'],
   };
   return mainOutcomes([{ ...sample, runs }])
@@ -170,7 +171,8 @@ function createLiveRow(sample: LiveSample, name: string, isLate: boolean): LiveR
 function summarizeLiveOutcome(runs: readonly LiveRun[], name: OutcomeName): LiveOutcome {
   const measured = runs.flatMap((run) => run[name] ?? []);
   const predicted = runs.flatMap((run) => run.predicted?.[name] ?? []);
-  // Runs without a time are the slowest runs, so a difference computed from only the other runs would be misleading.
+  // Compute a difference only if every run has a value. The runs that lack a time are the slowest, so leaving them out
+  // would bias the difference.
   const isCompared = measured.length + predicted.length === 2 * runs.length;
   return {
     measured: measured.length === 0 ? null : mean(measured),

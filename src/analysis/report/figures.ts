@@ -44,28 +44,37 @@ import type { Spread } from './spread.ts';
 export interface FigureData {
   readonly spreads: readonly Spread[];
   readonly measures: readonly ComparedMeasure[];
-  /** The figure data for `Comparison.createTimedFigures`. */
+  /** The figure data for the timed runs (`Comparison.inTime`), if the comparison has both round-based and timed runs. */
   readonly inTime?: FigureData;
   /** Live runs with their predictions. Absent if there are no live runs. */
   readonly live?: LiveSummary;
 }
 
-/** The figures of a comparison. Within a series or a graph, the most important one is first. */
+/**
+ * The figures of a comparison. In the list of figures for a graph or a series of graphs, the most important figure
+ * comes first.
+ */
 export interface Figures {
-  /** The figures of the choice and the trend. */
+  /** The figures that answer the user's question: which combination to choose, and how an outcome depends on a variable. */
   readonly answers: readonly Figure[];
   /**
    * For timed runs: the figures with one panel per table. Empty if there are too many tables or combinations for one
    * figure.
    */
   readonly overviews: readonly Figure[];
-  /** The figures of each table of the ranking: first by series of graphs, then by graph. */
+  /**
+   * One list of figures per ranking table. The tables for series of graphs come first, followed by the tables for
+   * single graphs.
+   */
   readonly rankings: readonly (readonly Figure[])[];
   /** The few figures that are most important for a paper. */
   readonly main: readonly Figure[];
 }
 
-/** The maximum number of main figures. With two formats each and two caption files, this makes 12 files. */
+/**
+ * The maximum number of main figures. Each is written as SVG and PDF, so with the two caption files there are at most
+ * 12 files.
+ */
 const MAX_MAIN = 5;
 /** Maximum number of tables that share a figure. */
 const MAX_PANELS = 9;
@@ -97,7 +106,10 @@ export function hasOverviews({ graphs }: Comparison): boolean {
   return kindOf(graphs[0].rows[0]).name === 'time';
 }
 
-/** Returns the figures of a comparison's choice and trend. */
+/**
+ * Returns the figures that answer the user's question: which combination to choose (`choice`), and how an outcome
+ * depends on a variable (`trend`).
+ */
 export function answerFigures({ choice, trend }: Comparison): Figure[] {
   return [choice && choiceFigure(choice), trend && trendFigure(trend)].flatMap(
     (figure) => figure ?? [],
@@ -142,7 +154,10 @@ export function describeSetting(graphs: readonly ComparedGraph[]): string[] {
   ];
 }
 
-/** Appends the objections, run counts and settings of the given tables to each figure's caption. */
+/**
+ * Extends each figure's caption with facts about the given tables: warnings about their ranking, the number of runs,
+ * and the settings.
+ */
 function captioned(
   graphs: readonly ComparedGraph[],
   figures: readonly (Figure | false)[],
@@ -168,7 +183,10 @@ function baselineIn(
   return row ? rowName({ ...row, folder: undefined }) : baseline;
 }
 
-/** Checks whether a table is ranked by rounds or by a time. A ratio of traffic or of false deaths is not a speed-up. */
+/**
+ * Checks whether a table is ranked by rounds or by a time. Only then are its ratios speed-ups, unlike ratios of traffic
+ * or of false deaths.
+ */
 function hasSpeedUps(table: ComparedGraph): boolean {
   return ['rounds', 'time'].includes(rankedStatistic(table).dimension);
 }
@@ -181,8 +199,8 @@ function ratioText([table]: readonly ComparedGraph[], baseline: string): string 
 }
 
 /**
- * Returns a row naming function that appends a timed row's lowest delivered or detected share in these tables, if that
- * share is below 100 %.
+ * Returns a function that names a row and, if the row's results are incomplete, appends the share of items delivered or
+ * crashes detected. If the row appears in several tables, its lowest share is used.
  */
 function withShare(tables: readonly ComparedGraph[], { rowName }: Names): Names['rowName'] {
   const isOfCrashes = isDetection(rankedStatistic(tables[0]));
@@ -353,7 +371,10 @@ export interface PageFigure {
   readonly narrow: string;
 }
 
-/** Draws the figures of the choice and the trend, the curves of all runs, time against bytes, and the results by graph measure. */
+/**
+ * Draws the figures for the web UI: the choice, the trend, the progress curves of the runs, time against bytes, and the
+ * results by graph measure.
+ */
 export function pageFigures(comparison: Comparison, figureData: FigureData): PageFigure[] {
   const { answers, overviews, rankings } = createFigures(comparison, figureData);
   const others = rankings.flat().filter(({ name }) => /-(curves|measures)$/.test(name));

@@ -11,7 +11,7 @@ const MEASURED = [
   'modularity',
 ] as const satisfies readonly MeasureName[];
 
-/** One measure of all graphs of a comparison. */
+/** The values of one graph measure, such as modularity, for all graphs of a comparison. */
 export interface ComparedMeasure {
   /** Name of the measure, such as "modularity". */
   readonly name: string;
@@ -20,10 +20,11 @@ export interface ComparedMeasure {
 }
 
 /**
- * Measures the graphs of a comparison, but only if it has a series of graphs, because only figures over several graphs
- * need measures.
+ * Computes graph measures for the graphs of a comparison. Returns an empty list if the comparison has no series of
+ * graphs, because only figures that span several graphs use measures.
  *
- * @param measure returns the named measures of a graph, or null if it cannot be measured; called once per graph
+ * @param measure returns the named measures of a graph, or null if the graph cannot be measured. It is called once per
+ * graph.
  */
 export async function measureCompared(
   { graphs, series }: Comparison,
@@ -37,7 +38,8 @@ export async function measureCompared(
   const known = new Map<string | null, GraphMeasures['findings'] | null>([[null, null]]);
   for (const graph of graphs) {
     const { sha256, isNetwork } = graph.conditions;
-    // On a network, each protocol uses a different graph, so there is no single graph to measure.
+    // If the runs used a network instead of a given graph, each protocol has its own graph, so there is no single graph
+    // to measure.
     if (isNetwork) known.set(sha256, null);
     if (!known.has(sha256)) known.set(sha256, await measure(graph, MEASURED));
   }

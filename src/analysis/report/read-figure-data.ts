@@ -7,8 +7,8 @@ import { createSpreadCollector, type Spread, type SpreadCollector } from './spre
 import { type FoundSimulation, findFolders, measureStored } from './stored-measures.ts';
 
 /**
- * Reads the data that figures need in addition to the comparison: the curves of the runs and, if there are several
- * graphs, their measures.
+ * Reads the data that figures need in addition to the comparison: the progress curves of the runs and, if there are
+ * several graphs, the measures of those graphs.
  *
  * @param storages the storages that contain the runs
  * @param notice receives notes about missing data and estimated values

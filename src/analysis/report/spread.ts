@@ -35,13 +35,16 @@ export function findSpread(row: SampleKey, spreads: readonly Spread[]): Spread |
   );
 }
 
-/** Collects the curves of one sample. To save memory, it keeps only a subset of the rounds of long runs. */
+/** Collects the progress curves of one sample's runs. To save memory, it keeps only some of the rounds of a long run. */
 export interface SpreadCollector {
-  /** Adds the curve of a run. Like comparisons, it ignores late runs (live runs in which a host fell behind its clock). */
+  /**
+   * Adds the curve of a run. Late runs (live runs in which a host fell behind its clock) are ignored, as they are in
+   * comparisons.
+   */
   add(run: RunCurve & Pick<PartialRunRow, 'is_late'>): void;
   /**
-   * Summarizes the collected curves. Returns null if a run has no curve, as in results of format 1 or of the original
-   * Python implementation.
+   * Summarizes the collected curves. Returns null if any run has no curve. Curves are missing from results in storage
+   * format 1, and from results of the original Python implementation.
    */
   spread(): Band | null;
 }
@@ -88,7 +91,10 @@ function valueAt(values: ArrayLike<number>, index: number): number {
   return values[Math.min(index, values.length - 1)];
 }
 
-/** Yields the sampled rounds, up to the first one at or after `last`. */
+/**
+ * Yields the numbers of the rounds at which curves are sampled. Stops after the first round that is at least `last`, or
+ * after `maxCount` rounds.
+ */
 function* roundsUntil(last: number, maxCount = Number.POSITIVE_INFINITY): Generator<number> {
   let count = 0;
   for (

@@ -20,7 +20,7 @@ export interface FoundSimulation {
   readonly simulation: StoredSimulation;
 }
 
-/** Finds the simulation of each folder, in the first storage that contains the folder. */
+/** Finds the stored simulation in each folder. If several storages contain a folder, the first storage is used. */
 export async function findFolders(
   folders: Iterable<string>,
   storages: readonly Storage[],
@@ -37,7 +37,10 @@ export async function findFolders(
   return found;
 }
 
-/** Computes measures of a graph of a simulation, which must have a manifest. Returns null if the graph no longer exists. */
+/**
+ * Computes the named measures for one graph of a stored simulation. The simulation must have a manifest. Returns null
+ * if the graph no longer exists.
+ */
 export async function measureStored(
   { storage, simulation: { folder, manifest } }: FoundSimulation,
   conditions: Sample['conditions'],

@@ -6,9 +6,12 @@ import type { StoredSimulation } from './simulations.ts';
 /** Maps each field of a simulation to the distinct values that the field has across the simulation's runs. */
 export type Fields = ReadonlyMap<string, readonly Cell[]>;
 
-/** Fields to omit: they differ only when another field does, or the list of simulations already shows them. */
+/**
+ * Fields that are left out, either because they differ only when another field differs, or because the list of
+ * simulations already shows them.
+ */
 const IMPLIED = ['id', 'version', 'nodes', 'edges'];
-/** Maximum number of executions to read, since sweeps may be long. */
+/** Maximum number of executions whose fields are collected. A parameter sweep can have very many. */
 const MAX_EXECUTIONS = 1000;
 
 /** Collects the fields of a simulation. The result is empty if the simulation has no manifest. */
@@ -24,7 +27,7 @@ export function collectFields({ manifest }: Pick<StoredSimulation, 'manifest'>):
   for (const [index, parameters] of manifest.executions.slice(0, MAX_EXECUTIONS).entries()) {
     for (const name of ['factor', 'priorPartnerFactor', 'weightingParamA']) {
       const value = parameters[name];
-      // Values that are not numbers have a separate column.
+      // Skip non-numeric values here, because they are collected from a separate column below.
       add(name, typeof value === 'number' ? value : null);
     }
     const cells = cellsOf(manifest.graphs[0]?.name ?? '', index + 1);

@@ -1,4 +1,7 @@
-/** The settings of a timed simulation, keyed by column name. The functions in this file infer its faults from them. */
+/**
+ * A timed simulation with its settings, keyed by column name. The functions in this file use the settings to determine
+ * which faults it has.
+ */
 import type { TimedKind } from '../../simulation/record/timed-outcomes.ts';
 
 interface WithSettings {
@@ -44,9 +47,9 @@ function isBeforeEnd({ settings }: WithSettings, moment: string): boolean {
 }
 
 /**
- * Checks whether the protocol keeps full views and, before the runs end, a fault ends or nodes join. Only then can a
- * missing `agreed_ms` mean that the views had not agreed yet. Nodes that recover at random times may recover in only
- * some of the runs.
+ * Checks whether the protocol keeps full views, and a fault ends (or nodes join) before the runs end. Only in that case
+ * can a missing `agreed_ms` mean that the views had not agreed yet. If nodes recover at random times, the fault may end
+ * in only some of the runs.
  */
 export function hasEndingFault(
   simulation: WithSettings & { readonly timedKind?: Partial<TimedKind> },
@@ -57,7 +60,7 @@ export function hasEndingFault(
   return simulation.timedKind?.views === 'full' && isEnding;
 }
 
-/** Checks whether loss or another fault keeps disturbing the views until the runs end. */
+/** Checks whether message loss or another fault that disturbs the nodes' views stays active until the runs end. */
 export function hasLastingFault(simulation: WithSettings): boolean {
   const isLasting = (fault: Fault) =>
     hasFault(simulation, fault) && !isBeforeEnd(simulation, `${fault}_until_ms`);

@@ -29,7 +29,10 @@ export interface GivenGraphs {
   readonly notice?: (text: string) => void;
 }
 
-/** A graph of a manifest (`source`), and the unmodified graph in the file that it was derived from (`whole`). */
+/**
+ * A graph that matches a manifest entry. `source` is the graph as it was simulated. `whole` is the graph as read from
+ * its file, before any nodes were dropped or edges added.
+ */
 interface Match {
   readonly source: GraphSource;
   readonly whole: GraphSource;
@@ -103,8 +106,9 @@ function createSearch(files: readonly string[], spec: Spec, requested: Reading =
   }
 
   /**
-   * Finds a graph that an earlier version of Gossip parsed incorrectly. Looks in the files that have the recorded name,
-   * or in the only file if just one is given.
+   * Finds a graph that an earlier version of Gossip parsed incorrectly, by parsing the files in the same wrong way.
+   * Only files with the name recorded in the manifest are tried. If just one file was given, it is tried regardless of
+   * its name.
    */
   async function findMisread(wanted: WantedGraph): Promise<Match | null> {
     const isNamed = (file: string) =>
@@ -130,12 +134,16 @@ function createSearch(files: readonly string[], spec: Spec, requested: Reading =
       const reading = readingFlags(requested) === '' ? recorded : requested;
       const match = findMatchingGraph(await read(reading), wanted, spec);
       if (match !== null || readingFlags(requested) !== '') return match;
-      // The given file may be in a different format than the one that the recorded parsing options apply to.
+      // Try again without the recorded parsing options, because the given file may have a different format than the
+      // original file.
       return 'reading' in wanted
         ? findMatchingGraph(await read({}), wanted, spec)
         : findMisread(wanted);
     },
-    /** Returns all graphs that were read. If a file could not be parsed with any options, throws that file's error. */
+    /**
+     * Returns all graphs that were read. If every attempt to parse one of the files failed, throws the first error for
+     * that file.
+     */
     finish(): GraphSource[] {
       for (const [file, error] of errors) if (!readable.has(file)) throw error;
       return [...results.values()].flat();
@@ -211,7 +219,7 @@ function findMatchingGraph(
     const renamed = useAttributes({ ...simulated, ...(values && { valueList: values }) }, used);
     if (sourceHash(renamed) === sha256) return { source: renamed, whole: source };
     if (communities === null) continue;
-    // The file may not have the communities, or may have them as an attribute.
+    // Try again with the communities from the manifest. The file may lack them, or may store them as a node attribute.
     const planted = { ...renamed, communities: communities.replaceAll(' ', ',') };
     if (sourceHash(planted) === sha256) return { source: planted, whole: source };
   }
@@ -219,12 +227,12 @@ function findMatchingGraph(
 }
 
 /**
- * Returns the graph as a spec would simulate it. Returns null if the spec does not apply to the graph, for example
- * because the source node is missing.
+ * Applies the spec's settings to a graph, as a simulation would. Returns null if the settings do not fit the graph, for
+ * example because the source node is missing.
  */
 function tryPrepareGraph(source: GraphSource, spec: Spec): GraphSource | null {
   try {
-    // A planned spec keeps `connect` only if that setting changed a graph.
+    // The planner removes `connect` from the spec unless the setting changed a graph, so a missing value means 'none'.
     return prepareSimulatedGraph(source, { ...spec, connect: spec.connect ?? 'none' }).source;
   } catch (error) {
     if (error instanceof GossipError) return null;
@@ -244,14 +252,14 @@ function rejectChangedGraph(
   );
 }
 
-/** Returns the graph from the file in the manifest, or null if the file is missing or has changed. */
+/** Reads a graph from the file path that the manifest records. Returns null if the file is missing or has changed. */
 export async function fromFile(wanted: WantedGraph, spec: Spec): Promise<GraphSource | null> {
   return (await matchOfFile(wanted, spec))?.source ?? null;
 }
 
 async function matchOfFile(wanted: WantedGraph, spec: Spec): Promise<Match | null> {
-  // Require a regular file: an untrusted manifest may name a large folder or a pipe, and results may have been moved
-  // without their input files.
+  // Accept only a regular file. The manifest is untrusted and may name a large folder or a pipe. The file may also be
+  // missing, if the results were moved without their input files.
   const found = await stat(wanted.file).catch(() => null);
   return found?.isFile() ? createSearch([wanted.file], spec).find(wanted) : null;
 }

@@ -9,7 +9,7 @@ export interface ResultsLocation {
   readonly folder: string | null;
 }
 
-/** Opens the storage at `where`, which may also be the folder of one simulation in a storage. */
+/** Opens the results at `where`, which is either a whole storage or the folder of one simulation inside a storage. */
 export async function openResults(
   where: string,
   open: (where: string) => Promise<Storage>,
@@ -31,7 +31,10 @@ function splitLocation(where: string): { parent: string; folder: string } | null
   return basename(path) === '' ? null : { parent: dirname(path), folder: basename(path) };
 }
 
-/** Checks whether the root of a storage is itself the folder of a single simulation, with the given folder name. */
+/**
+ * Checks whether the storage was opened directly at one simulation's folder, named `folder`, instead of at a folder
+ * that contains simulations.
+ */
 async function isSimulation(storage: Storage, folder: string): Promise<boolean> {
   const file = manifestKey(folder).slice(folder.length + 1);
   if ((await storage.get(file)) !== null) return true;

@@ -6,7 +6,10 @@ import type { RunsTable } from './runs-table.ts';
 
 type Type = 'STRING' | 'BOOLEAN' | 'DOUBLE' | 'INT64';
 
-/** Types of the columns of a run's row, other than outcomes. Integers have 64 bits, because seeds go up to 2^53. */
+/**
+ * The Parquet types of the columns in runs.csv that are not outcomes. Integers have 64 bits, because seeds go up to
+ * 2^53.
+ */
 const ROW_TYPES: Readonly<Record<Exclude<keyof RunRow, OutcomeName>, Type>> = {
   simulation: 'STRING',
   graph: 'STRING',

@@ -12,16 +12,18 @@ import { parseSummary, type StoredSummary } from './summary.ts';
 /** Maximum size of a stored graph in bytes, since JavaScript strings cannot be much longer. */
 const MAX_GRAPH_BYTES = 2 ** 28;
 /**
- * Default memory limit for regenerating a graph, in bytes. It is lifted when the user explicitly requests work on the
- * graph.
+ * Default memory limit for regenerating a graph, in bytes. Callers lift the limit if the user explicitly asked for
+ * something that needs the graph.
  */
 const MAX_GENERATED_BYTES = 2 ** 26;
 
 /**
- * Rebuilds a graph of a manifest from the stored results. Returns null if no graph there has the SHA-256 in the
- * manifest. Results of format 1 do not store the graph itself, so it is rebuilt from the adjacency list and properties
- * in a summary, the node names in nodes.csv, and the start values in round 0. A graph that was generated from
- * `spec.nodes` is generated again unless it is stored.
+ * Rebuilds one of a manifest's graphs from the stored results. Returns null if that yields no graph with the SHA-256
+ * that the manifest records.
+ *
+ * Results in storage format 1 do not contain the graph itself. In that case, the adjacency list and properties come
+ * from a run summary, the node names from nodes.csv, and the start values from round 0 of the history. A graph that was
+ * generated from `spec.nodes` and is not stored is generated again.
  *
  * @param maxBytes the maximum memory that a generated graph may use, in bytes
  */
@@ -57,8 +59,8 @@ export async function rebuildGraph(
 }
 
 /**
- * Returns a graph as the summary of its first run records it, without start values and node names. Returns null if the
- * summary has no graph.
+ * Reconstructs a graph from the summary of the first run on that graph. The result has no start values or node names.
+ * Returns null if the summary contains no graph.
  */
 export async function summarizedGraph(
   storage: Storage,
@@ -103,8 +105,8 @@ async function storedGraph(
   if (bytes === null || bytes.length > MAX_GRAPH_BYTES) return null;
   try {
     const value: unknown = JSON.parse(new TextDecoder().decode(bytes));
-    // Allow no memory for generating: stored graphs always list their edges, and generating a graph from untrusted
-    // input could use any amount of memory.
+    // Set the memory budget for generating graphs to zero. Stored graphs always list their edges, so they never need
+    // generating, and an untrusted file could otherwise request any amount of memory.
     const room = { bytes: 0 };
     return parseGraphResource(value, `${storage.describe()}/${key}`, () => undefined, room);
   } catch (error) {
@@ -130,7 +132,10 @@ async function readSummary(storage: Storage, run: StoredRun): Promise<StoredSumm
   }
 }
 
-/** Reconstructs, from a summary, a candidate for the Graph resource that the run used. */
+/**
+ * Builds a Graph resource from a run's summary. The result is a guess at the resource that the run used, and may not be
+ * identical to it.
+ */
 function resource(
   name: string,
   { adj_list, graph_metadata = {} }: StoredSummary,

@@ -19,7 +19,10 @@ import { type GivenGraphs, loadManifestGraphs } from './graphs.ts';
 
 /** Options for rebuilding a simulation. */
 export interface RebuildOptions extends GivenGraphs {
-  /** The custom code that the user has specified. Code that is stored with results is never run. */
+  /**
+   * The custom strategies and protocols that the user has explicitly loaded. The copies of custom code that are stored
+   * with results are never run.
+   */
   readonly strategies: Strategies;
   /** Number of threads for computing betweenness. */
   readonly jobs: number;
@@ -30,11 +33,14 @@ export interface RebuildOptions extends GivenGraphs {
 /** A stored simulation, ready to be run again. */
 export interface RebuiltSimulation {
   readonly plan: SimulationPlan;
-  /** Rebuilds an execution (numbered from 1) on a graph (by its index in the plan). The most recent setup is cached. */
+  /**
+   * Rebuilds one execution on one graph. `graph` is an index into the plan's graphs, and `execution` is numbered from
+   * 1. The most recently built setup is cached.
+   */
   executionOf(graph: number, execution: number): Promise<RebuiltExecution>;
 }
 
-/** An execution on one graph: the setup for executing its runs, and the description for converting them to rows. */
+/** An execution on one graph. `setup` is needed to execute its runs, and `recorded` to convert their results to rows. */
 export interface RebuiltExecution {
   readonly setup: RecordingSetup;
   readonly recorded: RecordedExecution;

@@ -130,7 +130,10 @@ function unplanned({ key }: StoredRun): Difference {
   return { key, where: '', stored: 'a run', played: 'nothing: its manifest has no such run' };
 }
 
-/** Compares the stored results of a run with the results of repeating it. Resolves to null if they are equal. */
+/**
+ * Compares the stored results of a run with the results of repeating the run. Resolves to the first difference, or to
+ * null if there is none.
+ */
 type CompareRun = (
   run: StoredRun,
   /** The graph's index in the plan. */
@@ -182,7 +185,10 @@ function rank(key: string): number {
   return /_(node_value_history\.json|changes\.jsonl)$/.test(key) ? 0 : 1;
 }
 
-/** Creates the comparison function for runs that are stored as lines of blocks. It caches the most recently read block. */
+/**
+ * Creates the comparison function for runs that are stored in blocks (files with one line per run). The function caches
+ * the block that it read last.
+ */
 function compareLines(storage: Storage, { manifest }: Comparison): CompareRun {
   let cached: { readonly key: string; readonly lines: readonly string[] } | null = null;
   return async (run, _graph, recorded, outcome) => {

@@ -29,11 +29,11 @@ const BLOCK_READ_CONCURRENCY = 2;
 
 /**
  * Yields the rows of a simulation's finished runs in the order of runs.csv: by graph, execution and run. Reads runs.csv
- * if it is complete, and the stored objects of the runs otherwise. Keeps only the keys of one graph and a few objects
- * in memory at a time.
+ * if it is complete, and otherwise the stored objects of the runs. To save memory, it holds only a few objects and the
+ * storage keys for one graph at a time.
  *
  * @param graphs names of the graphs to read, or null for all graphs
- * @throws GossipError `input` that names the line and the field if an object does not match its key
+ * @throws GossipError `input` if an object's content does not match its key. The message names the line and the field.
  */
 export async function* readRows(
   storage: Storage,

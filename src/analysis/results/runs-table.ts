@@ -32,8 +32,9 @@ export interface RunsTable {
   /** The remaining columns, merged from all the simulations. */
   readonly columns: readonly Column[];
   /**
-   * The additional columns to show in a human-readable table: the main timed outcomes, the columns in which the runs
-   * differ, the columns that identify live runs, and the columns that show how disconnected graphs were modified.
+   * The additional columns to show in a human-readable table. These are the main outcomes of timed runs, and the
+   * settings in which the runs differ. Columns that identify live runs, or that record changes to disconnected graphs,
+   * are also included.
    */
   readonly telling: readonly Column[];
   readonly rows: AsyncIterable<DescribedRow>;
@@ -45,11 +46,12 @@ const SHOWN_TIMED_OUTCOMES = TIMED_OUTCOME_LIST.filter(
 ).map(({ name }) => name);
 
 /**
- * Returns the finished runs of several simulations, in the order of the simulations. Without `tidy`, the cells of
- * settings that a simulation lacks are empty.
+ * Returns the finished runs of several simulations as one table, in the order of the simulations. Unless `tidy` is
+ * given, a cell is empty if its simulation does not have that setting.
  *
  * @param graphs names of the graphs to read, or null for all graphs
- * @param tidy supplies the cells of the rows; the caller must add the columns that `tidy` appends
+ * @param tidy if given, produces the cells of each row. Its extra columns are not added to `columns`, so the caller
+ * must add them.
  */
 export function runsTable(
   storage: Storage,
@@ -90,8 +92,8 @@ export function runsTable(
 }
 
 /**
- * Returns the columns in which the runs of these simulations differ, omitting differences that the graph names already
- * show.
+ * Returns the columns in which the runs of these simulations differ. The graph hash is included only if graphs with the
+ * same name have different content.
  */
 function findDistinguishingColumns(
   columns: readonly Column[],
@@ -111,12 +113,13 @@ function findDistinguishingColumns(
 }
 
 /**
- * Adds one column per graph measure to a table. Graphs are read from the results, or else from the files in the
- * manifest. Runs of the original Python implementation get no measures.
+ * Adds one column per graph measure to a table. Graphs are read from the results, or else from the files that the
+ * manifest names. Runs of the original Python implementation get no measures.
  *
- * @param notice receives remarks about the measures of each graph once, for example that they are estimates
- * @throws GossipError `input` if a column already has the name of a measure. Iterating over the rows throws it if a
- * graph is missing.
+ * @param notice receives remarks about the measures, for example that they are estimates. Each graph's remarks are sent
+ * only once.
+ * @throws GossipError `input` if a column already has the name of a measure. If a graph is missing, the same kind of
+ * error is thrown later, while the rows are iterated.
  */
 export function withMeasures(
   table: RunsTable,
@@ -131,7 +134,7 @@ export function withMeasures(
   if (duplicate !== undefined)
     throw inputError(`these runs already have a column ${duplicate}; rename the measure`);
   const known = new Map<string, Promise<Readonly<Record<string, number | null>>>>();
-  /** Measures a graph, which is identified by its name and the first digits of its hash, as in the rows. */
+  /** Measures a graph. As in the table's rows, the graph is identified by its name and a prefix of its hash. */
   async function measure(graphName: string, hash: string) {
     for (const { folder, manifest } of simulations) {
       const index =

@@ -21,7 +21,7 @@ export interface StoredSimulation {
   readonly algorithm: string;
   /** Null if the seed is unknown, as in results of the original Python implementation. */
   readonly seed: number | null;
-  /** Start time, or the end of the first run if the start is unknown: YYYY-MM-DD-HH-MM-SS. */
+  /** When the simulation started, as YYYY-MM-DD-HH-MM-SS. If that is unknown, this is when its first run ended. */
   readonly timestamp: string;
   readonly graphs: readonly string[];
   /** Number of finished runs. */
@@ -29,19 +29,19 @@ export interface StoredSimulation {
   /** Total number of runs, or null if unknown. */
   readonly runs: number | null;
   /**
-   * Null for results of the original Python implementation, and of a runner whose nodes use that implementation's
-   * protocol.
+   * Null for results of the original Python implementation. Also null for results that a runner recorded from nodes
+   * that use the Python implementation's protocol.
    */
   readonly manifest: Manifest | null;
   /**
-   * The kind of object that identifies its runs: Gossip's run records, or summaries of the original Python
-   * implementation.
+   * The kind of stored object by which the simulation's runs are found: Gossip's run records (`finished`), or the
+   * summaries that the original Python implementation writes (`summary`).
    */
   readonly kind: StoredRun['kind'];
   /**
-   * Whether runs.csv exists and contains all runs. Always false without a manifest, because completeness is then
-   * unknown: several runners, one per graph, may write the file, and the last writer may not have seen all runs of the
-   * other runners.
+   * Whether runs.csv exists and contains all runs. This is always false without a manifest, because the file may then
+   * be incomplete. Several runners (one per graph) may each write the file, and the last one to do so may not have seen
+   * all runs of the others.
    */
   readonly hasRunsCsv: boolean;
 }
@@ -60,8 +60,8 @@ const SEARCH_CONCURRENCY = 8;
 
 /**
  * Yields the simulations in a storage, in the order of their folders. For a finished simulation, only the manifest is
- * read. For an unfinished simulation, the keys are listed to find the finished runs. Invalid simulations are reported
- * to `onProblem` and skipped.
+ * read. For an unfinished simulation, its storage keys are also listed, to count the finished runs. Invalid simulations
+ * are reported to `onProblem` and skipped.
  */
 export async function* findSimulations(
   storage: Storage,
@@ -204,7 +204,7 @@ function isWanted(
   );
 }
 
-/** Yields the finished runs of a simulation with a manifest, in the order of their keys. */
+/** Yields the finished runs of a simulation, in the order of their storage keys. The simulation must have a manifest. */
 export async function* finishedRuns(
   storage: Storage,
   { folder, name, manifest }: StoredSimulation,

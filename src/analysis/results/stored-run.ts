@@ -14,7 +14,7 @@ export interface StoredRun {
   /** The name of the simulation, which is the prefix of its file names. */
   readonly simulation: string;
   readonly graph: string;
-  /** The number of the execution (the combination of parameters) and of the repetition, both starting at 1. */
+  /** `execution` identifies the combination of parameters, and `run` the repetition. Both are numbered from 1. */
   readonly execution: number;
   readonly run: number;
   /** Key of the object. */
@@ -59,8 +59,9 @@ export function publishedFolder({ folder, key, kind }: StoredRun): string {
 }
 
 /**
- * Checks whether a key belongs to the layout that the manifest defines for finished runs. Blocks of a different size,
- * and separate run objects next to blocks, are left over from an earlier manifest and duplicate the same runs.
+ * Checks whether the key of a run record or block fits the storage layout that the manifest defines. Blocks of another
+ * size do not fit, nor do single-run objects if the manifest uses blocks. Such objects are left over from an earlier
+ * manifest, and contain duplicates of the same runs.
  */
 export function isInLayout(manifest: Manifest | null, key: string): boolean {
   if (manifest === null) return true;

@@ -4,8 +4,8 @@ import type { PartialRunRow } from '../../simulation/storage/index.ts';
 import type { StoredRun } from './stored-run.ts';
 
 /**
- * The original Python implementation writes two of the parameters as strings and one as a number. Both forms are
- * accepted for every parameter.
+ * A numeric parameter, written as a number or as a string. Both are accepted because the original Python implementation
+ * writes two of its parameters as strings and one as a number.
  */
 const parameter = z
   .union([z.number(), z.string().regex(/^[-+.\deE]{1,40}$/)])

@@ -14,7 +14,7 @@ interface CertificatesFlags {
 
 const DAY = 86_400_000;
 
-/** Creates `gossip certificates FOLDER`, which writes the TLS certificates for a runner and its hosts. */
+/** Creates the command `gossip certificates FOLDER`, which writes the TLS certificates for a runner and its hosts. */
 export function certificatesCommand(): Command {
   return new DocumentedCommand('certificates')
     .description('create TLS certificates for a runner and its hosts')

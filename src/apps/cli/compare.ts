@@ -37,7 +37,10 @@ interface CompareFlags extends Omit<RunFlags, 'format'>, QuestionFlags, OutputFi
   readonly graph?: readonly string[];
 }
 
-/** The flags that apply to stored results. All other flags require new runs. */
+/**
+ * The flags that can be used when comparing stored results. All other flags only apply when the command simulates new
+ * runs.
+ */
 const STORED_RESULTS_FLAGS = [
   'algorithm',
   'baseline',
@@ -52,7 +55,10 @@ const STORED_RESULTS_FLAGS = [
   ...OUTPUT_FILE_FLAGS,
 ];
 
-/** Creates `gossip compare [RESULTS…|PATH…]`, which compares algorithms and settings, with confidence intervals. */
+/**
+ * Creates the command `gossip compare [RESULTS…|PATH…]`, which compares algorithms and settings, with confidence
+ * intervals.
+ */
 export function compareCommand(done: (code: number) => void): Command {
   const command = new DocumentedCommand('compare')
     .description('compare algorithms and settings by any outcome, with confidence intervals')
@@ -143,7 +149,7 @@ function runAndCompare(
   );
 }
 
-/** Rejects live plans, because this command does not start hosts. */
+/** Throws if any plan asks for live runs. Live runs need hosts, which this command does not start. */
 function requireInMemory(plans: readonly SimulationPlan[], flags: CompareFlags): null {
   const live = plans.find(({ spec }) => spec.live);
   if (live === undefined) return null;

@@ -50,7 +50,10 @@ interface GenerateFlags extends Destination, NamingFlags {
   readonly connect: Connect;
 }
 
-/** Creates `gossip generate FAMILY` for random and regular graphs, and `gossip generate --check FILE`. */
+/**
+ * Creates the command `gossip generate FAMILY`, which generates random and regular graphs. With `--check FILE`, it
+ * verifies previously generated graphs instead.
+ */
 export function generateCommand(done: (code: number) => void): Command {
   const command = new DocumentedCommand('generate')
     .description('generate graphs of a family, such as barabasi-albert')
@@ -164,7 +167,10 @@ function* counted(
 
 /** Where and how to write graphs. */
 interface Destination {
-  /** A file if it ends in the extension of a format, or else a folder. Default: standard output. */
+  /**
+   * The output path. It is treated as a file if it has the extension of a graph format, and otherwise as a folder.
+   * Default: standard output.
+   */
   readonly output: string | undefined;
   /** A key of WRITERS. Default: from the extension of the file, or else YAML. */
   readonly format: string | undefined;
@@ -237,8 +243,8 @@ async function checkOrigins(path: string): Promise<number> {
 }
 
 /**
- * Regenerates a graph from its recorded origin and compares the two. `description` describes the result, and is printed after
- * the name of the graph.
+ * Regenerates a graph from its recorded origin (family, parameters and seed), and compares the result with the given
+ * graph. `said` describes the outcome, and is printed after the name of the graph.
  */
 function checkOrigin({ origin, graph }: GraphSource): { isSame: boolean; said: string } {
   if (origin === undefined)

@@ -29,7 +29,7 @@ interface InspectFlags extends TlsFlags {
 }
 
 const INTERRUPTED = 130;
-/** Includes fields that are 0 or empty in the JSON. */
+/** Options that keep fields in the JSON output even if they are 0 or empty. Protobuf omits such fields by default. */
 const JSON_OPTIONS = { alwaysEmitImplicit: true } as const;
 
 /** Creates `gossip inspect ADDRESS`, which shows the state of a running host. */
@@ -106,7 +106,10 @@ function describeUnknownNode(name: string, nodes: InspectResponse['nodes']): str
   return `this host does not have node ${name}; it has ${shown.join(', ')}${more}`;
 }
 
-/** Prints rounds and live runs until the host closes the stream or Ctrl-C is pressed. Returns the exit code. */
+/**
+ * Prints the host's progress, round by round or as status lines of a live run. Stops when the host closes the stream or
+ * Ctrl-C is pressed, and returns the exit code.
+ */
 async function watch(inspector: Inspector, format: InspectFlags['format']): Promise<number> {
   const interrupt = new AbortController();
   const listener = () => interrupt.abort();
@@ -178,7 +181,7 @@ function hostText(address: string, host: DescribeResponse, state: InspectRespons
   return lines.join('\n');
 }
 
-/** Formats the explanation of a node's choice for `gossip inspect --why`. */
+/** Formats the output of `gossip inspect --why`, which explains how a node chose its last partner. */
 function explanationText(explained: ExplainResponse): string {
   const exchange = explained.exchange!;
   const { round, turn, otherName, valueBefore, valueAfter } = exchange;

@@ -152,8 +152,8 @@ interface LogReader {
 }
 
 /**
- * Statuses that would be the same for every pod, so reading stops: no connection, invalid credentials, missing
- * permission.
+ * HTTP statuses on which to stop reading logs, because every other pod would fail in the same way: no connection (0),
+ * invalid credentials (401) and missing permission (403).
  */
 const FATAL_STATUSES = [0, 401, 403];
 /** Matches a log line with a timestamp. Messages from the kubelet itself have no timestamp. */
@@ -162,8 +162,8 @@ const TIMESTAMPED_LINE = /^(\d{4}-\d\d-\d\dT\S+) (.*)$/s;
 /** Creates a reader that writes to the given printer, and stops when the output is closed. */
 function createLogReader(cluster: Cluster, { print, gone }: Printer): LogReader {
   /**
-   * The timestamp of each pod's last printed line, used to skip duplicates. Log requests have a resolution of one
-   * second, so they can return a line again.
+   * The timestamp of each pod's last printed line, used to skip duplicates. A log request can specify its start time
+   * only to the second, so it may return lines that were already printed.
    */
   const printed = new Map<string, string>();
   const reported = new Set<string>();
@@ -204,12 +204,12 @@ interface Snapshot {
 }
 
 const POLL_INTERVAL_MS = 1000;
-/** Maximum number of logs to follow, since each needs a connection. */
+/** Maximum number of pod logs to follow at once. Each log needs its own connection. */
 const MAX_FOLLOWED_PODS = 100;
 
 /**
- * Prints the logs of all pods, including those that start later, until the Simulation finishes. Returns its last known
- * state.
+ * Prints the logs of all pods, including pods that start later, until the Simulation finishes. Returns the last known
+ * state of the Simulation and its pods.
  */
 async function followLogs(
   poll: () => Promise<Snapshot>,
@@ -225,7 +225,8 @@ async function followLogs(
     reading.add(pod.name);
     try {
       await reader.read(pod, { isAlone, follow: true });
-      // The connection may close before the pod terminates. In that case, the next poll resumes the log.
+      // Mark the log as fully read only if the pod had already terminated. Otherwise the connection may have closed
+      // early, and the next poll resumes the log.
       if (['Succeeded', 'Failed'].includes(pod.phase)) read.add(pod.name);
     } catch (error) {
       failed.reject(error);

@@ -52,8 +52,8 @@ interface MeasureFlags extends Reading {
 }
 
 /**
- * Creates `gossip measure PATH…`, which prints measures of graphs. The measures have the same names as in the
- * graphProperties of the original Python implementation.
+ * Creates the command `gossip measure PATH…`, which prints measures of graphs. The measure names match the keys of
+ * `graphProperties` in the original Python implementation.
  */
 export function measureCommand(): Command {
   const command = new DocumentedCommand('measure')
@@ -194,8 +194,9 @@ async function* tables(graphs: AsyncIterable<MeasuredGraph>, by: Measures): Asyn
 }
 
 /**
- * Writes a JSON object, keyed by graph name, with the measures, the errors of estimates, and remarks. For custom
- * measures, it also includes the SHA-256 of their files and imports.
+ * Writes a JSON object that is keyed by graph name. Each entry has the graph's measures, the error margins of estimated
+ * measures, and remarks. If there are custom measures, it also has the SHA-256 of their source files and of the files
+ * that they import.
  */
 async function* json(graphs: AsyncIterable<MeasuredGraph>, by: Measures): AsyncGenerator<string> {
   const files = Object.values(by).flatMap(({ file }) => file ?? []);

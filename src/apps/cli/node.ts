@@ -33,8 +33,8 @@ interface NodeFlags extends TlsFlags, CodeFlags {
 }
 
 /**
- * Creates `gossip node`, which serves either a host for a runner, or a single node that is compatible with the original
- * Python implementation.
+ * Creates the command `gossip node`. It normally starts a host that a runner configures. Depending on the environment,
+ * it instead starts a single node that is compatible with the original Python implementation.
  */
 export function nodeCommand(done: (code: number) => void): Command {
   const port = integerFlag(0, 65535);
@@ -75,7 +75,8 @@ async function serve(flags: NodeFlags): Promise<number> {
   try {
     const node = isPublishedNode() ? await publishedNode(flags) : await host(flags);
     code = await Promise.race([node.stopped.then(() => 0), interrupted.promise]);
-    // From now on the parent cannot change the exit code by closing standard input.
+    // Shutdown has begun. Stop listening to standard input, so that the process does not exit with code 1 if the parent
+    // closes it now.
     if (flags.withParent) process.stdin.removeAllListeners();
     await node.stop(STOP_DEADLINE_MS);
   } finally {
@@ -140,8 +141,8 @@ async function host(flags: NodeFlags) {
 }
 
 /**
- * Opens the custom code that runners may refer to. Returns undefined if no folder is configured, which skips a slow
- * import so that hosts start fast.
+ * Opens the custom strategies and protocols that a runner may ask this host to use. Returns undefined if no code folder
+ * is configured. That case skips a slow import, so that hosts start fast.
  */
 async function openNodeCode(flags: CodeFlags): Promise<NodeCode | undefined> {
   const folders = codeFolders(flags);

@@ -95,7 +95,8 @@ async function operate(flags: OperatorFlags): Promise<number> {
       notice: jsonLog,
       signal,
     });
-    // Stopped by a signal: running pods continue, and the next operator takes over.
+    // `runOperator` returns when a signal stops it. Pods that are already running keep running, and the next operator
+    // process takes them over.
     return 0;
   } finally {
     cluster.close();

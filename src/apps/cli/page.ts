@@ -135,8 +135,8 @@ async function findExportableFolders(
 }
 
 /**
- * Rethrows an error from the web UI's service as a GossipError `input`, because the cause lies in the results that are
- * being exported.
+ * Rethrows an error from the web UI's service as a GossipError `input`, because such errors are caused by the results
+ * that the user chose to export. Internal errors are rethrown unchanged.
  */
 function throwInputError(error: unknown): never {
   if (error instanceof ConnectError && error.code !== Code.Internal) {

@@ -28,8 +28,8 @@ const BAD_INPUT = 2;
 const CLUSTER_FLAGS = ['maxPods', 'machines', 'cpu'] as const;
 
 /**
- * Creates `gossip plan [PATH…]`, which estimates the resources that `gossip run` would need with the same flags, and
- * checks that they fit the available capacity.
+ * Creates the command `gossip plan [PATH…]`. It estimates the resources that `gossip run` would need with the same
+ * flags, and checks whether enough capacity is available.
  */
 export function planCommand(done: (code: number) => void): Command {
   const command = new DocumentedCommand('plan')

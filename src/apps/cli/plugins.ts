@@ -1,6 +1,6 @@
 /**
- * `gossip strategies` and `gossip protocols`, which list the available strategies or protocols, and check a custom
- * file.
+ * The commands `gossip strategies` and `gossip protocols`. Each lists the available strategies or protocols, and has a
+ * subcommand that checks a file with custom code.
  */
 
 import type { Command } from 'commander';
@@ -24,7 +24,10 @@ import {
 } from './plugins/catalog.ts';
 import { boxedTable, wrap } from './terminal/table.ts';
 
-/** The parts that differ between the two commands. `Row` is one entry of the list, in the form that is printed as JSON. */
+/**
+ * The parts that differ between `gossip strategies` and `gossip protocols`. `Row` describes one strategy or protocol,
+ * as `--format json` prints it.
+ */
 interface PluginCommand<Row> {
   readonly name: string;
   readonly help: Readonly<Record<'command' | 'list' | 'check' | 'file' | 'exampleFile', string>>;
@@ -38,7 +41,10 @@ interface PluginCommand<Row> {
     /** Text to print after the table. */
     readonly note?: string;
   }[];
-  /** Checks a custom file, and returns one line for each rule that it violates. */
+  /**
+   * Checks a file with a custom strategy or protocol, and returns one line of output for each rule that the code
+   * violates.
+   */
   check(file: string): Promise<{ readonly line: string; readonly isHarmless?: boolean }[]>;
 }
 

@@ -1,5 +1,6 @@
 /**
- * Runs a command line as the whole process: handles errors of the standard streams and signals, and sets the exit code.
+ * Runs a command line as the main program of this process. Handles signals and errors on the standard streams, and sets
+ * the exit code.
  *
  * @param main takes the arguments without the program's name, and returns the exit code
  */
@@ -14,11 +15,11 @@ export function runProcess(main: (args: readonly string[]) => Promise<number>): 
   // A closed standard error must not stop the command or change its exit code.
   process.stderr.on('error', () => {});
 
-  // The first process of a container receives only the signals that it has a handler for.
+  // In a container, the process with PID 1 ignores signals for which it has no handler, so install handlers that exit.
   if (process.pid === 1) {
     for (const [signal, code] of Object.entries({ SIGINT: 130, SIGTERM: 143 })) {
       process.on(signal, () => {
-        // A command with its own handler shuts down gracefully instead.
+        // Exit only if this is the sole handler. A command that has installed its own handler shuts down gracefully.
         if (process.listenerCount(signal) === 1) process.exit(code);
       });
     }
@@ -34,7 +35,8 @@ export function runProcess(main: (args: readonly string[]) => Promise<number>): 
     process.exitCode = 2;
   });
 
-  // Not awaited: if custom code awaits a promise that never settles, Node would blame the top-level await here.
+  // Do not await this. If custom code awaits a promise that never settles, Node would report an unsettled top-level
+  // await on this line, which would be misleading.
   main(args).then((code) => {
     process.exitCode = code;
     mayExit = true;

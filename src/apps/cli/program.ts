@@ -11,7 +11,10 @@ import { makeOutputVisible } from './terminal/visible-output.ts';
 const FAILED = 1;
 const BAD_INPUT = 2;
 
-/** Loads the module of a command. The returned function creates the command, which passes its exit code to `done`. */
+/**
+ * Loads the module of a command, and resolves to a function that creates the command. When the command has run, it
+ * passes its exit code to `done`.
+ */
 type Load = () => Promise<(done: (code: number) => void) => Command>;
 
 /** Commands by name. */
@@ -55,7 +58,10 @@ export async function runProgram(
   }
 }
 
-/** Creates the program with only the requested command, or with all commands if no command has that name. */
+/**
+ * Creates the commander program. If `commandName` is a known command, only that command is loaded. Otherwise, all
+ * commands are loaded.
+ */
 export async function createProgram(
   commands: Commands,
   commandName: string,
@@ -65,7 +71,8 @@ export async function createProgram(
   const program = new Command('gossip')
     .description('Simulates gossip protocols on networks and measures how fast a value spreads.')
     .version(VERSION.gossip)
-    // Omit the arguments, so that each command fits on one line.
+    // In the list of commands, show only each command's name without its arguments, so that each entry fits on one
+    // line.
     .configureHelp({ subcommandTerm: (command) => command.name() })
     .exitOverride()
     // A command and its subcommands may have options with the same name.

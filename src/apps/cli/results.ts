@@ -122,8 +122,8 @@ export function resultsCommand(done: (code: number) => void): Command {
     .option('--results <where>', 'results folder or s3://bucket[/prefix]', DEFAULT_RESULTS)
     .option('--most, --max-size <gb>', 'maximum unpacked size, in GB', numberFlag, 10)
     .action((file: string, { results, maxSize }: { results: string; maxSize: number }) =>
-      // Shut down gracefully: on some storage servers, a write holds a claim on its key, and the next import would have
-      // to wait for an abandoned claim.
+      // Handle Ctrl-C gracefully. On some storage servers, a write in progress holds a claim (a lock) on its key. If
+      // the process were killed, the next import would have to wait for that abandoned claim.
       runInterruptible(done, async (signal) => {
         const storage = await openStorageToWrite(results, process.env, { notice, signal });
         const unpacked = await unpackSimulation(file, storage, maxSize * 1e9, signal);

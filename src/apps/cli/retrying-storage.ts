@@ -9,9 +9,10 @@ const RETRY_TIMEOUT_MS = 300_000;
 /**
  * Opens a storage, and retries while its server is unreachable.
  *
- * @param onTrouble called with the first error and its time, and with undefined once the storage is open
- * @throws GossipError the errors of `openStorage`, or `failed` if the server stays unreachable. If the signal aborts,
- * throws its reason.
+ * @param onTrouble called when the first attempt fails, with the error and the time of the failure. It is called with
+ * undefined once the storage is open.
+ * @throws GossipError the errors of `openStorage`, or `failed` if the server stays unreachable. If `signal` is aborted,
+ * the abort reason is thrown.
  */
 export async function openWithRetries(
   where: string,

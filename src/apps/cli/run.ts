@@ -43,8 +43,8 @@ export const RETRIES_FLAG = [
 ] as const;
 
 /**
- * Creates `gossip run [PATH…]`, which runs the Simulations in the files. If the files contain no Simulation, it runs a
- * single simulation, defined by the flags, on all graphs.
+ * Creates the command `gossip run [PATH…]`, which runs the Simulation resources in the given files. If the files
+ * contain only graphs, the flags define one simulation, which is run on all those graphs.
  */
 export function runCommand(done: (code: number) => void): Command {
   const command = new DocumentedCommand('run')
@@ -84,7 +84,8 @@ export function runCommand(done: (code: number) => void): Command {
     checkKubernetesFlags(flags, (flag) => command.getOptionValueSource(flag) === 'cli');
     if (flags.on === 'kubernetes') {
       const flag = (['trace', 'overlay'] as const).find((name) => flags[name] !== undefined);
-      // With --live, the planning step reports a more helpful error, which says where the trace is stored.
+      // Skip this error if --live is set. The planner then reports a more helpful error, which says where live runs
+      // store their traces.
       if (flag !== undefined && !flags.live) {
         throw inputError(`--${flag} requires --on memory, where the same seed gives the same runs`);
       }
@@ -128,7 +129,7 @@ export function whereOptions(command: Command): Command {
 /**
  * Returns the settings for host processes, or null if the simulation runs in memory.
  *
- * @throws GossipError `input` for flags and plans that require --on processes
+ * @throws GossipError `input` if the simulation is to run in memory, but a flag or a live plan requires hosts
  */
 export function resolveProcessSettings(
   plans: readonly SimulationPlan[],
@@ -151,8 +152,8 @@ export function resolveProcessSettings(
         : '--nodes-per-host requires --on processes or --on kubernetes',
     );
   }
-  // Use one process per core, because timers fire late in a process that waits for a core. Use at least two, because
-  // otherwise no message would travel between processes.
+  // For live runs, default to one process per core, because timers fire late if a process has to wait for a core. Use
+  // at least two processes, because otherwise no message would travel between processes.
   const perCore = Math.min(MAX_LIVE_HOSTS, Math.max(2, availableParallelism()));
   return {
     nodesPerHost: nodesPerHost ?? 1,

@@ -50,7 +50,7 @@ const HOSTS_ONLY = [
   'tlsCa',
   'insecure',
 ] as const;
-/** Flags that can be combined with --assignment, which defines everything else. */
+/** The only flags that can be combined with --assignment. All other settings come from the assignment file. */
 const WITH_ASSIGNMENT = [
   'assignment',
   'strategies',
@@ -64,9 +64,9 @@ const WITH_ASSIGNMENT = [
 ];
 
 /**
- * Creates `gossip runner`, which runs simulations on hosts that are already running. The hosts come from --hosts or
- * from an operator's --assignment. Without either flag, the command acts as the runner of the original Python
- * implementation, and reads its nodes from the environment.
+ * Creates the command `gossip runner`, which runs simulations on hosts that are already running. The hosts are given by
+ * --hosts, or by the --assignment file that the Kubernetes operator provides. Without either flag, the command acts as
+ * the runner of the original Python implementation, and reads the list of nodes from environment variables.
  */
 export function runnerCommand(done: (code: number) => void): Command {
   const command = new DocumentedCommand('runner')
@@ -154,8 +154,8 @@ async function onHosts(paths: readonly string[], flags: RunnerFlags): Promise<nu
     const isLive = plans.some(({ spec }) => spec.live);
     let opened = 0;
     return {
-      // Live runs default to `nodesPerHost` 1, so that even the smaller graphs of a measurement are spread over all
-      // addresses in --hosts.
+      // For live runs, default to one node per host. An address can serve several hosts, so this spreads every graph
+      // over all addresses in --hosts, even the smallest graph.
       nodesPerHost: nodesPerHost ?? (isLive ? 1 : Math.ceil(maxNodeCount(plans) / hosts.length)),
       processes: hosts.length,
       runsAtOnce,

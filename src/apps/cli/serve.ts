@@ -35,7 +35,10 @@ interface ServeFlags extends TlsFlags, CodeFlags {
   readonly hosts?: readonly string[];
 }
 
-/** Default limits on started simulations, if other machines can reach the server. A local-only server has no limits. */
+/**
+ * Default limits on the simulations that users start from the web UI. They apply only if other machines can reach the
+ * server. A local-only server has no limits.
+ */
 const LIMITS = { nodes: 10_000, runs: 1000, waiting: 20 } as const;
 const NO_LIMITS = { nodes: 0, runs: 0, waiting: 0 } as const;
 /** The wildcard addresses, which listen on all interfaces. The printed URL uses the loopback address instead. */
@@ -151,8 +154,8 @@ async function pageCredentials({ tlsCert, tlsKey }: ServeFlags): Promise<Credent
 }
 
 /**
- * Returns the token and credentials for the hosts that the web UI shows. The hosts' token is separate from
- * GOSSIP_TOKEN, so that users who may start simulations cannot control these hosts.
+ * Returns the token and TLS credentials for connecting to the hosts in --hosts. The token comes from GOSSIP_HOSTS_TOKEN
+ * instead of GOSSIP_TOKEN, so that users who may start simulations cannot also control these hosts.
  */
 async function hostsIdentity(flags: ServeFlags): Promise<Identity> {
   const { hosts = [], tlsCa } = flags;

@@ -92,7 +92,7 @@ export function studyCommand(done: (code: number) => void): Command {
   );
 }
 
-/** Rejects flags that need finished runs. */
+/** Rejects flags that cannot be used with --dry-run, because they need the results of finished runs. */
 function checkDryRunFlags(flags: StudyFlags): void {
   const { format } = flags;
   const written = [...QUESTION_FLAGS, ...OUTPUT_FILE_FLAGS].find(

@@ -1,4 +1,4 @@
-/** `gossip/graph/formats`, for programs that were written against earlier releases. */
+/** The deprecated module `gossip/graph/formats`, kept for programs that were written against earlier releases. */
 
 import {
   graphFromObject as joinObject,
@@ -101,8 +101,8 @@ export function graphFromObject(resource: UnlistedGraph, read: GraphSource): Gra
 }
 
 /**
- * Moves the details in `read` into the warnings. Older programs do not know the field `read`, and look for dropped
- * edges in the warnings.
+ * Moves the notes on how a graph was read (`read.details`) into its `warnings`. Older programs do not know the `read`
+ * field, and expect notes such as dropped edges in `warnings`.
  */
 function withDetailsAsWarnings({ read, ...source }: GraphSource): GraphSource {
   const details = (read?.details ?? []).map(

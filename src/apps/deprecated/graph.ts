@@ -1,4 +1,4 @@
-/** `gossip/graph`, for programs that were written against earlier releases. */
+/** The deprecated module `gossip/graph`, kept for programs that were written against earlier releases. */
 
 export {
   /** @deprecated Read `offsets` and `neighbors` of the graph. */
@@ -83,9 +83,9 @@ export {
 } from './graph-formats.ts';
 
 /**
- * Checks by its extension whether a file is an edge list, an adjacency list, GEXF or GraphML. Formats that were added
- * later are excluded, so that a program that filters a folder with this function does not suddenly read its
- * package.json.
+ * Checks by its extension whether a file is an edge list, an adjacency list, GEXF or GraphML. Formats that Gossip added
+ * later, such as JSON, are deliberately not matched. Otherwise, an existing program that uses this function to filter a
+ * folder would suddenly try to read package.json as a graph.
  *
  * @deprecated Use `readGraph` from `gossip`, which throws for an unknown format.
  */

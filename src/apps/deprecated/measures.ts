@@ -59,7 +59,8 @@ export type {
 } from '../../graph/measures/table.ts';
 
 /**
- * Copies a graph to graphology. Its nodes have the keys 0..nodeCount-1, in this order.
+ * Copies a graph into a graph object of the graphology library. The nodes of the copy have the keys 0..nodeCount-1, in
+ * this order.
  *
  * @deprecated Read `offsets` and `neighbors` of the graph.
  */

@@ -19,7 +19,7 @@ export async function readGraphFile(
 ): Promise<GraphSource> {
   const ending = /\.(txt|edges|edgelist|el|csv|tsv)(\.gz)?$/.exec(path.toLowerCase())?.[1];
   if (ending === undefined) return readGraphChunks(path, chunks ?? readChunks(path));
-  // Buffer the chunks for a possible second attempt, since they can be read only once.
+  // The chunks can be read only once, so buffer them in case parsing fails and has to be retried below.
   const given = chunks && (await buffer(chunks));
   try {
     return await readGraphChunks(
@@ -37,7 +37,8 @@ export async function readGraphFile(
         readChunksFromBytes(UNPACKED, Buffer.from(lines.join('\n'))),
       );
     } catch {
-      // Throw the first error, because it refers to the original file instead of the normalized copy.
+      // Rethrow the error of the first attempt. It refers to the original file, whereas the error of the second attempt
+      // refers to the normalized copy.
       throw error;
     }
   }

@@ -5,33 +5,33 @@ import * as current from '../../model/strategies/index.ts';
 import * as files from '../../simulation/plugins/index.ts';
 
 export {
-  /** @deprecated Use `gossip strategies check`. */
+  /** @deprecated Run the command `gossip strategies check` instead. */
   CHECK_TIMEOUT_SECONDS as CHECK_LIMIT,
 } from '../../base/plugins/check.ts';
 export type {
-  /** @deprecated Pass the name to `simulate` from `gossip`. */
+  /** @deprecated Pass the algorithm's name to `simulate` from the package `gossip`. */
   LoadedStrategy,
 } from '../../model/strategies/algorithms.ts';
 export {
-  /** @deprecated Use `gossip strategies check`. */
+  /** @deprecated Run the command `gossip strategies check` instead. */
   checkStrategy,
-  /** @deprecated Use `gossip strategies check`. */
+  /** @deprecated Run the command `gossip strategies check` instead. */
   type StrategyFinding as Finding,
 } from '../../model/strategies/conformance.ts';
 export {
   /** @deprecated Internal to gossip; there is no replacement. */
   createKnowledgeLookup as createKnowledge,
-  /** @deprecated Use `gossip strategies`. */
+  /** @deprecated Run the command `gossip strategies` instead. */
   type DescribedStrategy,
-  /** @deprecated Use `gossip strategies`. */
+  /** @deprecated Run the command `gossip strategies` instead. */
   type Knowledge,
 } from '../../model/strategies/index.ts';
 export {
-  /** @deprecated Pass the name to `simulate` from `gossip`. */
+  /** @deprecated Pass the algorithm's name to `simulate` from the package `gossip`. */
   type AlgorithmName,
-  /** @deprecated Use `gossip strategies`. */
+  /** @deprecated Run the command `gossip strategies` instead. */
   listAlgorithmNames as namesOf,
-  /** @deprecated Pass the name to `simulate` from `gossip`. */
+  /** @deprecated Pass the algorithm's name to `simulate` from the package `gossip`. */
   parseAlgorithmName,
 } from '../../model/strategies/name.ts';
 export {
@@ -52,17 +52,20 @@ export {
 } from '../../model/strategies/parameters.ts';
 export * from '../../model/strategies/strategy.ts';
 export {
-  /** @deprecated Use `gossip strategies check`. */
+  /** @deprecated Run the command `gossip strategies check` instead. */
   checkStrategyFile,
 } from '../../simulation/plugins/index.ts';
 
 /**
- * The built-in strategies that were added after the first ten. They are hidden here because they may learn during a
- * run, and would fail on the views that older programs construct.
+ * The names of the built-in strategies that were added after the first ten. This deprecated API does not list them.
+ * They may learn during a run, and would fail on the view objects that older programs construct and pass to a strategy.
  */
 const NEWER_STRATEGIES: readonly string[] = Object.keys(STRATEGY.builtin).slice(10);
 
-/** The SHA-256 that a file must have. A number is ignored, because it is the array index that `files.map(load)` passes. */
+/**
+ * The expected SHA-256 of a file. A number is accepted but ignored, because `files.map(load)` passes the array index as
+ * this argument.
+ */
 type Wanted = string | number | null;
 
 /**
@@ -78,7 +81,8 @@ export interface Strategies {
 }
 
 /**
- * Finds the strategies. A file's code runs only when the strategy is loaded.
+ * Returns an object that lists and loads the built-in and custom strategies. The code in a strategy file runs only when
+ * that strategy is loaded.
  *
  * @deprecated Pass a name or a strategy to `simulate` from `gossip`.
  */
@@ -95,7 +99,7 @@ export function openStrategies(
 }
 
 /**
- * A strategy with the SHA-256 of its file, in hex. The hash does not cover other files that it imports.
+ * A strategy together with the SHA-256 of its file, in hex. The hash does not cover the files that this file imports.
  *
  * @deprecated Import the file, and pass its strategy to `simulate` from `gossip`.
  */
@@ -117,7 +121,7 @@ export async function loadStrategyFile(file: string, sha256?: Wanted): Promise<S
 /**
  * Describes an algorithm.
  *
- * @deprecated Use `gossip strategies`.
+ * @deprecated Run the command `gossip strategies` instead.
  */
 export const describeStrategy: (
   strategies: Strategies,
@@ -126,9 +130,9 @@ export const describeStrategy: (
   current.describeStrategy({ load: (algorithm) => strategies.load(algorithm) }, name);
 
 /**
- * Returns the knowledge that each node needs in order to use these measures.
+ * Returns how much of the graph a node must know to compute these measures: nothing, its neighbors, or the whole graph.
  *
- * @deprecated Use `gossip strategies`.
+ * @deprecated Run the command `gossip strategies` instead.
  */
 export function knowledge(measures: readonly current.Measure[]): current.Knowledge {
   return current.knowledge({ measures });

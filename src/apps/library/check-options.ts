@@ -5,8 +5,8 @@ import { nameProblem } from '../../graph/formats/name.ts';
 import { namesWhere } from '../../model/settings.ts';
 
 /**
- * The options that map directly to fields of a Simulation's spec, as single values or as lists. The schema of the spec
- * validates them.
+ * The names of the options that map directly to fields of a Simulation's spec. Their values, which are single values or
+ * lists, are validated by the schema of the spec.
  */
 export const FIELDS = namesWhere(({ isInLibrary }) => isInLibrary !== false).filter(
   (name) => name !== 'algorithm' && name !== 'parameters',
@@ -39,8 +39,8 @@ const others = z.object(
 );
 
 /**
- * Throws GossipError `input` for an unknown option, or for an invalid value of an option that is not a Simulation
- * field.
+ * Validates the options. Throws GossipError `input` if an option is unknown or has an invalid value. The values of
+ * options that are Simulation fields are not checked here.
  *
  * @param further the schemas of additional options that are specific to the caller
  */

@@ -21,8 +21,8 @@ import {
 import type { Row, Simulation, TimedRow } from './simulation.ts';
 
 /**
- * Options that are not swept. As in `simulate`, an array is a single value here, such as several sources or the rows of
- * a table.
+ * Options for which an array does not mean a list of alternatives to compare. As in `simulate`, the whole array is one
+ * value, such as several source nodes or the rows of a table.
  */
 const UNSWEPT_OPTIONS = ['source', 'nodeTable', 'communities'] as const;
 
@@ -39,22 +39,34 @@ type Lists<Fields> = { readonly [Name in keyof Fields]?: Sweep<NonNullable<Field
 export interface CompareOptions
   extends Omit<TimedOptions, Listed | 'faults'>,
     Lists<Pick<TimedOptions, Listed>> {
-  /** Each fault may be a list, as in `{ loss: [0, 0.1] }`. */
+  /** The faults to simulate. Each fault may have a list of values to compare, as in `{ loss: [0, 0.1] }`. */
   readonly faults?: Lists<NonNullable<TimedOptions['faults']>>;
-  /** Finds the cheapest combination that meets these limits with 95 % confidence, such as `p99_ms<=0.5s`. */
+  /**
+   * Limits on outcomes, such as `p99_ms<=0.5s`. If they are given, `compare` finds the cheapest combination of settings
+   * that meets them with 95 % confidence.
+   */
   readonly require?: Sweep<string>;
-  /** The outcome to use as the cost of a combination. Default: messages, or bytes in timed simulations. */
+  /**
+   * The outcome to minimize when searching for the cheapest combination of settings. Default: the number of messages,
+   * or the number of bytes in timed simulations.
+   */
   readonly minimize?: string;
   /**
    * The outcome to compare, such as `rounds:p90` or `delivered`. Default: an outcome that suits the protocols and the
    * faults.
    */
   readonly outcome?: string;
-  /** The setting to show the outcome against, such as `loss`. Default: a fault or numeric setting that varies. */
+  /**
+   * Reports the outcome as a function of this setting, such as `loss`. Default: a fault or numeric setting that has
+   * several values.
+   */
   readonly by?: string;
-  /** The algorithm or timed protocol that the others are compared with. Default: `default`, or else the first. */
+  /**
+   * The algorithm or timed protocol that the others are compared with. Default: the algorithm named `default` if it is
+   * among them, and otherwise the first.
+   */
   readonly baseline?: string;
-  /** Whether the answer includes the ranking even when it reports a trend or the cheapest combination. Default: false. */
+  /** Whether to also include the ranking in an answer that reports a trend or the cheapest combination. Default: false. */
   readonly details?: boolean;
 }
 
@@ -84,9 +96,9 @@ const QUESTION = {
 };
 
 /**
- * Runs every combination of the given lists of settings in memory, and answers like `gossip compare`: with a ranking, a
- * trend, or the cheapest combination that meets the requirements. With the same seed, the numbers equal those of the
- * command.
+ * Simulates every combination of the given lists of settings in memory, and compares the results like the command
+ * `gossip compare`. The answer is a ranking, a trend, or the cheapest combination that meets the requirements. With the
+ * same seed, the numbers are the same as those that the command prints.
  *
  * @throws GossipError that names the option if an option is invalid, or if the runs cannot answer the question. If the
  * signal aborts, throws its reason.
@@ -99,7 +111,8 @@ export async function compare(
 ): Promise<ComparisonResult> {
   const [graph, options] = splitArguments(first, second);
   checkOptions(options, QUESTION);
-  // Use only the first value of `nodes` here, where it just names the simulation. Planning validates the full lists.
+  // At this point `nodes` is used only to name the simulation, so its first value is enough. `planCombinations`
+  // validates the full lists below.
   const single = { ...options, nodes: [options.nodes].flat()[0] } as TimedOptions;
   const graphs = await loadInputGraphs(graph, single);
   const { overrides, ...request } = createPlanRequest(graphs, single);
@@ -136,7 +149,7 @@ export async function compare(
   };
   const plans = planning.planned.map(({ plan }) => plan);
   if (planning.problems.length > 0) throw planning.problems[0].error;
-  // Validate the question first, so that a typo is not reported only after all runs.
+  // Validate the question before simulating, so that the caller does not have to wait for all runs to learn of a typo.
   withoutFlags(() => {
     parseCriteria(question, plans);
     resolveBaseline(plans, baseline);

@@ -1,4 +1,4 @@
-/** The package `gossip` for other programs. It runs on Node, on Deno and in browsers, and imports no Node modules. */
+/** The public API of the package `gossip`. It runs on Node, on Deno and in browsers, and imports no Node modules. */
 export type { Answer, Cell, Column, Note, Table } from '../../analysis/answer/answer.ts';
 export { GossipError } from '../../base/errors/index.ts';
 export type { Reading } from '../../graph/formats/reading.ts';

@@ -10,9 +10,10 @@ import { withValueAttribute, withValueTable } from '../../graph/node-data/values
 import type { SimulateOptions } from './options.ts';
 
 /**
- * Adds to a graph the communities and start values that the options specify.
+ * Adds the communities and start values from the options to a graph.
  *
- * @returns the graph, notices about it, and the options that the added data implies
+ * @returns `source` is the extended graph, and `notices` are messages about it. `implied` contains the options that
+ * follow from the added data, such as `start: 'values'`.
  * @throws GossipError `input` if the communities or values do not match the nodes of the graph
  */
 export function withNodeData(
@@ -76,7 +77,10 @@ export function nodeTableText(table: SimulateOptions['nodeTable']): string | und
   );
 }
 
-/** Converts a map from node to number into a table. The line numbers of the table are the positions of the entries. */
+/**
+ * Converts a map from nodes to numbers into a two-column table. The position of an entry in the map serves as its line
+ * number in the table.
+ */
 function toValueTable(values: object) {
   const entries: [unknown, unknown][] =
     values instanceof Map ? [...values] : Object.entries(values);

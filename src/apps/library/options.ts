@@ -21,8 +21,9 @@ export interface SimulateOptions extends Omit<SettingOptions, 'communities' | 'n
    */
   readonly nodeTable?: string | readonly Readonly<Record<string, string | number | boolean>>[];
   /**
-   * `louvain` detects the communities, `planted` uses the communities of the graph, and any other string names a node
-   * attribute. Default: `louvain`.
+   * How nodes are grouped into communities. `louvain` detects them with the Louvain method, and `planted` uses the
+   * communities that come with the graph. Any other string is the name of a node attribute that holds each node's
+   * community. Default: `louvain`.
    */
   readonly communities?: SettingOptions['communities'] | (string & {});
   /**
@@ -34,25 +35,28 @@ export interface SimulateOptions extends Omit<SettingOptions, 'communities' | 'n
     | Readonly<Record<string, number>>
     | ReadonlyMap<string | number, number>;
   /**
-   * How a node chooses its partner. Several algorithms are simulated with the same random draws. Default: `default`,
-   * which picks any neighbor.
+   * The algorithm by which a node chooses its partner. If several algorithms are listed, they are all simulated with
+   * the same random draws. Default: `default`, which picks any neighbor.
    */
   readonly algorithm?: Sweep<string>;
   /**
-   * Custom strategies by name, in the shape that a strategy file exports. `algorithm` may refer to them, optionally
-   * with the suffix `_memory` or `_complex_memory`. A plain function is shorthand for a strategy that has no parameters
-   * and reads the measure `degree`.
+   * Custom strategies by name. Each has the same shape as the export of a strategy file. The option `algorithm` may use
+   * these names, optionally with the suffix `_memory` or `_complex_memory`. A plain function is shorthand for a
+   * strategy that has no parameters and reads the measure `degree`.
    */
   readonly strategies?: Readonly<Record<string, Strategy | Strategy['weigh']>>;
   /** Parameters of custom strategies and of timed protocols, by name. */
   readonly parameters?: Readonly<Record<string, Sweep<number | string | boolean>>>;
-  /** Custom protocols by name, in the shape that a protocol file exports. `protocol` may name them. */
+  /**
+   * Custom protocols by name. Each has the same shape as the export of a protocol file. The option `protocol` may use
+   * these names.
+   */
   readonly protocols?: Readonly<Record<string, Protocol>>;
-  /** Estimates betweenness from this many nodes. By default, betweenness is exact. */
+  /** The number of nodes to sample for estimating betweenness centrality. By default, betweenness is computed exactly. */
   readonly sample?: number;
   /**
-   * The name of the simulation in the rows, where it is followed by the name of the algorithm. Default: the name of the
-   * graph.
+   * The name of the simulation. In the result rows, the name of the algorithm is appended to it. Default: the name of
+   * the graph.
    */
   readonly name?: string;
   /** Whether the result includes the values of all nodes after each round. Default: false. */
@@ -63,7 +67,7 @@ export interface SimulateOptions extends Omit<SettingOptions, 'communities' | 'n
 
 /** The options of `simulate` for a timed simulation. */
 export interface TimedOptions extends Omit<SimulateOptions, 'protocols' | 'rounds'> {
-  /** Custom exchange protocols and timed protocols by name. `protocol` may name them. */
+  /** Custom exchange protocols and timed protocols by name. The option `protocol` may use these names. */
   readonly protocols?: Readonly<Record<string, Protocol | AnyTimed>>;
 }
 

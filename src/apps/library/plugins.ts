@@ -5,9 +5,9 @@ import type { Strategy } from '../../model/strategies/strategy.ts';
 import type { TimedOptions } from './options.ts';
 
 /**
- * Returns the built-in strategies and protocols, together with the custom ones in the options.
+ * Returns the built-in strategies and protocols, together with the custom strategies and protocols from the options.
  *
- * @throws GossipError `input` if a name or a shape is invalid
+ * @throws GossipError `input` if a custom strategy or protocol has an invalid name or shape
  */
 export function strategiesWith(
   options: Pick<TimedOptions, 'strategies' | 'protocols'>,
@@ -15,7 +15,8 @@ export function strategiesWith(
   const protocols = registryOfValues(
     PROTOCOL,
     'protocols',
-    // The cast is safe: loading adds `publish` to a membership protocol.
+    // A membership protocol may lack `publish`, but the cast is safe, because that method is added when the protocol is
+    // loaded.
     Object.entries(options.protocols ?? {}) as [string, LoadedProtocol['protocol']][],
   );
   const custom = Object.entries(options.strategies ?? {}).map(

@@ -15,11 +15,13 @@ import { validateName } from './check-options.ts';
 export type GraphInput = GraphSource | GraphologyGraph | string | Uint8Array;
 
 /**
- * Reads a graph from graphology or from the content of a file.
+ * Reads a graph from a graphology Graph or from the content of a file.
  *
- * @param name for file content, the name of the file (default: `graph.txt`); for other input, the name of the graph. As
- * on the command line, the format is detected from the content, and from the extension if the content is ambiguous.
- * Graph resources need `.yaml` or `.json`.
+ * As on the command line, the file format is detected from the content. If the content is ambiguous, the extension of
+ * the file name decides. Graph resources need the extension `.yaml` or `.json`.
+ *
+ * @param name the file name if `input` is the content of a file (default: `graph.txt`), and otherwise the name of the
+ * graph
  * @param reading how to parse the content, such as `{ columns: [2, 3] }`. Default: detected from the content. Only
  * `direction` and `weight` apply to a graphology Graph.
  * @throws GossipError that names the line if the graph cannot be read
@@ -52,14 +54,15 @@ async function toGraphSource(
   if (field !== undefined)
     throw inputError(`reading: ${field}: it applies only to the content of a file`);
   if (isGraphology) return withFieldNameHints(async () => readGraphology(input, name, reading));
-  // Check `offsets` too, because networkx node-link objects also have a field `graph`.
+  // Recognize a GraphSource by `graph.offsets`. The field `graph` alone is not enough, because networkx node-link
+  // objects have it too.
   if ('offsets' in toRecord(toRecord(input).graph)) return input;
   throw inputError(
     'the graph must be a string, a Uint8Array, a graphology Graph, or the result of readGraph',
   );
 }
 
-/** The part of a graphology Graph that `readGraph` uses. All versions of graphology have it. */
+/** The members of a graphology Graph that `readGraph` uses. They exist in all versions of graphology. */
 export interface GraphologyGraph {
   /** Number of directed edges. */
   readonly directedSize: number;

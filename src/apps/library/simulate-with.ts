@@ -50,8 +50,8 @@ export function splitArguments<Options extends object>(
   options: Options | undefined,
 ): [graph: GraphInput | typeof NO_GRAPH, options: Options] {
   const { nodes, nodeTable, latency, period, protocol } = toRecord(first);
-  // `nodes` indicates options only if it is a number. In a graphology Graph it is a function, and in graphology JSON it
-  // is an array of objects.
+  // The first argument is an options object if its `nodes` is a number. Graphs can have `nodes` too: it is a function
+  // in a graphology Graph, and an array of objects in graphology JSON.
   const hasOption =
     typeof [nodes].flat()[0] === 'number' ||
     (nodeTable ?? latency ?? period ?? protocol) !== undefined;
@@ -62,8 +62,8 @@ export function splitArguments<Options extends object>(
 /**
  * Implements `simulate`, with an additional callback.
  *
- * @param onSetup receives the configuration of each combination of algorithm and parameters, from which its runs can be
- * replayed
+ * @param onSetup called once for each combination of algorithm and parameters. It receives the configuration that is
+ * needed to replay the runs of that combination.
  */
 export async function simulateWith(
   graph: GraphInput | typeof NO_GRAPH,
@@ -100,7 +100,10 @@ async function simulateOn(
   return simulation;
 }
 
-/** The graph that was given, if any, with notices about it and the options that its data implies. */
+/**
+ * The result of `loadInputGraphs`: the input graph (if any), notices about that graph, and the options that follow from
+ * its node data.
+ */
 export type Graphs = Awaited<ReturnType<typeof loadInputGraphs>>;
 
 /** Converts the options to a planning request. */
@@ -118,7 +121,7 @@ export function createPlanRequest({ graphs, implied }: Graphs, options: TimedOpt
   };
 }
 
-/** Runs the planned simulations. In the result, `played` contains the rows of each plan. */
+/** Runs the planned simulations. The field `played` of the result lists each plan with its manifest and its rows. */
 export async function runPlanning(
   planning: Planning,
   { graphs, notices }: Graphs,
@@ -222,7 +225,10 @@ interface RunPlanSettings extends Pick<SimulateOptions, 'sample' | 'signal'> {
   readonly keepRounds: boolean;
 }
 
-/** Warns about executions whose runs missed a fault or were cut short, as `gossip run` does. */
+/**
+ * Warns about each execution whose runs ended too early or missed a simulated fault. The command `gossip run` prints
+ * the same warnings.
+ */
 function warnAboutProblems(
   plan: SimulationPlan,
   rows: readonly Row[],
@@ -261,14 +267,14 @@ async function runPlan(plan: SimulationPlan, settings: RunPlanSettings): Promise
     const execution = index + 1;
     const place = { simulation: plan.name, graph, execution };
     const configuredAlgorithm = toConfiguredAlgorithm(algorithm.name, parameters);
-    // The id of a simulation includes the hashes of its custom code files. Code that is passed as a value has no file,
-    // so the id is null.
+    // A simulation's id is derived in part from the hashes of its custom code files. Custom code that is passed to the
+    // library as an object or function has no file to hash, so set the id to null.
     const described = {
       ...cellsOf(graph, execution),
       ...((algorithm.sha256 ?? protocol.sha256) !== null && { id: null }),
     };
     for (let run = 1; run <= plan.spec.repetitions; run++) {
-      // Check here, because a short run never checks the signal itself.
+      // Check for an abort before each run, because a short run finishes without ever checking the signal.
       signal?.throwIfAborted();
       const rounds: Float64Array[] = [];
       const keep = (_round: number, values: Float64Array) => void rounds.push(values.slice());
@@ -286,7 +292,7 @@ async function runPlan(plan: SimulationPlan, settings: RunPlanSettings): Promise
   return manifest;
 }
 
-/** Creates a measurer that computes each measure once for a graph and a seed, in this thread. */
+/** Creates a measurer that computes graph measures on the current thread. It caches each measure by graph and seed. */
 function createMeasurer(
   { sample, signal }: Pick<SimulateOptions, 'sample' | 'signal'>,
   notice: (text: string) => void,

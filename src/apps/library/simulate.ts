@@ -9,8 +9,8 @@ type Arguments<Options> =
   | [options: Options & ({ readonly nodes: number } | { readonly nodeTable: unknown })];
 
 /**
- * Options that make a simulation timed. A built-in protocol name counts only without `protocols`, because a custom
- * exchange protocol may reuse the name.
+ * The options whose presence makes a simulation timed. The name of a built-in timed protocol does so only if the option
+ * `protocols` is absent, because `protocols` may define a custom exchange protocol with the same name.
  */
 type TimedTrigger =
   | { readonly latency: string }
@@ -23,9 +23,9 @@ type TimedTrigger =
   | { readonly protocol: `${string}+${string}` };
 
 /**
- * Simulates gossip in memory, on a graph or on a number of `nodes`. With the same seed, it returns the rows that
- * `gossip run` writes to `runs.csv`, whether on Node, on Deno or in a browser. With `latency`, `period` or a timed
- * protocol, the simulation is timed.
+ * Simulates gossip in memory, on a graph or on a number of `nodes`. It returns the same rows that the command `gossip
+ * run` writes to `runs.csv` for the same seed, on Node, on Deno and in browsers. The simulation is timed if the options
+ * include `latency`, `period` or a timed protocol.
  *
  * @throws GossipError that names the invalid option, or the invalid line of the graph. If the signal aborts, throws its
  * reason.
@@ -37,7 +37,7 @@ export function simulate(
   ...given: Arguments<TimedOptions & TimedTrigger>
 ): Promise<TimedSimulation>;
 export function simulate(...given: Arguments<SimulateOptions>): Promise<Simulation>;
-/** The overload for options with a custom timed protocol, which match none of the overloads above. */
+/** The overload for a custom timed protocol. Options that contain such a protocol match none of the overloads above. */
 export function simulate(...given: Arguments<TimedOptions>): Promise<TimedSimulation>;
 export function simulate(graph: GraphInput, options?: SimulateOptions): Promise<Simulation>;
 export function simulate(

@@ -3,7 +3,7 @@ export interface Row {
   readonly simulation: string;
   readonly graph: string;
   readonly algorithm: string;
-  /** The parameters of the run; null if the algorithm does not have them. */
+  /** The algorithm's parameters in this run. Each is null if the algorithm does not have that parameter. */
   readonly factor: number | null;
   readonly prior_partner_factor: number | null;
   readonly weighting_param_a: number | null;
@@ -13,8 +13,8 @@ export interface Row {
   readonly run: number;
   readonly seed: number;
   /**
-   * The number of rounds until all nodes agreed, or until the run ended because of an `until` rule, the round limit, or
-   * nodes that were cut off.
+   * The number of rounds until all nodes agreed. If the run ended before that, the number of rounds until it ended. An
+   * `until` rule, the round limit, or permanently unreachable nodes can end a run early.
    */
   readonly num_rounds: number;
   readonly converged: boolean;
@@ -22,20 +22,21 @@ export interface Row {
   readonly value: number | null;
   readonly exchanges: number;
   /**
-   * The number of exchanges in which a node receives a value that is better (for a mean: different) than its previous
-   * value. The previous value is the one before the exchange or, in a synchronous round, before the round.
+   * The number of exchanges in which a node receives a value that is better than its previous value. For the aggregate
+   * mean, any different value counts. The previous value is the node's value before the exchange. In a synchronous
+   * round, it is the value before the round.
    */
   readonly useful: number;
   /** The first round after which 50, 90 and 99 % of the nodes have the final value, or null if that never happened. */
   readonly t50: number | null;
   readonly t90: number | null;
   readonly t99: number | null;
-  /** Exchanges per round of the busiest node. */
+  /** The number of exchanges per round in which the busiest node takes part, as initiator or partner. */
   readonly max_load: number;
   /**
    * The share of all nodes that have crashed or are outside the largest connected component. It is above 0 if the run
-   * ended without converging because nodes were permanently cut off and no value could change anymore. Present only if
-   * there is a crash without `recover`, or if a disconnected graph is simulated.
+   * was cut off: nodes were permanently unreachable, so the run ended without converging once no value could change.
+   * The column exists only if the simulation has a crash without `recover`, or if the simulated graph is disconnected.
    */
   readonly cut_off?: number;
   /** The id of the simulation, as in the name of its results folder; null for custom strategies and protocols. */
@@ -61,8 +62,8 @@ export interface Row {
   readonly measure_decimals: number | null;
   readonly betweenness_sample: number | null;
   /**
-   * Outcomes that only some simulations have, and parameters of custom strategies, by name. Undefined for any other
-   * name.
+   * Further columns by name: the outcomes that only some simulations have, and the parameters of custom strategies. A
+   * name that is not a column yields undefined.
    */
   readonly [parameter: string]: string | number | boolean | null | undefined;
 }
@@ -71,7 +72,10 @@ export interface Row {
 export interface Simulation {
   /** One row per run, ordered by algorithm, parameter combination and repetition. */
   readonly rows: readonly Row[];
-  /** The line that `gossip run` prints to describe the graph that it read and simulates. Empty for a generated graph. */
+  /**
+   * The line that the command `gossip run` prints to describe the graph that it has read for the simulation. Empty for
+   * a generated graph.
+   */
   readonly read: string;
   /** Warnings, one sentence each. */
   readonly warnings: readonly string[];
@@ -91,19 +95,24 @@ type SharedColumn =
   | ('execution' | 'run' | 'seed' | 'value' | 'id' | 'version' | 'nodes' | 'edges' | 'graph_hash');
 
 /**
- * One timed run, with the same columns as `runs.csv`. With an exchange protocol, the final value counts as the only
- * item. A membership protocol without items, such as swim by default, has no item outcomes, so the columns from
+ * One timed run, with the same columns as `runs.csv`.
+ *
+ * Several columns describe how items spread. With an exchange protocol, the final value of the aggregate counts as the
+ * only item. A membership protocol may run without items, as swim does by default. In that case, the columns from
  * `delivered` to `bytes_per_item` are undefined.
  */
 export interface TimedRow extends Pick<Row, SharedColumn> {
   /**
-   * Whether all items were delivered. With an exchange protocol, whether the surviving nodes agree. With a membership
-   * protocol, the views must also be correct.
+   * Whether all items were delivered. With an exchange protocol, it means that the surviving nodes agree on a value.
+   * With a membership protocol, it also requires that each node's view of its peers is correct.
    */
   readonly converged: boolean;
   /** The length of the run after the warm-up. */
   readonly duration_ms: number;
-  /** The share of (item, node) pairs that were delivered, over all surviving nodes except the item's source. */
+  /**
+   * The share of all (item, node) pairs in which the node received the item. Only surviving nodes are counted, and the
+   * source of an item is excluded.
+   */
   readonly delivered: number;
   /**
    * The latency from publishing an item to its first delivery at a node. Each statistic is computed over the nodes that
@@ -115,25 +124,26 @@ export interface TimedRow extends Pick<Row, SharedColumn> {
   readonly p99_ms: number | null;
   readonly max_ms: number | null;
   /**
-   * The number of extra copies of an item that a surviving node receives. Like the hop counts, it is absent with
-   * `aggregate: 'mean'`.
+   * The number of duplicate copies that a surviving node receives per item. With `aggregate: 'mean'`, this field is
+   * absent, and so are `hops` and `max_hops`.
    */
   readonly duplicates?: number;
-  /** The mean and the maximum hop count of first deliveries, each averaged over items. */
+  /** The mean and the maximum number of hops that an item took to first reach a node. Both are averaged over all items. */
   readonly hops?: number | null;
   readonly max_hops?: number | null;
   /** The total bytes that a surviving node sends per item, excluding transport headers. */
   readonly bytes_per_item: number;
   /**
-   * The traffic that a surviving node sends per second, and the same for the busiest node. Null if the run ends
-   * immediately.
+   * The bytes and the datagrams that a surviving node sends per second, and the bytes per second of the node that sends
+   * the most. All three are null if the run ends immediately.
    */
   readonly bytes_per_s: number | null;
   readonly datagrams_per_s: number | null;
   readonly busiest_bytes_per_s: number | null;
   /**
-   * Other outcomes, settings and parameters, by name. The outcomes include those of membership protocols, such as
-   * `all_dead_ms`, and those that a protocol declares. Undefined for any other name.
+   * Further columns by name: other outcomes, settings and parameters. They include the outcomes of membership
+   * protocols, such as `all_dead_ms`, and any outcomes that a protocol declares itself. A name that is not a column
+   * yields undefined.
    */
   readonly [column: string]: string | number | boolean | null | undefined;
 }

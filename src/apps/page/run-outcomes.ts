@@ -3,7 +3,10 @@ import { type MessageInitShape, ScalarType } from '@bufbuild/protobuf';
 import { type Run, RunSchema } from '../../base/gen/gossip/v1/simulation_pb.ts';
 import { OUTCOMES, type OutcomeName } from '../../simulation/record/outcomes.ts';
 
-/** The fields of Run by outcome name. Outcomes without a dedicated field are stored in the map `outcomes`. */
+/**
+ * The field descriptors of the protobuf message Run, by outcome name. An outcome that has no field of its own is stored
+ * in the message's map `outcomes`.
+ */
 const FIELDS = new Map(
   RunSchema.fields.map((field) => [field.name === 'rounds' ? 'num_rounds' : field.name, field]),
 );
@@ -27,7 +30,10 @@ export function outcomeFields(
   return Object.assign(fields, { outcomes });
 }
 
-/** Returns an outcome of a run, or null if the run does not have that outcome or ended before reaching it. */
+/**
+ * Returns the value of an outcome in a run. Returns null if the outcome does not apply to the run, or if the run ended
+ * before the outcome could be measured.
+ */
 export function outcomeIn(run: Run, name: OutcomeName): number | null {
   const field = FIELDS.get(name);
   const value = field === undefined ? run.outcomes[name] : run[field.localName as keyof Run];

@@ -1,8 +1,8 @@
 import { visible } from './quote.ts';
 
 /**
- * The kind of an error: `input` means invalid input (exit code 2), `failed` that a run or a write did not finish (exit
- * code 1).
+ * The kind of an error. `input` means that the input is invalid (exit code 2). `failed` means that a run, or the
+ * writing of its results, did not finish (exit code 1).
  */
 export type ErrorCode = 'input' | 'failed';
 
@@ -28,8 +28,8 @@ interface GossipErrorOptions extends ErrorOptions {
 export class GossipError extends Error {
   readonly code: ErrorCode;
   /**
-   * A machine-readable identifier of the problem, so that programs do not have to parse messages. Null if no program
-   * needs one.
+   * A machine-readable identifier of the problem, so that programs do not have to parse messages. Null for errors that
+   * no program needs to recognize.
    */
   readonly reason: string | null;
   readonly place: Place | null;

@@ -7,8 +7,8 @@ import { closest, distance } from 'fastest-levenshtein';
 const MAX_WORD_LENGTH = 100;
 
 /**
- * Returns the known word with the smallest edit distance, or null if that distance exceeds a third of the known word's
- * length.
+ * Returns the known word that is closest to `word` by edit distance. Returns null if even that distance exceeds a third
+ * of the known word's length.
  */
 export function nearest(word: string, known: readonly string[]): string | null {
   if (known.length === 0 || word.length > MAX_WORD_LENGTH) return null;

@@ -1,6 +1,6 @@
 /**
- * Control characters, direction marks and invisible characters, except for line breaks, tabs and the joiners that
- * Arabic, Indic scripts and emoji need.
+ * Matches control characters, text direction marks and invisible characters. It does not match line breaks, tabs, or
+ * the joiners that Arabic, Indic scripts and emoji need.
  */
 const HIDDEN =
   /[[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\p{Default_Ignorable_Code_Point}]--[\n\t\u200c\u200d\ufe0e\ufe0f]]/gv;
@@ -33,9 +33,11 @@ export function quoted(text: string): string {
 }
 
 /**
- * Quotes a word for a shell if necessary. The result never contains line breaks or hidden characters, because messages
- * indent their lines and escape such characters, which would corrupt the command. These characters are instead written
- * as octal bytes in $'…', which bash, zsh and POSIX.1-2024 support.
+ * Quotes a word for a shell if necessary.
+ *
+ * Line breaks and invisible characters are written as octal escapes inside $'…', which bash, zsh and POSIX.1-2024
+ * support. They must not appear literally, because error messages indent each line and escape invisible characters,
+ * which would corrupt a command shown in a message.
  */
 export function shellWord(word: string): string {
   // A leading "=" needs quotes, because zsh expands =name to the path of that program.

@@ -5,24 +5,33 @@ import { resolveProgramModule } from '../runtime/program-files.ts';
 import { loadPluginFile } from './files.ts';
 import type { PluginKind } from './registry.ts';
 
-/** How long custom code may compute or wait without progress in a check, in seconds. */
+/**
+ * The time limit for custom code during a check, in seconds. It covers both computing and waiting, and restarts
+ * whenever the check makes progress.
+ */
 export const CHECK_TIMEOUT_SECONDS = 10;
 /** Maximum time for the thread to exit after the check, in seconds. */
 const EXIT_TIMEOUT_SECONDS = 3;
 /** Interval of the watchdog and of the thread's heartbeat, in milliseconds. */
 const TICK_MS = 100;
-/** A tick counts at least this many milliseconds, so that code that blocks without using the CPU is stopped too. */
+/**
+ * The minimum time that the watchdog deducts from the time limit per tick, in milliseconds. This ensures that code that
+ * blocks without using the CPU also times out eventually.
+ */
 const MIN_TICK_MS = 5;
-/** Memory limit for the objects of custom code, in megabytes. */
+/** The heap limit of the thread that checks custom code, in megabytes. */
 const MAX_MEGABYTES = 256;
 
 /** Describes the check for one kind of plugin. */
 export interface PluginCheck {
-  /** The `PluginKind.noun` of the plugin in the file. */
+  /** The kind of plugin that the file contains, as its `PluginKind.noun`, such as "strategy". */
   readonly noun: string;
   /** The names of the functions that the check calls, for use in messages, such as "weigh". */
   readonly functions: string;
-  /** The module that runs in the worker thread and calls `answerCheck`, as a path for `resolveProgramModule`. */
+  /**
+   * The path of the module that runs in the worker thread and calls `answerCheck`. The path is passed to
+   * `resolveProgramModule`.
+   */
   readonly module: string;
   /** The time limit in seconds. Defaults to `CHECK_TIMEOUT_SECONDS`. */
   readonly limit?: number;
@@ -80,17 +89,18 @@ export async function checkPluginFile<Finding>(
 
 interface Watchdog {
   /**
-   * Reports that the thread's event loop is responsive. The code is then waiting rather than starved of CPU, so the
-   * current tick counts in full.
+   * Reports that the thread's event loop is responsive. This means that the custom code is waiting rather than starved
+   * of CPU, so the watchdog deducts the full duration of the current tick from the time limit.
    */
   heartbeat(): void;
   stop(): void;
 }
 
 /**
- * Calls `onTimeout` once the thread has computed or waited for `seconds`. Computation is measured in CPU time, because
- * on a busy machine most wall-clock time goes to other programs. It uses the CPU time of the whole process, since not
- * all supported runtimes report it per worker.
+ * Calls `onTimeout` once the worker thread has spent `seconds` computing or waiting.
+ *
+ * Computing is measured in CPU time, because on a busy machine most wall-clock time goes to other programs. The
+ * watchdog uses the CPU time of the whole process, since not all supported runtimes report CPU time per worker.
  */
 function startWatchdog(seconds: number, onTimeout: () => void): Watchdog {
   let remainingMs = seconds * 1000;
@@ -120,7 +130,8 @@ function describeEarlyExit(step: Step, functions: string): string {
   if (step === 'load') return 'exits the process while it loads: remove process.exit';
   return step === 'idle'
     ? 'never finishes loading: remove the top-level await that does not settle'
-    : // Deno reports process.exit and running out of memory in the same way.
+    : // The message names both causes, because on Deno a call to process.exit is indistinguishable from running out of
+      // memory.
       `exits the process in ${functions}: remove process.exit, or use less than ${MAX_MEGABYTES} MB of memory`;
 }
 
@@ -144,14 +155,17 @@ type CheckMessage<Finding> =
   | { readonly refused: string }
   | { readonly findings: readonly Finding[] };
 
-/** What the thread is doing. `idle` means that its event loop is empty, but the file is not loaded yet. */
+/**
+ * What the worker thread is doing. `idle` means that the file has not finished loading although the event loop is
+ * empty, so the file is stuck in a top-level await.
+ */
 type Step = 'load' | 'idle' | 'check';
 
 /**
- * Runs in the worker thread. Loads and checks the file that `checkPluginFile` passed to the thread, and posts the
+ * The worker side of `checkPluginFile`. Loads and checks the file that was passed to this thread, and posts the
  * findings. Does nothing if the thread was started for another kind of plugin.
  *
- * @param check may call `onProgress` to restart the time limit
+ * @param check performs the check. It may call `onProgress` to restart the time limit
  */
 export async function answerCheck<Code, Finding>(
   kind: PluginKind<Code>,

@@ -17,8 +17,10 @@ import {
 import { PROVIDED_MODULE, readSources, type Sources } from './sources.ts';
 
 /**
- * Opens the registry for a kind of plugin, including the custom code in `directories`. A file is not executed until it
- * is loaded. See `createRegistry` for `fileOfBuiltin`, and `findPluginFiles` for the errors.
+ * Opens the registry for a kind of plugin, including the custom code in `directories`. Opening executes no plugin file;
+ * a file runs only when its plugin is loaded.
+ *
+ * `fileOfBuiltin` is described at `createRegistry`. This function throws the same errors as `findPluginFiles`.
  */
 export function openRegistry<Code>(
   kind: PluginKind<Code>,
@@ -33,11 +35,13 @@ export function openRegistry<Code>(
 }
 
 /**
- * Returns the paths of the plugin files in `directories` (not in subdirectories), keyed and sorted by base name. Only
- * .ts, .js and .mjs files with a valid name count. Other files, such as `Shared.ts`, `x.test.ts` and `x.d.ts`, are
- * ignored rather than rejected, because plugins may import them. Duplicate directories count once. No file is executed.
+ * Returns the paths of the plugin files in `directories`, keyed and sorted by base name. Subdirectories are not
+ * searched, a directory that is listed twice is searched once, and no file is executed.
  *
- * @throws GossipError if a directory cannot be read, or if the name of a file is taken or reserved
+ * A plugin file is a .ts, .js or .mjs file whose base name is a valid plugin name. Other files, such as `Shared.ts`,
+ * `x.test.ts` and `x.d.ts`, are ignored rather than rejected, because plugins may import them.
+ *
+ * @throws GossipError if a directory cannot be read, or if the name of a file is already in use or reserved
  */
 export function findPluginFiles(
   { noun, builtin, replaceable, isName, whyReserved }: PluginKind<unknown>,
@@ -86,12 +90,12 @@ function isFile(file: string): boolean {
 }
 
 /**
- * Loads and executes a plugin file (.ts, .js or .mjs). Its default export is returned unchanged.
+ * Loads and executes a plugin file (.ts, .js or .mjs). The file's default export is returned unchanged, as `code`.
  *
- * @param expected the required version of the code; any other version is not executed. By default, any version is
- * accepted
+ * @param expected the required version of the code. Code with any other version is not executed. By default, any
+ * version is accepted
  * @throws GossipError `input` if the code has a different version, cannot be read or executed, or has an invalid
- * default export, in which case the message names the first invalid field
+ * default export. For an invalid export, the message names the first invalid field
  */
 export async function loadPluginFile<Code>(
   { noun, shape }: PluginKind<Code, unknown>,
@@ -126,8 +130,8 @@ export async function loadPluginFile<Code>(
 }
 
 /**
- * Describes an error from custom code: the message, and the line if the runtime reports it. Node writes "file:line" at
- * the top of the stack of TypeScript errors.
+ * Describes an error that custom code has thrown. The result contains the error's message, and the line number if the
+ * runtime reports it. For errors in TypeScript files, Node puts "file:line" on the first line of the stack trace.
  */
 export function describeThrown(thrown: unknown): string {
   if (!(thrown instanceof Error)) return String(thrown);
@@ -138,8 +142,8 @@ export function describeThrown(thrown: unknown): string {
 }
 
 /**
- * Returns this project's message for a zod issue. For an invalid key, zod nests that message in a sub-issue. For
- * unknown fields, zod's default message is replaced.
+ * Returns the message to show for a zod issue. For an invalid key, the schema's own message is found in a nested issue.
+ * For unknown fields, this function replaces zod's default message.
  */
 function getIssueMessage(issue: z.core.$ZodIssue): string {
   if (issue.code === 'invalid_key') return issue.issues[0].message;
@@ -148,11 +152,13 @@ function getIssueMessage(issue: z.core.$ZodIssue): string {
 }
 
 /**
- * Imports code from the bytes that were read earlier, even if the files have changed since. Each version gets separate
- * module instances, including its imports, so that a long-lived process never runs a cached older version.
+ * Imports custom code from the bytes that were read earlier, even if the files have changed since. Each version of the
+ * code, including its imports, gets its own module instances. A long-lived process therefore never runs a cached older
+ * version.
  *
- * On Deno, the files are read from disk again, and module hooks are registered only if the code has imports. The reason
- * is that with a hook registered, Deno never exits if the module awaits forever.
+ * Deno is handled differently in two ways. First, it reads the files from disk again. Second, module hooks are
+ * registered only if the code has imports, because a registered hook keeps Deno from exiting if the module awaits
+ * forever.
  *
  * @param version the fingerprint of the code
  */
@@ -164,7 +170,8 @@ export async function importCode(
   const isDeno = 'Deno' in globalThis;
   if (isDeno && imports.size === 0 && !needsProvided) return import(entry.url + query);
   const code = new Map([entry, ...imports.values()].map(({ url, bytes }) => [url + query, bytes]));
-  // This resolves because a package can import itself by name.
+  // `PROVIDED_MODULE` is an export of this package. It can be resolved from here because a package can import itself by
+  // name.
   const provided = needsProvided && import.meta.resolve(PROVIDED_MODULE);
   const hooks = registerHooks({
     resolve(specifier, context, next) {

@@ -17,8 +17,11 @@ export interface CodeHashes {
 }
 
 /**
- * The version of code that is allowed to run: its hashes, its fingerprint, or null for built-in code. If only the hash
- * of the entry file is given, any imports are accepted, because earlier releases did not record the hashes of imports.
+ * The version of code that is allowed to run. It is given as a `CodeHashes` object, as a fingerprint string, or as null
+ * for built-in code.
+ *
+ * If only the hash of the entry file is given, the imports are not checked. This supports earlier releases, which did
+ * not record the hashes of imports.
  */
 export type ExpectedCode = CodeHashes | string | null;
 

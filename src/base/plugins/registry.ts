@@ -16,17 +16,23 @@ export interface PluginKind<Code, Builtin = Code> {
   /** The built-in plugins by name, in display order. */
   readonly builtin: Readonly<Record<string, Builtin>>;
   /**
-   * Built-in names that custom code may already have used before the built-in was added. Custom code with such a name
-   * replaces the built-in plugin.
+   * The names of built-in plugins that custom code may override. Users may have had custom plugins with these names
+   * before the built-in plugins were added. A custom plugin with such a name replaces the built-in plugin.
    */
   readonly replaceable?: readonly string[];
-  /** Maps other names that users may try, in lowercase, to built-in names. Used only for suggestions in error messages. */
+  /**
+   * Maps lowercase names that users may try by mistake to the built-in names that they probably meant. Used only for
+   * suggestions in error messages.
+   */
   readonly meant?: ReadonlyMap<string, string>;
   /** The schema of a custom plugin. Its error messages begin with "it must". */
   readonly shape: z.ZodType;
   /** Checks whether a name is valid for a custom plugin. Files with invalid names are ignored. */
   isName(name: string): boolean;
-  /** Describes the rule that `isName` enforces. In messages, it follows words such as "a strategy's name". */
+  /**
+   * Describes the rule that `isName` enforces. Error messages append this text to a subject such as "a strategy's
+   * name", so it starts with a verb.
+   */
   readonly nameRule: string;
   /**
    * Returns an error message if the name is reserved, otherwise null. A file with such a name was probably meant as a
@@ -35,7 +41,7 @@ export interface PluginKind<Code, Builtin = Code> {
   whyReserved?(name: string): string | null;
 }
 
-/** Loaded code with its origin. */
+/** The loaded code of a plugin, together with its file and hashes. */
 export interface Plugin<Code> extends CodeHashes {
   readonly code: Code;
   /** The path of the plugin's file or, if it has none, a name for use in messages. */
@@ -45,9 +51,9 @@ export interface Plugin<Code> extends CodeHashes {
 /** Identifies a piece of code that nodes run. */
 export interface CodeOrigin {
   readonly name: string;
-  /** Path of a custom file on the machine that planned the simulation; null for built-in code. */
+  /** The path of the custom code's file on the machine that planned the simulation. Null for built-in code. */
   readonly file: string | null;
-  /** The fingerprint of that file and its imports; null for built-in code. */
+  /** The fingerprint of the custom code's file and its imports. Null for built-in code. */
   readonly sha256: string | null;
 }
 

@@ -98,8 +98,9 @@ async function findSpecifiers({ url, bytes }: Source): Promise<string[]> {
       return isSkipped ? [] : (found.specifier ?? []);
     });
   } catch {
-    // The runtime may accept code that the lexer rejects, so fall back to a regular expression. Hashing an extra file
-    // is better than missing changes to an imported one.
+    // The lexer could not parse the file, but the runtime may still accept it, so find the imports with a regular
+    // expression instead. False matches are acceptable: hashing an extra file is better than missing a change in an
+    // imported file.
     return text.match(/(?<=\b(?:from|import)[\s(]{0,99}['"`])[^'"`\n]+/g) ?? [];
   }
 }

@@ -1,7 +1,7 @@
 /**
- * Logarithm, exponential and power, computed only with sums, products and quotients, which IEEE 754 specifies exactly.
- * The results of the `Math` functions may differ between JavaScript engines, so a random graph that used them would not
- * be reproducible.
+ * Deterministic logarithm, exponential and power functions. They use only addition, multiplication and division, whose
+ * results IEEE 754 specifies exactly. The results of the `Math` functions may differ between JavaScript engines, so a
+ * random graph that was generated with `Math` would not be reproducible.
  */
 
 const number = new Float64Array(1);
@@ -9,7 +9,10 @@ const words = new Uint32Array(number.buffer);
 /** The index of the 32-bit word that holds a double's exponent: 1 on little-endian machines. */
 const HIGH = new Uint8Array(Uint32Array.of(1).buffer)[0];
 
-/** ln 2 in two parts. The first ends in 20 zero bits, so its products with exponents are exact. */
+/**
+ * ln 2, split into a high part and a low part. The high part ends in 20 zero bits, so multiplying it by the exponent of
+ * a double causes no rounding error.
+ */
 const LN2_HIGH = 0.6931471803691238;
 const LN2_LOW = 1.9082149292705877e-10;
 const MAX_TERMS = 14;
@@ -34,7 +37,10 @@ export function log(x: number): number {
   return exponent * LN2_HIGH + (exponent * LN2_LOW + 2 * s * z * series + 2 * s);
 }
 
-/** Computes e^x, with a relative error of about 1e-15; 0 below -745, Infinity above 709.7. */
+/**
+ * Computes e^x, with a relative error of about 1e-15. Returns 0 for x below about -745, and Infinity for x above about
+ * 709.7.
+ */
 export function exp(x: number): number {
   if (Number.isNaN(x) || x > 709.78) return x > 0 ? Infinity : Number.NaN;
   if (x < -745.2) return 0;
@@ -65,7 +71,7 @@ export function gamma(x: number): number {
   return Math.sqrt(2 * Math.PI) * pow(base, x - 0.5) * exp(-base) * sum;
 }
 
-/** Returns the remaining terms of the logarithm's series, from 1 / 15 on. */
+/** Evaluates the higher-order terms of the series in `log`, starting with the term whose coefficient is 1 / 15. */
 function tail(z: number): number {
   return 1 / 15 + z * (1 / 17 + z * (1 / 19 + z / 21));
 }

@@ -37,7 +37,7 @@ export const Purpose = {
   join: 22,
 } as const;
 
-/** Mixes 32 bits. The function is a bijection. */
+/** Scrambles the bits of a 32-bit integer. The function is a bijection, so different inputs give different outputs. */
 export function mix(x: number): number {
   x ^= x >>> 16;
   x = Math.imul(x, 0x21f0aaad);
@@ -46,7 +46,7 @@ export function mix(x: number): number {
   return x ^ (x >>> 15);
 }
 
-/** Derives a key that depends on all words and on their order. */
+/** Hashes a sequence of 32-bit words into a key. The key depends on every word and on the order of the words. */
 export function deriveKey(
   words: Iterable<number>,
   from: Key = { k0: 0x6a09e667, k1: 0x3c6ef372 },
@@ -78,17 +78,24 @@ export function deriveStreamKey(
   return deriveKey([purpose, ...seedWords(seed), ...graphWords, ...words]);
 }
 
-/** Returns 32 random bits as an unsigned integer, for this counter and attempt. */
+/**
+ * Returns 32 random bits as an unsigned integer. The result is determined by the key (`k0`, `k1`), `counter` and
+ * `attempt`.
+ */
 export function word(k0: number, k1: number, counter: number, attempt: number): number {
   const first = mix(counter ^ k0);
-  // Adding `first` again (a feed-forward) makes this a random function of the counter instead of a permutation.
+  // Add `first` to the result (a feed-forward step). Without it, the result would be a permutation of the counter and
+  // could never repeat. With it, the result behaves like a random function of the counter.
   return (mix(first + k1 + Math.imul(attempt, 0x9e3779b9)) + first) >>> 0;
 }
 
 /**
- * Returns 32 random bits for an unordered pair of integers below 2^31: the bits of `word(k0, k1, min, max)`. For speed,
- * the result is signed and the code is branchless. About half of all unsigned results would be allocated on the heap,
- * and a branch would be mispredicted about half the time.
+ * Returns 32 random bits for an unordered pair of integers below 2^31. The bits equal those of `word(k0, k1, min,
+ * max)`.
+ *
+ * Two choices make this function fast. The result is signed, because about half of all unsigned results would be
+ * allocated on the heap. The pair is sorted without a branch, because a branch would be mispredicted about half the
+ * time.
  */
 export function pairWord(k0: number, k1: number, value: number, other: number): number {
   const swap = (value ^ other) & ((other - value) >> 31);
@@ -96,7 +103,10 @@ export function pairWord(k0: number, k1: number, value: number, other: number): 
   return (mix(first + k1 + Math.imul(other ^ swap, 0x9e3779b9)) + first) | 0;
 }
 
-/** Returns a number in [0, 1) with 53 random bits. Attempt `a` calls `word` with the attempts 2a and 2a + 1. */
+/**
+ * Returns a number in [0, 1) with 53 random bits. The bits come from two calls to `word`, with the attempt numbers `2 *
+ * attempt` and `2 * attempt + 1`.
+ */
 export function unit(k0: number, k1: number, counter: number, attempt: number): number {
   const high = word(k0, k1, counter, 2 * attempt);
   const low = word(k0, k1, counter, 2 * attempt + 1);
@@ -104,15 +114,19 @@ export function unit(k0: number, k1: number, counter: number, attempt: number): 
 }
 
 /**
- * Returns an integer from 0 to range - 1, with one multiplication. The bias is at most range / 2^32.
+ * Returns a random integer from 0 to range - 1. It scales a random word with one multiplication, which causes a bias of
+ * at most range / 2^32.
  *
- * @param range at most 2^32
+ * @param range the number of possible results, at most 2^32
  */
 export function integer(k0: number, k1: number, counter: number, range: number): number {
   return Math.floor(word(k0, k1, counter, 0) * range * 2 ** -32);
 }
 
-/** Returns the stream of a key as a function, for libraries that need a random source. */
+/**
+ * Returns a function that yields the next number in [0, 1) from the key's random stream on each call. This is for
+ * libraries that expect a function like `Math.random`.
+ */
 export function sequence(key: Key): () => number {
   let counter = 0;
   return () => unit(key.k0, key.k1, counter++, 0);

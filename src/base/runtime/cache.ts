@@ -10,7 +10,7 @@ export interface Cache<T> {
 }
 
 export interface CacheOptions<T> {
-  /** Maximum total weight of the values. */
+  /** The cache's capacity: the maximum sum of `weigh` over all cached values. */
   readonly most: number;
   readonly weigh: (made: T) => number;
   /** Milliseconds after which a value expires (default: never). */

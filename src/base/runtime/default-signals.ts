@@ -4,8 +4,8 @@ const SIGNALS = ['SIGINT', 'SIGTERM'] as const;
 
 /**
  * Runs work that may block this thread for a long time or forever, such as custom code. Signal listeners cannot run
- * while the thread is blocked, so they are removed for the duration, and SIGINT or SIGTERM terminates the process
- * immediately.
+ * while the thread is blocked, so they are removed until the work ends. In the meantime, SIGINT and SIGTERM terminate
+ * the process immediately.
  */
 export async function withDefaultSignals<T>(work: () => T | Promise<T>): Promise<T> {
   // Let the listeners handle any signals that arrived before this call.

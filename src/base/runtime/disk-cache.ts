@@ -80,8 +80,8 @@ export function createDiskCache(folder: string, maxBytes: number): DiskCache {
 }
 
 /**
- * Serializes a value and prepends its checksum. This avoids v8.serialize, because the deserialized typed arrays would
- * then share one buffer, which cannot be transferred to a thread.
+ * Serializes a value and prepends its checksum. This uses `Serializer` rather than `v8.serialize`. With `v8.serialize`,
+ * the deserialized typed arrays would all share one buffer, which could not be transferred to another thread.
  */
 function pack(value: unknown): Buffer {
   const serializer = new Serializer();

@@ -4,16 +4,18 @@ export interface Kernel<Functions> {
   /** Sets exported globals. */
   set(variables: Readonly<Record<string, number>>): void;
   /**
-   * Divides the memory into named areas of the given sizes in bytes, and sets the global with each area's name to the
-   * area's address, or to 0 if the area is empty. The memory is not cleared. Returns null if the memory cannot grow
-   * enough.
+   * Divides the module's memory into named areas, whose sizes are given in bytes. For each area, the exported global of
+   * the same name is set to the area's address, or to 0 if the area is empty. The memory is not cleared. Returns null
+   * if the memory cannot grow enough.
    */
   divide<Area extends string>(
     sizes: Readonly<Record<Area, number>>,
   ): { readonly buffer: ArrayBuffer; readonly at: Readonly<Record<Area, number>> } | null;
   /**
-   * Allocates an area for each array as `divide` does, copies the arrays into them, and returns the copies. Returns
-   * null if the memory cannot grow enough. Each copy is followed by padding, which is zero in a new kernel.
+   * Copies each array into its own area of the module's memory, and returns the copies. The areas are allocated with
+   * `divide`. Returns null if the memory cannot grow enough.
+   *
+   * Each copy is followed by padding bytes, which are zero if the kernel's memory has not been used before.
    */
   place<Arrays extends Record<string, ArrayBufferView>>(arrays: Arrays): Arrays | null;
 }
@@ -23,12 +25,16 @@ const PAGE_BYTES = 2 ** 16;
 const MAX_PAGES = 2 ** 16 - 1;
 /** Areas are aligned to cache lines, so that a small record never straddles two lines. */
 const CACHE_LINE_BYTES = 64;
-/** The modules are compiled on the assumption that no area begins below this address. */
+/**
+ * The number of bytes left unused at the start of the memory. The WebAssembly modules are compiled on the assumption
+ * that no data is stored below this address.
+ */
 const RESERVED_BYTES = 1024;
 
 /**
- * Matches the bytecode of a call to the import `constant`: an `i32.const` that holds an index and a tag, followed by
- * the `call` instruction.
+ * Matches the WebAssembly bytecode of a call to the imported function `constant`. The bytecode is an `i32.const`
+ * instruction followed by a `call` instruction. The operand of `i32.const` holds the index of the constant and a fixed
+ * tag.
  */
 // biome-ignore lint/suspicious/noControlCharactersInRegex: it matches the bytes of a module
 const CONSTANT = /\x41([\x80-\xff])\x80\xb4\xf7\x05\x10\0/g;
@@ -36,11 +42,14 @@ const CONSTANT = /\x41([\x80-\xff])\x80\xb4\xf7\x05\x10\0/g;
 const modules = new Map<string, Map<string, WebAssembly.Module>>();
 
 /**
- * Loads a module from src/base/gen/kernel.ts. Returns null if GOSSIP_KERNEL is `js`, or if the runtime cannot load the
- * module because it lacks WebAssembly, SIMD or address space, or forbids compilation. Callers then fall back to
- * equivalent JavaScript.
+ * Loads a WebAssembly module from src/base/gen/kernel.ts.
  *
- * @param constants integers from 0 to 2^28 - 1, which replace the module's calls to `constant` before it is compiled
+ * Returns null if the environment variable GOSSIP_KERNEL is `js`, or if the runtime cannot load the module. A runtime
+ * may lack WebAssembly, SIMD or address space, or it may forbid compilation. Callers then fall back to equivalent
+ * JavaScript.
+ *
+ * @param constants integers from 0 to 2^28 - 1. Before the module is compiled, each of its calls to the imported
+ * function `constant` is replaced with one of these integers
  */
 export function loadKernel<Functions>(
   base64: string,
@@ -58,8 +67,8 @@ export function loadKernel<Functions>(
 }
 
 function compile(base64: string, constants: readonly number[]): WebAssembly.Module {
-  // The replacement, an `i32.const` with a five-byte operand and two `nop`s, is exactly as long as the call, so all
-  // sizes encoded in the module remain valid.
+  // Replace each call with an `i32.const` that has a five-byte operand, followed by two `nop`s. This has exactly the
+  // same length as the call, so all sizes encoded in the module remain valid.
   const text = atob(base64).replace(CONSTANT, (_, index: string) => {
     const number = constants[index.charCodeAt(0) - 0x80];
     const groups = [0, 7, 14, 21].map((shift) => ((number >> shift) & 0x7f) | 0x80);
@@ -124,7 +133,10 @@ function createKernel<Functions>(module: WebAssembly.Module): Kernel<Functions> 
   return { functions: exports as Functions, set, divide, place };
 }
 
-/** Writes the address of each node's entry to `out`, for an area that begins at `first` and has `stride` bytes per node. */
+/**
+ * Writes the memory address of each listed node's record to `out`. The records are stored in an array that begins at
+ * the address `first` and has `stride` bytes per node.
+ */
 export function writeAddresses(
   nodes: Uint32Array,
   first: number,

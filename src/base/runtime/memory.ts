@@ -23,14 +23,15 @@ export function heapLimit(): number {
 export const HEAP_VARIABLE = 'Deno' in globalThis ? 'DENO_V8_FLAGS' : 'NODE_OPTIONS';
 
 /**
- * Returns the limit of V8's old space (long-lived objects) in bytes, or Infinity in browsers. V8 reports only the total
- * heap limit. That includes up to 192 MiB for new objects, which is most of a small heap, so the --max-old-space-size
- * flag is read where possible.
+ * Returns the size limit of V8's old space (the heap for long-lived objects) in bytes, or Infinity in browsers.
+ *
+ * The limit is read from the --max-old-space-size flag where possible, because V8 reports only the total heap limit.
+ * The total includes up to 192 MiB for new objects, so it greatly overstates the old space of a small heap.
  */
 export function oldSpaceLimit(): number {
   const { process } = globalThis;
   if (process?.getBuiltinModule === undefined) return Infinity;
-  // Skip this on Deno, which would prompt for permission to read the environment.
+  // Do not read the flags on Deno, which would prompt for permission to read the environment.
   const flags =
     'Deno' in globalThis ? '' : [process.env.NODE_OPTIONS, ...process.execArgv].join(' ');
   const mebibytes = [...flags.matchAll(/--max[-_]old[-_]space[-_]size=(\d+)/g)].at(-1)?.[1];
@@ -41,8 +42,8 @@ export function oldSpaceLimit(): number {
 const UNKNOWN_MEMORY = 2 ** 32;
 
 /**
- * Returns the memory limits of this process. On Deno this prompts for a permission, so call it only if a lot of memory
- * is needed.
+ * Returns the memory limits of this process. On Deno, this triggers a permission prompt, so call it only before work
+ * that needs a lot of memory.
  */
 export function getMemoryLimits(): MemoryLimits {
   const { process } = globalThis;
@@ -51,7 +52,7 @@ export function getMemoryLimits(): MemoryLimits {
     memory = process.getBuiltinModule('node:os').totalmem();
     memory = Math.min(memory, process.constrainedMemory() || Infinity);
   } catch {
-    // Keep the value determined so far.
+    // The runtime did not report a limit. Keep the default, or the total memory if that was already read.
   }
   return { memory, heap: heapLimit(), oldSpace: oldSpaceLimit() };
 }

@@ -1,5 +1,5 @@
-// p-retry is not used here, because it cannot wait for a delay that a server requests, and it drops a successful result
-// after an abort.
+// The p-retry library is not used here, for two reasons. It cannot honor a retry delay that the server requests, and it
+// discards a successful result if the signal was aborted in the meantime.
 import { setTimeout as sleep } from 'node:timers/promises';
 
 /** Options for retries. */
@@ -16,7 +16,7 @@ export interface RetryOptions {
   readonly maxBackoffMs: number;
   /** Called with each error before a retry. */
   readonly onRetry: (error: unknown) => void;
-  /** Aborts the wait between attempts. The signal's reason is thrown. */
+  /** Aborts the wait between attempts, in which case `retry` throws the signal's reason. */
   readonly signal?: AbortSignal;
 }
 

@@ -9,8 +9,8 @@ export interface Sha256 {
 }
 
 /**
- * Creates a SHA-256 hasher. Node and Deno use their native implementation, which takes a third of the time of the
- * JavaScript one.
+ * Creates a SHA-256 hasher. On Node and Deno, it uses the native implementation, which is three times as fast as the
+ * JavaScript implementation.
  */
 export function createSha256(): Sha256 {
   // Use getBuiltinModule, because browsers could not resolve an import of node:crypto.

@@ -12,8 +12,9 @@ const RESOURCE_ERROR_MESSAGES: Readonly<Record<string, string>> = {
 /**
  * Starts one of the program's modules in a worker thread.
  *
- * @param module the module's path, as for `resolveProgramModule`
- * @param fail called when the thread throws or exits. Running out of memory or threads is reported as a GossipError
+ * @param module the module's path, in the form that `resolveProgramModule` expects
+ * @param fail called when the thread throws or exits. If the thread ran out of memory or the system's thread limit was
+ * reached, the error is a GossipError
  * @throws GossipError `failed` if the thread cannot be started
  */
 export function startThread(
@@ -38,15 +39,19 @@ function translateThreadError(error: unknown): unknown {
   return message === undefined ? error : new GossipError('failed', message, { cause: error });
 }
 
-/** The reply of a thread. Errors are sent as strings, because they lose their class when they cross threads. */
+/**
+ * The reply of a worker thread. Errors are sent as strings, because an error object loses its class when it is posted
+ * to another thread.
+ */
 type Reply<Done> = { readonly done: Done } | { readonly refused: string };
 
 /**
  * Runs one task in a new worker thread, and then terminates the thread.
  *
- * @param module the path of a module that calls `answerWork`, as for `resolveProgramModule`
+ * @param module the path of a module that calls `answerWork`, in the form that `resolveProgramModule` expects
  * @param signal terminates the thread early
- * @throws GossipError `input` from the task; `failed` if the thread cannot start or exits too early
+ * @throws GossipError `input` if the task throws such an error, or `failed` if the thread cannot start or exits too
+ * early
  */
 export async function workInThread<Done>(
   module: string,

@@ -12,7 +12,10 @@ interface AmountRange {
   readonly most: number;
 }
 
-/** Returns why a string is not a valid amount within a range, including how to fix it, or null if it is valid. */
+/**
+ * Validates a string as an amount with a unit, within a range. Returns null if it is valid. Otherwise, returns a
+ * message that states the problem and how to fix it.
+ */
 export function amountProblem(
   text: string,
   dimension: Dimension,
@@ -51,8 +54,8 @@ export function withUnit(read: (text: string, reject: (problem: string) => never
 }
 
 /**
- * Returns the schema of an amount. Its output is the canonical form from `amountText`, or one of the keywords in
- * `keywords`, which are accepted in place of an amount.
+ * Returns the schema of an amount with a unit, such as "50ms". The schema outputs the amount in the canonical form that
+ * `amountText` produces. It also accepts each string in `keywords`, and outputs it unchanged.
  */
 export function amountIn(dimension: Dimension, range: AmountRange, ...keywords: string[]) {
   return withUnit((text, reject) => {

@@ -1,7 +1,10 @@
 import * as z from 'zod';
 import { excerpt } from '../errors/index.ts';
 
-/* Schemas for environment variables. Their error messages are written to follow the name of the variable. */
+/*
+ * Schemas for environment variables. Each error message is a sentence fragment, such as "is missing: …", and the caller
+ * puts the variable's name in front of it.
+ */
 
 /** Quotes and shortens untrusted text for a message. */
 export function quoteInput(text: string): string {

@@ -1,23 +1,23 @@
 import * as z from 'zod';
 
 /**
- * A validation rule that JSON Schema cannot express. It is defined both for this program and for Kubernetes API
- * servers.
+ * A validation rule that JSON Schema cannot express. Each rule is written twice: as a function for this program
+ * (`holds`), and as an expression for Kubernetes API servers (`cel`).
  */
 export interface Rule<T> {
   /** The error message. The name of the field is prepended to it. */
   readonly message: string;
   holds(value: T): boolean;
   /**
-   * The rule in Kubernetes' Common Expression Language (CEL), or null if CEL cannot access the field because it has no
-   * fixed type.
+   * The rule in Kubernetes' Common Expression Language (CEL). Null if the rule involves a field without a fixed type,
+   * because CEL cannot access such fields.
    */
   readonly cel: string | null;
   /** Path of the invalid field relative to the schema, such as a.b. */
   readonly field?: string;
 }
 
-/** The JSON Schema key that holds the CEL rules for API servers. */
+/** The JSON Schema keyword under which Kubernetes API servers expect CEL validation rules. */
 export const VALIDATIONS = 'x-kubernetes-validations';
 
 /** Returns a schema for a map with at most `maxEntries` entries, and keys with at most `maxKeyLength` characters. */
@@ -60,8 +60,9 @@ export function createListSchema<T extends z.ZodType>(item: T) {
 }
 
 /**
- * Returns a list schema that also accepts a single value, as a list of one. The generated JSON Schema still describes
- * only the list, because an API server cannot validate the items of a field that has several types.
+ * Returns a list schema that also accepts a single value, which it wraps in a one-element list. The generated JSON
+ * Schema still allows only a list, because a Kubernetes API server cannot validate the items of a field that has
+ * several types.
  */
 export function orOne<List extends z.ZodArray>(list: List) {
   const asList = (value: unknown) =>
@@ -91,13 +92,16 @@ export function withRules<S extends z.ZodType>(schema: S, rules: readonly Rule<z
   return ruled.meta({ ...meta, [VALIDATIONS]: [...(before as object[]), ...validations] });
 }
 
-/** Sorts entries by name (UTF-16 code units), like the Kubernetes API server does with maps. */
+/**
+ * Returns a copy of the record with its keys sorted by UTF-16 code units. The Kubernetes API server also sorts the keys
+ * of maps.
+ */
 export function byName<T>(record: Readonly<Record<string, T>>): Record<string, T> {
   return Object.fromEntries(Object.entries(record).sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
 /**
- * Parse options for a schema that validates only a few values, where compiling it would take longer than the validation
- * itself.
+ * Parse options that turn off zod's JIT compilation. Use them for a schema that validates only a few values, because
+ * compiling the schema would take longer than the validation itself.
  */
 export const UNCOMPILED = { jitless: true } as const;

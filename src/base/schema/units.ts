@@ -1,8 +1,8 @@
 /** Parses and formats human-readable durations, sizes and rates, such as 50ms, 128KiB and 20Mbit. */
 
 /**
- * The multiplier of each unit, in ascending order (decimal units before binary ones). The base units are microseconds,
- * bytes, and bits per second.
+ * The multiplier that converts each unit to its base unit. The base units are microseconds, bytes, and bits per second.
+ * Decimal units are listed before binary units, and each group is in ascending order.
  */
 const UNITS = {
   duration: { us: 1, ms: 1e3, s: 1e6, min: 6e7, h: 3.6e9 },
@@ -10,7 +10,7 @@ const UNITS = {
   rate: { bit: 1, kbit: 1e3, Mbit: 1e6, Gbit: 1e9 },
 } as const;
 
-/** What a number with a unit measures. */
+/** The kind of quantity that a unit measures: a duration, a size or a rate. */
 export type Dimension = keyof typeof UNITS;
 
 /** Alternative spellings of units. Spellings that could mean bits or bytes, such as Mb, are deliberately not accepted. */
@@ -20,8 +20,9 @@ const SPELLINGS: ReadonlyMap<string, string> = new Map([
 ]);
 
 /**
- * The multipliers of all units that are accepted as input. Go's `ns` and Shadow's binary rates are accepted but never
- * written.
+ * The multipliers of all units that are accepted as input. In addition to `UNITS`, these include `ns` (as in Go
+ * durations) and binary rates such as `Kibit` (as in the Shadow network simulator). The additional units never appear
+ * in output.
  */
 const READABLE: Readonly<Record<Dimension, Readonly<Record<string, number>>>> = {
   duration: { ...UNITS.duration, ns: 1e-3 },
@@ -38,8 +39,9 @@ export function unitsOf(dimension: Dimension): string[] {
  * Parses a number with a unit. The unit may be omitted only for 0. A duration may combine several units in descending
  * order, as in Go: 1m30s.
  *
- * @returns an integer number of microseconds, bytes or bits per second; null if the string is invalid, or if a nonzero
- * amount rounds to 0
+ * Returns null if the string is invalid, or if a nonzero amount would round to 0.
+ *
+ * @returns the amount as an integer number of microseconds, bytes or bits per second
  */
 export function parseAmount(text: string, dimension: Dimension): number | null {
   const factors = READABLE[dimension];
@@ -69,8 +71,8 @@ export function durationText(time: number): string {
 }
 
 /**
- * Formats an amount from `parseAmount` in its canonical form. Equal amounts must produce equal strings, because these
- * strings are part of ids.
+ * Formats an amount from `parseAmount` in its canonical form. Equal amounts must produce equal strings, because
+ * simulation ids are derived from these strings.
  */
 export function amountText(amount: number, dimension: Dimension): string {
   if (dimension === 'duration') {

@@ -10,8 +10,8 @@ export function binomialTail(hits: number, trials: number, probability: number):
 }
 
 /**
- * Computes the exact confidence interval of a proportion (C. J. Clopper and E. S. Pearson, Biometrika 26, 1934). Each
- * bound is wrong with a probability of at most (1 - level) / 2.
+ * Computes the exact confidence interval of a proportion (C. J. Clopper and E. S. Pearson, Biometrika 26, 1934). For
+ * each of the two bounds, the probability that the true proportion lies beyond it is at most (1 - level) / 2.
  */
 export function shareInterval(hits: number, trials: number, level = 0.95): Interval {
   const lowest = (count: number) => {
@@ -27,11 +27,11 @@ export function shareInterval(hits: number, trials: number, level = 0.95): Inter
 }
 
 /**
- * Computes the confidence interval of a quantile from order statistics, which is valid for any distribution (W. J.
+ * Computes the confidence interval of a quantile from order statistics. The method is valid for any distribution (W. J.
  * Conover, Practical Nonparametric Statistics, 3rd edition, 3.2). A bound is infinite if there are too few values to
  * determine it.
  *
- * @param probability the probability of the quantile, strictly between 0 and 1
+ * @param probability selects the quantile, such as 0.5 for the median. It must be strictly between 0 and 1
  */
 export function quantileInterval(
   values: ArrayLike<number>,
@@ -41,8 +41,9 @@ export function quantileInterval(
   const sorted = Float64Array.from(values).sort();
   const { length } = sorted;
   /**
-   * Returns the largest k such that the k smallest values all lie below the `share` quantile with a probability of at
-   * least (1 + level) / 2.
+   * Returns how many of the smallest sample values can be trusted to lie below the true `share` quantile. This is the
+   * largest k for which the k smallest values are all below that quantile with a probability of at least (1 + level) /
+   * 2.
    */
   const surelyBelow = (share: number) => {
     let [low, high] = [0, length];

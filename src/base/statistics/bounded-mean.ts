@@ -1,6 +1,6 @@
 /**
- * The bets that the test combines. `stake` is the share of the capital that is bet on each value, and `weight` is the
- * bet's weight in the mixture. The weights sum to 1.
+ * The betting strategies that `boundedMeanTest` averages over. `stake` is the fraction of the current capital that a
+ * strategy bets on each sample value. `weight` is the strategy's weight in the average. The weights sum to 1.
  */
 const BETS = [1, 0.9, 0.7, 0.5, 0.3, 0.15, 0.06, 0.02].map((stake, index) => ({
   stake,
@@ -8,14 +8,17 @@ const BETS = [1, 0.9, 0.7, 0.5, 0.3, 0.15, 0.06, 0.02].map((stake, index) => ({
 }));
 
 /**
- * Tests whether the mean is below a limit, for any distribution whose values are at most `ceiling`. This is a test by
- * betting (I. Waudby-Smith and A. Ramdas, Journal of the Royal Statistical Society B 86, 2024): if the mean is at least
- * the limit, a bet on lower values has no expected gain, so by Markov's inequality it multiplies the capital by 1 / p
- * with a probability of at most p. Unlike Student's t test, it remains valid for rare events and for samples whose
- * values are all equal.
+ * Tests whether the true mean is below `limit`, for any distribution whose values are at most `ceiling`. Unlike
+ * Student's t test, this test remains valid for rare events and for samples whose values are all equal.
  *
- * @param ceiling an upper bound of the values; must be greater than `limit`
- * @returns a function from the sample size to the p-value, assuming that further values are distributed like `values`
+ * The method is testing by betting (I. Waudby-Smith and A. Ramdas, Journal of the Royal Statistical Society B 86,
+ * 2024). An imaginary gambler bets that each value is below the limit. If the true mean is at least the limit, these
+ * bets have no expected gain. By Markov's inequality, the gambler's capital then grows by a factor of 1 / p with a
+ * probability of at most p. The inverse of the growth is therefore a p-value.
+ *
+ * @param ceiling an upper bound of the values. It must be greater than `limit`
+ * @returns a function that maps a sample size to the p-value. For sizes beyond `values.length`, it assumes that the
+ * additional values are distributed like `values`
  */
 export function boundedMeanTest(
   values: readonly number[],

@@ -1,12 +1,12 @@
 /**
- * A histogram of positive numbers with logarithmic buckets. Bucket i counts the values above the previous bucket's
- * limit and up to 2^(i/8), so quantiles are overestimated by at most 9 %. The last bucket also counts all larger
- * values.
+ * A histogram of positive numbers with logarithmic buckets. Bucket i counts the values that are greater than
+ * 2^((i-1)/8) and at most 2^(i/8). The last bucket also counts all larger values. Quantiles are reported as the upper
+ * limit of a bucket, so they are overestimated by at most 9 %.
  */
 export type Histogram = Uint32Array;
 
 const PER_DOUBLING = 8;
-/** Covers numbers up to 2^27; in microseconds, this is two minutes. */
+/** The number of buckets. They cover values up to 2^27, which is about two minutes if the values are microseconds. */
 const BUCKETS = 27 * PER_DOUBLING + 1;
 
 /** Creates an empty histogram. */
@@ -20,7 +20,10 @@ export function recordInHistogram(histogram: Histogram, value: number): void {
   histogram[Math.min(bucket, BUCKETS - 1)]++;
 }
 
-/** Adds the counts of another histogram, which may come from an untrusted source. Surplus buckets are ignored. */
+/**
+ * Adds the counts of `other` to `histogram`. `other` may come from an untrusted source, so any entries beyond the
+ * expected number of buckets are ignored.
+ */
 export function mergeHistogram(histogram: Histogram, other: ArrayLike<number>): void {
   const length = Math.min(BUCKETS, other.length);
   for (let bucket = 0; bucket < length; bucket++) histogram[bucket] += other[bucket];

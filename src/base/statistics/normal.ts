@@ -1,8 +1,9 @@
 import { inputError } from '../errors/index.ts';
 
 /**
- * Returns the quantile of the standard normal distribution, to about 1e-15; ∓Infinity at 0 and 1. Wichura: "Algorithm
- * AS 241: The percentage points of the normal distribution", Applied Statistics 37 (1988), PPND16.
+ * Returns the quantile of the standard normal distribution, accurate to about 1e-15. Returns -Infinity for a
+ * probability of 0, and Infinity for 1. The algorithm is PPND16 from Wichura: "Algorithm AS 241: The percentage points
+ * of the normal distribution", Applied Statistics 37 (1988).
  *
  * @throws GossipError `input` if the probability is not from 0 to 1
  */
@@ -18,7 +19,7 @@ export function normalQuantile(probability: number): number {
   return Math.sign(q) * (r <= 5 ? ratio(MIDDLE, r - 1.6) : ratio(FAR, r - 5));
 }
 
-/** Coefficients of a numerator and a denominator, highest power first. */
+/** A rational function, given as the polynomial coefficients of its numerator and its denominator, highest power first. */
 type Rational = readonly [readonly number[], readonly number[]];
 
 function ratio([numerator, denominator]: Rational, r: number): number {

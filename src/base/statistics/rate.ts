@@ -6,15 +6,19 @@ import type { Interval } from './summary.ts';
 /** The events observed in one run. */
 interface EventCount {
   readonly events: number;
-  /** The amount of observation, for example in node-hours. */
+  /** How much was observed in the run, for example in node-hours. The event rate is `events / exposure`. */
   readonly exposure: number;
 }
 
 /**
- * Computes the pooled rate of independent runs (total events / total exposure), with its confidence interval. This is
- * the exact Poisson interval (F. Garwood, Biometrika 28, 1936) applied to an effective number of events, as E. L. Korn
- * and B. I. Graubard (Survey Methodology 24, 1998) do for proportions. If there are no events, the interval is 0 to
- * -ln((1 - level) / 2) / exposure. If there is no exposure, the rate is 0 and the upper bound is infinite.
+ * Computes the pooled event rate of independent runs (total events / total exposure), with its confidence interval.
+ *
+ * The interval is the exact Poisson interval (F. Garwood, Biometrika 28, 1936). To allow for events that occur in
+ * clusters, it is computed for an effective number of independent events. E. L. Korn and B. I. Graubard (Survey
+ * Methodology 24, 1998) make the same correction for proportions.
+ *
+ * If there are no events, the interval is 0 to -ln((1 - level) / 2) / exposure. If there is no exposure, the rate is 0
+ * and the upper bound is infinite.
  *
  * @param level the two-sided confidence level. Each end is a one-sided bound at (1 + level) / 2, so pass 0.9 for a
  * one-sided 95 % bound
@@ -38,14 +42,16 @@ export function rateInterval(
 }
 
 /**
- * Estimates the cluster size: how many observed events count as one independent event. The basic estimate is the
- * dispersion, the variance between runs divided by the variance of Poisson counts. It is imprecise with few runs, so
- * the larger of two conservative corrections is used:
- * - the dispersion times (t / z)², where t and z are the Student and normal quantiles;
- * - 1 plus the dispersion's excess over 1 times (t / z)², where only the runs with events count as degrees of freedom.
+ * Estimates the cluster size, which is how many observed events count as one independent event.
  *
- * The result is capped at the number of events, which treats all events as one cluster. A single run always gets that
- * value.
+ * The basic estimate is the dispersion: the variance between runs, divided by the variance that Poisson counts would
+ * have. With few runs, the dispersion is imprecise, so it is inflated by the safety factor (t / z)². Here, t is the
+ * quantile of Student's t distribution and z is the normal quantile. The result is the larger of two values:
+ * - dispersion × (t / z)², where t has one degree of freedom fewer than there are runs.
+ * - 1 + (dispersion - 1) × (t / z)², where t has one degree of freedom for each run that has events.
+ *
+ * The result is capped at the total number of events, which amounts to treating all events as one cluster. If there is
+ * only one run, its events are always treated as one cluster.
  */
 function clusterSize(
   runs: readonly EventCount[],

@@ -2,21 +2,27 @@ import { normalQuantile } from './normal.ts';
 import { incompleteBeta, studentProbability, studentQuantile } from './student.ts';
 import { type Interval, mean } from './summary.ts';
 
-/** With more degrees of freedom, Student's distribution equals the normal distribution to all relevant digits. */
+/**
+ * The cap on the degrees of freedom. Above it, Student's t distribution is practically identical to the normal
+ * distribution.
+ */
 const MAX_DEGREES_OF_FREEDOM = 1e5;
 /**
- * A variance that is smaller than this share of the terms it is computed from is treated as 0, since it is only
- * rounding error.
+ * The relative tolerance for rounding error. A variance is treated as 0 if it is smaller than this fraction of the
+ * terms that it was computed from.
  */
 const ROUNDING = 1e-13;
 
-/** Two means of positive values with their variances. */
+/**
+ * The means of two samples of positive values, with their variances. The means are the numerator and the denominator of
+ * the ratio to test.
+ */
 export interface TwoMeans {
   readonly numerator: number;
   readonly denominator: number;
   /** Variances of the two means, and their covariance. */
   readonly variances: readonly [numerator: number, denominator: number, both: number];
-  /** Degrees of freedom of each variance. For pairs, both are the same. */
+  /** The degrees of freedom of each variance. For paired samples, the two numbers are equal. */
   readonly freedoms: readonly [numerator: number, denominator: number];
   readonly isPaired: boolean;
 }
@@ -50,9 +56,11 @@ export function separateMeans(
 }
 
 /**
- * Computes the p-value for the hypothesis that `ratio` is the true ratio of the means. This is Student's t test of
- * numerator - ratio * denominator, either paired or with Welch's degrees of freedom. At a ratio of 1, it equals the
- * paired t test or Welch's test. Returns null if the variance is 0.
+ * Computes the p-value for the hypothesis that `ratio` is the true ratio of the means.
+ *
+ * It applies Student's t test to the difference numerator - ratio * denominator. Paired samples use a paired test, and
+ * independent samples use Welch's degrees of freedom. For a ratio of 1, this is the ordinary paired t test or Welch's
+ * test. Returns null if the variance of the difference is 0.
  */
 export function ratioProbability(means: TwoMeans, ratio = 1): number | null {
   const [above, below, both] = means.variances;
@@ -68,15 +76,19 @@ export function ratioProbability(means: TwoMeans, ratio = 1): number | null {
 }
 
 /**
- * Computes the confidence interval of the ratio: all ratios that `ratioProbability` does not reject at the significance
- * level `level` (0.05 gives a 95 % interval). The interval and the p-value therefore always agree. For pairs, this is
- * Fieller's interval (E. C. Fieller, Some problems in interval estimation, Journal of the Royal Statistical Society B
- * 16, 1954). Returns null if the interval is unbounded, because a mean is not significantly different from 0.
+ * Computes the confidence interval of the ratio of two means. Note that `level` is the significance level, so 0.05
+ * gives a 95 % interval.
+ *
+ * The interval contains all ratios that `ratioProbability` does not reject at that level, so the interval and the
+ * p-value always agree. For paired samples, this is Fieller's interval (E. C. Fieller, Some problems in interval
+ * estimation, Journal of the Royal Statistical Society B 16, 1954).
+ *
+ * Returns null if the interval is unbounded, which happens if one of the means is not significantly different from 0.
  */
 export function ratioInterval(means: TwoMeans, level: number): Interval | null {
   const ratio = means.numerator / means.denominator;
   const isOutside = (tried: number) => (ratioProbability(means, tried) ?? 0) < level;
-  // Intervals that reach these bounds count as unbounded.
+  // The limits of the search. An interval that reaches either limit is treated as unbounded.
   const [lowest, highest] = [ratio * 1e-9, ratio * 1e9];
   if (!Number.isFinite(ratio) || !isOutside(lowest) || !isOutside(highest)) return null;
   return {
@@ -122,16 +134,22 @@ function covarianceOfMeans(values: ArrayLike<number>, other: ArrayLike<number>):
   return sum / (values.length - 1) / values.length;
 }
 
-/** Minimum variance of a logarithm. Groups of identical pairs have a variance of 0 and would get infinite weight. */
+/**
+ * A lower limit for the variance of a group's log ratio. Groups are weighted by their inverse variance, so without this
+ * limit, a group of identical pairs (variance 0) would get infinite weight.
+ */
 const MIN_VARIANCE = 1e-12;
 
 /**
- * Computes the p-value for the hypothesis that all groups (such as graphs) have the same ratio. The standard errors of
- * the log ratios come from the delta method, and the log ratios are compared by Welch's analysis of variance (B. L.
- * Welch, On the comparison of several mean values, Biometrika 38, 1951). That test is analogous to Cochran's Q, but is
- * designed for variances estimated from few values, where Q gives too many false positives. Even Welch's test gives too
- * many with 5 pairs in each of 20 groups: 20 % at a level of 10 %. Returns null if there are fewer than two groups, or
- * if a ratio is 0 or not finite.
+ * Computes the p-value for the hypothesis that the ratio of means is the same in all groups, such as on all graphs.
+ * Returns null if there are fewer than two groups, or if a ratio is 0 or not finite.
+ *
+ * The logarithms of the ratios are compared by Welch's analysis of variance (B. L. Welch, On the comparison of several
+ * mean values, Biometrika 38, 1951). Their standard errors come from the delta method.
+ *
+ * Welch's test is analogous to Cochran's Q test, which gives too many false positives if variances are estimated from
+ * few values. Welch's test is designed for that case, but very small groups still affect it. With 20 groups of 5 pairs
+ * each, its false positive rate is 20 % at a significance level of 10 %.
  */
 export function sameRatioProbability(groups: readonly TwoMeans[]): number | null {
   const logs = groups.map(({ numerator, denominator }) => Math.log(numerator / denominator));
@@ -171,23 +189,28 @@ function welch(
   const above = groups - 1;
   const below = (groups ** 2 - 1) / (3 * uneven);
   const f = between / above / (1 + (2 * (groups - 2) * uneven) / (groups ** 2 - 1));
-  // The tail of the F distribution.
+  // The p-value is the upper tail probability of the F distribution, computed with the incomplete beta function.
   const scale = below + above * f;
   return incompleteBeta(below / scale, (above * f) / scale, below / 2, above / 2);
 }
 
-/** Maximum number of runs to report. Larger estimates are not reliable. */
+/** The largest sample size that `runsNeeded` reports. Larger estimates are not reliable. */
 const MAX_RUNS = 1e7;
 
 /**
- * Estimates how many runs each of two samples needs to detect a difference between their means with the given power (90
- * % by default). This is the smallest n with n >= ((t(1 - level/2) + t(power)) * sd / difference)^2, where t has the
- * degrees of freedom of n runs. A small sample often underestimates the standard deviation sd, so its upper 80 %
- * confidence limit is used (M. Kieser and G. Wassmer, On the use of the upper confidence limit for the variance from a
- * pilot sample for sample size determination, Biometrical Journal 38, 1996). Returns null if the variance is 0, or if
- * more than ten million runs would be needed.
+ * Estimates how many runs each of two samples needs, so that a test detects a given difference between their means.
+ * `power` is the desired probability of detection, 0.9 by default.
  *
- * @param difference the difference as a share of the denominator's mean: 0.05 is 5 %
+ * The result is the smallest n with n >= ((t(1 - level/2) + t(power)) * sd / difference)^2. Here, t is the quantile
+ * function of Student's t distribution with the degrees of freedom of n runs, and sd is the standard deviation.
+ *
+ * A small sample often underestimates sd, so the upper 80 % confidence limit of sd is used instead (M. Kieser and G.
+ * Wassmer, On the use of the upper confidence limit for the variance from a pilot sample for sample size determination,
+ * Biometrical Journal 38, 1996).
+ *
+ * Returns null if the variance is 0, or if more than ten million runs would be needed.
+ *
+ * @param difference the difference to detect, as a fraction of the denominator's mean. For example, 0.05 means 5 %
  * @param level the significance level of the two-sided test, as in `ratioInterval`
  */
 export function runsNeeded(
@@ -203,7 +226,8 @@ export function runsNeeded(
   const effect = perRun / varianceShare / (difference * denominator) ** 2;
   if (!(effect > 1e-12)) return null;
   let runs = 2;
-  // The right side of the inequality decreases as n grows, so the loop stops at the smallest n.
+  // Increase `runs` until it is at least the required sample size (`next`). The required size decreases as `runs`
+  // grows, so the loop stops at the smallest sufficient number.
   for (let tries = 0; tries < 100; tries++) {
     const freedom = isPaired ? runs - 1 : 2 * (runs - 1);
     const t = studentQuantile(1 - level / 2, freedom) + studentQuantile(power, freedom);
@@ -215,7 +239,10 @@ export function runsNeeded(
   return runs;
 }
 
-/** Returns the 20 % quantile of a sample variance with these degrees of freedom, as a share of the true variance. */
+/**
+ * Returns the 20 % quantile of the ratio sample variance / true variance, for the given degrees of freedom. Dividing a
+ * sample variance by this number gives the upper 80 % confidence limit of the true variance.
+ */
 function lowVarianceShare(freedom: number): number {
   // The Wilson-Hilferty approximation (1931) of the chi-squared quantile.
   const part = 2 / (9 * freedom);

@@ -1,18 +1,22 @@
 import { inputError } from '../errors/index.ts';
 import { normalQuantile } from './normal.ts';
 
-/** Student's t distribution. Its tail is the regularized incomplete beta function; quantiles are found by bisection. */
+/**
+ * Student's t distribution. Tail probabilities are computed with the regularized incomplete beta function, and
+ * quantiles are found by bisection.
+ */
 
 /**
- * Above this many degrees of freedom, the expansion in 1/degreesOfFreedom is accurate to the last digits, and faster
- * than bisection.
+ * Above this many degrees of freedom, quantiles are computed with a series expansion in 1/degreesOfFreedom (see
+ * `cornishFisher`). In that range, the expansion is accurate to almost full precision, and is faster than bisection.
  */
 const NEARLY_NORMAL = 1e5;
 
 /**
- * Returns the quantile of Student's t distribution, with a relative error of 1e-8; ∓Infinity at 0 and 1.
+ * Returns the quantile of Student's t distribution, with a relative error of 1e-8. Returns -Infinity for a probability
+ * of 0, and Infinity for 1.
  *
- * @param degreesOfFreedom a positive number, not necessarily an integer; Infinity gives the normal distribution
+ * @param degreesOfFreedom a positive number, not necessarily an integer. Infinity gives the normal distribution
  * @throws GossipError `input` if an argument is out of range
  */
 export function studentQuantile(probability: number, degreesOfFreedom: number): number {
@@ -55,7 +59,10 @@ export function studentProbability(t: number, degreesOfFreedom: number): number 
   return t < 0 ? tail : 1 - tail;
 }
 
-/** Expands Student's quantile around the normal one (Abramowitz & Stegun 26.7.5). */
+/**
+ * Approximates a quantile of Student's t distribution from the corresponding normal quantile `z`, using the
+ * Cornish-Fisher expansion (Abramowitz & Stegun 26.7.5).
+ */
 function cornishFisher(z: number, degreesOfFreedom: number): number {
   const first = (z ** 3 + z) / 4;
   const second = (5 * z ** 5 + 16 * z ** 3 + 3 * z) / 96;
@@ -74,7 +81,7 @@ function upperTail(t: number, degreesOfFreedom: number): number {
  * Computes the regularized incomplete beta function I_x(a, b) by continued fraction (Press et al., Numerical Recipes,
  * 3rd edition, 6.4; DLMF 8.17.22).
  *
- * @param y 1 - x, which keeps full precision if x is near 1
+ * @param y the value 1 - x. It is passed separately because computing it here would lose precision if x is near 1
  */
 export function incompleteBeta(x: number, y: number, a: number, b: number): number {
   if (x > (a + 1) / (a + b + 2)) return 1 - incompleteBeta(y, x, b, a);
@@ -102,7 +109,10 @@ function betaFraction(x: number, a: number, b: number): number {
   return fraction;
 }
 
-/** Computes ln Γ(x) for x > 0: Stirling's series (DLMF 5.11.1) at x + n >= 10, reduced by Γ(x + 1) = x Γ(x). */
+/**
+ * Computes ln Γ(x) for x > 0. The argument is first shifted up to at least 10 with the identity Γ(x + 1) = x Γ(x).
+ * Stirling's series (DLMF 5.11.1) is then evaluated at the shifted argument.
+ */
 export function logGamma(x: number): number {
   let product = 1;
   let z = x;

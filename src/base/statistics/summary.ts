@@ -16,7 +16,10 @@ export function mean(values: ArrayLike<number>): number {
   return sum / values.length;
 }
 
-/** Computes the sample standard deviation (n - 1); NaN if there are fewer than two values. */
+/**
+ * Computes the sample standard deviation, with n - 1 in the denominator. Returns NaN if there are fewer than two
+ * values.
+ */
 export function standardDeviation(values: ArrayLike<number>): number {
   if (values.length < 2) return Number.NaN;
   const center = mean(values);
@@ -37,23 +40,25 @@ export function quantile(values: ArrayLike<number>, probability: number): number
   const place = (sorted.length - 1) * Math.min(1, Math.max(0, probability));
   const low = sorted[Math.floor(place)];
   const high = sorted[Math.ceil(place)];
-  // If both are Infinity, their difference would be NaN.
+  // Handle equal values separately. If `low` and `high` are both Infinity, `high - low` would be NaN.
   return low === high ? low : low + (high - low) * (place - Math.floor(place));
 }
 
 /**
- * Computes the median. Runs that did not converge are passed as Infinity. If at least half of the runs did not converge,
- * the median is Infinity.
+ * Computes the median. Callers represent a run that did not converge as the value Infinity. If at least half of the
+ * runs did not converge, the median is therefore Infinity.
  */
 export function median(values: ArrayLike<number>): number {
   return quantile(values, 0.5);
 }
 
 /**
- * Computes the mean with its confidence interval from Student's t distribution. Returns null if there are fewer than
- * `MIN_VALUES_FOR_INTERVAL` values, or if any value is not finite: a run that did not converge cannot be part of a mean.
+ * Computes the mean with its confidence interval from Student's t distribution.
  *
- * @param level 0.95 gives a 95 % interval
+ * Returns null if there are fewer than `MIN_VALUES_FOR_INTERVAL` values. Also returns null if any value is not finite.
+ * Infinity stands for a run that did not converge, and such a run cannot be included in a mean.
+ *
+ * @param level the confidence level. For example, 0.95 gives a 95 % interval
  */
 export function meanInterval(
   values: ArrayLike<number>,
@@ -86,8 +91,10 @@ export function differenceInterval(
 }
 
 /**
- * Computes the p-value for the hypothesis that the true mean is 0 (Student's t test). It is below 1 - level if and only
- * if `meanInterval` at that level excludes 0. Returns null if `meanInterval` would, or if the variance is 0.
+ * Computes the p-value for the hypothesis that the true mean is 0 (Student's t test). The p-value is below 1 - level
+ * exactly when the interval from `meanInterval(values, level)` excludes 0.
+ *
+ * Returns null if there are too few values, if a value is not finite, or if the variance is 0.
  */
 export function meanProbability(values: ArrayLike<number>): number | null {
   const deviation = standardDeviation(values);

@@ -3,7 +3,10 @@ import type { AdmittedHandler } from './gate/gate.ts';
 import type { HttpRequest } from './handler.ts';
 import { healthPage } from './pages.ts';
 
-/** The grpc.health.v1.Health/Check request for the whole process, in hex: an empty message with gRPC's five-byte prefix. */
+/**
+ * The bytes, in hex, of a grpc.health.v1.Health/Check request that asks about the whole process. The message is empty,
+ * so only gRPC's five-byte prefix remains.
+ */
 const EMPTY = '0000000000';
 /** The HealthCheckResponse for each status, encoded as a gRPC frame. */
 const SERVING = Buffer.from('00000000020801', 'hex');

@@ -8,13 +8,16 @@ export type HttpHandler = ReturnType<typeof connectNodeAdapter>;
 /** An HTTP request whose body has not been read. */
 export type HttpRequest = Parameters<HttpHandler>[0];
 
-/** The maximum number of distinct errors to log, because callers could otherwise cause an unlimited number of them. */
+/**
+ * The maximum number of distinct errors to log. Without a limit, callers could flood the log by provoking ever new
+ * errors.
+ */
 const MAX_LOGGED_ERRORS = 100;
 const logged = new Set<string>();
 
 /**
- * Logs an error and returns the 500 response for the failed request. Each distinct error is logged only once, because
- * metrics scrapes repeat often.
+ * Logs an error and returns the 500 response for the failed request. Each distinct error is logged only once, because a
+ * failing metrics endpoint would otherwise log the same error on every scrape.
  */
 export function handleRequestError(url: string | undefined, error: unknown): Page {
   const kind = String(error);

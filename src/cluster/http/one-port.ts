@@ -26,8 +26,8 @@ const KEEP_ALIVE_MS = 60_000;
 /** The ALPN protocols offered over TLS, in order of preference. */
 const ALPN_PROTOCOLS = ['h2', 'http/1.1'];
 /**
- * The maximum number of concurrent calls per connection. With a higher limit, a burst of calls in a single read would
- * block other connections.
+ * The maximum number of concurrent calls per HTTP/2 connection. With a higher limit, a single socket read could deliver
+ * so many calls that handling them would block other connections.
  */
 const MAX_STREAMS = 32;
 /**
@@ -61,7 +61,8 @@ export async function serveOnePort(
   /** Loads the handler, and returns a function that serves a connection whose first bytes have been read. */
   async function open(): Promise<(socket: Socket, head: Buffer) => void> {
     const loaded = load();
-    // A load error is reported to callers by `handler`, so it must not become an unhandled rejection.
+    // If loading fails, `handler` reports the error to callers. Prevent it from also being reported as an unhandled
+    // rejection.
     loaded.catch(() => {});
     const handler = catchingErrors(async (...call) => (await loaded)(...call));
     const counted: HttpHandler = (request, response) => {
@@ -70,12 +71,12 @@ export async function serveOnePort(
       response.on('close', () => {
         answers.delete(closed);
         resolve();
-        // Node drops the data for a closed connection without emitting `drain`, so a writer that is waiting for that
-        // event would hang forever.
+        // Emit `drain` manually. When a connection closes, Node drops the buffered data without emitting `drain`, so a
+        // writer that is waiting for that event would hang forever.
         response.emit('drain');
       });
-      // Drain the request, because a caller that gets an early response may keep sending. Deno would not read that
-      // data, and the caller would hang.
+      // Read and discard the rest of the request after responding, because a caller that gets an early response may
+      // keep sending. Deno would otherwise leave that data unread, and the caller would hang.
       if (request.httpVersionMajor === 1) response.on('finish', () => request.resume());
       handler(request, response);
     };
@@ -161,9 +162,11 @@ export async function serveOnePort(
 export type FairQueue = (address: string, work: () => void) => void;
 
 /**
- * Creates a scheduler that runs one task per turn of the event loop. It picks the address with the fewest queued tasks,
- * and runs that address's newest task. An address with many tasks therefore cannot starve the others, which wait for at
- * most one task per address.
+ * Creates a scheduler that runs one task per turn of the event loop, and shares the turns fairly among remote
+ * addresses. Each turn runs the newest task of the address that has the fewest queued tasks.
+ *
+ * An address with many tasks therefore cannot starve the other addresses. Those addresses wait for at most one task
+ * from each address.
  */
 export function createFairQueue(): FairQueue {
   const waiting = new Map<string, (() => void)[]>();

@@ -3,8 +3,8 @@ import type { Socket } from 'node:net';
 /** Tracks the connections that have not sent anything yet, and limits their number and lifetime. */
 export interface SilentConnections {
   /**
-   * Adds a connection. It is closed if it is still silent after the timeout, or if it is the oldest when the limit is
-   * exceeded.
+   * Starts tracking a connection. The connection is closed if it sends nothing before the timeout. If the number of
+   * silent connections exceeds the limit, the oldest silent connection is closed.
    */
   add(socket: Socket): void;
   /** Closes all connections that are still silent. */
@@ -12,8 +12,8 @@ export interface SilentConnections {
 }
 
 /**
- * The default maximum number of silent connections. Legitimate callers send immediately, so only idle connections
- * accumulate.
+ * The default limit on connections that have not sent anything yet. Legitimate callers send data immediately, so only
+ * idle connections count toward the limit for long.
  */
 const DEFAULT_MAX_CONNECTIONS = 256;
 

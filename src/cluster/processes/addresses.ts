@@ -12,11 +12,12 @@ const CALL_DEADLINE = 120_000;
 const SHORT_DEADLINE = 10_000;
 
 /**
- * Connects to already running hosts at the given "host:port" addresses. The hosts also reach each other under these
- * host names. The returned `kill` only closes the connections; the hosts keep running.
+ * Connects to hosts that are already running at the given "host:port" addresses. The hosts use the same host names to
+ * reach each other. The returned `kill` only closes the connections; the hosts keep running.
  *
- * @throws GossipError `input` if an address is invalid or does not resolve; `failed`, naming the host, if a host does
- * not respond, requires a different token or runs a different version
+ * @throws GossipError `input` if an address is invalid or does not resolve
+ * @throws GossipError `failed` if a host does not respond, requires a different token or runs a different version. The
+ * message names the host.
  */
 export async function openHosts(
   addresses: readonly string[],
@@ -79,8 +80,8 @@ function loadClient() {
 }
 
 /**
- * Returns an error handler for the first call to a host. The handler throws a TLS mismatch error if a mismatch caused
- * the failure, and otherwise rethrows the original error.
+ * Returns an error handler for the first call to a host. If the call failed because the TLS settings of the two sides
+ * do not match, the handler throws an error that explains the mismatch. Otherwise, it rethrows the original error.
  */
 function explainTlsMismatch(
   { address }: HostClient,

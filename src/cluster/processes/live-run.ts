@@ -18,13 +18,18 @@ import type { ProcessWatcher } from './liveness.ts';
 
 /** Executes live runs on configured hosts, one at a time. */
 export interface LiveRun {
-  /** Always 0, because live repetitions can be executed in any order. */
+  /**
+   * Always 0. The executor gives a run slot only repetitions higher than this number, and live repetitions can be
+   * executed in any order.
+   */
   readonly repetition: 0;
   /**
    * Executes one repetition and returns its measurements.
    *
-   * @param onProgress called with the elapsed fraction of the run's maximum duration, and with the trace so far
-   * @throws GossipError `input` if the protocol throws or exceeds a limit; `failed` if a host or a connection fails
+   * @param onProgress called with the elapsed time, as a fraction of the run's maximum duration, and with the trace
+   * recorded so far
+   * @throws GossipError `input` if the protocol throws or exceeds a limit
+   * @throws GossipError `failed` if a host or a connection fails
    */
   play(repetition: number, onProgress?: OnProgress): Promise<LiveMeasurements>;
 }
@@ -42,12 +47,15 @@ type Answer = proto.PlayLiveResponse['answer'];
 /** The measured links between all pairs of hosts, indexed by source host and then by target host. */
 type Links = readonly (readonly proto.LiveLink[])[];
 
-/** The run starts this many microseconds after the last host is prepared, plus twice the time that the preparation took. */
+/**
+ * The fixed part of the delay between preparing the hosts and starting the run, in microseconds. Twice the duration of
+ * the prepare call is added to it.
+ */
 const START_LEAD_US = 50_000;
-/** How long the hosts warm up with rehearsal runs, in milliseconds. */
+/** How long the hosts execute throwaway runs to warm up the JIT compiler, in milliseconds. */
 const REHEARSAL_MS = 1000;
 
-/** Creates a `LiveRun` for hosts that have been configured in the given epoch. */
+/** Creates a `LiveRun` for hosts that are already configured. `epoch` is the number that identifies their configuration. */
 export function createLiveRun(
   configuration: HostConfiguration,
   hosts: readonly Host[],
@@ -71,8 +79,8 @@ export function createLiveRun(
     const requestedAt = performance.now();
     const value = { id: randomInt(2 ** 32), repetition, latencies: latencies.flat() };
     const clocks = await ask('clock', () => ({ case: 'prepare', value }));
-    // The hosts read their clocks during the call, so the start is still at least `START_LEAD_US` plus the duration of one call
-    // away.
+    // The hosts read their clocks at some point during the prepare call. Adding twice the call's duration therefore
+    // puts the start at least `START_LEAD_US` plus one call duration in the future.
     const start = clocks[0] + START_LEAD_US + 2000 * (performance.now() - requestedAt);
 
     const { promise: ended, resolve: end, reject } = Promise.withResolvers<void>();
@@ -120,8 +128,8 @@ export function createLiveRun(
       isRehearsed = true;
       const streams = openStreams(hosts, epoch);
       try {
-        // Pass input errors through as values. The watcher treats every rejection as a host failure, which would cause
-        // the run to be retried.
+        // Return input errors as values instead of rejecting with them. `watch` treats every rejection as a host
+        // failure, which would cause the run to be retried.
         const execution = execute(streams, repetition, onProgress).catch((error) => {
           if (error instanceof GossipError && error.code === 'input') return error;
           throw error;
@@ -178,8 +186,8 @@ function estimateClockOffset(links: Links, host: number): number {
 }
 
 /**
- * Returns the maximum difference between any two clocks after correction by `offsets`. A round trip bounds the true
- * offset of two clocks, regardless of how its time is split between the two directions.
+ * Returns an upper bound on the difference between any two hosts' clocks after they have been corrected by `offsets`. A
+ * measured offset is wrong by at most half the round-trip time, however that time is split between the two directions.
  */
 function computeClockUncertainty(links: Links, offsets: readonly number[]): number {
   const bound = (a: number, b: number) =>
@@ -194,8 +202,8 @@ function computeClockUncertainty(links: Links, offsets: readonly number[]): numb
 /** The streams of one run to all hosts. */
 interface Streams {
   /**
-   * Sends a step to each host and returns each host's response of the `wanted` case. Rejects as soon as any stream
-   * ends.
+   * Sends each host the request that `createStep` returns for it, and waits until every host has sent a response of the
+   * type `wanted`. Returns these responses. Rejects as soon as any stream ends.
    */
   ask<Case extends Answer['case'] | null>(
     wanted: Case,

@@ -12,8 +12,8 @@ export interface ProcessWatcher {
    * Returns the result of `calls`. Fails as soon as a call fails or a process is found to be dead or hung.
    *
    * @param what describes the calls in the error message
-   * @throws GossipError `failed`. The message names any dead or hung processes, because they are the root cause of
-   * other failures. If there are none, it contains the call's error.
+   * @throws GossipError `failed`. If any processes are dead or hung, the message names them, because they are the root
+   * cause of other failures. Otherwise, the message contains the error of the failed call.
    */
   watch<T>(what: string, calls: Promise<T>): Promise<T>;
 }
@@ -23,8 +23,8 @@ const MAX_NAMED = 3;
 /** The interval between liveness checks, as a fraction of the response timeout. */
 const CHECK_INTERVAL_FRACTION = 1 / 5;
 /**
- * Duration of the second check of an unresponsive process, in milliseconds. The check calls the process again and
- * watches its CPU time.
+ * How long to keep checking a process that missed its first liveness check, in milliseconds. During this time, the
+ * process is called again and its CPU time is watched.
  */
 const RECHECK_MS = 1500;
 
@@ -32,7 +32,8 @@ const RECHECK_MS = 1500;
  * Creates a watcher for the given processes.
  *
  * @param processes the processes, with their names for error messages
- * @param timeoutMs how long a process may take to respond, in milliseconds, unless it is known to be using the CPU
+ * @param timeoutMs how long a process may take to respond, in milliseconds. A process that is known to be using the CPU
+ * may take longer.
  */
 export function watchProcesses(
   processes: readonly (RemoteProcess & { readonly name: string })[],
@@ -52,7 +53,8 @@ export function watchProcesses(
     while (isEnding() && performance.now() < last) await sleep(10);
     const ended = fate?.() ?? null;
     if (ended !== null || noResponseStatus === null) return { ended, isSilent: false };
-    // Check again: on a busy machine, the response may have arrived while this process was unable to read it.
+    // Check again before declaring the host hung. On a busy machine, its response may have arrived while the runner had
+    // no CPU time to read it.
     const [answersNow, computes] = await Promise.all([
       client.describe({}, RECHECK_MS).then(
         () => true,
@@ -69,7 +71,8 @@ export function watchProcesses(
       processes.map(async (process) => ({ name: process.name, ...(await checkProcess(process)) })),
     );
     const gone = hosts.filter(({ ended }) => ended !== null);
-    // If any hosts are dead, report only those, because other hosts may be unresponsive merely from waiting for them.
+    // If any hosts are dead, report only the dead hosts. Other hosts may be unresponsive merely because they are
+    // waiting for a dead host.
     const found = gone.length > 0 ? gone : hosts.filter(({ isSilent }) => isSilent);
     const problems = found.map(({ name, ended }) => `${name} ${ended ?? 'does not answer'}`);
     const more = problems.splice(MAX_NAMED).length;

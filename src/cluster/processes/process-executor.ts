@@ -26,13 +26,14 @@ export interface ProcessSettings extends Sharing {
   /** How long a host may take to respond to a liveness check, in milliseconds. */
   readonly livenessTimeoutMs?: number;
   /**
-   * Whether hosts may run ahead, past the end of a run, which saves calls (default: true). Disable this for hosts that
-   * users inspect afterward, because those hosts would show rounds that are not part of the run.
+   * Whether hosts may execute several rounds per call, which saves calls but may execute extra rounds after a run has
+   * ended (default: true). Disable this if users inspect the hosts afterward, because the hosts would show the extra
+   * rounds.
    */
   readonly runsAhead?: boolean;
 }
 
-/** A slot on the hosts that executes runs one after another. */
+/** A run slot: the state on the hosts in which runs are executed one after another. Concurrent runs use separate slots. */
 type Run = RemoteRun | LiveRun;
 
 /** A set of host processes. If any process fails, the whole set is replaced. */
@@ -45,7 +46,10 @@ interface Deployment {
   free: Run[];
   /** Number of runs in progress. */
   playing: number;
-  /** The first error of any run on these processes. It aborts the other runs too. */
+  /**
+   * The first error that any run on these processes threw, or null. Such an error also aborts all other runs on the
+   * processes.
+   */
   failure: unknown;
 }
 
@@ -77,7 +81,10 @@ export function createProcessExecutor(settings: ProcessSettings): Executor {
     return { processes, hosts, setup: null, free: [], playing: 0, failure: null };
   }
 
-  /** Waits for a free run slot configured for `setup`. Runs with a different setup must finish first. */
+  /**
+   * Waits for a free run slot on hosts that are configured for `setup`. If the hosts have a different configuration,
+   * their current runs must finish before they are reconfigured.
+   */
   async function acquire(setup: RunSetup, repetition: number): Promise<[Deployment, Run]> {
     const { nodeCount } = setup.host.graph;
     const count = processesFor(nodeCount, settings);

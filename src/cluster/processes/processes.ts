@@ -7,7 +7,7 @@ import { resolveProgramFile } from '../../base/runtime/index.ts';
 import { createHostClient } from '../host/client/index.ts';
 import { createCpuActivityCheck, type RemoteProcess } from './remote-process.ts';
 
-/** Local processes that hold nodes. */
+/** A set of host processes, each of which runs some of the graph's nodes. */
 export interface Processes {
   readonly remotes: readonly RemoteProcess[];
   /** The process ids, in the same order as `remotes`. */
@@ -25,8 +25,8 @@ export interface StartedProcesses extends Processes {
 /** How to start processes. */
 interface StartOptions {
   /**
-   * Returns the command for the process with the given zero-based index. Defaults to this program, under the current
-   * runtime.
+   * Returns the command that starts the process with the given zero-based index. By default, the command runs this
+   * program with the current runtime (Node or Deno).
    */
   readonly commandOf?: (index: number) => readonly string[];
   /** Extra arguments for each process, such as directories with custom code. */
@@ -55,7 +55,8 @@ const IDLE_TIMEOUT_MS = 4000;
 const STDERR_TAIL_LENGTH = 10_000;
 
 /**
- * Starts host processes, which then wait to be configured. They exit when this process exits, for whatever reason.
+ * Starts host processes, which then wait to be configured. They exit whenever their parent (this process) exits, even
+ * if it crashes.
  *
  * @throws GossipError `failed` if a process does not start, or the signal's reason if the signal aborts. In both cases,
  * all processes are killed.
@@ -143,8 +144,8 @@ function spawnHost(
 }
 
 /**
- * Monitors a child process. `ports` resolves once the process prints its ports, and `describeExit` reports how the process
- * ended.
+ * Monitors a child process. The returned `ports` promise resolves once the process prints its ports. The returned
+ * `fate` function describes how the process ended, or returns null while it is running.
  */
 function monitorChild(child: ChildProcess, deadline: number) {
   const { promise: ports, resolve, reject } = Promise.withResolvers<Ports>();
@@ -205,7 +206,7 @@ function killChild(child: ChildProcess): Promise<void> {
 
 const FEWER_PROCESSES_HINT = 'use fewer processes (--processes)';
 /**
- * The hint for an unexplained abort or hang. Some runtimes abort or hang without a message if they cannot start
+ * The hint to show if a process aborts or hangs without an error message. Some runtimes do that when they cannot start
  * threads.
  */
 const EXHAUSTION_HINT = `threads (ulimit -u) or memory may be exhausted: raise the limit, or ${FEWER_PROCESSES_HINT}`;

@@ -16,7 +16,7 @@ import {
   type RunsSettings,
 } from './remote-run.ts';
 
-/** All nodes of a graph, on hosts in other processes. */
+/** Controls the hosts that together run all nodes of a graph in other processes. */
 export interface HostsInProcesses {
   /**
    * Assigns the graph's nodes to the processes, replacing any previous configuration.
@@ -35,8 +35,8 @@ export interface HostsInProcesses {
  */
 const LIVENESS_TIMEOUT_MS = 7000;
 /**
- * Extra liveness timeout per entry in the graph's neighbor lists, in milliseconds. It applies only if the CPU use of a
- * process cannot be observed.
+ * Extra liveness timeout for each entry in the graph's neighbor lists, in milliseconds, so that larger graphs get more
+ * time. It is added only if the runner cannot observe the CPU use of a process.
  */
 const LIVENESS_MS_PER_NEIGHBOR = 0.01;
 /** Limits on concurrent Configure calls: their number, and the total size of their requests in bytes. */
@@ -48,7 +48,7 @@ const MAX_IN_FLIGHT_BYTES = 2 ** 26;
  * process and the rounds in progress.
  *
  * @param nodesPerHost number of nodes per host; the hosts are distributed evenly over the processes
- * @param runsAhead see `RunsSettings`
+ * @param runsAhead whether hosts may execute rounds before it is known that the run needs them
  */
 export function createRemoteHosts(
   processes: readonly RemoteProcess[],
@@ -57,13 +57,13 @@ export function createRemoteHosts(
   runsAhead = true,
 ): HostsInProcesses {
   let shares: readonly (readonly NodeRange[])[] = [];
-  // Start from the highest existing epoch, so that new epochs are later even if a previous runner's clock was ahead of
-  // ours.
+  // The epoch numbers the hosts' configurations and must always increase. It normally starts at the current time, but a
+  // host may report a higher epoch if a previous runner's clock was ahead of ours.
   let epoch = processes.reduce((latest, { epoch = 0 }) => Math.max(latest, epoch), Date.now());
 
   /**
-   * Configures all hosts. The shared part of the request is encoded only once, which works because concatenated
-   * protobuf messages decode as a single message.
+   * Configures all hosts. The fields that all hosts share are encoded only once, and each host's own fields are
+   * appended to them. This works because concatenated protobuf messages decode as a single message.
    */
   async function configureAll(request: MessageInitShape<typeof ConfigureRequestSchema>) {
     const encoded = (part: MessageInitShape<typeof ConfigureRequestSchema>) =>

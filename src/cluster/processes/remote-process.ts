@@ -2,12 +2,15 @@ import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { HostClient } from '../host/client/index.ts';
 
-/** A process that holds nodes. */
+/** A host process, which runs some of the graph's nodes. */
 export interface RemoteProcess {
   readonly client: HostClient;
   /** The "host:port" address at which the process listens for exchanges. */
   readonly peerAddress: string;
-  /** The epoch of the process's last configuration, possibly by another runner. Absent if it was never configured. */
+  /**
+   * The epoch (sequence number) of the process's last configuration, which may have come from another runner. Absent if
+   * the process was never configured.
+   */
   readonly epoch?: number;
   /**
    * Returns how the process ended, such as "was killed by SIGKILL", or null while it is running. Absent for processes
@@ -25,8 +28,8 @@ export interface RemoteProcess {
 export type IsComputing = (milliseconds: number, signal?: AbortSignal) => Promise<boolean>;
 
 /**
- * Creates a check for whether a local process is using the CPU. A process that neither uses the CPU nor responds is
- * hung. Returns undefined if the system does not provide this information (only Linux does).
+ * Creates a function that checks whether a local process is using the CPU. A process that neither uses the CPU nor
+ * responds is hung. Returns undefined on systems other than Linux, which do not provide this information.
  */
 export function createCpuActivityCheck(pid: number | undefined): IsComputing | undefined {
   if (process.platform !== 'linux' || pid === undefined) return undefined;

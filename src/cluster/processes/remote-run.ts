@@ -19,7 +19,10 @@ import { pickCounts, ZERO_COUNTS } from '../../model/node/counters.ts';
 
 /** The cost of the exchanges between hosts in a run. */
 interface HostTraffic {
-  /** Bytes that the hosts sent to each other, excluding TCP overhead and any rounds that they ran ahead. */
+  /**
+   * Number of bytes that the hosts sent to each other. Excludes TCP overhead, and the traffic of rounds that the hosts
+   * executed in advance but that the run has not used.
+   */
   readonly bytes: number;
   /** Number of exchanges that were retried. */
   readonly retries: number;
@@ -28,8 +31,9 @@ interface HostTraffic {
 }
 
 /**
- * One slot for concurrent runs on hosts in other processes. Each `reset` must use a higher repetition than the previous
- * one, because the repetition identifies the run's exchanges.
+ * A run slot, which executes runs one after another on hosts in other processes. Concurrent runs use separate slots.
+ * Each call to `reset` must pass a higher repetition number than the previous call, because hosts use that number to
+ * tell which run an exchange belongs to.
  */
 export interface RemoteRun
   extends Pick<Host, 'reset' | 'play' | 'values' | 'participations' | 'timeOf' | 'damage'> {
@@ -66,21 +70,21 @@ interface RoundTotals {
 }
 
 /**
- * Number of rounds in a run's first request, as long as no run has finished yet. Each subsequent request asks for twice
- * as many.
+ * Number of rounds that a run requests from the hosts in its first call. Each later call requests twice as many as the
+ * call before. This rule applies only until some run has finished.
  */
 const INITIAL_BATCH_ROUNDS = 4;
 const MAX_BATCH_ROUNDS = 64;
 /**
- * Once some runs have finished, a run first requests their mean number of rounds. Each further request asks for this
- * fraction of the mean.
+ * Controls how many rounds a run requests per call once earlier runs have finished. The first call requests the mean
+ * number of rounds of those earlier runs. Each later call requests this fraction of that mean.
  */
 const EXTRA_BATCH_FRACTION = 1 / 8;
 
 /**
- * Creates the run slot with the index `lane`. If hosts may run ahead, they execute several rounds per call, even a few
- * past the end of a run: a call costs more than a round on a small graph, and rounds after convergence do not affect
- * any result.
+ * Creates the run slot with the index `lane`. If `settings.runsAhead` is set, hosts execute several rounds per call, so
+ * they may execute a few rounds after the run has ended. That pays off because, on a small graph, a call costs more
+ * than a round. Rounds after convergence do not affect any result.
  */
 export function createRemoteRun(lane: number, settings: RunsSettings): RemoteRun {
   const { configuration, shares, rounds: past, runsAhead } = settings;
@@ -105,7 +109,7 @@ export function createRemoteRun(lane: number, settings: RunsSettings): RemoteRun
   async function fetch(firstRound: number): Promise<void> {
     const responses = await settings.play(
       { lane, repetition, firstRound, rounds: next },
-      // The start values are sent with the first rounds, which saves a call to Reset.
+      // Send the start values along with the request for the first rounds, which saves a separate Reset call.
       firstRound === 1 ? start : [],
     );
     for (const [index, response] of responses.entries()) {
@@ -214,7 +218,7 @@ function sum(before: HostTraffic, responses: readonly proto.PlayResponse[]): Hos
   return { bytes, retries, latencies };
 }
 
-/** A round of all nodes, as reported by their hosts. */
+/** The result of one round for all nodes, merged from the reports of their hosts. */
 export interface JoinedRound extends PartialRoundActivity {
   readonly values: Float64Array;
   readonly participations: Uint32Array;
@@ -277,7 +281,7 @@ function join(
   const values = new Float64Array(nodeCount);
   const participations = new Uint32Array(nodeCount);
   for (const [index, part] of parts.entries()) {
-    // The ranges of a process are adjacent.
+    // The node ranges of a process are adjacent, so its values can be copied as one block.
     const first = shares[index][0]?.first ?? 0;
     values.set(part.values, first);
     participations.set(part.participations, first);

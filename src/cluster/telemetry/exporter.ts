@@ -25,8 +25,8 @@ const EXPORTERS = {
 };
 const PROTOCOLS = oneOf('grpc', 'http/protobuf', 'http/json');
 /**
- * The specification recommends http/protobuf, but allows a program to keep a different default that its users'
- * collectors already rely on.
+ * The default OTLP protocol. The OpenTelemetry specification recommends http/protobuf, but it allows a program to keep
+ * a different default for backward compatibility with its users' collectors.
  */
 const DEFAULT_PROTOCOL = 'http/json';
 /**
@@ -82,15 +82,15 @@ export async function createExporter(
 }
 
 /**
- * Redacts the credentials of the configured headers from `text`, because a collector may echo them in an error
- * response.
+ * Removes from `text` any credentials that are configured as OTLP request headers, because a collector may echo them in
+ * an error response.
  */
 export function redactSecrets(text: string): string {
   return (
     listSetVariables(otlpNames('HEADERS'))
       .flatMap(({ value }) => Object.values(parseKeyPairsIntoRecord(value)))
-      // The secret is the last word, as in "Bearer TOKEN". Short values, such as the tenant id 1, are not redacted,
-      // because that would garble the status code.
+      // The secret is the last word of the header value, as in "Bearer TOKEN". Very short values, such as a tenant id
+      // of 1, are not redacted, because replacing them could also garble the HTTP status code in the text.
       .map((value) => value.split(' ').at(-1)!)
       .filter((secret) => secret.length > 3)
       .reduce((rest, secret) => rest.replaceAll(secret, '***'), text)
@@ -98,8 +98,8 @@ export function redactSecrets(text: string): string {
 }
 
 /**
- * Rejects an invalid endpoint, for which the exporter would silently send to localhost. The error omits the value,
- * which may contain a password.
+ * Rejects an invalid endpoint URL. Without this check, the exporter would silently send to localhost instead. The error
+ * message omits the URL, which may contain a password.
  */
 function checkEndpoint({ name, value }: Variable, isGrpc: boolean): void {
   const url = URL.parse(isGrpc && !value.includes('://') ? `https://${value}` : value);
@@ -142,8 +142,8 @@ function readPemOption(option: string, notice: (text: string) => void): Buffer |
 }
 
 /**
- * Returns an HTTP agent that reports error responses. It is needed because the exporter discards the status and body of
- * responses that it retries, such as 429.
+ * Returns an HTTP agent that reports error responses. The agent is needed because the exporter discards the status and
+ * body of a response if it retries the request, as it does after status 429.
  */
 function createReportingAgent(
   scheme: string,

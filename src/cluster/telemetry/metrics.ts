@@ -20,7 +20,8 @@ export function metricsText(metrics: readonly Metric[], labels?: Labels): () => 
     return (await registry).metrics();
   }
 
-  // Concurrent scrapes share one result, because a scrape is the most expensive request that is open to any caller.
+  // Concurrent scrapes share one result. This limits the load, because a scrape is the most expensive request that
+  // needs no authentication.
   return () => {
     text ??= read().finally(() => {
       text = null;

@@ -76,8 +76,8 @@ export async function createTracing(
     if (!hasReported) notice(`cannot send traces: ${shown}`);
     hasReported = true;
   };
-  // The SDK reports lost spans only as warnings, so forward those. Its other warnings are about environment variables,
-  // which this module validates itself.
+  // The SDK reports lost spans only as warnings, so forward the warnings about lost spans. Ignore its other warnings:
+  // they are about environment variables, which this module validates itself.
   const warn = (...words: unknown[]) => {
     const text = words.join(' ');
     if (/Partial Success.*"rejectedSpans":"?[1-9]|^Dropped \d+ spans/.test(text)) reportOnce(text);
@@ -89,7 +89,10 @@ export async function createTracing(
   const exporter = await createExporter(endpoint, notice, reportOnce);
   const batch = (option: string, min: number) =>
     readVariable([`OTEL_BSP_${option}`], integerFrom(min), notice);
-  /** The trace ID while a root span is being started, so that the ID generator can use it. Null for all other spans. */
+  /**
+   * Passes the trace ID to the ID generator. It is set only while a root span is being started, and is null at all
+   * other times.
+   */
   let rootTraceId: string | null = null;
   const random = new RandomIdGenerator();
   const provider = new TracerProvider({
@@ -128,8 +131,8 @@ export async function createTracing(
 }
 
 /**
- * Creates the resource that describes this process. Later attributes take precedence. Only the environment is read; no
- * detector uses the network.
+ * Creates the OpenTelemetry resource that describes this process. Attributes that are merged later override earlier
+ * attributes. The detectors read only environment variables and never use the network.
  */
 function createResource(service: string, notice: (text: string) => void): Resource {
   const given = readVariable(
@@ -151,9 +154,11 @@ function createResource(service: string, notice: (text: string) => void): Resour
 }
 
 /**
- * Returns the fraction of traces to sample. The root span is recorded last, so no span can consult its parent's
- * sampling decision. However, every supported sampler decides from the trace ID alone, so each process reaches the same
- * decision as the root, which is what the parent-based samplers require.
+ * Returns the fraction of traces to sample.
+ *
+ * A parent-based sampler should copy the sampling decision of the parent span. That is not possible here, because the
+ * root span is recorded last. The result is the same anyway: every supported sampler decides from the trace ID alone,
+ * so all spans of a trace get the same decision in every process.
  */
 function readSamplingRatio(notice: (text: string) => void): number {
   const sampler = readVariable(['OTEL_TRACES_SAMPLER'], SAMPLERS, notice) ?? 'always_on';

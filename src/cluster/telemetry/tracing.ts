@@ -4,8 +4,9 @@ import { listSetVariables, oneOf, otlpNames, readVariable } from './variables.ts
 export type { Tracing } from './opentelemetry.ts';
 
 /**
- * The variables that pods inherit from the operator. Three kinds are left out: headers, which are credentials;
- * certificates, which are files in the operator's container; and the service name, which identifies the operator.
+ * The OpenTelemetry variables that pods inherit from the operator. Three kinds are left out. Headers are left out
+ * because they contain credentials. Certificate paths refer to files in the operator's container, and the service name
+ * identifies the operator.
  */
 const INHERITED_VARIABLES = [
   ...['ENDPOINT', 'PROTOCOL', 'INSECURE', 'TIMEOUT', 'COMPRESSION'].flatMap(otlpNames),

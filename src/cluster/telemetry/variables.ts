@@ -1,6 +1,7 @@
 /**
- * Reads OpenTelemetry's environment variables by the rules of its specification: an empty value counts as unset, enum
- * values are case-insensitive, and an invalid value is reported and ignored. This file loads no library.
+ * Reads OpenTelemetry's environment variables according to the OpenTelemetry specification. An empty value counts as
+ * unset, enum values are case-insensitive, and an invalid value is reported and ignored. This file does not import any
+ * OpenTelemetry library.
  */
 import { quoted } from '../../base/errors/index.ts';
 import { MAX_TIMER_DELAY_MS } from '../../base/runtime/max-timer-delay.ts';
@@ -56,7 +57,10 @@ export function oneOf<const T extends string>(...words: T[]): Syntax<T> {
   };
 }
 
-/** A syntax for a count or a duration in milliseconds: an integer from `min` up to the maximum delay of a timer. */
+/**
+ * A syntax for a count or a duration in milliseconds. It accepts integers from `min` up to the longest delay that
+ * `setTimeout` supports.
+ */
 export function integerFrom(min: number): Syntax<number> {
   return {
     expected: `an integer from ${min} to ${MAX_TIMER_DELAY_MS}`,

@@ -17,8 +17,9 @@ export type Role = 'runner' | 'host';
 export type Certificates = Readonly<Record<Role, Required<Credentials>>>;
 
 /**
- * The DNS names that represent roles in certificates. They are independent of any machine, so all hosts of a simulation
- * can use the same certificate. Clients pass the host role's name as the server name, so that TLS verifies it.
+ * The DNS name that a certificate contains to prove each role. These names do not belong to any machine, so all hosts
+ * of a simulation can use the same certificate. A client passes `ROLE_NAMES.host` as the TLS server name, so that the
+ * handshake verifies that the server is a host.
  */
 export const ROLE_NAMES: Readonly<Record<Role, string>> = {
   runner: 'runner.gossip.internal',

@@ -19,8 +19,10 @@ export interface Handshakes {
 
 /**
  * Performs the TLS handshake for incoming connections and passes them to `onSecure`. Clients without a trusted
- * certificate are passed on too; check them with `hasPeerRole`. To keep stalled connections from blocking others, a
- * connection is closed if its handshake takes too long, and the oldest connection is closed if there are too many.
+ * certificate are passed on too, so check them with `hasPeerRole`.
+ *
+ * To keep stalled connections from blocking others, a connection is closed if its handshake takes too long. If too many
+ * handshakes are pending, the oldest is aborted.
  *
  * @param protocols the supported ALPN protocols in order of preference; empty for none
  */

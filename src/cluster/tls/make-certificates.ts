@@ -23,8 +23,8 @@ const CLOCK_SKEW = 300_000;
  * sign anything else.
  *
  * @param until when the certificates expire
- * @param names DNS names (wildcards are allowed) and IP addresses of the machines. They are needed only for clients
- * that verify them, such as browsers.
+ * @param names DNS names (wildcards are allowed) and IP addresses of the machines, to include in the certificates. They
+ * are needed only for clients that check a server's address against its certificate, such as browsers.
  */
 export async function makeCertificates(
   until: Date,

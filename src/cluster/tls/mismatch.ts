@@ -10,8 +10,9 @@ const DEADLINE = 5000;
 const FLAGS = '--tls-cert, --tls-key and --tls-ca';
 
 /**
- * Checks whether a TLS mismatch is why the host at "host:port" did not respond to a call. gRPC client errors do not
- * reveal this, so the function opens a new connection, on which it sends neither a token nor a certificate.
+ * Checks whether a call to the host at "host:port" failed because the TLS settings of the two sides do not match. gRPC
+ * client errors do not reveal this, so the function opens a new connection to find out. It sends neither a token nor a
+ * certificate on that connection.
  *
  * @param credentials the credentials that the failed call used
  * @returns a message with the cause and its fix, or null if no mismatch is found
@@ -27,7 +28,8 @@ export async function findTlsMismatch(
     host,
     port,
     ca: credentials?.ca,
-    // The authority and the name are checked separately below, so that each gets its own message.
+    // Do not let the handshake fail on an untrusted certificate authority or a wrong server name. Both are checked
+    // below, so that each problem gets its own error message.
     rejectUnauthorized: false,
     checkServerIdentity: () => undefined,
   }).on('error', () => {});
@@ -69,8 +71,8 @@ export async function findTlsMismatch(
       `has a certificate without the name ${ROLE_NAMES.host}: start it with host.pem and host-key.pem as --tls-cert and --tls-key`,
     );
   }
-  // Finally, check our own certificate. If it is invalid, the host may have closed the connection before it could send
-  // an error for the call.
+  // Finally, check our own client certificate. If it is invalid, the host may have closed the connection without
+  // sending an error response.
   if (isVerified(credentials)) return null;
   return describe(
     'does not answer; --tls-cert must be valid now and be signed by the authority in the --tls-ca of the server: use runner.pem and runner-key.pem from the folder of its certificates',

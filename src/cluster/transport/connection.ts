@@ -8,7 +8,7 @@ const CLOSE_TIMEOUT_MS = 1000;
 /** Once the buffer holds this many bytes of messages, it is written immediately, so that it stays small. */
 const BATCH_BYTES = 2 ** 16;
 
-/** One end of a stream of frames over a socket, which may be attached later. */
+/** One end of a connection that carries frames. It can be used before its socket is attached. */
 export interface FrameConnection {
   /**
    * The buffer for outgoing frames. Call `flush` after appending. Do not keep a reference, because a flush may replace
@@ -16,23 +16,27 @@ export interface FrameConnection {
    */
   readonly frames: BinaryWriter;
   /**
-   * Writes the buffer at the end of this turn of the event loop, so that many frames share one write.
+   * Schedules the buffer to be written at the end of the current event loop iteration, so that many frames share one
+   * write.
    *
-   * @param added the number of bytes of one-way messages that were appended
+   * @param added how many of the newly appended bytes belong to one-way messages (messages that get no reply)
    */
   flush(added?: number): void;
   /**
-   * Returns the number of bytes that have not yet left this process. In the `frames` buffer, only one-way messages are
-   * counted.
+   * Returns the number of outgoing bytes that have not yet left this process. This includes everything in the socket's
+   * write buffer, but only the one-way messages in the `frames` buffer.
    */
   queued(): number;
   /** Attaches a socket that is open or opening. */
   attach(socket: Socket): void;
-  /** Pauses (true) or resumes reading, for example if requests arrive faster than they are answered. */
+  /**
+   * Pauses reading if `paused` is true, and resumes it otherwise. Pausing is useful if requests arrive faster than they
+   * are answered.
+   */
   pause(paused: boolean): void;
   /**
-   * Writes the buffer and closes the connection gracefully, or forcibly after a short timeout. Further input is
-   * ignored.
+   * Writes the buffer and closes the connection gracefully. If the peer does not close its side within a short timeout,
+   * the socket is destroyed. Any further input is ignored.
    */
   end(): void;
   /** Closes immediately and passes the error to `onClosed`. */
@@ -83,8 +87,8 @@ export function createConnection(traffic: Traffic, events: ConnectionEvents): Fr
   function write(): void {
     flushing = false;
     if (socket === null || ending || error !== null) return;
-    // While the peer is slow, accumulate messages into full batches, because each queued write costs more memory than a
-    // small message.
+    // While the socket's write buffer is full, hold messages back until they fill a batch. The memory overhead of a
+    // queued write is larger than a small message itself.
     if (isFull && buffered > 0 && buffered < BATCH_BYTES) return;
     const bytes = frames.finish();
     if (bytes.length === 0) return;

@@ -8,19 +8,22 @@ import {
 } from './transport.ts';
 
 /**
- * Lets a partner apply each exchange exactly once. The filter stores each initiator's last exchange and its reply. That
- * is enough, because a node initiates exchanges sequentially and so can only retry its last exchange.
+ * Ensures that the receiving side applies each exchange exactly once, even if the request is retried. The filter stores
+ * the last exchange of each initiating node, and the reply to it. That is enough, because a node initiates one exchange
+ * at a time and so can retry only its last exchange.
  */
 export interface DuplicateFilter {
   /**
-   * Clears the filter, which from now on accepts only requests of the given epoch.
+   * Clears the filter. From now on, it accepts only requests with the given epoch, which is the number that identifies
+   * the hosts' current configuration.
    *
    * @param nodeCount number of nodes in the graph; initiators with this index or higher are refused as unknown
    */
   begin(epoch: number, nodeCount: number): void;
   /**
-   * Applies a new exchange, responds to a repeated exchange with the stored reply, and refuses older exchanges. If
-   * `apply` refuses an exchange or fails, the exchange is treated as if it had never been sent.
+   * Handles a request. A new exchange is passed to `apply`. A retry of the initiator's last exchange gets the stored
+   * reply, and any older exchange is refused. If `apply` refuses an exchange or fails, the exchange is treated as if it
+   * had never been sent.
    */
   answer(
     request: ExchangeRequest,

@@ -43,14 +43,14 @@ export function writeHello(frames: BinaryWriter, token: string): void {
   write(frames, { body: { case: 'hello', value: { token, version: VERSION } } });
 }
 
-/** Appends a request, and returns its size as `framedSize` does. */
+/** Appends a request. Returns the number of bytes appended, including the length prefix. */
 export function writeRequest(frames: BinaryWriter, id: number, request: ExchangeRequest): number {
   const further = [...(request.further ?? [])];
   const value = { ...request, further, epoch: BigInt(request.epoch) };
   return write(frames, { id, body: { case: 'request', value } });
 }
 
-/** Appends a reply with the partner's half of an exchange. */
+/** Appends the reply to an exchange request, which carries the partner's values. */
 export function writeReply(frames: BinaryWriter, id: number, reply: ExchangeReply): void {
   write(frames, {
     id,
@@ -58,7 +58,7 @@ export function writeReply(frames: BinaryWriter, id: number, reply: ExchangeRepl
   });
 }
 
-/** Appends a refusal of a request, or of the connection if id is 0. */
+/** Appends a frame that refuses the request with the given id. An id of 0 refuses the whole connection. */
 export function writeRefusal(frames: BinaryWriter, id: number, error: TransportError): void {
   const reason = REASONS[error.refusal ?? 'unspecified'];
   const text = error.message.slice(0, MAX_REFUSAL_TEXT_LENGTH).toWellFormed();
@@ -68,16 +68,16 @@ export function writeRefusal(frames: BinaryWriter, id: number, error: TransportE
 /** The protobuf tag bytes of the `message` and `part` fields. */
 const [MESSAGE_TAG, PART_TAG] = [(6 << 3) | 2, (7 << 3) | 2];
 /**
- * Maximum length of one part of a message, in bytes. With its field tag and length prefix, such a part fills a
- * maximum-size frame.
+ * Maximum length of one part of a message that is split over several frames, in bytes. Together with its field tag and
+ * length prefix, a part of this length exactly fills a frame of the maximum size.
  */
 const MAX_PART_BYTES = 16_381;
 const ZEROS = new Uint8Array(MAX_PART_BYTES);
 
 /**
  * Appends a one-way message, zero-padded to `size` bytes and split into as many frames as needed. The frames are
- * encoded by hand, because the generated protobuf code would take longer than all other processing of a message
- * combined.
+ * encoded by hand for speed. Encoding them with the generated protobuf code would take longer than all other work on
+ * the message.
  */
 export function writeMessage(frames: BinaryWriter, content: Uint8Array, size: number): void {
   let at = 0;
@@ -94,8 +94,9 @@ export function writeMessage(frames: BinaryWriter, content: Uint8Array, size: nu
 }
 
 /**
- * A fast path that extracts the `message` field from a frame as `writeMessage` writes it. Returns null for any other
- * frame, which must be decoded with `readFrame`.
+ * Extracts the `message` field from a frame without using the protobuf decoder, which is faster. This works only for
+ * frames in the layout that `writeMessage` produces. Returns null for any other frame, which must then be decoded with
+ * `readFrame`.
  */
 export function tryReadMessage(frame: Uint8Array): Uint8Array | null {
   if (frame[0] !== MESSAGE_TAG) return null;
@@ -145,7 +146,10 @@ export function toExchangeReply(message: PeerReply): ExchangeReply {
   return extractPayload(message);
 }
 
-/** Extracts the numbers and flags that a request or reply carries. Plain exchanges carry only `value`. */
+/**
+ * Extracts the numbers and flags that a request or reply carries. `further` and `flags` are omitted if they are empty,
+ * as they are in a plain exchange of one value.
+ */
 function extractPayload({ value, further, flags }: PeerRequest | PeerReply): ExchangeReply {
   return { value, ...(further.length > 0 && { further }), ...(flags !== 0 && { flags }) };
 }

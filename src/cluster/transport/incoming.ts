@@ -65,8 +65,9 @@ export interface Incoming {
 }
 
 /**
- * Creates the manager of a host's incoming connections. `handler` responds to peers that send the correct token. If the
- * token is empty, it is not checked, but one-way messages are then rejected.
+ * Creates the manager of a host's incoming connections. `handler` responds to requests from peers that send the correct
+ * token. If `token()` returns an empty string, peers need no token to send requests, but all one-way messages are
+ * rejected.
  */
 export function createIncoming(
   handler: ExchangeHandler,
@@ -226,8 +227,8 @@ function createResponder(
   }
 
   function closeAfterStop(): void {
-    // Every request received so far has been answered, so the peer can conclude from this refusal that its outstanding
-    // requests were not applied.
+    // Refuse the whole connection. Every request received so far has been answered, so this refusal tells the peer that
+    // any request still without an answer was not applied.
     refuseConnection(connection, stopped);
   }
 

@@ -3,8 +3,8 @@ import { type GossipError, inputError } from '../../base/errors/index.ts';
 import { type Address, formatAddress } from './address.ts';
 
 /**
- * Starts listening for peers. The connection handler is attached later, by `createTcp`, so that a host can report its
- * port before it has loaded that code.
+ * Starts listening for peers, without a connection handler. `createTcp` attaches the handler later. That way, a host
+ * can report its port before it has loaded the transport code.
  *
  * @throws GossipError `input` if it cannot listen on the address
  */

@@ -21,15 +21,19 @@ import {
 } from './transport.ts';
 
 /**
- * The delay before reconnecting after a link closes without any reply, in milliseconds. It doubles each time, up to the
- * maximum.
+ * The delay before reconnecting after a connection closes without having received any reply, in milliseconds. It
+ * doubles with each consecutive failure, up to `MAX_BACKOFF_MS`.
  */
 const INITIAL_BACKOFF_MS = 10;
 const MAX_BACKOFF_MS = 1000;
 
 /** A peer with at most one current link (connection), which is opened on demand. */
 export interface Peer extends Pick<PeerLink, 'post' | 'queued' | 'dropMessages'> {
-  /** @param expires the tick at which the exchange fails with `timeout` */
+  /**
+   * Sends an exchange request, and opens a link first if there is none.
+   *
+   * @param expires the tick of the transport's timer at which the exchange fails with `timeout`
+   */
   send(request: ExchangeRequest, done: Done, expires: number, cost?: ExchangeCost): void;
   /** Calls `PeerLink.expire` on all open links. Returns whether any exchanges are still pending. */
   expire(tick: number, idleTicks: number): boolean;
@@ -91,7 +95,11 @@ export function createPeer(name: string, address: Address, settings: LinkSetting
 export interface PeerLink {
   /** Whether the peer has answered any exchange. */
   readonly answered: boolean;
-  /** @param expires the tick at which the exchange fails with `timeout` */
+  /**
+   * Sends an exchange request.
+   *
+   * @param expires the tick of the transport's timer at which the exchange fails with `timeout`
+   */
   send(request: ExchangeRequest, done: Done, expires: number, cost?: ExchangeCost): void;
   /** Sends a one-way message. See `TcpTransport.post`. */
   post(content: Uint8Array, size: number, onLost: (error: TransportError) => void): void;
@@ -100,8 +108,8 @@ export interface PeerLink {
   /** See `TcpTransport.dropMessages`. */
   dropMessages(): void;
   /**
-   * Fails the exchanges that have expired by this tick. If any have expired and the peer has sent nothing for
-   * `idleTicks` ticks, also closes the link. Returns whether any exchanges are still pending.
+   * Fails the exchanges whose deadline is at or before `tick`. If any exchange fails this way and the peer has sent
+   * nothing for `idleTicks` ticks, also closes the link. Returns whether any exchanges are still pending.
    */
   expire(tick: number, idleTicks: number): boolean;
   /** Closes the link. Soon after, pending exchanges fail with this error. */
@@ -116,7 +124,7 @@ export interface LinkSettings {
   /** Opens a connection. */
   readonly open: (address: Address) => Socket;
   readonly traffic: Traffic;
-  /** The current tick. */
+  /** Returns the current time, counted in ticks of the transport's timer. */
   readonly now: () => number;
 }
 
@@ -127,8 +135,8 @@ interface Pending {
 }
 
 /**
- * Opens a link after `wait` milliseconds; requests sent before then are buffered. `onLost` is called once when the link
- * becomes unusable, before any exchange fails for that reason.
+ * Opens a link after `wait` milliseconds. Requests that are sent before then are buffered. When the link becomes
+ * unusable, `onLost` is called once, before the link's pending exchanges are failed.
  */
 function openLink(
   name: string,

@@ -3,8 +3,8 @@ import { MAX_LIVE_MESSAGE_BYTES } from '../../model/time/settings.ts';
 import { garbage, type MessageHandler, refused, type TransportError } from './transport.ts';
 
 /**
- * Minimum length of every part except the last, in bytes. For shorter parts, the overhead would make the real memory
- * use far exceed the counted bytes.
+ * Minimum length of every part of a message except the last, in bytes. Each stored part has a fixed memory overhead.
+ * With shorter parts, the real memory use could far exceed the number of bytes that count toward the limit.
  */
 const MIN_PART_BYTES = 1024;
 
@@ -17,9 +17,9 @@ export interface Reassembler {
 }
 
 /**
- * Returns a factory that creates a reassembler for each connection. While the partial messages of all connections total
- * more than `maxBytes` bytes, the oldest is dropped, so that a stalled sender cannot block other senders. The affected
- * connection's `onDropped` callback must then close that connection.
+ * Returns a factory that creates a reassembler for each connection. Whenever the partially received messages of all
+ * connections exceed `maxBytes` bytes in total, the oldest of these messages is dropped. This keeps a stalled sender
+ * from blocking other senders. The `onDropped` callback of the affected connection must then close that connection.
  */
 export function createReassemblerFactory(
   onMessage: MessageHandler,

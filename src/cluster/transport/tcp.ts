@@ -16,7 +16,10 @@ import {
   TransportError,
 } from './transport.ts';
 
-/** The length of a tick, and thus the precision of deadlines, in milliseconds. */
+/**
+ * The interval between ticks of the timer that checks deadlines, in milliseconds. It determines how precise deadlines
+ * are.
+ */
 const TICK = 20;
 
 /** Settings of a TCP transport. */
@@ -34,8 +37,8 @@ export interface TcpSettings {
   readonly deadline?: number;
   readonly limits?: Partial<IncomingLimits>;
   /**
-   * Receives one-way messages from peers. If this handler or the token is missing, a one-way message closes its
-   * connection.
+   * Receives one-way messages from peers. If this handler is not set, or the transport has no token, a peer that sends
+   * a one-way message is disconnected.
    */
   readonly onMessage?: MessageHandler;
 }
@@ -49,9 +52,9 @@ export interface TcpTransport extends Transport {
    *
    * @param content the message, which is copied immediately
    * @param size the length to which shorter content is padded with zeros; at most `MAX_LIVE_MESSAGE_BYTES`
-   * @param onLost called if the connection closes while this is the latest message on it, because messages may then
-   * have been lost. Also called, with the refusal `overloaded`, if the message is dropped because more than
-   * `MAX_QUEUED` bytes would be queued for all peers together.
+   * @param onLost reports that messages may have been lost. When a connection closes, the callback of the last message
+   * posted on it is called. The callback is also called, with the refusal `overloaded`, if this message is dropped
+   * because the total queued for all peers would exceed `MAX_QUEUED` bytes.
    */
   post(
     peer: string,
@@ -82,8 +85,8 @@ export function createTcp(settings: TcpSettings = {}): TcpTransport {
   let server: Server | null = null;
   let incoming: Incoming | null = null;
   let closing: Promise<void> | null = null;
-  // Time is counted in timer ticks rather than read from a clock. That way, if this process is blocked briefly,
-  // exchanges whose replies have arrived but are still unread do not expire.
+  // Measure time by counting timer ticks instead of reading a clock. If this process is blocked briefly, the count
+  // stops too, so an exchange does not time out while its reply is waiting to be read.
   let tick = 0;
   let ticking: ReturnType<typeof setInterval> | undefined;
 

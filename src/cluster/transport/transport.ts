@@ -1,13 +1,16 @@
 import { GossipError } from '../../base/errors/index.ts';
 
 /**
- * The initiator's half of an exchange. The fields `epoch`, `lane`, `repetition`, `round`, `turn` and `initiator`
- * together identify the exchange.
+ * The request that the initiating node sends in an exchange. The fields `epoch`, `lane`, `repetition`, `round`, `turn`
+ * and `initiator` together identify the exchange.
  */
 export interface ExchangeRequest {
   /** Identifies the configuration of the hosts, an integer 0..2^53-1. A later configuration has a greater epoch. */
   readonly epoch: number;
-  /** The zero-based index of the concurrent run that the exchange belongs to. Less than 2^32. */
+  /**
+   * The zero-based index of the run that the exchange belongs to, among the runs that execute concurrently. Less than
+   * 2^32.
+   */
   readonly lane: number;
   /** Counted from 1. */
   readonly repetition: number;
@@ -17,22 +20,25 @@ export interface ExchangeRequest {
   readonly turn: number;
   /** The index of the initiating node in the graph. */
   readonly initiator: number;
-  /** The index of the partner node, which the receiving peer must hold. */
+  /** The index of the partner node. This node must run on the host that receives the request. */
   readonly partner: number;
-  /** The first number that the initiator sends: its value before the exchange, unless its protocol sends something else. */
+  /**
+   * The first number in the initiator's message. This is normally the initiator's value before the exchange, but a
+   * protocol may send a different number.
+   */
   readonly value: number;
   /** Any additional numbers that the initiator sends. Absent if there are none. */
   readonly further?: readonly number[];
   /** Flags as in peer.proto; absent if they are 0. */
   readonly flags?: number;
   /**
-   * True if this request is not a real exchange, but only announces the initiator's pick to the hosts of its other
-   * neighbors.
+   * True if this request is not a real exchange. It then only tells the hosts of the initiator's other neighbors which
+   * partner the initiator picked.
    */
   readonly pickOnly: boolean;
 }
 
-/** The partner's half of an exchange, sent after the partner has applied the request. */
+/** The reply that the partner sends in an exchange, after it has applied the request. */
 export interface ExchangeReply {
   /** The first number that the partner sends. This field, `further` and `flags` mean the same as in `ExchangeRequest`. */
   readonly value: number;
@@ -40,16 +46,16 @@ export interface ExchangeReply {
   readonly flags?: number;
 }
 
-/** The result of an exchange: the partner's half, or an error. */
+/** The result of an exchange: the partner's reply, or an error. */
 export type ExchangeResult = ExchangeReply | TransportError;
 
 /** Receives the result of an exchange. Called once per exchange, and never before `send` has returned. */
 export type Done = (result: ExchangeResult) => void;
 
 /**
- * Applies the partner's half of an exchange. The handler can return or throw a refusal (`refused(...)`). Any other
- * exception reaches the initiator as an `unspecified` refusal. Returning the result synchronously is faster than
- * returning a promise.
+ * Applies an exchange request to the partner node and returns the reply. The handler can also return or throw a refusal
+ * (`refused(...)`). Any other exception reaches the initiator as an `unspecified` refusal. Returning the result
+ * synchronously is faster than returning a promise.
  */
 export type ExchangeHandler = (
   request: ExchangeRequest,
@@ -94,8 +100,8 @@ export interface Transport {
    */
   listen(handler: ExchangeHandler): Promise<string>;
   /**
-   * Starts an exchange. The result goes to a callback, because creating a promise for each exchange would cost as much
-   * as all other work on it.
+   * Starts an exchange. The result is passed to a callback for speed. Creating a promise for each exchange would take
+   * as long as all the rest of the work for that exchange.
    *
    * @param deadline milliseconds after which the exchange fails with `timeout`; checked periodically. Defaults to the
    * transport's deadline.
@@ -147,15 +153,15 @@ export type RefusalReason =
 /**
  * Why an exchange failed.
  * - `unreachable`: no connection to the peer; nothing was applied
- * - `timeout`: no answer within the deadline; the partner may have applied its half
- * - `closed`: the connection was lost or closed by this side; the partner may have applied its half
- * - `refused`: the peer applied nothing, for a given reason
+ * - `timeout`: no answer within the deadline; the partner may have applied the request
+ * - `closed`: the connection was lost or closed by this side; the partner may have applied the request
+ * - `refused`: the peer applied nothing, and gave a reason
  * - `garbage`: the peer sent invalid data
- * - `canceled`: the caller canceled the exchange; the partner may have applied its half
+ * - `canceled`: the caller canceled the exchange; the partner may have applied the request
  */
 type TransportReason = 'unreachable' | 'timeout' | 'closed' | 'refused' | 'garbage' | 'canceled';
 
-/** The error of all transports. */
+/** The error type that all transports use. */
 export class TransportError extends GossipError {
   override readonly reason: TransportReason;
   /** Whether a retry of the same exchange may succeed. */
@@ -198,7 +204,7 @@ export function asRefusal(thrown: unknown): TransportError {
 interface ExchangeOptions {
   /** Deadline in milliseconds. Defaults to the transport's deadline. */
   readonly deadline?: number;
-  /** Aborting this signal fails the exchange with `canceled`. The partner may still apply its half. */
+  /** Aborting this signal fails the exchange with `canceled`. The partner may still apply the request. */
   readonly signal?: AbortSignal;
 }
 

@@ -2,9 +2,10 @@
  * Detects the end of a timed run of an exchange protocol, and computes its outcomes. As in a simulation in rounds, the
  * run ends when all running nodes agree, but not before the last node has joined.
  *
- * For the outcomes, the final value is treated as the run's only item. A minimum or maximum counts as delivered to each
- * surviving node that holds it at the end and did not start with it; the delivery time is the time since which the node
- * has held it. A mean counts as delivered to all surviving nodes at the moment they agree.
+ * The outcomes are those of a broadcast, with the final value (the true minimum, maximum or mean) as the only item. A
+ * minimum or maximum counts as delivered to each surviving node that holds it at the end but did not start with it. The
+ * delivery time is when the node last acquired that value. A mean counts as delivered to all surviving nodes at the
+ * moment when they agree.
  */
 import { spread } from '../../model/node/aggregate.ts';
 import type { RunStart } from '../../model/node/progress.ts';
@@ -20,8 +21,8 @@ export interface Agreement {
   /** The current values, indexed by node. The workload modifies this array. */
   readonly values: Float64Array;
   /**
-   * Returns the hop count that the final value has when this node forwards it. Returns 0 if the node does not hold the
-   * final value, or if the aggregate is the mean.
+   * Returns the hop count to put in a message in which this node forwards the final value (the true minimum or
+   * maximum). Returns 0 if the node does not hold the final value, or if the aggregate is the mean.
    */
   hopsFrom(node: number): number;
   /**
@@ -32,8 +33,8 @@ export interface Agreement {
   /** Records that a node has been reset to its start value. */
   restart(node: number): void;
   /**
-   * Records that a message with the final value will arrive at `time`. Until then, agreement on any other value does
-   * not end the run, even if no running node holds the final value.
+   * Records that a message with the final value (the correct result) is in transit and will arrive at `time`. Until
+   * then, the run does not end if the running nodes agree on a different value.
    */
   expect(time: number): void;
   end(): Pick<TimedMeasurements, 'spread' | 'value' | 'meanError'>;
@@ -56,15 +57,17 @@ export function createAgreement(
   const isMean = configuration.aggregate === 'mean';
   const tolerance = isMean ? allowed : 0;
   /**
-   * Indexed by node: `paths` is 1 + the number of hops over which the final value arrived, or 0 if the node lacks that
-   * value; `since` is when the node's value last changed; `duplicates` counts additional copies of the final value.
+   * Arrays indexed by node. `paths` is 1 + the number of hops that the final value took to reach the node, or 0 if the
+   * node does not hold that value. `since` is when the node's value last changed. `duplicates` counts the redundant
+   * copies of the final value that the node has received.
    */
   const paths = Uint32Array.from(start, (value) => +(!isMean && value === final));
   const since = new Float64Array(values.length);
   const duplicates = new Uint32Array(values.length);
   /**
-   * The nodes with the lowest and highest values at the last full scan. As long as these two disagree, no scan is
-   * needed. Each node changes its value about once per period, so the scans take amortized constant time per turn.
+   * The nodes that had the lowest and highest values at the last scan of all nodes. As long as these two nodes
+   * disagree, there is no agreement, so no new scan is needed. A node's value changes only about once per gossip
+   * period, so the scans take amortized constant time per turn.
    */
   let [low, high] = [0, 0];
   let isCheckDue = false;
@@ -97,8 +100,8 @@ export function createAgreement(
   }
 
   /**
-   * Schedules a check. It runs after the other events due at the same time, so that it sees all nodes that stop or
-   * recover simultaneously.
+   * Schedules a check for agreement. The check runs after the other events that are due at the same time, so that it
+   * sees the effect of all crashes, pauses and recoveries at that instant.
    */
   function checkAt(when: number): void {
     isCheckDue ||= when === driver.now();
@@ -123,8 +126,8 @@ export function createAgreement(
     const pairs = survivors.filter((node) => isMean || start[node] !== final);
     const reached = pairs.filter((node) => (isMean ? agreedAt !== null : paths[node] > 0));
     const times = Float64Array.from(reached, (node) => (isMean ? end : since[node])).sort();
-    // Reuse `Deliveries` to compute the quantiles and the curve. Only the times matter, so a dummy node 0 delivers to
-    // each node in turn.
+    // Reuse `Deliveries` to compute the quantiles and the curve of the delivery times. It does not matter who sent the
+    // value, so record all deliveries as coming from a dummy node 0.
     const deliveries = createDeliveries(pairs.length + 1, {
       ...faults,
       hasOutages: false,

@@ -1,11 +1,14 @@
-/** Storage for the beliefs of a run: one byte per pair of nodes with full views, or one map per node with partial views. */
+/**
+ * Stores what each node believes about its peers during a run. If every node tracks all other nodes (full views), this
+ * takes one byte per pair of nodes. If nodes track only some peers (partial views), each node has a map.
+ */
 import type { Belief } from '../../model/protocols/timed-protocol.ts';
 import { MAX_FULL_VIEW_NODES } from '../../model/time/settings.ts';
 import type { OverlaySummary } from './measurements.ts';
 
 /**
- * The beliefs, indexed by their numeric code. Alive is 0, so in a cluster without failures the array of pairs is never
- * written and uses no physical memory.
+ * The beliefs, indexed by their numeric code. Alive has the code 0, which is what a new typed array contains. In a run
+ * without failures, the large array of beliefs is therefore never written, and uses no physical memory.
  */
 export const BELIEFS: readonly Belief[] = ['alive', 'suspect', 'dead', 'unknown'];
 export const [ALIVE, SUSPECT, DEAD, UNKNOWN] = BELIEFS.keys();
@@ -15,7 +18,10 @@ export interface Beliefs {
   get(node: number, peer: number): number;
   /** Sets a belief and returns the belief actually stored. Partial views store a dead peer as unknown. */
   set(node: number, peer: number, belief: number): number;
-  /** Visits every peer that is not unknown to the node. It may visit unknown peers too. */
+  /**
+   * Calls `visit` for every peer for which the node has a belief other than `unknown`. It may also be called for peers
+   * whose belief is `unknown`.
+   */
   forEach(node: number, visit: (peer: number, belief: number) => void): void;
   /** Returns the peers that the node believes alive or suspect, in ascending order. */
   view(node: number): number[];
@@ -24,8 +30,9 @@ export interface Beliefs {
 }
 
 /**
- * Creates full views in which the nodes marked with 1 in `founders` believe each other alive. Throws if there are too
- * many nodes.
+ * Creates the beliefs for full views, in which every node tracks all other nodes. `founders` has a 1 for each node that
+ * is a member from the start, and these nodes initially believe each other to be alive. Throws if there are too many
+ * nodes.
  */
 export function createFullBeliefs(founders: Uint8Array): Beliefs {
   const count = founders.length;
@@ -81,7 +88,10 @@ export function createPartialBeliefs(count: number): Beliefs {
   };
 }
 
-/** Summarizes the overlay formed by the nodes marked with 1 in `up`. */
+/**
+ * Summarizes the overlay: the directed graph that links each node to the peers in its view. Only the nodes marked with
+ * 1 in `up` are included.
+ */
 export function summarizeOverlay(beliefs: Beliefs, up: Uint8Array): OverlaySummary {
   const summary = { nodes: 0, links: 0, oneSided: 0, largestPart: 0 };
   /** A union-find structure, indexed by node: the node's parent or, for a root, the negated size of its set. */

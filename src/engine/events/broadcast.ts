@@ -14,8 +14,8 @@ import type { RunContext } from './post.ts';
 import { createViews } from './views.ts';
 
 /**
- * Creates the workload of a run and schedules its items. In a live run, each host passes `factories` that record events
- * instead of measuring them.
+ * Creates the workload of a run and schedules the publication of its items. In a live run, each host passes its own
+ * `factories`, whose trackers only record events for the runner instead of computing statistics.
  */
 export function createBroadcast(
   run: RunContext,
@@ -66,8 +66,8 @@ export function createBroadcast(
 }
 
 /**
- * Returns the node that publishes an item. Explicitly listed sources take turns. Returns null if the source is drawn at
- * random and no surviving candidate is running.
+ * Returns the node that publishes an item. If the sources are listed explicitly, they publish items in rotation.
+ * Returns null if the source is drawn at random but every candidate is currently crashed or will crash permanently.
  */
 function chooseSource(
   { configuration, repetition, faults }: RunContext,
@@ -94,9 +94,9 @@ function throwPickUnsupported(): never {
 }
 
 /**
- * Implements `pick` with the configured strategy. If the strategy has memory, each pick lowers the picked neighbor's
- * weight at the picking node, and receiving a new item counts as a change of value, which resets the weights unless the
- * memory is plain.
+ * Implements a node's `pick` method with the configured strategy. If the strategy has memory, a node lowers its weight
+ * for each neighbor that it picks. When the node receives a new item, its weights are reset, just as they are when its
+ * value changes in an exchange protocol. The `plain` kind of memory never resets weights.
  */
 function createPicks(
   { configuration, repetition }: RunContext,

@@ -1,12 +1,13 @@
 /**
- * Simulates streams with a congestion window. A message is split into segments, which are sent in flights as the window
- * allows and are lost independently of each other. Times are microseconds since the nodes started.
+ * Simulates streams with a congestion window. A message is split into segments (packets), which are lost independently
+ * of each other. The segments that the window releases together are called a flight. Times are microseconds since the
+ * nodes started.
  *
  * A message that is alone on its connection sends one flight per round trip. Overlapping messages share the window:
  * - A flight starts as soon as the window has room and the previous flight has left the uplink. It carries segments of
  *   the earliest message that has any left to send. A queued message first fills the unused space in the last segment
  *   of the preceding message.
- * - The acknowledgment of a flight reveals the losses of all earlier flights (RFC 8985).
+ * - When a flight is acknowledged, the sender also learns which segments of earlier flights were lost (RFC 8985).
  * - Flights that began before the window was reduced do not change the window again (RFC 6582).
  * - A message arrives when it and all earlier messages are complete.
  */
@@ -25,16 +26,23 @@ import type { NetworkSettings } from '../../model/time/settings.ts';
 import { hold, type Scheduler, scheduleAction } from './scheduler.ts';
 import type { Outgoing, Uplinks } from './uplinks.ts';
 
-/** The connections that have carried a message of more than one segment. */
+/**
+ * Simulates the connections that need a congestion window. A connection is tracked here only once it has carried a
+ * message larger than one segment (packet).
+ */
 export interface Connections {
-  /** Whether the persistent stream to a peer has incomplete messages, behind which a new message must queue. */
+  /**
+   * Whether the persistent stream to a peer still has messages that are not completely delivered. If so, a new message
+   * must queue behind them.
+   */
   isBusy(from: number, to: number): boolean;
   write(outgoing: Outgoing): void;
   /** Returns the number of messages on the persistent stream to a peer whose last segment has not been sent yet. */
   backlog(from: number, to: number): number;
   /**
-   * Returns the total size of incomplete messages that are held up by congestion: messages waiting for an uplink, and
-   * messages on a persistent stream that no fault blocks.
+   * Returns the total size of the incomplete messages that are delayed by congestion rather than by a fault. These are
+   * the messages that are waiting for an uplink, and the messages on any persistent stream that is not blocked by a
+   * fault.
    */
   backlogBytes(): number;
   /** Closes a node's connections, and drops their messages. */
@@ -63,17 +71,24 @@ interface Connection {
   readonly window: CongestionWindow;
   /** The incomplete messages, in the order of the stream. */
   readonly writes: Write[];
-  /** The message that owns the stream's last segment, until that segment is sent. */
+  /**
+   * The message whose last segment is at the end of the stream, so that the next message can fill that segment's unused
+   * space. Null once that segment has been sent.
+   */
   tail: Write | null;
   /**
-   * The head (`oldest`) and tail (`newest`) of the list of unacknowledged flights. `inFlight` is their total number of
-   * segments. Only the newest flight can still be in the uplink.
+   * The head (`oldest`) and tail (`newest`) of the list of unacknowledged flights (groups of segments sent together).
+   * `inFlight` is the total number of segments in these flights. Only the newest flight can still be waiting in the
+   * sender's uplink.
    */
   oldest: Flight | null;
   newest: Flight | null;
   inFlight: number;
   lastSent: number;
-  /** The time since which every segment has been lost. Null if any segment of the latest flight got through. */
+  /**
+   * The time at which the connection began to lose all of its segments. Null if any segment of the latest flight got
+   * through.
+   */
   stalledSince: number | null;
   /** The multiplier of the retransmission timeout (RTO), which doubles with each consecutive timeout. */
   backoff: number;
@@ -102,7 +117,10 @@ interface Flight {
   used: number;
   inSequence: number;
   lost: number;
-  /** When the sender learns whether the flight got through. Infinity while the flight is in the uplink. */
+  /**
+   * When the sender learns whether the flight's segments arrived. Infinity until the flight has left the sender's
+   * uplink.
+   */
   due: number;
   /** Whether the window was reduced after this flight began. */
   isStale: boolean;
@@ -114,8 +132,8 @@ export function createConnections(context: ConnectionContext): Connections {
   const { settings, scheduler, network } = context;
   const { event } = scheduler.queue;
   /**
-   * The open connections, keyed by sender and then by receiver. Dialed connections get unique negative keys instead of
-   * the receiver.
+   * The open connections, keyed by sender and then by receiver. A dialed connection, which is opened for a single
+   * message, has a unique negative number as its second key instead of the receiver.
    */
   const open = new Map<number, Map<number, Connection>>();
   let dialed = 0;
@@ -228,8 +246,8 @@ function enqueue(
     missing: segments,
     spare: segments * SEGMENT_BYTES - (outgoing.bytes - shared),
     hasStarted: false,
-    // A message that fits into the preceding message's last segment needs no segments of its own, and leaves with that
-    // message.
+    // If this message fits into the unused space of the preceding message's last segment, it needs no segments of its
+    // own. It is then sent together with the preceding message.
     hasLeft: segments === 0,
   };
   if (isLast && segments > 0) connection.tail = write;
@@ -272,14 +290,18 @@ function startFlights(context: ConnectionContext, connection: Connection): void 
       segments * (SEGMENT_BYTES + HEADER_BYTES) - (flight.hasLastSegment ? write.spare : 0);
     context.uplinks.addFlight(from, to, bytes, () => {
       onFlightSent(context, connection, flight);
-      // The uplink is still in the middle of releasing due entries, so the next flight must start in a separate event.
+      // This callback runs while the uplink is releasing its entries, when nothing may be added to it. So start the
+      // next flight in a separate event.
       if (freeWindow(connection) > 0 && writes.some(hasUnsent))
         wakeAt(context, connection, event.time);
     });
   }
 }
 
-/** Decides which segments are lost from a flight that has left the uplink, and when the sender learns the outcome. */
+/**
+ * Handles a flight (a group of segments) that has left the uplink. Decides which of its segments are lost, and when the
+ * sender finds out.
+ */
 function onFlightSent(context: ConnectionContext, connection: Connection, flight: Flight): void {
   const now = context.scheduler.queue.event.time;
   const { from, to, isDialed, roundTrip, writes } = connection;
@@ -315,7 +337,10 @@ function onFlightSent(context: ConnectionContext, connection: Connection, flight
   else wakeAt(context, connection, flight.due);
 }
 
-/** Draws which segments of a flight are lost and records their count. Returns whether the flight's last segment is lost. */
+/**
+ * Randomly decides which segments of a flight are lost, and stores their number in `flight.lost`. Returns whether the
+ * flight's last segment is lost.
+ */
 function drawLosses(
   network: Network,
   { from, to }: Connection,
@@ -354,8 +379,8 @@ function wakeAt(context: ConnectionContext, connection: Connection, time: number
 }
 
 /**
- * Processes the acknowledgments and losses that the sender knows of by `now`. A retransmission timeout settles every
- * flight that has left the uplink.
+ * Processes the acknowledgments and losses that the sender has learned about by `now`, and removes those flights from
+ * the unacknowledged list. After a retransmission timeout, this applies to every flight that has left the uplink.
  */
 function settleFlights(connection: Connection, now: number): void {
   const { window, inFlight, oldest, newest } = connection;

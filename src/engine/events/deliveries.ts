@@ -3,20 +3,23 @@ import { curveTime, type Spread, type Updates } from './measurements.ts';
 
 /** Tracks which nodes have which items, and when they received them. Times are microseconds since the nodes started. */
 export interface Deliveries {
-  /** Adds the next item, which the `sources` have from now on. Throws if too many items are unfinished. */
+  /**
+   * Records the publication of the next item, which the nodes in `sources` have from now on. Throws if too many items
+   * have not yet reached all nodes.
+   */
   publish(sources: readonly number[], time: number): void;
   /**
-   * Measures an item's delivery times from a later moment than scheduled, because timers fire late in a live run. Must
-   * be called before the item's first delivery.
+   * Sets the time from which an item's delivery times are measured. In a live run, timers fire late, so an item is
+   * actually published later than scheduled. Must be called before the item's first delivery.
    */
   postpone(item: number, time: number): void;
   has(node: number, item: number): boolean;
   /**
-   * Records that a node has received a copy of an item, and returns whether it is the node's first copy. Throws if the
-   * sender of a first copy is not another valid node.
+   * Records that a node has received a copy of an item, and returns whether it is the node's first copy. For a first
+   * copy, throws unless `from` is the index of another node.
    */
   deliver(node: number, item: number, from: number, time: number): boolean;
-  /** Records that a node has crashed permanently, so that no item waits for it any longer. */
+  /** Records that a node has crashed permanently, so that items can count as finished without reaching that node. */
   leave(node: number): void;
   /**
    * Returns how the items have spread. Nothing may be recorded afterward.
@@ -34,8 +37,9 @@ interface Unfinished {
   /** Indexed by node: 1 + the hop count of the node's first copy, or 0 if the node has no copy. */
   readonly hops: Uint32Array;
   /**
-   * Statistics of the deliveries that count toward the outcomes: their times since publication in ascending order,
-   * their total hop count, and their maximum hop count.
+   * Statistics of the item's deliveries, limited to the deliveries that count toward the run's results. `times` lists
+   * the delays since publication, in ascending order. `totalHops` and `maxHops` are the sum and the maximum of the hop
+   * counts.
    */
   readonly times: number[];
   totalHops: number;
@@ -50,7 +54,10 @@ interface Origin {
   readonly pairs: number;
 }
 
-/** Limit on the number of unfinished items multiplied by the number of nodes. Each such pair takes up to 12 bytes. */
+/**
+ * Upper limit for the number of nodes times the number of items that have not yet reached all nodes. Each combination
+ * of such an item and a node takes up to 12 bytes.
+ */
 const MAX_UNFINISHED = 2 ** 27;
 
 const QUANTILES = { p50: 50, p90: 90, p99: 99, max: 100 } as const;
@@ -71,7 +78,10 @@ export function createDeliveries(nodeCount: number, faults: TimedFaults): Delive
   const counts = { pairs: 0, delivered: 0, duplicates: 0, firstDuplicates: 0 };
   /** Sums of the per-item statistics over all items with deliveries. `items` is the number of those items. */
   const sums = { mean: 0, p50: 0, p90: 0, p99: 0, max: 0, hops: 0, maxHops: 0, items: 0 };
-  /** For each entry of the delivery curve, the number of deliveries added since the previous entry. */
+  /**
+   * The increments of the cumulative delivery curve: `steps[k]` is the number of deliveries whose delay falls between
+   * points k - 1 and k of the curve.
+   */
   const steps: number[] = [];
 
   const isCounted = (node: number, published: number) =>
@@ -197,8 +207,8 @@ export function createDeliveries(nodeCount: number, faults: TimedFaults): Delive
 }
 
 /**
- * Computes `Updates`. For each source, walks from its newest item to its oldest and counts the nodes that lack an item
- * but have a newer item.
+ * Computes the delivery counts for a protocol in which newer items supersede older items from the same source. For each
+ * source, walks from its newest item to its oldest, and counts the nodes that lack an item but have a newer item.
  */
 function countUpdates(
   origins: readonly Origin[],

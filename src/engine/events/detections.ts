@@ -31,8 +31,8 @@ export function createDetections(): Detections {
   function drop(node: number): void {
     const crash = watched.get(node);
     watched.delete(node);
-    // Ignore a crash that is fully "detected" at time 0: every node that knew the crashed node went down with it, so
-    // there is nothing to detect.
+    // Ignore a crash whose detection took no time at all. That happens if every node that knew the crashed node went
+    // down with it, so there was nothing to detect.
     if (crash === undefined || crash.times[ALL_DEAD] === 0) return;
     crashes++;
     for (const [stage, time] of crash.times.entries()) {

@@ -1,7 +1,7 @@
 /**
  * The driver of a timed protocol. It calls the protocol's handlers event by event, either in virtual time or, in a live
- * run, by a real clock. Events at the same time are processed in the order in which they were added: first outage
- * events, then the starts of all nodes, then the workload's events.
+ * run, by a real clock. Events with the same time are processed in the order in which they were added. During setup,
+ * the outage events are added first, then the start events of all nodes, and then the workload's events.
  */
 import { inputError } from '../../base/errors/index.ts';
 import { amountText } from '../../base/schema/units.ts';
@@ -50,8 +50,8 @@ export interface Driver {
   /** For live runs: returns a lower bound on the time of the next event, or Infinity if there is no event. */
   next(): number;
   /**
-   * For live runs: sets the current time to `now` and processes the next event that is due by `due`, where `due` <=
-   * `now`. Returns false if no event is due. Throws like `advance`.
+   * For live runs: sets the current time to `now`, and processes the next event if it is scheduled at or before `due`.
+   * `due` must not be later than `now`. Returns false if there is no such event. Throws like `advance`.
    */
   processDue(due: number, now: number): boolean;
   /** For live runs: schedules a node's `receive` handler at `time`, which must not be in the past. */
@@ -61,7 +61,7 @@ export interface Driver {
   end(): Pick<TimedMeasurements, 'liveNodes' | 'duration' | 'traffic' | 'counters' | 'events'>;
 }
 
-/** Gives the nodes of a run their work, and measures the results. */
+/** Gives the nodes of a run their task (spreading items or agreeing on a value), and measures the results. */
 export interface Workload {
   readonly driver: Driver;
   readonly views?: Views;
@@ -87,8 +87,8 @@ export function createDriver(
   const [run, program] = given[0].instrument?.(...given) ?? given;
   const { time, faults, hosting } = run;
   const scheduler = createScheduler(time.warmUp + time.duration);
-  // In a live run, outages have their own queue so that they take effect ahead of overdue events. Otherwise a node
-  // could act at a time when it is down.
+  // In a live run, outages (crashes, pauses and recoveries) have their own queue, so that they are processed before any
+  // overdue events. Otherwise, a node could handle an overdue event at a time when it should be down.
   const outages = hosting === undefined ? scheduler : createScheduler(scheduler.end);
   const { event } = scheduler.queue;
   const { call, publish, onChange, start, end, latest } = createNodes(run, program, scheduler);
@@ -110,8 +110,8 @@ export function createDriver(
   }
 
   function processDue(due: number, now: number): boolean {
-    // Nodes always start at time 0, even on a late host, because protocols use that time to distinguish a first start
-    // from a restart.
+    // Process the nodes' initial start events at time 0, even if the host is running late. Protocols check for time 0
+    // to distinguish a first start from a restart.
     if (starts > 0) due = now = 0;
     if (popDue(outages.queue, now)) Object.assign(event, outages.queue.event);
     else {
@@ -152,8 +152,8 @@ export function createDriver(
     isStopped: () => isStopped,
     end: () =>
       withErrorLocation(() => {
-        // Process any remaining starts first. A stalled host may have missed its whole run, and `end` cannot be called
-        // on nodes that have no state.
+        // First start any nodes that have not started yet. A stalled host may have missed its whole run, and the `end`
+        // handler cannot be called on a node that has no state.
         while (hosting && starts > 0 && processDue(0, 0));
         return end(isStopped ? Math.max(0, event.time - time.warmUp) : time.duration);
       }),
@@ -170,8 +170,8 @@ function createNodes(run: RunContext, program: Program, scheduler: Scheduler) {
   const states: unknown[] = Array.from({ length: protocol.start ? nodeCount : 0 });
   const statuses = new Uint8Array(nodeCount);
   /**
-   * The incarnation of each node: how many times it has lost its state. Timers and sends from an earlier incarnation
-   * trigger no handler.
+   * The incarnation number of each node, which counts how many times the node has lost its state. Timers that were set
+   * by an earlier incarnation are ignored, and so are reports about whether its messages could be delivered.
    */
   const incarnations = new Uint32Array(nodeCount);
   /** The deferred calls of each paused or crashed node. */
@@ -211,8 +211,9 @@ function createNodes(run: RunContext, program: Program, scheduler: Scheduler) {
   }
 
   /**
-   * Returns whether a call should be made now; otherwise drops or defers it. A crashed node misses messages and items,
-   * but its other calls, such as timers, are deferred. For a paused node, all calls are deferred.
+   * Returns whether a handler call should be made now. If not, the call is dropped or deferred. For a crashed node,
+   * incoming messages and requests to publish an item are dropped, while other calls, such as timers, are deferred. For
+   * a paused node, all calls are deferred.
    */
   function isDue(wanted: Call): boolean {
     const [type, id, argument, payload] = wanted;
@@ -227,8 +228,8 @@ function createNodes(run: RunContext, program: Program, scheduler: Scheduler) {
   }
 
   /**
-   * Stops or resumes a node. `change` holds the node index shifted left by one; its lowest bit is set if the node loses
-   * its state.
+   * Stops or resumes a node. `change` packs two values: its lowest bit is set if the node loses its state, and the
+   * higher bits are the node index.
    */
   function onChange(change: number): void {
     const [id, forgets] = [change >> 1, (change & 1) === 1];
@@ -294,7 +295,8 @@ function locateError(
       ? `${amountText(when, 'duration')} of the warm-up`
       : amountText(when - time.warmUp, 'duration');
   const { message = String(error), stack = '' } = error instanceof Error ? error : {};
-  // The first stack frame in the protocol's file either threw the error or called the code that did.
+  // Find the line number to report. The topmost stack frame that is in the protocol's file either threw the error or
+  // called the code that threw it.
   const name = file.replace(/^.*[/\\]/s, '');
   const frame = stack
     .split('\n')

@@ -17,21 +17,24 @@ import { createAgreement } from './agreement.ts';
 import { createDriver, type Workload } from './driver.ts';
 import type { RunContext } from './post.ts';
 
-/** A request or a reply. Its simulated size is always that of an item, regardless of its content. */
+/** A request or a reply. Its simulated size is always the configured item size (`itemBytes`), regardless of its content. */
 export interface Datagram {
   readonly kind: 'request' | 'reply';
-  /** The protocol's payload, followed by the numbers that the strategy shares. */
+  /**
+   * The numbers that the protocol sends, followed by any numbers that the partner selection strategy adds to the
+   * message.
+   */
   readonly numbers: readonly number[];
-  /** The hop count of the final value if the datagram carries the final value of a minimum or maximum. Otherwise 0. */
+  /** If the datagram carries the true minimum or maximum, the number of hops that this value has traveled. Otherwise 0. */
   readonly hops: number;
   /**
-   * When the initiator last started. After losing its state, the initiator uses this to ignore replies to its earlier
-   * requests.
+   * The time at which the initiator last started or restarted. An initiator that has restarted and lost its state uses
+   * this field to ignore replies to requests from before the restart.
    */
   readonly started: number;
   /**
-   * In a reply, the numbers of the corresponding request. They stand in for the state that a real initiator would keep
-   * for an open exchange.
+   * In a reply, a copy of the numbers from the request that it answers. A real initiator would remember these numbers
+   * itself while it waits for the reply.
    */
   readonly request?: readonly number[];
 }
@@ -43,8 +46,8 @@ export const EXCHANGE_KINDS = ['request', 'reply'] as const;
 type Node = TimedNode<number, Datagram, number>;
 
 /**
- * Creates the workload of a run, which ends when the nodes agree. In a live run, each host passes a factory that
- * records events instead of measuring them.
+ * Creates the workload for a run of an exchange protocol. The run ends when the nodes agree. In a live run, each host
+ * passes its own `factories`, whose tracker only records events for the runner instead of computing statistics.
  */
 export function createExchanges(
   run: RunContext,
@@ -56,8 +59,8 @@ export function createExchanges(
   const { nodeCount, offsets, neighbors } = graph;
   const choice = createChoice(graph, configuration, () => reverseEdges(graph));
   const { memory } = choice;
-  // Omit the faults so that the behavior does not track the balance of sums, which is not an outcome of timed
-  // simulations.
+  // Omit the faults. With faults, `createBehavior` would track how much of the sum of the values gets lost, which timed
+  // simulations do not report.
   const behavior = createBehavior({ ...configuration, faults: undefined }, choice);
   const { values } = behavior;
   const beginning = computeRunStart(configuration, repetition);
@@ -97,7 +100,8 @@ export function createExchanges(
       const [numbers, hops] = [copyNumbers(request), hopCount(id, request)];
       node.sendDatagram(partner, { kind: 'request', numbers, hops, started }, time.itemBytes);
     }
-    // Notify the agreement, because a protocol may change a node's value when it sends a request.
+    // Tell the agreement tracker about this node even though it received nothing, because a protocol may change a
+    // node's value when the node sends a request.
     agreement.hear(id, 0, false);
     node.setTimer(wait(node, period) / 1000, 0);
   }
@@ -121,7 +125,8 @@ export function createExchanges(
     agreement.hear(id, datagram.hops, hasChanged);
     if (memory === null) return;
     if (hasChanged) forget(memory, offsets[id], offsets[id + 1]);
-    // An initiator already remembered this contact on its turn, so it needs to do so again only after a change.
+    // Record the contact in the node's partner memory. An initiator already did so when it sent the request, so it must
+    // do so again only if its value has changed, which may have reset its memory.
     if (hasChanged || !isReply) remember(memory, slot);
   }
 
@@ -162,8 +167,10 @@ export function createExchanges(
 }
 
 /**
- * If a rumor's sources are drawn for each run, replaces any source that is down at the start or does not survive with a
- * running, surviving node, as long as such nodes remain. Sources of items are chosen by the same rule.
+ * Moves a rumor away from randomly drawn sources that cannot spread it. This applies only if the sources are drawn anew
+ * for each run. A source is replaced if it is down at the start or crashes permanently. Its replacement is a random
+ * node that is running and never crashes permanently, if such a node is left. The sources of broadcast items are chosen
+ * by the same rule.
  */
 export function moveToSurvivingSources(run: RunContext, values: Float64Array): void {
   const { configuration, time, repetition, faults } = run;
@@ -187,8 +194,8 @@ export function moveToSurvivingSources(run: RunContext, values: Float64Array): v
 }
 
 /**
- * Creates the partner selection for a complete graph, using a single node 0 that has n - 1 neighbors. A slot is then a
- * position among all nodes other than the picking node.
+ * Creates the partner selection for a complete graph without storing its edges. All nodes pick as if they were a single
+ * node 0 with n - 1 neighbors. The picked slot is then an index into the list of all nodes except the picking node.
  */
 function createCompleteGraphPartners({ configuration }: RunContext, fanOut: number): Partners {
   const { graph, behavior, weights, memory } = configuration;
@@ -205,7 +212,8 @@ function createCompleteGraphPartners({ configuration }: RunContext, fanOut: numb
   return createPartners({ offsets, neighbors, tables: null, memory: null }, null, fanOut, null);
 }
 
-// For so few numbers, plain loops are several times as fast as typed array methods.
+// A message has only a few numbers, and for such short arrays a plain loop is several times as fast as the typed array
+// methods.
 
 function copyNumbers({ numbers }: Message): number[] {
   const list = new Array<number>(numbers.length);

@@ -21,9 +21,9 @@ export interface TimedMeasurements {
    */
   readonly value: number | null;
   /**
-   * For an exchange protocol that computes the mean: the distance between the mean of the running nodes' values and the
-   * mean of all start values, as a fraction of the range of the start values. Null for other protocols, or if no node
-   * is running.
+   * The error of the computed mean, for an exchange protocol that computes the mean. It is the absolute difference
+   * between the mean of the running nodes' values and the mean of all start values, divided by the range of the start
+   * values. Null for other protocols, or if no node is running.
    */
   readonly meanError: number | null;
   /** Only with a membership protocol. */
@@ -36,54 +36,78 @@ export interface TimedMeasurements {
 
 /** How closely the hosts of a live run kept to their schedule. */
 export interface Timekeeping {
-  /** The p99 and the maximum of how late timers fired, each taken from the host where it was worst. */
+  /**
+   * The 99th percentile and the maximum of the delay with which timers fired. Each is computed per host, and the
+   * highest value among the hosts is reported.
+   */
   readonly latenessP99: number;
   readonly latenessMax: number;
   /** Whether either lateness exceeds its limit in `MAX_LATENESS`, in which case the outcomes reflect overloaded hosts. */
   readonly isLate: boolean;
-  /** The maximum possible difference between the clocks of any two hosts, after correction. */
+  /**
+   * An upper bound on the difference between the clocks of any two hosts, after their measured offsets have been
+   * subtracted.
+   */
   readonly clockUncertainty: number;
 }
 
-/** The lateness of timers, in milliseconds, above which a live run is marked as late. */
+/**
+ * Limits on how late timers may fire, in milliseconds. A live run is marked as late if the 99th percentile or the
+ * maximum of the delay exceeds its limit.
+ */
 export const MAX_LATENESS = { p99: 5, max: 100 } as const;
 
-/** How items have spread. For an exchange protocol, the final value is the only item; see agreement.ts. */
+/**
+ * Statistics on how the items spread. For an exchange protocol, the final value (the true minimum, maximum or mean) is
+ * treated as the only item. See agreement.ts.
+ */
 export interface Spread {
   readonly items: number;
   /**
-   * `pairs` counts the expected deliveries: pairs of an item and a surviving node that was running when another node
-   * published the item. `delivered` counts the pairs that were delivered.
+   * `pairs` is the number of expected deliveries, counted as (item, node) pairs. A node is expected to receive an item
+   * if it was running when another node published the item, and it survives the run. `delivered` is how many of the
+   * expected deliveries happened.
    */
   readonly pairs: number;
   readonly delivered: number;
   /**
-   * The time from publication to first delivery. The mean and the nearest-rank quantiles are computed for each item
-   * with deliveries, and then averaged over those items. Null if nothing was delivered.
+   * The time from an item's publication until a node receives its first copy. The mean and the nearest-rank quantiles
+   * are first computed for each item, and then averaged over all items that were delivered at least once. Null if
+   * nothing was delivered.
    */
   readonly times: Readonly<Record<'mean' | 'p50' | 'p90' | 'p99' | 'max', number>> | null;
   /**
-   * The mean and maximum hop count of first deliveries, averaged over items like `times`. Null if nothing was
-   * delivered, if the aggregate is the mean, or if a relay forwarded an item that it did not have.
+   * The mean and maximum number of hops that a node's first copy of an item traveled. Both are computed for each item
+   * and then averaged over the items. Null if nothing was delivered, if the aggregate is the mean, or if a relay
+   * forwarded an item that it did not have.
    */
   readonly hops: Readonly<Record<'mean' | 'max', number>> | null;
-  /** Number of duplicate copies that nodes received: for all items, and for the first item only. */
+  /**
+   * Number of duplicate copies that nodes received. `duplicates` covers all items, and `firstDuplicates` covers only
+   * the first item.
+   */
   readonly duplicates: number;
   readonly firstDuplicates: number;
   /**
-   * Entry k is the number of pairs that were delivered within `curveTime(k)`. The list ends with the first entry that
-   * includes every delivery.
+   * The cumulative delivery curve. Entry k is the number of deliveries that happened within `curveTime(k)` milliseconds
+   * of the item's publication. The list ends with the first entry that includes every delivery.
    */
   readonly curve: readonly number[];
   /** Present only if an item supersedes earlier items from the same source. */
   readonly updates?: Updates;
 }
 
-/** Counts of the (item, node) pairs defined in `Spread`, for items that are updates of their source's state. */
+/**
+ * Delivery counts for a protocol in which each item updates its source's state, and so supersedes older items from that
+ * source. As in `Spread`, an expected delivery is counted as an (item, node) pair.
+ */
 export interface Updates {
-  /** Number of undelivered pairs whose node has a newer item from the same source. */
+  /** Number of expected deliveries that did not happen, but where the node has a newer item from the same source. */
   readonly superseded: number;
-  /** Number of pairs for each source's newest item, and how many of those pairs were delivered. */
+  /**
+   * The expected deliveries (`newestPairs`) and the actual deliveries (`newestDelivered`), counting only the newest
+   * item of each source.
+   */
   readonly newestPairs: number;
   readonly newestDelivered: number;
 }
@@ -100,8 +124,9 @@ export interface Membership {
   readonly crashes: number;
   readonly detected: number;
   /**
-   * The time from a crash until any node suspects the crashed node, until any node believes it dead, and until no node
-   * has it in its view. Each time is the mean over the crashes that reached that stage, or null if no crash did.
+   * How long it took to detect a crash. `firstSuspect` is the time until any node suspects the crashed node.
+   * `firstDead` is the time until any node believes it dead. `allDead` is the time until no node has it in its view.
+   * Each time is the mean over the crashes that reached that stage, or null if no crash did.
    */
   readonly times: Readonly<Record<'firstSuspect' | 'firstDead' | 'allDead', number | null>>;
   /** The total uptime of all nodes. */
@@ -109,14 +134,15 @@ export interface Membership {
   /** Failed probes of nodes that were up. */
   readonly falseSuspicions: number;
   /**
-   * How many times a node that was up went from being believed dead by no node to being believed dead by at least one.
-   * `healthyDeaths` counts only nodes that no fault other than message loss affects.
+   * `falseDeaths` counts how often a node that was up was declared dead while no other node believed it dead yet.
+   * `healthyDeaths` is the same count, restricted to nodes that are not affected by any fault except message loss.
    */
   readonly falseDeaths: number;
   readonly healthyDeaths: number;
   /**
-   * With full views: the mean fraction of other nodes that a view gets wrong, by including a node that is down or
-   * omitting a node that is up.
+   * The fraction of the other nodes about which a node's view is wrong, averaged over nodes and time. A view is wrong
+   * about a node if it includes the node while it is down, or omits it while it is up. Null unless every node tracks
+   * all other nodes (full views).
    */
   readonly wrongShare: number | null;
   /**
@@ -126,11 +152,17 @@ export interface Membership {
   readonly agreed: number | null;
   /** With partial views, the overlay of the nodes that are up at the end. */
   readonly overlay: OverlaySummary | null;
-  /** Whether, at the end, all full views are correct or, with partial views, the overlay is connected. */
+  /**
+   * Whether membership is intact at the end of the run. With full views, this means that all views are correct. With
+   * partial views, it means that the overlay is connected.
+   */
   readonly isWhole: boolean;
 }
 
-/** A summary of the overlay: the directed links from each node that is up to the nodes in its view that are also up. */
+/**
+ * A summary of the overlay. The overlay is a directed graph of the nodes that are up, with a link from each node to
+ * every peer in its view.
+ */
 export interface OverlaySummary {
   readonly nodes: number;
   readonly links: number;
@@ -155,8 +187,8 @@ export interface Traffic {
   /** Bytes to nodes in other regions; 0 without regions. */
   readonly crossRegionBytes: number;
   /**
-   * The bytes of messages that are still waiting for an uplink or a congestion window at the end. Absent if there are
-   * none, or in a live run.
+   * The total size of the messages that have not been sent by the end of the run, because they are waiting for upload
+   * bandwidth or for room in a congestion window. Absent if there are none, or in a live run.
    */
   readonly backlogBytes?: number;
 }
@@ -174,8 +206,8 @@ export interface TracedMessage {
   /** When the node sent the message. Negative during the warm-up. */
   readonly sent: number;
   /**
-   * When the message left the uplink. With a congestion window, this is when the flight that completed the message
-   * left, or when the message timed out.
+   * When the message left the sender's uplink. If the message was split into segments by a congestion window, this is
+   * when the last of its segments to get through was sent, or when the message timed out.
    */
   readonly left: number;
   /**

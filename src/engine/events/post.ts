@@ -25,12 +25,15 @@ export interface RunContext {
   readonly hosting?: Hosting;
 }
 
-/** The hooks through which a host of a live run executes only its own nodes, by a real clock. */
+/**
+ * The hooks that a host provides in a live run, so that the engine executes only that host's nodes and follows a real
+ * clock.
+ */
 export interface Hosting {
   holds(node: number): boolean;
   /**
-   * Receives each message that leaves its uplink, instead of the event queue. `arrival` is the arrival time, or
-   * negative if the message never arrives.
+   * Called for each message that leaves its sender's uplink. In a live run, this call replaces adding the message to
+   * the event queue. `arrival` is the arrival time, or negative if the message never arrives.
    */
   carry(
     arrival: number,
@@ -64,13 +67,17 @@ export interface Post {
   end(time: number): Traffic;
 }
 
-/** Maximum size of a message, in bytes. This limit keeps sums of sizes exact. */
+/**
+ * Maximum size of a message, in bytes. This limit keeps sums of message sizes small enough for floating-point numbers
+ * to represent them exactly.
+ */
 const MAX_MESSAGE_BYTES = 2 ** 40;
 
 /**
- * Creates the `Post` that sends a run's messages, which have the given kinds.
+ * Creates the `Post` that sends a run's messages. `kinds` lists the message kinds that the protocol declares.
  *
- * @param incarnations the current incarnation of each node, which becomes the payload of the node's `unreachable` events
+ * @param incarnations how many times each node has lost its state. Each `unreachable` event carries the sender's
+ * current count, so that the driver can ignore events from before a restart.
  */
 export function createPost(
   run: RunContext,
@@ -113,8 +120,8 @@ export function createPost(
   }
 
   /**
-   * Handles a message that has left its node. The fields of `Outgoing` are passed separately, so that a message that is
-   * never queued allocates nothing.
+   * Handles a message that has left its node. The fields of `Outgoing` are passed as separate arguments, so that no
+   * object has to be allocated for a message that is sent without queuing.
    */
   function leave(
     arrival: number,

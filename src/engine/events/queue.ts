@@ -26,11 +26,11 @@ export interface Queue {
   /** The event that `pop` removed most recently. The object is reused. */
   readonly event: QueuedEvent;
   /**
-   * The number of events, where an event with a boxed payload counts as `OBJECT_WEIGHT` events. The caller may add to this
-   * number.
+   * A measure of the queue's memory use. Each event adds 1, except that an event whose payload is not a small integer
+   * adds `OBJECT_WEIGHT`. The caller may add to this number for objects that it holds outside the queue.
    */
   weight: number;
-  /** The current time: `high` is its highest digit, and `low` holds the other three digits. */
+  /** The current time, split into four digits of 10 bits. `high` is the highest digit, and `low` holds the other three. */
   high: number;
   low: number;
   /**
@@ -41,8 +41,9 @@ export interface Queue {
   /** The storage of the higher wheels. The first word of each event holds the three lower digits of its time. */
   readonly far: Pool;
   /**
-   * Indexed by bucket. `heads` holds the bucket's first chunk. `tails` holds the position of the last link for a bucket
-   * in `near`, or the position after the last event for a bucket in `far`.
+   * Both arrays are indexed by bucket. For a bucket of a higher wheel (stored in `far`), `heads` is the position of its
+   * first chunk, and `tails` is the position after its last event. For a bucket of the lowest wheel (stored in `near`),
+   * `tails` is the position of the last link in its list.
    */
   readonly heads: Int32Array;
   readonly tails: Int32Array;
@@ -72,13 +73,16 @@ interface Pool {
 }
 
 /**
- * The weight of an event with an object payload. A plain event takes 16 bytes, and an event with an object takes about
- * this many times as much.
+ * How much an event with an object payload adds to `Queue.weight`, where a plain event adds 1. A plain event takes 16
+ * bytes, and an event with an object takes about this many times as much memory.
  */
 export const OBJECT_WEIGHT = 8;
 
 const BUCKETS = 1024;
-/** The range of a time's three lower digits, which fit into one word. The highest digit is implied by the bucket. */
+/**
+ * The range of the three lower 10-bit digits of a time, which together fit into one word. The highest digit need not be
+ * stored with an event, because the event's bucket determines it.
+ */
 const LOW_RANGE = 2 ** 30;
 /** The size of a chunk, in words. A chunk holds 31 events, followed by the link to the next chunk. */
 const CHUNK = 128;
@@ -146,8 +150,9 @@ export function pop(queue: Queue): boolean {
 }
 
 /**
- * Returns a lower bound on the time of the next event, or Infinity if the queue is empty. Calling `popDue` with this
- * time always makes progress: it removes an event or raises the bound.
+ * Returns a lower bound on the time of the next event, or Infinity if the queue is empty. Calling `popDue` with the
+ * returned time always makes progress: either it removes an event, or the next call to this function returns a later
+ * time.
  */
 export function earliest(queue: Queue): number {
   const bucket = firstBucket(queue);
@@ -160,8 +165,8 @@ export function earliest(queue: Queue): number {
 }
 
 /**
- * Removes the next event if it is due by `time`. Otherwise returns false, and events at `time` or later can still be
- * added.
+ * Like `pop`, but only removes the next event if it is due at or before `time`. Otherwise returns false. The queue's
+ * current time never advances past `time`, so events at `time` or later can still be added.
  */
 export function popDue(queue: Queue, time: number): boolean {
   while (earliest(queue) <= time) {
@@ -209,7 +214,10 @@ function cascade(queue: Queue, bucket: number): void {
   release(far, end & -CHUNK);
 }
 
-/** Adds an event whose highest digit equals that of the current time. */
+/**
+ * Adds an event to one of the three lower wheels. The highest digit of the event's time must equal the highest digit of
+ * the current time.
+ */
 function place(queue: Queue, low: number, first: number, second: number, word: number): void {
   const differing = low ^ queue.low;
   if (differing < BUCKETS) appendNear(queue, low & (BUCKETS - 1), first, second, word);

@@ -9,8 +9,8 @@ import type { TimedRun, TracedMessage } from './measurements.ts';
 import type { createViews } from './views.ts';
 
 /**
- * Hooks for observing a run. `meters` creates the trackers that the nodes report to, and must wrap the real factories.
- * `instrument` wraps the protocol's handlers.
+ * Hooks for observing a run. `meters` replaces the factories of the trackers for deliveries, views and agreement. Each
+ * replacement must wrap the tracker that the real factory creates. `instrument` wraps the protocol's handlers.
  */
 export interface Observer {
   readonly meters: {

@@ -22,20 +22,25 @@ export const [RECEIVE, TIMEOUT, START, PUBLISH, UNREACHABLE, REACHABLE, END, ACT
 /** The scheduler of a run. Times are microseconds since the nodes started. */
 export interface Scheduler {
   /**
-   * `queue.event` is the event being processed, and its `time` is the current time. Its `first` field holds the node
-   * index, with the event type in the low 3 bits. Its `second` field holds the argument.
+   * The event queue. `queue.event` is the event being processed, and `queue.event.time` is the current time. An event's
+   * `first` field holds the event type in its low 3 bits and the node index in the higher bits. Its `second` field
+   * holds the handler's argument.
    */
   readonly queue: Queue;
   /** The end of the run. */
   readonly end: number;
-  /** The number of events added at time `instant` that count toward `MAX_EVENTS_PER_INSTANT`. */
+  /**
+   * `atOnce` counts the events that were added at the time `instant` and were either due immediately or due after the
+   * end of the run. It must not exceed `MAX_EVENTS_PER_INSTANT`.
+   */
   atOnce: number;
   instant: number;
 }
 
 /**
- * Maximum number of events that may be added during one instant and scheduled either for that same instant or for after
- * the end of the run.
+ * A limit that stops protocols that loop without advancing time. It is the maximum number of events that may be added
+ * at a single instant of simulated time. Only events that are due immediately or after the end of the run count toward
+ * it.
  */
 const MAX_EVENTS_PER_INSTANT = 2 ** 25;
 
@@ -71,8 +76,8 @@ export function scheduleAction(
 }
 
 /**
- * Counts objects that wait outside the queue toward the limit on waiting events. Pass a negative number to release
- * them. Throws like `schedule`.
+ * Adds objects that are waiting outside the queue, such as unsent messages, to the count that limits the number of
+ * pending events. Pass a negative number to subtract them again. Throws if the limit is exceeded.
  */
 export function hold({ queue }: Scheduler, objects: number): void {
   queue.weight += objects * OBJECT_WEIGHT;
@@ -86,8 +91,8 @@ function throwTooManyWaiting(): never {
 }
 
 /**
- * Counts an event that is processed immediately or dropped. Such events never accumulate, so the limit on waiting
- * events cannot catch them.
+ * Counts an event that is due immediately, or that is dropped because it is due after the end of the run. Such events
+ * never pile up in the queue, so the limit on pending events would not stop a protocol that creates them endlessly.
  */
 function countAtOnce(scheduler: Scheduler): void {
   const now = scheduler.queue.event.time;

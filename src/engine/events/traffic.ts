@@ -26,8 +26,9 @@ export function createTrafficMeter(
   const regionOf = latency.kind === 'regions' ? latency.regionOf : null;
   const byNode = new Float64Array(goneAt.length);
   const width = BY_KIND + Math.max(1, kinds.length);
-  // A run of an exchange protocol can end before a node's permanent crash, in which case the node's traffic still
-  // counts. Each node that will crash permanently therefore gets its own row, and all other nodes share the first row.
+  // Only the traffic of surviving nodes counts, but it is not known in advance who survives: a run of an exchange
+  // protocol can end before a node's scheduled crash. So each node that is scheduled to crash permanently gets its own
+  // row of totals, and all other nodes share the first row.
   let count = 1;
   const rowOffsets = hasOutages
     ? Uint32Array.from(goneAt, (when) => (when === Infinity ? 0 : width * count++))

@@ -1,4 +1,7 @@
-/** The uplinks of a run's nodes, and the events that fire when a message or flight has left an uplink. */
+/**
+ * Simulates the limited upload bandwidth (the uplink) of each node, and schedules an event for each message or group of
+ * segments that finishes uploading.
+ */
 import type { Transport } from '../../model/time/network.ts';
 import type { NetworkSettings } from '../../model/time/settings.ts';
 import { createUplink, type Uplink } from '../../model/time/uplink.ts';
@@ -20,12 +23,15 @@ export interface Outgoing {
 }
 
 /**
- * The uplinks of all nodes. They carry whole messages, and the individual flights of messages that use a congestion
- * window.
+ * The uplinks of all nodes. An entry in an uplink is either a whole message or a flight, which is a group of segments
+ * that a congestion window has released.
  */
 export interface Uplinks {
   add(outgoing: Outgoing): void;
-  /** Adds a flight. `onLeave` must not add anything to an uplink. */
+  /**
+   * Adds a flight (a group of segments) to the sender's uplink. `onLeave` is called when the flight has been uploaded,
+   * and must not add anything to an uplink.
+   */
   addFlight(from: number, to: number, bytes: number, onLeave: () => void): void;
   /** Returns the number of whole messages on the persistent stream to a peer that have not left the uplink. */
   backlog(from: number, to: number): number;
@@ -103,8 +109,8 @@ export function createUplinks(
 }
 
 /**
- * Returns the message in front of which an urgent message is inserted. The first message of the stream cannot be
- * overtaken, because it is already being written.
+ * Returns the queued message before which an urgent message must be inserted, or undefined if it goes at the end. An
+ * urgent message never overtakes the first message of the stream, because that message is already being sent.
  */
 function findOvertaken(uplink: Uplink<Entry>, to: number): Outgoing | undefined {
   const stream = uplink.backlog().filter((entry) => isOnStream(entry, to));

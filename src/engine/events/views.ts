@@ -17,8 +17,8 @@ import type { Membership } from './measurements.ts';
 import type { RunContext } from './post.ts';
 
 /**
- * The methods of `MembershipNode`, each for an explicit node, plus the methods that the driver calls. Times are
- * microseconds since the nodes started.
+ * Tracks what the nodes believe about each other. It has the methods of `MembershipNode`, with the calling node as an
+ * extra argument, and the methods that the driver calls. Times are microseconds since the nodes started.
  */
 export interface Views {
   neighbors(node: number): number[];
@@ -34,7 +34,10 @@ export interface Views {
   end(time: number): Membership;
 }
 
-/** Number of random nodes to try as a contact before falling back to scanning all nodes. */
+/**
+ * Number of random nodes to try when looking for a contact (a node through which to join). If none of them is suitable,
+ * all nodes are scanned.
+ */
 const CONTACT_DRAWS = 64;
 
 /** Creates the views of a run, before its first event. */
@@ -47,7 +50,10 @@ export function createViews(run: RunContext, isFull: boolean): Views {
   const tally = createTally(up, isFull, warmUp);
   const detections = createDetections();
   const alarms = { falseSuspicions: 0, falseDeaths: 0, healthyDeaths: 0 };
-  /** When each node last started with a fresh state. 0 only for nodes that have never done so since the run began. */
+  /**
+   * When each node last lost its state and started afresh. 0 means that this has not happened to the node since the run
+   * began.
+   */
   const started = new Float64Array(nodeCount);
   let recovered = Infinity;
   let agreed: number | null = null;
@@ -143,8 +149,9 @@ export function createViews(run: RunContext, isFull: boolean): Views {
 }
 
 /**
- * Creates the implementation of `MembershipNode.contact`. It prefers the nodes that have been running longest. A
- * newcomer is a poor contact: if it fails to join, it and all nodes that join through it stay separated from the rest.
+ * Creates the implementation of `MembershipNode.contact`, which chooses the node through which another node joins. It
+ * prefers the nodes that have been running longest. A recently started node is a poor choice: if its own join fails,
+ * all nodes that join through it are also cut off from the rest.
  */
 function createContacts(
   { configuration, faults, repetition }: RunContext,
@@ -169,8 +176,8 @@ function createContacts(
 }
 
 /**
- * Creates running totals of the beliefs held by nodes that are up, so that no event has to scan all pairs. The tally
- * modifies `up`.
+ * Creates running totals of the beliefs held by nodes that are up, so that no event has to scan all pairs of nodes. The
+ * returned `toggle` method modifies the `up` array.
  */
 function createTally(up: Uint8Array, isFull: boolean, warmUp: number) {
   /**

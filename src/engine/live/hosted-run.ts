@@ -1,8 +1,10 @@
 /**
- * The part of a live run that one host executes. The host's nodes act by its clock, and what they report is recorded as
- * facts instead of being measured locally. Faults are derived from the seed, so each host knows the faults of all
- * nodes. The sender emulates the network: it delays each message by the modeled travel time minus the latency that the
- * real network adds. Times are microseconds since the nodes started.
+ * The part of a live run that one host executes. The host's nodes follow the host's real clock. The host computes no
+ * statistics itself. It only records what its nodes do, as a list of events called facts. Faults are derived from the
+ * seed, so each host knows the faults of all nodes.
+ *
+ * The sender emulates the network: it delays each message by the modeled travel time minus the latency that the real
+ * network adds. Times are microseconds since the nodes started.
  */
 import type { HostConfiguration } from '../../model/index.ts';
 import { createTimedFaults } from '../../model/time/faults.ts';
@@ -30,13 +32,16 @@ export interface Envelope {
 /** Counters of what a host's nodes have done so far, including the warm-up. */
 export interface HostedCounts {
   /**
-   * The number of messages that have left the host's nodes, including messages that are then lost, and their total
-   * declared size.
+   * `sent` is the number of messages that have left the host's nodes, including messages that are then lost.
+   * `sentBytes` is their total size, as declared by the protocol.
    */
   sent: number;
   sentBytes: number;
   received: number;
-  /** Number of first copies of items received or, for an exchange protocol, number of value changes. */
+  /**
+   * How many times a node received an item for the first time. For an exchange protocol, how many times a node's value
+   * changed.
+   */
   delivered: number;
 }
 
@@ -52,7 +57,10 @@ export interface HostedRun {
    * @throws GossipError `input` if a handler throws, or the protocol exceeds a limit
    */
   advance(): number | null;
-  /** Returns the facts recorded since the last call. All future facts have a time of at least `until`. */
+  /**
+   * Returns the facts (recorded events) since the last call. All facts that are recorded later will have a time of at
+   * least `until`.
+   */
   take(): { readonly facts: Float64Array[]; readonly until: number };
   lateness(): Lateness;
   /** Calls the `end` handler of this host's nodes, and records their counters. Throws like `advance`. */
@@ -75,8 +83,8 @@ export interface HostLinks {
 const TICK = 10_000;
 
 /**
- * Creates this host's part of one repetition (counted from 1). The configuration must include the measured latencies;
- * see `onHosts`.
+ * Creates this host's part of one repetition (counted from 1). The configuration must include the measured latencies
+ * between the hosts. See `withMeasuredLatencies`.
  *
  * @throws GossipError `input` if the run's faults exceed a limit
  */
@@ -90,8 +98,9 @@ export function createHostedRun(
   const last = warmUp + time.duration - 1;
   const real = createDelay(configuration, time.network.measured!, repetition);
   const facts = createFactList();
-  // Measure timers and ticks separately. In a long run, the many ticks would otherwise mask the lateness of the few
-  // timers that determine the measured times.
+  // Measure the lateness of the nodes' timers separately from that of the host's periodic clock checks (ticks). A long
+  // run has many more ticks than timers. In a single histogram, the ticks would hide late timers, although the timers
+  // are what affects the results.
   const [timers, ticks] = [createLatenessMeter(), createLatenessMeter()];
   const counts = { sent: 0, sentBytes: 0, received: 0, delivered: 0 };
   const record: Recorder['record'] = (type, node, peer, detail, amount) =>
@@ -115,8 +124,8 @@ export function createHostedRun(
       if (arrival < 0) return;
       const envelope = { from, to, left, message };
       const due = arrival - real(from, to);
-      // Send immediately only if no other message is being held, because this message must not overtake an overdue
-      // message.
+      // Send immediately only if no other message is being delayed. A delayed message may already be overdue, and this
+      // message must not overtake it.
       if (due <= left && held === 0) return transmit(envelope, bytes);
       held++;
       const release = () => {
@@ -141,8 +150,8 @@ export function createHostedRun(
     counts,
     receive({ from, to, left, message }) {
       counts.received++;
-      // Receive strictly after the send time, so that effects follow their causes in the trace even if the clocks
-      // disagree.
+      // Make the receive time strictly later than the send time. That way, a message is never received before it was
+      // sent in the trace, even if the two hosts' clocks disagree.
       driver.receive(Math.max(clock(), left + 1), to, from, message);
     },
     advance() {
@@ -171,7 +180,7 @@ export function createHostedRun(
   };
 }
 
-/** The sink in which the factories below record what nodes report. */
+/** Records what the nodes report. The trackers that the functions below create write to it. */
 interface Recorder extends Pick<Hosting, 'holds'> {
   readonly counts: HostedCounts;
   record(type: number, node: number, peer: number, detail: number, amount: number): void;
@@ -237,8 +246,8 @@ function recordViews({ record }: Recorder): typeof createViews {
 }
 
 /**
- * Returns a factory for an `Agreement` that records facts. It never stops the run, because no single host can see
- * whether all nodes agree.
+ * Returns a factory for an `Agreement` that records the nodes' values in the trace. Unlike the normal `Agreement`, it
+ * never stops the run, because no single host can see whether all nodes agree.
  */
 function recordAgreement({ record, counts }: Recorder): typeof createAgreement {
   return (run, { now }, values, beginning) => {
@@ -267,8 +276,8 @@ function recordAgreement({ record, counts }: Recorder): typeof createAgreement {
 }
 
 /**
- * The lateness histogram's bucket width in microseconds, and its number of buckets. If p99 exceeds one second, the
- * maximum is reported in its place.
+ * The bucket width of the lateness histogram, in microseconds, and its number of buckets. Together they cover one
+ * second. If the 99th percentile is beyond that range, the maximum lateness is reported instead.
  */
 const [BUCKET_WIDTH_US, BUCKET_COUNT] = [100, 10_000];
 

@@ -1,7 +1,7 @@
 /**
- * Computes the outcomes of a live run. The judge acts as a host without nodes: it simulates the faults and the workload
- * in virtual time, and feeds the facts of a trace to the same meters that the event engine uses. Times are microseconds
- * since the nodes started.
+ * Computes the outcomes of a live run from its trace. The judge runs the event engine without any nodes, which
+ * simulates only the faults and the workload, in virtual time. It feeds the recorded events (facts) of the trace to the
+ * same trackers that measure a simulated run. Times are microseconds since the nodes started.
  */
 import { inputError } from '../../base/errors/index.ts';
 import type { HostConfiguration } from '../../model/index.ts';
@@ -32,12 +32,12 @@ export interface LiveMeasurements extends TimedMeasurements {
   readonly trace: Trace;
 }
 
-/** Merges the facts from all hosts of a run in time order, and computes the outcomes from them. */
+/** Merges the facts (recorded events) from all hosts of a run in time order, and computes the outcomes from them. */
 export interface Judge {
   /**
-   * Adds the next facts from the host with the index `host`.
+   * Adds the next facts (recorded events) from the host with the index `host`.
    *
-   * @param until a lower bound on the time of the host's future facts; Infinity after its last facts
+   * @param until a lower bound on the time of all facts that the host will still send; Infinity if it will send no more
    * @returns whether the run is still in progress. A run of an exchange protocol ends once the nodes agree, and later
    * facts are dropped.
    * @throws GossipError `input` if a fact is impossible, or there are too many facts
@@ -147,7 +147,10 @@ type Fact = [
   amount: number,
 ];
 
-/** Creates the meters of a run. `add` and `advanceTo` return false if the nodes have agreed by the given time. */
+/**
+ * Creates the trackers that measure a run. The returned `add` and `advanceTo` functions return false if the run has
+ * already ended by the given time, because the nodes agreed.
+ */
 function createMeters(configuration: HostConfiguration, repetition: number, observer?: Observer) {
   const time = configuration.time!;
   const { graph, timedProtocol } = configuration;
@@ -179,8 +182,9 @@ function createMeters(configuration: HostConfiguration, repetition: number, obse
     if (!isBelow(node, graph.nodeCount) || !isBelow(peer, graph.nodeCount)) {
       throw new Error(`the graph has ${graph.nodeCount} nodes`);
     }
-    // Leave the events of this instant for later, except for a publication. As in the event engine, the actions of a
-    // recovering node come before the checks at the same instant.
+    // Process the simulated events up to just before `now`, so that this fact precedes the events scheduled for the
+    // same instant. This matches the event engine, where a recovering node acts before the checks at that instant. A
+    // publish fact is the exception, because the simulated publication at `now` must be processed first.
     if (!advanceTo(now, type === FACT.publish ? now : now - 1)) return false;
     const isSize = amount >= 0 && amount <= MAX_LIVE_MESSAGE_BYTES;
     if (isBelow(type, FACT.publish) && isBelow(detail, kinds.length || 1) && isSize) {

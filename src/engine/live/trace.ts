@@ -1,7 +1,7 @@
 /**
- * The trace of a live run: what its nodes did, as a chronological list of facts (recorded events), and what its hosts
- * measured. All outcomes are computed from the trace. Times are whole microseconds, and the times of facts count from
- * the start of the nodes.
+ * The trace of a live run. It contains a chronological list of facts (recorded events) that describe what the nodes
+ * did, and the hosts' measurements of their clocks and latencies. All outcomes are computed from the trace. Times are
+ * whole microseconds, and the time of a fact is measured from when the nodes started.
  */
 import type { HostConfiguration } from '../../model/index.ts';
 import { MAX_LATENESS } from '../events/measurements.ts';
@@ -48,8 +48,8 @@ export const MAX_FACTS = 2 ** 23;
 export interface Lateness {
   readonly timers: number;
   /**
-   * The p99 lateness of the nodes' timers or of the host's periodic tick, whichever is higher. Rounded up to a multiple
-   * of 100 microseconds.
+   * The 99th percentile of lateness. It is computed separately for the nodes' timers and for the host's periodic clock
+   * check, and the higher value is used. Rounded up to a multiple of 100 microseconds.
    */
   readonly p99: number;
   readonly max: number;
@@ -137,8 +137,9 @@ export function createFactList(): FactList {
 }
 
 /**
- * Returns the names of the counters that facts refer to by index. Prefers the names stored with the workload, because
- * the protocol may have gained counters since a trace was stored.
+ * Returns the names of the protocol's counters. The trace refers to a counter by its index in this list. If names are
+ * stored with the workload, they take precedence, because the protocol may have gained counters since the trace was
+ * stored.
  */
 export function tracedCounters({ time, timedProtocol }: HostConfiguration): readonly string[] {
   const { workload } = time!;
@@ -149,8 +150,8 @@ export function tracedCounters({ time, timedProtocol }: HostConfiguration): read
 }
 
 /**
- * Returns a configuration whose network includes the measured latencies between these hosts, underneath the latencies
- * that it models.
+ * Returns a copy of the configuration whose network settings also contain the real latencies that were measured between
+ * these hosts. A simulation adds them to the modeled latencies.
  */
 export function withMeasuredLatencies(
   configuration: HostConfiguration,

@@ -8,14 +8,17 @@ import { createParticipant } from '../../model/node/participants.ts';
 import type { Protocol } from '../../model/protocols/protocol.ts';
 
 /**
- * The layout of an `Exchange` in kernel/fast/list.ts: its size in words, the offsets of its fields, and the flags that
- * say which of its messages arrive.
+ * The layout of an `Exchange` record in kernel/fast/list.ts. The constants give the record's size in words, the offsets
+ * of its fields, and the flag bits that say whether the request and the reply arrive.
  */
 export const WORDS_PER_EXCHANGE = 6;
 const [NODE, PARTNER, SLOT, COUNTER, FLAGS] = [0, 1, 2, 3, 5];
 const [REQUEST, REPLY] = [1, 2];
 
-/** Running totals for the current round: useful exchanges and arrivals of the final value. See `Played` and `ExecuteRound`. */
+/**
+ * Running totals for the current round. `useful` counts the exchanges in which a node learned something new. `arrived`
+ * and `arrivals` track the nodes that acquired the final value. See `RoundActivity` and `ExecuteRound`.
+ */
 export interface RoundTally {
   useful: number;
   arrived: number;
@@ -23,9 +26,9 @@ export interface RoundTally {
 }
 
 /**
- * Returns a function that applies the first `listed` exchanges in order. That function copies node state itself instead
- * of calling helpers, because the runtime inlines only a limited amount of code into one function, and the protocol's
- * methods need that whole budget.
+ * Returns a function that applies the first `listed` exchanges in order. For speed, the returned function copies node
+ * state inline instead of calling helpers. The JavaScript engine inlines only a limited amount of code into one
+ * function, and that whole allowance is needed for the protocol's methods.
  */
 export function createCustom(
   { aggregate, schedule }: HostConfiguration,

@@ -86,11 +86,14 @@ export function createEngine(
   const ending = createStoppingRules(configuration);
   let faults: RoundFaults | null = null;
   let beginning: RunStart = { values, final: 0, allowed: 0 };
-  /** Number of nodes that hold the final value. Maintained only for the minimum and maximum aggregates. */
+  /**
+   * Number of nodes that hold the final value, which is the true minimum or maximum. Not maintained if the aggregate is
+   * the mean.
+   */
   let holding = 0;
   /**
-   * The node most recently found to be spreading the rumor. The next search starts here, because this node or one
-   * shortly after it is usually still spreading, which ends the search early.
+   * The node that was most recently found to be spreading the rumor. The next search for a spreading node starts here.
+   * This node, or a node with a slightly higher index, is usually still spreading, so the search ends early.
    */
   let spreader = 0;
 
@@ -108,8 +111,8 @@ export function createEngine(
   }
 
   /**
-   * Returns the progress under the default convergence rule. `known` is the new value of `holding`; if it is undefined,
-   * the nodes are counted.
+   * Returns the run's progress according to the default convergence rule. `known` is the number of nodes that hold the
+   * final value, if the caller knows it. Otherwise, this function counts them.
    */
   function progress(known?: number): Progress {
     if (aggregate !== 'mean') holding = known ?? countHolding(values, beginning.final);

@@ -9,7 +9,7 @@ import {
 } from '../../model/partners/sampling.ts';
 import type { LastExchange } from './shards/last-exchanges.ts';
 
-/** The explanation of a pick. */
+/** Explains how a node picked its partner. */
 export interface Explanation {
   /** The random numbers of the pick, in order, each in [0, 1). */
   readonly draws: readonly number[];
@@ -18,7 +18,10 @@ export interface Explanation {
   readonly derivation: string;
 }
 
-/** The last pick of a node with its explanation, its exchange, and the weights that it used, one per neighbor. */
+/**
+ * The last partner pick of a node, with its explanation. It also has the resulting exchange and the weights that the
+ * node used, one per neighbor.
+ */
 export interface ExplainedPick extends Explanation {
   readonly exchange: LastExchange;
   readonly weights: Float64Array;
@@ -29,7 +32,10 @@ export interface ExplainedChoice {
   readonly initiator: number;
   /** The weights that the pick used, one per neighbor. */
   readonly weights: Float64Array;
-  /** The counter that identifies the turn's draws, and the round's key. */
+  /**
+   * The inputs of the random draws: `key` is the round's random key, and `counter` selects this turn's draws within the
+   * round.
+   */
   readonly counter: number;
   readonly key: Key;
   /** The zero-based position of this pick among the partners of the turn. */
@@ -37,8 +43,9 @@ export interface ExplainedChoice {
 }
 
 /**
- * Replays a pick and explains each step. It mirrors choice.ts, or partners.ts if the node chooses several partners or
- * its strategy learns.
+ * Repeats the computation by which a node picked a partner, and explains each step. The steps mirror those in
+ * choice.ts. If the node chooses several partners per turn or has a learning strategy, they mirror those in partners.ts
+ * instead.
  *
  * @param nameOf returns the label of a node
  */
@@ -117,7 +124,10 @@ export function explainPick(
     return scan(2 * REJECTIONS);
   }
 
-  /** Explains the pick of one of several partners by replaying the draws for all earlier partners. */
+  /**
+   * Explains a pick in a turn that has several partners. Each pick depends on the earlier picks of the turn, so their
+   * draws are repeated first.
+   */
   function pickAmongSeveral(): number {
     if (degree <= fanOut) {
       steps.push(`all ${degree} neighbors are partners, since a turn has up to ${fanOut} partners`);

@@ -1,6 +1,6 @@
 /**
- * The fast loop. The kernel in kernel/fast lists the exchanges of a round and, for built-in protocols, also performs
- * them. It works directly on the model's arrays.
+ * The fast simulation loop. The WebAssembly kernel in kernel/fast lists the exchanges of a round. For built-in
+ * protocols, it also performs them. It works directly on the arrays that hold the nodes' state.
  */
 import { FAST } from '../../base/gen/kernel.ts';
 import { loadKernel } from '../../base/runtime/kernel.ts';
@@ -29,17 +29,19 @@ interface KernelFunctions {
   end(): void;
 }
 
-/** Number of exchanges listed per block. A block fills less than half of an L1 cache. */
+/** Number of exchanges that the kernel lists and processes as one block. A block fills less than half of an L1 cache. */
 const BLOCK = 512;
 const NO_KEY = { k0: 0, k1: 0 };
 
 /**
- * Creates the engine for a simulation that `chooseLoop` does not assign to the general loop. Returns null if the kernel
- * does not load, cannot hold the graph, or would not give exactly the same results.
+ * Creates an engine that uses the fast WebAssembly loop. Call this only if `chooseLoop` does not return 'general' for
+ * the simulation. Returns null if the kernel does not load, cannot hold the graph, or would not give exactly the same
+ * results as the general loop.
  */
 export function createFast(configuration: HostConfiguration): Engine | null {
   const { graph, start, schedule, faults, behavior = PLAIN } = configuration;
-  // The web UI's content security policy forbids compiling WebAssembly, and browsers report each attempt.
+  // Do not use the kernel in browsers. The web UI's content security policy forbids compiling WebAssembly, and browsers
+  // report each attempt as a violation.
   if (globalThis.process === undefined) return null;
   // The kernel's minimum does not distinguish -0 from 0.
   if (start.kind === 'values' && start.values.some((value) => Object.is(value, -0))) return null;
@@ -54,8 +56,9 @@ export function createFast(configuration: HostConfiguration): Engine | null {
     factor: configuration.priorPartnerFactor,
     patience: behavior.interest?.k ?? 0,
     greatestLost: Math.ceil(toLossThreshold(faults?.loss ?? 0)) - 1,
-    // Unless the round is synchronous, a request is processed before its sender's state changes again, so `keptBefore`
-    // can share the memory of `kept`.
+    // `keptBefore` is a node's protocol state at the time when it wrote its request. Except in synchronous rounds, that
+    // state cannot change before the request is processed, so `keptBefore` can share its memory with the current state,
+    // `kept`.
     ...(schedule !== 'synchronous' && { keptBefore: arrays.kept.byteOffset }),
   });
   const { protocol } = behavior;
@@ -109,7 +112,8 @@ function listSettings(configuration: HostConfiguration): number[] {
   const rules = ['minimum', 'maximum', 'mean', 'push-sum', 'flow-updating', 'custom'];
   const name = isBuiltIn(behavior) ? origin.protocol.name : 'custom';
   return [
-    // A protocol that is not in `rules` uses the rule of the aggregate.
+    // Choose the kernel's update rule. A protocol that is listed in `rules` has its own rule. Any other protocol uses
+    // the rule for the aggregate.
     Math.max(rules.indexOf(aggregate), rules.indexOf(name)),
     SCHEDULES.indexOf(schedule),
     ['none', 'plain', 'complex'].indexOf(memory),
@@ -160,8 +164,8 @@ function listArrays(
     rateKeep: rateTables?.keep ?? noNumbers,
     rateAlias: rateTables?.alias ?? none,
     /**
-     * The initial weights of the partner memory, and the weights from which a linear scan picks a partner. A scan reads
-     * up to 3 entries past the end.
+     * `startWeights` holds the neighbors' weights before the partner memory has lowered them. `weights` holds the
+     * current weights, from which a linear scan picks a partner. A scan reads up to 3 entries past the end.
      */
     startWeights: memory?.start ?? noNumbers,
     weights: memory?.weights ?? (fanOut > 1 ? weights : null) ?? noNumbers,
@@ -170,8 +174,9 @@ function listArrays(
     /** The nodes in turn order, for the `shuffled` schedule. */
     turns: new Uint32Array(schedule === 'shuffled' ? nodeCount : 0),
     /**
-     * The random words of a block: for choosing its nodes (a shuffle needs words for all nodes), for picking partners,
-     * and for losing requests and replies.
+     * The random 32-bit words for one block of turns. `nodeWords` decide which nodes take the turns; a shuffle needs a
+     * word for every node. `pickWords` decide the partners. `requestWords` and `replyWords` decide which messages are
+     * lost.
      */
     nodeWords: new Uint32Array(schedule === 'shuffled' ? nodeCount : block),
     pickWords: new Uint32Array(block),
@@ -187,17 +192,23 @@ function listArrays(
     left: new Float64Array(fanOut > 1 ? largest : 0),
     sums: new Float64Array(fanOut > 1 || memory !== null ? largest : 0),
     /**
-     * For a synchronous round: each node's value and protocol state when it wrote its messages, and its number of
-     * exchanges.
+     * Used only in synchronous rounds. `before` and `keptBefore` hold each node's value and protocol state at the time
+     * when it wrote its messages. `contacts` holds each node's number of exchanges in the round.
      */
     before: new Float64Array(synchronousNodes),
     keptBefore: new Float64Array(synchronousNodes * numbers.node),
     contacts: new Uint32Array(synchronousNodes),
-    /** The positions within the round of the turns in which a node reached the final value. */
+    /** For each turn in which a node acquired the final value, the position of that turn within the round. */
     arrivals: new Uint32Array(hasClocks ? nodeCount + 1 : 0),
-    /** The round's four random keys, two words each: for nodes, picks, message loss and coin tosses. */
+    /**
+     * The round's four random keys, two words each. They are used for choosing nodes, picking partners, losing
+     * messages, and the coin tosses that decide whether a node stops spreading a rumor.
+     */
     keys: new Uint32Array(8),
-    /** The round's counts: exchanges, useful exchanges, rumors, lost requests, lost messages and arrivals. */
+    /**
+     * The round's counts, in this order: exchanges, useful exchanges, messages that carried a rumor, lost requests,
+     * lost messages, and nodes that acquired the final value.
+     */
     counts: new Float64Array(6),
   };
 }

@@ -58,9 +58,9 @@ export function createGeneral(configuration: HostConfiguration, watcher?: Watche
 }
 
 /**
- * Creates the function that simulates one round. After its request is written, an exchange has four steps: `answer`,
- * `hear`, `forgetContacts` and `conclude`. Normally an exchange completes all four before the next exchange begins. In
- * a synchronous round, all exchanges complete one step before any begins the next step.
+ * Creates the function that simulates one round. Once the initiator has written its request, an exchange has four
+ * steps: `answer`, `hear`, `forgetContacts` and `conclude`. Normally an exchange completes all four steps before the
+ * next exchange begins. In a synchronous round, each step is performed for all exchanges before the next step begins.
  */
 function createLoop(
   { graph, schedule, aggregate }: HostConfiguration,
@@ -79,8 +79,8 @@ function createLoop(
   let counts = { ...ZERO_COUNTS };
   let arrivals: number[] = [];
   /**
-   * The position of the next exchange in the round, and the number of exchanges deferred to the end of a synchronous
-   * round.
+   * `place` is the position of the next exchange in the round. `waiting` is the number of exchanges that have been
+   * deferred to the end of a synchronous round.
    */
   let place = 0;
   let waiting = 0;

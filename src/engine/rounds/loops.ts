@@ -15,8 +15,9 @@ import type { Setup } from '../../model/setup.ts';
 export type Loop = 'lanes' | 'fast' | 'general';
 
 /**
- * The values of a setting that a loop supports: any value, a list of values, the values that pass a predicate, or, for
- * an object, a `Support` per field.
+ * Describes which values of a setting a loop supports. `ANY` allows every value, a list allows the listed values, and a
+ * function allows the values for which it returns true. If the setting is an object, an object with a `Support` for
+ * each field describes it.
  */
 type Support =
   | typeof ANY
@@ -31,8 +32,8 @@ const MEMORIES = ['none', 'plain', 'complex'];
 const SEQUENTIAL_SCHEDULES = ['ascending', 'shuffled', 'random', 'asynchronous'];
 const PROTOCOLS = ['push-pull', 'push', 'pull', 'push-sum', 'flow-updating'];
 /**
- * The settings that every loop supports, because the loops share the code that reads them. Only the `asynchronous`
- * schedule reads `rates`.
+ * The settings for which every loop supports any value, because all loops use the same code to read them. `rates`
+ * matters only with the `asynchronous` schedule.
  */
 const SHARED = {
   graph: ANY,
@@ -74,8 +75,9 @@ const BUILT_IN: Supported = {
   faults: FAULTS,
 };
 /**
- * The settings that the fast loop supports with any protocol. A mean with faults is excluded below, because only the
- * general loop tracks the `Balance` for a custom protocol.
+ * The settings that the fast loop supports with any protocol, including custom protocols. `CUSTOMS` further excludes
+ * computing a mean while faults are simulated. That case needs a `Balance`, which only the general loop tracks for a
+ * custom protocol.
  */
 const CUSTOM: Supported = {
   ...BUILT_IN,
@@ -88,7 +90,10 @@ const CUSTOMS: readonly Supported[] = [
   { ...CUSTOM, faults: undefined },
 ];
 
-/** If all runs together have fewer nodes than this, preparing lanes takes more time than it saves. */
+/**
+ * The lanes loop is used only if the number of runs times the number of nodes is at least this large. For smaller
+ * simulations, preparing the lanes takes more time than it saves.
+ */
 const MIN_LANE_NODES = 500;
 
 /**

@@ -21,34 +21,40 @@ export interface RoundExchanges {
   readonly fates: readonly DeliveryResult[];
 }
 
-/** A host that simulates turn by turn and records every exchange. Its runs have the same results as with `createHost`. */
+/**
+ * A host that simulates turn by turn and records every exchange. It produces the same results as a host from
+ * `createHost`.
+ */
 export interface Steps {
   /**
-   * Per node: its current value, and the number of exchanges in which it has taken part in this run. Valid until the
-   * next call.
+   * Per node: its current value, and the number of exchanges in which it has taken part in this run. The next call to
+   * `reset` or `play` overwrites both arrays.
    */
   readonly values: Float64Array;
   readonly participations: Uint32Array;
   /**
-   * Begins a run (`repetition` is 1-based). The picks of node `noted` are recorded for `explain`; null records no
-   * picks.
+   * Begins a run.
+   *
+   * @param repetition the number of the run, starting at 1
+   * @param noted the node whose partner picks are recorded for `explain`, or null to record none
    */
   reset(repetition: number, noted: number | null): Progress;
   /** Simulates one round (1-based). */
   play(round: number): RoundActivity & Progress;
   /** Returns the exchanges of the last round. The result is valid until the next round is simulated. */
   exchanges(): RoundExchanges;
-  /** Returns the weights for the next pick of a node, one per neighbor. */
+  /** Returns the weights that a node will use to pick its next partner, one per neighbor. */
   weightsOf(node: number): Float64Array;
   /**
-   * Explains the last pick of the node passed to `reset`. Returns null if that node has not picked a partner yet.
+   * Explains how the node that was passed to `reset` picked its most recent partner. Returns null if that node has not
+   * picked a partner yet.
    *
    * @param nameOf returns the label of a node
    */
   explain(nameOf: (node: number) => string): ExplainedPick | null;
 }
 
-/** A recorded pick. */
+/** A recorded choice of partner, with the weights and random number inputs that `explain` needs. */
 interface NotedPick {
   readonly exchange: LastExchange;
   readonly weights: Float64Array;
@@ -61,7 +67,7 @@ interface NotedPick {
 export function createSteps(configuration: HostConfiguration): Steps {
   let exchanges = createList();
   let noted: number | null = null;
-  /** The recorded node's most recent pick. It is copied to `notedPick` when its exchange completes. */
+  /** The most recent partner pick of node `noted`. It is copied to `notedPick` when the exchange completes. */
   let choosing: Omit<NotedPick, 'exchange'> | null = null;
   let notedPick: NotedPick | null = null;
   let current = 0;

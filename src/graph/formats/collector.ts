@@ -20,8 +20,8 @@ export interface Collector {
   readonly reading: Reading;
   node(label: Label): void;
   /**
-   * Sets an attribute of a node. If the same attribute is set more than once, as in a dynamic graph, the node gets no
-   * value for it.
+   * Sets an attribute of a node. If the same attribute is set more than once for a node, as happens in graphs that
+   * change over time, its value is left empty.
    */
   nodeAttribute(label: string, name: string, text: string): void;
   /** Adds an edge, and its nodes if they are new. */
@@ -29,8 +29,9 @@ export interface Collector {
   /** Sets a numeric attribute of the last edge added. Only the first 32 distinct attribute names are kept. */
   edgeAttribute(name: string, value: number): void;
   /**
-   * Sets an attribute of the last edge added from a duration such as "30 ms". The value is converted to the unit in the
-   * attribute's name, or to milliseconds by default. Strings that are not durations are ignored.
+   * Sets an attribute of the most recently added edge to a duration such as "30 ms". If the attribute's name mentions a
+   * unit, as in `delay_s`, the value is converted to that unit, otherwise to milliseconds. Strings that are not
+   * durations are ignored.
    */
   edgeDuration(name: string, text: string): void;
   /** Adds a warning that the graph may differ from what the user intended. */
@@ -47,7 +48,7 @@ export interface Collector {
 export interface FileMetadata {
   /** The format and how it was read, such as "edge list, columns 2 and 3". */
   readonly format: string;
-  /** The titles and comments above a list, which may describe what its values mean. */
+  /** The titles and comments above a table. They may explain the table's values, for example by naming the unit. */
   readonly title?: string;
   /** The edge attribute with the weights, if the reader has chosen it. */
   readonly weight?: string;
@@ -60,7 +61,7 @@ export interface FileMetadata {
 /** Reads the uncompressed bytes of a file. Throws GossipError `input` with file and line. */
 export type Reader = (chunks: AsyncGenerator<Uint8Array>, into: Collector) => Promise<FileMetadata>;
 
-/** Each edge attribute takes 8 bytes per edge. */
+/** The number of edge attributes is limited, because each attribute takes 8 bytes per edge. */
 const MAX_EDGE_ATTRIBUTES = 32;
 
 /** The values of one numeric attribute for the first `length` edges. */
@@ -74,7 +75,10 @@ export function createCollector(file: string, reading: Reading = {}): Collector 
   const builder = createGraphBuilder();
   const attributes = new Map<string, Map<string, string>>();
   const columns = new Map<string, Column>();
-  /** Per attribute: how many of its values were written as durations. Attributes without durations are omitted. */
+  /**
+   * Per attribute: how many of its values were written with a time unit, such as "30 ms". Attributes without such
+   * values are omitted.
+   */
   const durations = new Map<string, number>();
   const warnings: string[] = [];
   let arcs: Uint8Array = new Uint8Array(0);
@@ -159,7 +163,11 @@ export function createCollector(file: string, reading: Reading = {}): Collector 
   };
 }
 
-/** Returns the unit of each attribute that contains durations. `weight` is the name of the weight attribute in the file. */
+/**
+ * Returns the unit of each attribute that contains durations.
+ *
+ * @param weight the name that the file uses for the weight attribute
+ */
 function findCellUnits(
   durations: ReadonlyMap<string, number>,
   numbers: ReadonlyMap<string, Float64Array>,
@@ -178,7 +186,10 @@ function findCellUnits(
   return units;
 }
 
-/** Chooses the weight attribute and stores it in `numbers` under the name `weight`. Returns its name in the file. */
+/**
+ * Chooses the attribute that holds the edge weights, and stores its values in `numbers` under the key `weight`. Returns
+ * the attribute's original name, or undefined if there are no weights.
+ */
 function chooseWeight(
   file: string,
   numbers: Map<string, Float64Array>,
@@ -223,7 +234,10 @@ function describeWeights(
   ];
 }
 
-/** Returns a warning if a value of 0 may mean that there is no edge, as in a table of all node pairs. */
+/**
+ * Returns a warning if some edges have the value 0, which may mean "no edge", for example in a table that lists every
+ * pair of nodes.
+ */
 function zeroWarning(
   { nodeCount, edgeCount }: Graph,
   numbers: ReadonlyMap<string, Float64Array>,

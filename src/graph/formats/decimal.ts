@@ -5,8 +5,8 @@ const ZERO = 48;
 const APPEND_LIMIT = 9e14;
 
 /**
- * Parses a decimal such as -0.25 from ASCII codes, with the same result as `Number`. Calling `Number` instead doubles
- * the time to read a weighted edge list.
+ * Parses a decimal such as -0.25 from ASCII codes, with the same result as `Number`. This function exists because
+ * reading a weighted edge list takes twice as long with `Number`.
  *
  * @returns NaN if the text is not a plain decimal, or has more than 15 digits before the point or more than 22 after it
  */
@@ -31,8 +31,8 @@ export function parseDecimal(codes: Uint8Array, start: number, end: number): num
   }
   const isPlain = divisor === 0 ? scale === 1 && codes[end - 1] !== MINUS : divisor > 1;
   if (!isPlain || divisor * scale > 1e22) return Number.NaN;
-  // The quotient of two exact numbers is rounded correctly. If there are trailing digits, add them together with the
-  // rounding error of the division.
+  // `digits` and `divisor` are both exact, so their quotient is correctly rounded. If some digits did not fit in
+  // `digits`, add their value, and also compensate for the rounding error of the division.
   let value = digits / (divisor || 1);
   if (rest > 0) value += (remainder(digits, value, divisor) + rest / scale) / divisor;
   return isNegative ? -value : value;

@@ -13,8 +13,8 @@ interface Direction extends Pick<Reading, 'direction'> {
 }
 
 /**
- * If the file does not specify a direction, its edges are treated as arcs and checked for reverse arcs when at least
- * this fraction of them are duplicates.
+ * A file that does not say whether it is directed may list each edge in both directions. If at least this fraction of
+ * its edges are duplicates, they are treated as directed arcs, and each arc is checked for a reverse arc.
  */
 const MIN_DUPLICATE_FRACTION = 0.01;
 
@@ -66,7 +66,10 @@ export function buildUndirected(
   return { graph, edges: listed, details };
 }
 
-/** Marks each entry of `graph.neighbors` that the file lists. An arc marks one entry, and an undirected edge marks two. */
+/**
+ * Marks the entries of `graph.neighbors` that occur in the file. A directed arc marks one entry, and an undirected edge
+ * marks the entries for both directions.
+ */
 function markArcs(graph: Graph, { sources, targets }: ListedEdges, isArc: Uint8Array) {
   const isListed = new Uint8Array(graph.neighbors.length);
   let repeats = 0;

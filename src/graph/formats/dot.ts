@@ -14,9 +14,9 @@ const MAX_ITEMS = 1 << 21;
 const KEYWORD = /^(node|edge|graph|digraph|subgraph|strict)$/i;
 
 /**
- * Matches the constructs that the parser accepts only in some positions: comments, the gap between two attribute lists,
- * and the name of a subgraph used as an edge endpoint. It also matches quoted strings and HTML labels, so that their
- * contents are left unchanged.
+ * Matches the constructs that must be removed before parsing, because the parser rejects them in some valid positions:
+ * comments, the "] [" between two attribute lists, and the name of a subgraph used as an edge endpoint. The pattern
+ * also matches quoted strings and HTML labels, so that their contents can be kept unchanged.
  */
 const TO_SIMPLIFY =
   /("[^"\\]*(?:\\.?[^"\\]*)*"?|<(?:[^<>]|<[^<>]*>)*>)|\/\*.*?(?:\*\/|$)|(?:\/\/|#)[^\r\n]*|\]\s*\[|(-[->])\s*subgraph\b\s*(?:\w+\s*)?(?=\{)/gis;
@@ -99,7 +99,7 @@ export async function readDot(
         for (let step = 1; step < ends.length; step++) {
           for (const source of ends[step - 1]) {
             for (const target of ends[step]) {
-              // A strict graph has each edge once; a repeat only changes its attributes.
+              // A strict graph has no duplicate edges. Listing an edge again only updates its attributes.
               const pair = directed || source < target ? [source, target] : [target, source];
               const key = strict ? JSON.stringify(pair) : edges.size;
               const values = mergeAttributes(
@@ -117,7 +117,7 @@ export async function readDot(
   }
   walk(graph.children, new Map(), new Map());
   for (const { id, values } of nodes.values()) {
-    // Graphviz writes this default label, which stands for the id.
+    // Graphviz writes \N as the default label. It stands for the node's id.
     if (values.get('label') === '\\N') values.set('label', id);
   }
   return { format: collectListed(into, 'DOT', [...nodes.values()], edges.values()) };

@@ -32,9 +32,9 @@ function formatFieldPath(path: Path): string {
 }
 
 /**
- * Creates the error for a resource that does not match its schema. Unknown fields are reported first, each with the
- * most similar known field, followed by invalid fields. The first problem becomes the message, and the rest go in
- * `others`.
+ * Creates the error for a resource that does not match its schema. Unknown fields are reported first, and for each the
+ * message suggests the most similar known field. Invalid fields come next. The first problem becomes the error's
+ * message, and the remaining problems go in its `others` property.
  */
 export function fieldError(
   schema: z.ZodType,
@@ -66,7 +66,8 @@ function describeIssue(
   const path: PropertyKey[] = [];
   let found = value;
   for (const key of issue.path) {
-    // The schema accepts a single value in place of a list, so skip the list index.
+    // The schema wraps a single value in a list. The input then has no list at this point, so skip the list index in
+    // the path.
     if (typeof key === 'number' && !Array.isArray(found)) continue;
     path.push(key);
     found = (found as Record<PropertyKey, unknown>)?.[key];

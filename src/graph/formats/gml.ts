@@ -49,7 +49,7 @@ export async function readGml(
     return text;
   };
   const listed = items('node');
-  // igraph writes names instead of labels.
+  // igraph writes a node's label under the key "name" instead of "label".
   const label = listed.some(({ values }) => getString(values, 'label') !== undefined)
     ? 'label'
     : 'name';

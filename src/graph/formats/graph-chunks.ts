@@ -15,7 +15,10 @@ import { encodingFromBom, isZip, peek } from './text.ts';
 import { readGexf } from './xml/gexf.ts';
 import { readGraphml } from './xml/graphml.ts';
 
-/** The non-tabular formats, each with its reader and a pattern for how its files begin after any comments. */
+/**
+ * The non-tabular formats. Each has a reader, and a pattern that matches the start of a file in that format, after any
+ * leading comments.
+ */
 const FORMATS: Partial<Record<InputFormat, readonly [Reader, RegExp]>> = {
   graphml: [readGraphml, /^<([\w.-]+:)?graphml[\s>]/],
   gexf: [readGexf, /^<([\w.-]+:)?gexf[\s>]/],
@@ -30,8 +33,8 @@ const FORMATS: Partial<Record<InputFormat, readonly [Reader, RegExp]>> = {
 };
 
 /**
- * Kinds of files that users may mistake for a graph file. Reading them as a list could succeed, but would produce a
- * wrong graph.
+ * Kinds of files that users may mistake for a graph file, each with a pattern and an error text. Reading such a file as
+ * an edge list could succeed, but would produce a wrong graph.
  */
 const OTHER_FILES: readonly (readonly [RegExp, string])[] = [
   [/^(BZh\d1AY|.7zXZ|7z..'|Rar!|\(.\/.)|^.{257}ustar/s, 'an archive: unpack it first'],
@@ -56,8 +59,8 @@ const OTHER_FILES: readonly (readonly [RegExp, string])[] = [
 ];
 
 /**
- * Matches leading comments and declarations in any format. The pattern uses `-{2}` because the playground's script must
- * not contain the opening delimiter of an XML comment.
+ * Matches leading comments and declarations in any format. The pattern spells two hyphens as `-{2}`, because this code
+ * is bundled into the web playground's script, which must not contain the opening delimiter of an XML comment.
  */
 const PROLOG = /^(?:\s|(?:[#%]|\/\/)[^\r\n]*|\/\*.*?\*\/|<!-{2}.*?-->|<[?!][^>]*>)*/s;
 const START_BYTES = 1 << 16;
@@ -107,7 +110,10 @@ async function read(chunks: AsyncGenerator<Uint8Array>, into: Collector): Promis
   return readList(stream, into, named);
 }
 
-/** Reads the first sheet of a workbook. Errors mention the first sheet, because the graph may be on a different sheet. */
+/**
+ * Reads the first sheet of a workbook. Error messages say that the first sheet was read, because the user's graph may
+ * be on a different sheet.
+ */
 async function readSheet(csv: Uint8Array, into: Collector): Promise<FileMetadata> {
   async function* chunks(): AsyncGenerator<Uint8Array> {
     yield csv;
@@ -131,8 +137,8 @@ function detectFormat(start: string, named: InputFormat | undefined): InputForma
   const formats = Object.keys(FORMATS) as InputFormat[];
   const found = formats.find((format) => texts.some((text) => FORMATS[format]![1].test(text)));
   if (found !== undefined || named === undefined || FORMATS[named] === undefined) return found;
-  // Fall back to the format that the extension implies, since its reader gives the best error, unless the content is
-  // clearly in a different format.
+  // No pattern matched. Fall back to the format that the extension implies, since that format's reader gives the most
+  // helpful error. Skip this fallback if the content is clearly in a different format.
   const isWebPage = /^\s*<(!doctype html|html)\b/i.test(start);
   return /[<{[*]/.test(start) && !isWebPage && named !== 'mtx' ? named : undefined;
 }

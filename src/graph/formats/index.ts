@@ -3,11 +3,13 @@
  * the format. Each reader passes nodes and edges to collector.ts, which handles direction, weights and attributes for
  * all formats.
  *
- * tables/ splits every kind of table into rows and cells, inferring the layout from a sample. lists/ reads graphs from
- * those rows, and numbered/ reads the formats that declare their size up front. Formats that list nodes and edges
- * separately share listed-graph.ts. resource/ reads Graph resources.
+ * - tables/ splits every kind of table into rows and cells, inferring the layout from the first lines.
+ * - lists/ builds graphs from those rows.
+ * - numbered/ reads the formats that begin with their node and edge counts.
+ * - listed-graph.ts is shared by the formats that list nodes and edges separately.
+ * - resource/ reads Graph resources.
  *
- * The readers are not exported here, so that they load only when a command needs to read such a file.
+ * The readers are not exported here, so that they are loaded only when a command reads a graph file.
  */
 
 export { fieldError, type Locate, locateField } from './field-error.ts';

@@ -66,9 +66,10 @@ export function withLabels(
 const special = /^0\d|^\d+\.0*$|^[\d.]+e\+\d+$|[^\x20-\x7e]|[,;|A-Z]|\.$/;
 
 /**
- * Returns a warning about the first two labels that look alike but are different nodes, such as "2" and "2.0" or "Ann"
- * and "ann", or about the first label that is a list of other labels, such as "ann, bob". Returns an empty list if
- * there is nothing to warn about.
+ * Returns at most one warning about suspicious labels, for the first of these problems that is found:
+ *
+ * - Two labels look alike but name different nodes, such as "2" and "2.0", or "Ann" and "ann".
+ * - A label looks like a list of other labels, such as "ann, bob".
  */
 export function checkSimilarLabels(file: string, labels: readonly string[] | null): string[] {
   const candidates = labels?.filter((label) => special.test(label)) ?? [];
@@ -77,7 +78,7 @@ export function checkSimilarLabels(file: string, labels: readonly string[] | nul
   const seen = new Map<string, string>();
   for (const label of candidates) {
     const parts = label.split(/[,;|]/).map((part) => part.trim());
-    // A no-break space is not a cell separator, so two labels separated by one are read as a single label.
+    // A no-break space looks like a space but does not separate cells, so it can join two labels into a single label.
     const isJoined =
       label.includes('\u00a0') &&
       label.split('\u00a0').some((part) => part && all.has(part) && part !== label.trim());
@@ -101,8 +102,8 @@ export function checkSimilarLabels(file: string, labels: readonly string[] | nul
 }
 
 /**
- * Removes differences that are easy to overlook: case, character width, surrounding whitespace, a trailing period, and
- * extra zeros around a number.
+ * Normalizes a label by removing differences that are easy to overlook: letter case, Unicode variants such as
+ * full-width characters, surrounding whitespace, a trailing period, and a number's leading or trailing zeros.
  */
 function simplify(label: string): string {
   const text = label

@@ -43,7 +43,7 @@ const UNIT_MENTIONS = [
   /(?<=(^|\s|[Ll]atency|[Dd]elay|RTT|rtt)[([])\p{L}+(?=[)\],])/gu,
   /(?<!\d ?)\b(ms|[Mm]illiseconds|[Mm]icroseconds)\b/gu,
 ];
-/** Matches clauses about times other than latencies. */
+/** Matches clauses about other time values, such as timestamps or timeouts, whose units do not apply to the latencies. */
 const OTHER_TIME = /time ?stamp|epoch|interval|timeout|duration/i;
 
 /** Returns the distinct latency units mentioned in prose: "in seconds" or "(ms)", but not "every 10 seconds". */
@@ -61,7 +61,10 @@ const ROUND_TRIP = /\b(s|min|max|avg|mean)?rtts?\b|\bround ?trip|\bping(s|ed)?\b
 const ONE_WAY =
   /\b(one|1) ?way|\bowd\b|\bhal(f|ved|ves) (of )?(\w+ ){0,2}(rtt|round ?trip|ping)|\brtt ?\/ ?2\b/;
 
-/** Returns the kinds of latency that a text mentions, in order of first mention: true for round trip, false for one way. */
+/**
+ * Returns the kinds of latency that a text mentions, in order of first mention. In the result, true stands for
+ * round-trip time and false for one-way latency.
+ */
 export function roundTripMentions(text: string): boolean[] {
   const mentions = new RegExp(`(?<oneWay>${ONE_WAY.source})|${ROUND_TRIP.source}`, 'g');
   const found = separateWords(text).matchAll(mentions);
@@ -81,8 +84,10 @@ export function isOtherMeasure(name: string): boolean {
 }
 
 /**
- * Returns the names that most likely hold the typical latency: plain latencies plus means, or plus medians if there are
- * no means. If there are none of these, returns extremes such as the minimum or p99. More than one result means that
+ * Returns the column or attribute names that most likely hold the typical latency. These are the latency names without
+ * a statistic, such as "rtt", together with the names of means. Names of medians are used if there are no means.
+ *
+ * If no such name exists, returns the names of extremes, such as the minimum or p99. More than one result means that
  * the choice is ambiguous.
  */
 export function findLatencyNames(names: readonly string[]): string[] {

@@ -33,7 +33,7 @@ const IDS = /^(id|key|suid|channel_id)$/i;
 /**
  * Passes nodes and edges to a collector. Nodes are named by their labels if these are unique, otherwise by their ids.
  *
- * @returns the format, with the reason if labels were not used
+ * @returns the name of the format. If the nodes have labels that could not be used, the reason is appended.
  * @throws GossipError `input` if two nodes have the same id, or an edge ends at a node that is not listed
  */
 export function collectListed(
@@ -76,7 +76,10 @@ export function collectListed(
   return `${format}, nodes named by id because ${labels.has(undefined) ? 'some have no label' : 'labels repeat'}`;
 }
 
-/** Sets the value of an attribute. An attribute that is set more than once, as in a dynamic graph, becomes null. */
+/**
+ * Sets the value of an attribute. If the attribute is set more than once, as happens in graphs that change over time,
+ * its value becomes null.
+ */
 export function addValue(values: Map<string, unknown>, name: string, value: unknown): void {
   values.set(name, values.has(name) ? null : value);
 }

@@ -52,8 +52,8 @@ export function formatFromExtension(file: string): InputFormat | undefined {
 }
 
 /**
- * Checks whether a file in a folder counts as a graph. Adding extensions here would change which graphs existing
- * folders contain, and therefore the ids of simulations.
+ * Checks whether a file in a folder counts as a graph. Adding extensions here would change which graphs are found in
+ * existing folders, and would therefore change the ids of the simulations that use those folders.
  */
 export function isGraphFile(path: string): boolean {
   return /\.(txt|edges|edgelist|el|[ct]sv|adj|adjlist|gexf|graphml|gml|net|mtx|json)(\.gz)?$/i.test(
@@ -69,7 +69,10 @@ export function nameFromFile(file: string): string {
   return nameWithout(/\.[^.]*$/, file);
 }
 
-/** Like `nameFromFile`, but for graph files. KONECT names its files out.NAME, which yields NAME. */
+/**
+ * Like `nameFromFile`, but for graph files. For a file called out.NAME, as in the KONECT network collection, returns
+ * NAME.
+ */
 export function nameFromGraphFile(file: string): string {
   const isKonect =
     /(^|\/)out\.(?!(ya?ml|dat|xlsx|gz)\b)[^/]+$/i.test(file) &&

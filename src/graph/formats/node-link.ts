@@ -12,7 +12,7 @@ const MAX_BYTES = 256 << 20;
 /** Matches JSON that may contain numeric ids that `JSON.parse` would round. */
 const longId = /"(id|name|source|target|from|to)"\s*:\s*-?(\d{16}|\d+[.eE])|^\s*\[\s*\[/;
 
-/** The node and edge lists of a graph, and how to interpret them for the program that wrote the JSON. */
+/** The node and edge lists in a JSON file, and the field names and conventions of the program that wrote it. */
 interface Lists {
   readonly format: string;
   /** Absent if the nodes are defined only by the endpoints of the edges. */
@@ -32,9 +32,9 @@ interface Lists {
 }
 
 /**
- * Reads a graph in JSON as `parseNodeLink` does.
+ * Reads a graph from a JSON file, in any format that `parseNodeLink` accepts.
  *
- * @throws GossipError as parseNodeLink does, and if the file is a resource
+ * @throws GossipError in the same cases as `parseNodeLink`, and also if the file is a Kubernetes resource
  */
 export async function readJson(
   chunks: AsyncGenerator<Uint8Array>,
@@ -48,9 +48,13 @@ export async function readJson(
 }
 
 /**
- * Parses a graph in node-link JSON, such as {"nodes": [{"id": "ann"}, …], "links": [{"source": "ann", "target": "bob"},
- * …]}, in the JSON formats of Cytoscape, graphology, lnd or Core Lightning, or as a list of edges. Returns null if the
- * JSON has an `apiVersion`, which makes it a resource.
+ * Parses a graph in one of these JSON formats:
+ *
+ * - node-link JSON, such as {"nodes": [{"id": "ann"}, …], "links": [{"source": "ann", "target": "bob"}, …]}
+ * - the formats of Cytoscape, graphology, lnd and Core Lightning
+ * - a list of edges
+ *
+ * Returns null if the JSON has an `apiVersion`, which means that it is a Kubernetes resource.
  *
  * @throws GossipError with the field, for any other JSON
  */
@@ -85,7 +89,10 @@ function collectJson(text: string, into: Collector): FileMetadata | null {
   };
 }
 
-/** Parses JSON. Returns null for a YAML resource in a file with the extension .json. */
+/**
+ * Parses JSON. Returns null if the text is not valid JSON but contains "apiVersion", since it is then probably a
+ * Kubernetes resource in YAML.
+ */
 function parseJson(file: string, text: string): UnknownRecord | null {
   const parse = (json: string): UnknownRecord =>
     toRecord(JSON.parse(json, longId.test(json) ? (keepNumber as () => unknown) : undefined));
@@ -177,7 +184,8 @@ function findLists(json: UnknownRecord, file: string): Lists {
   if (has(all, 'data') && !has(all, 'source')) {
     const items = all.map((element) => toRecord(toRecord(element).data));
     const isEdge = (item: UnknownRecord) => item.source !== undefined && item.target !== undefined;
-    // If nodes have their own list, split by position, because a node may have an attribute named "source".
+    // If the file has a separate node list, its length shows which items are nodes. This is safer than `isEdge`,
+    // because a node may have an attribute named "source".
     const count = Array.isArray(elements.nodes) ? elements.nodes.length : undefined;
     return {
       format: 'JSON of Cytoscape',
@@ -286,8 +294,9 @@ function readNodes(
 const ENDS = ['source', 'target'] as const;
 
 /**
- * Reads the edges, which refer to nodes by id. If ids are strings, a number refers to a node by its position in the
- * list, as in d3 and networkx 1. Such a number is rejected if it is also the id of a different node.
+ * Reads the edges, which refer to nodes by id. If the node ids are strings, a numeric endpoint is instead an index into
+ * the node list, as in d3 and networkx 1. Such an index is rejected as ambiguous if it is also the id of a different
+ * node.
  */
 function* readEdges(
   lists: Lists,
@@ -319,7 +328,10 @@ function* readEdges(
   }
 }
 
-/** Returns an id as a string. networkx writes a tuple such as (0, 1), which names a node of a grid, as [0, 1]. */
+/**
+ * Returns an id as a string. networkx names the nodes of a grid with tuples and writes them as arrays, so [0, 1] is
+ * converted back to "(0, 1)".
+ */
 function readId(item: unknown, key: string, place: Place): string {
   const id = toRecord(item)[key];
   if (typeof id === 'string' || Number.isSafeInteger(id)) return String(id);

@@ -9,19 +9,20 @@ const NUMBER = /^\s*[-+]?(\d+\.?\d*|\.\d+)(e[-+]?\d+)?\s*$/i;
 /** Checks whether the value of an attribute is a finite number. */
 export function isNumeric(value: unknown): boolean {
   if (typeof value === 'number') return Number.isFinite(value);
-  // `String` throws for an object with a field "toString".
+  // Exclude objects first, because `String(value)` throws if a parsed object has a data field named "toString".
   return typeof value !== 'object' && NUMBER.test(String(value)) && Number.isFinite(Number(value));
 }
 
 /**
- * Returns the node attributes that are numeric for at least one node. Each maps to its values by node or, if a node has
- * no numeric value, to the label of the first such node.
+ * Returns the node attributes that are numeric for at least one node. If every node has a number, the attribute maps to
+ * an array of these numbers, indexed by node. Otherwise it maps to the label of the first node that has no number.
  */
 export function findNumericAttributes(graph: Graph, attributes: NodeAttributes): NumericAttributes {
   const found = new Map<string, Float64Array | string>();
   for (const [name, texts] of attributes) {
     if (!texts.values().some(isNumeric)) continue;
-    // Size the array by the number of values, so that an attribute of a few nodes does not take memory for all nodes.
+    // Allocate only as many entries as the attribute has values, so that an attribute that few nodes have uses little
+    // memory.
     const values = new Float64Array(Math.min(texts.size, graph.nodeCount));
     let node = 0;
     for (; node < graph.nodeCount; node++) {
@@ -97,7 +98,8 @@ function parseNodeAttributes(source: GraphSource, texts: Readonly<Record<string,
     const first = wrong === -1 ? values.length : wrong;
     const isWhole = first === graph.nodeCount && values.length === first;
     const missing = Math.min(first, graph.nodeCount - 1);
-    // Keep the raw strings, so that a subgraph in which every node has a number can still use the attribute.
+    // Some nodes have no number. Keep the raw strings anyway, so that the attribute can still be used on a subgraph
+    // that excludes those nodes.
     if (!isWhole && values.length === graph.nodeCount)
       attributes.set(name, new Map(values.map((value, node) => [labelOf(graph, node), value])));
     return [name, isWhole ? Float64Array.from(values, Number) : labelOf(graph, missing)] as const;

@@ -14,13 +14,16 @@ const NETWORK_SECTIONS = [
   'arcslist',
   'matrix',
 ];
-/** The sections of a project file (.paj) that have one value per vertex. Its other sections are skipped. */
+/**
+ * The sections of a Pajek project file (.paj) that have one value per vertex. The sections in `SKIPPED_SECTIONS` are
+ * ignored.
+ */
 const VERTEX_VALUE_SECTIONS = ['partition', 'vector'];
 const SKIPPED_SECTIONS = ['permutation', 'cluster', 'hierarchy'];
 
 /**
- * Reads a Pajek network (.net) or a project with one network (.paj), whose partitions and vectors become attributes.
- * Vertices are named by their labels if these are unique, otherwise by their numbers.
+ * Reads a Pajek network (.net), or a Pajek project (.paj) with one network. A project's *Partition and *Vector sections
+ * become node attributes. Vertices are named by their labels if these are unique, otherwise by their numbers.
  *
  * @throws GossipError with file and line
  */
@@ -137,8 +140,8 @@ function readSection(word: string, place: Place): string {
 }
 
 /**
- * Reads the number of vertices. A vertex does not need its own line, so the count is limited by the file size, to keep
- * a small file from allocating unbounded memory.
+ * Reads the number of vertices. A file can declare vertices without listing them, so a small file could use unbounded
+ * memory. To prevent that, the count is limited by the file size.
  */
 function readCount(word: string | undefined, bytes: number, place: Place): number {
   const count = Number(word);
@@ -156,13 +159,13 @@ function readVertex(word: string, count: number, place: Place): number {
 }
 
 /**
- * Matches a vertex's number, its quoted label, and drawing options. Further quotes are allowed only after the
- * coordinates.
+ * Matches a vertex line with a quoted label: the vertex number, the label, and optional coordinates and drawing
+ * options. Any other quoted strings must come after the coordinates.
  */
 const quotedVertex = /^[ \t]*\d+[ \t]+"([^"]*)"([ \t]+[-+.\d][^"]*("[^"]*"[^"]*)*|[ \t][^"]*)?$/;
 /**
- * Matches a vertex with an unquoted label. Only coordinates may follow the label, because another word could be part of
- * it.
+ * Matches a vertex line with an unquoted label. The label must be followed by coordinates or by the end of the line,
+ * because a word directly after it could be the rest of a label with spaces.
  */
 const plainVertex =
   /^[ \t]*\d+([ \t]+([^ \t"][^ \t]*)(([ \t]+[-+.\de]+){2,3}([ \t]+[a-z].*)?)?)?[ \t]*$/i;

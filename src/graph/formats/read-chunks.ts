@@ -50,8 +50,8 @@ async function* gunzipIfNeeded(
     const { first, stream } = await peek(chunks, 1);
     const [a, b] = joinBytes(first.map((chunk) => chunk.subarray(0, 2)));
     if (a !== 0x1f || b !== 0x8b) return yield* stream;
-    // The callback can be empty, because an error in the source also aborts iteration over the last stream of the
-    // pipeline.
+    // The error callback can be empty: an error in the source stream also reaches the gunzip stream, so this `yield*`
+    // throws it.
     yield* pipeline(Readable.from(stream), createGunzip({ chunkSize: chunkBytes }), () => {});
   } finally {
     await chunks.return(undefined);

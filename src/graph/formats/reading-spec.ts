@@ -10,7 +10,7 @@ const MAX_STRING_LENGTH = 1000;
 
 const cell = z.union([z.int(), z.string().max(MAX_STRING_LENGTH)], 'it must be a name or a number');
 
-/** A list, which may also be written as a comma-separated string, as in a flag: 2,3. */
+/** The schema of a list. The list may also be written as a comma-separated string such as "2,3", as it is in a CLI flag. */
 const items = z
   .union(
     [z.int(), z.string().max(MAX_STRING_LENGTH), z.array(cell).max(MAX_ITEMS)],
@@ -126,8 +126,8 @@ export function isSwitch(field: string): boolean {
 }
 
 /**
- * Appends the equivalent field name for each `Reading` flag that a message mentions, for users who set fields instead
- * of flags.
+ * Appends a hint to a message that mentions CLI flags of `Reading`, such as "--skip-lines is the field skipLines". The
+ * hint is for users who set these options as fields instead of flags.
  */
 function withFieldNames(message: string): string {
   const words = new Set(message.match(/(?<![\w-])--[a-z-]+/g));

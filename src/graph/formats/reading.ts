@@ -28,8 +28,9 @@ export const SEPARATORS = { tab: '\t', semicolon: ';', comma: ',', pipe: '|', bl
 export interface Reading {
   readonly inputFormat?: InputFormat;
   /**
-   * The columns that contain nodes, by name or 1-based number. Two columns are the endpoints of an edge. With more, the
-   * first is connected to each of the others. If this option is set, lines may have any number of cells.
+   * The columns that contain nodes, by name or 1-based number. Two columns are the endpoints of an edge. With more
+   * columns, the node in the first is connected to the nodes in all the others. If this option is set, lines may have
+   * any number of cells.
    */
   readonly columns?: readonly (string | number)[];
   /** Whether the first line that is not a comment has the names of the columns. */
@@ -41,13 +42,19 @@ export interface Reading {
   /** Whether "#ann" begins a comment or is a label. "# ann" at the beginning of a line is always a comment. */
   readonly comments?: boolean;
   /**
-   * Unquoted cell values that stand for a missing node; `none` treats every value as a node. By default, values such as
-   * NA count as missing if the other labels are quoted or are integers.
+   * Unquoted cell values that stand for a missing node. The special value `none` means that every value is a node. By
+   * default, values such as NA count as missing if the other labels are quoted or are integers.
    */
   readonly missing?: readonly string[];
-  /** Which arcs become edges: `any` (default), or only those with a reverse (`mutual`). */
+  /**
+   * Which directed arcs become edges: all arcs (`any`, the default), or only arcs that are listed in both directions
+   * (`mutual`).
+   */
   readonly direction?: 'any' | 'mutual';
-  /** The column or attribute with the weights of edges; `count` is the number of times that an edge is listed. */
+  /**
+   * The column or attribute with the edge weights. The special value `count` weights each edge by the number of times
+   * it is listed.
+   */
   readonly weight?: string | number;
 }
 

@@ -86,8 +86,9 @@ export async function* textBlocks(
 }
 
 /**
- * Checks whether non-UTF-8 characters outnumber UTF-8 sequences by more than ten to one. Two Windows-1252 letters can
- * form a valid UTF-8 sequence by chance, but less often than that.
+ * Checks whether a text is mostly Windows-1252: its other non-ASCII bytes outnumber its valid UTF-8 sequences by more
+ * than ten to one. Two Windows-1252 letters can form a valid UTF-8 sequence by chance, but such accidents stay below
+ * that ratio.
  */
 function hasMoreLegacy(byByte: string): boolean {
   const parts = byByte.split(IN_UTF8);

@@ -15,8 +15,11 @@ export interface Connected extends GeneratorResult {
 }
 
 /**
- * Makes a graph connected. `edges` joins its connected components with new edges. `largest` keeps only the largest
- * component and renumbers its nodes, preserving their order. `none` returns the graph unchanged.
+ * Makes a graph connected, depending on `how`:
+ *
+ * - `edges` joins the connected components with new edges.
+ * - `largest` keeps only the largest component and renumbers its nodes, preserving their order.
+ * - `none` returns the graph unchanged.
  */
 export function connect(made: GeneratorResult, how: Connect, key: Key): Connected {
   const parts = how === 'none' ? null : components(made.graph);
@@ -26,9 +29,11 @@ export function connect(made: GeneratorResult, how: Connect, key: Key): Connecte
 
 /**
  * Repeatedly adds an edge between random nodes of two random components until only one component remains, as the
- * original Python implementation does. After each join, the nodes of the smaller component are ordered after those of
- * the larger one. Every component is thus a contiguous range of the final node list, and the start of each range can be
- * computed after all joins, so no component needs its own list.
+ * original Python implementation does.
+ *
+ * To avoid keeping a node list for each component, all nodes go in one list. Each join places the nodes of the smaller
+ * component after the nodes of the larger component, so every component is a contiguous range of that list. The start
+ * of each range is computed once all joins have been drawn.
  */
 function joinComponents(
   { graph, communities }: GeneratorResult,
@@ -38,7 +43,10 @@ function joinComponents(
   const parts = Uint32Array.from({ length: count }, (_, part) => part);
   const lengths = Uint32Array.from(sizes);
   const joins = count - 1;
-  /** For each join: the larger and the smaller component, and the position of the new edge's endpoint within each. */
+  /**
+   * For each join: the larger and the smaller component. `inLarge` and `inSmall` hold the positions of the new edge's
+   * endpoints within these two components.
+   */
   const larges = new Uint32Array(joins);
   const smalls = new Uint32Array(joins);
   const inLarge = new Uint32Array(joins);

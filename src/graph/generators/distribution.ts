@@ -23,14 +23,15 @@ export function valueAt({ first, cumulative }: Distribution, uniform: number): n
 }
 
 /**
- * Draws `count` integers by stratified sampling: one from each of `count` equally likely strata, in random order. Their
- * mean is closer to the distribution's mean than the mean of independent draws.
+ * Draws `count` integers by stratified sampling: one from each of `count` equally likely strata, in random order.
+ * Compared with independent draws, this keeps the sample mean closer to the mean of the distribution.
  */
 export function drawEvenly(distribution: Distribution, count: number, { k0, k1 }: Key) {
   const values = new Uint32Array(count);
   for (let i = 0; i < count; i++) {
     const value = valueAt(distribution, (i + unit(k0, k1, i, 0)) / count);
-    // Shuffles while drawing: each new value swaps places with a random earlier one, or stays.
+    // An inside-out Fisher-Yates shuffle: each new value goes to a random position, and the value that was there moves
+    // to the end.
     const place = integer(k0, k1, count + i, i + 1);
     values[i] = values[place];
     values[place] = value;
@@ -51,9 +52,11 @@ function powerLawWeights(min: number, max: number, exponent: number): Float64Arr
 }
 
 /**
- * Returns a power-law distribution of integers up to `max` with the given mean; k has a probability proportional to
- * k^-exponent. The mean determines the smallest integer, whose probability is reduced so that any mean can be matched
- * exactly. Returns null if the mean is above `max`, or is too low even with 1 as the smallest integer.
+ * Returns a power-law distribution of integers up to `max` with the given mean, in which k has a probability
+ * proportional to k^-exponent. The lower bound of the distribution is chosen to fit the mean. The probability of that
+ * lowest value is then reduced, so that the mean is matched exactly.
+ *
+ * Returns null if the mean is above `max`, or is too low even with a lower bound of 1.
  */
 export function powerLawOfMean(mean: number, max: number, exponent: number): Distribution | null {
   if (mean > max) return null;
@@ -108,7 +111,7 @@ export function distributionOfMean(
  * found by bisection, so that the distribution has the given mean.
  */
 function tilted(mean: number, max: number, step: (k: number) => number): Distribution {
-  // Beyond this, probabilities are negligible.
+  // Cut off the distribution at this value, because larger values have negligible probability.
   const last = Math.min(max, Math.ceil(40 * mean + 100));
   const logs = new Float64Array(last);
   for (let i = 1; i < last; i++) logs[i] = logs[i - 1] + step(i + 1);

@@ -12,10 +12,7 @@ export interface GeneratorResult {
   readonly communities?: Uint32Array;
 }
 
-/**
- * The size of a graph: the exact number of nodes, and the approximate number of edges or, if there is no estimate, an
- * upper bound.
- */
+/** The size of a graph. `nodes` is exact. `edges` is an estimate, or an upper bound if the family has no estimate. */
 export interface Size {
   readonly nodes: number;
   readonly edges: number;
@@ -24,14 +21,19 @@ export interface Size {
 }
 
 /**
- * A family of graphs. Each family has one file in `families` and one entry in `FAMILIES`. All random choices must come
- * from `src/base/random`, and depend only on the key and the position in the graph. Logarithms and powers must also
- * come from that module, because its functions give the same result on every JavaScript engine.
+ * A family of graphs. Each family has one file in `families` and one entry in `FAMILIES`.
+ *
+ * All random numbers must come from `src/base/random`. They may depend only on the key and on what they are drawn for,
+ * such as the index of a node. Logarithms and powers must also come from that module, because its functions give the
+ * same result on every JavaScript engine.
  */
 export interface Family<P extends z.ZodObject = z.ZodObject> {
   /** A one-line description that helps to choose a family. */
   readonly summary: string;
-  /** Each parameter has a description and bounds. `make` checks combinations of parameters. */
+  /**
+   * The schema of the parameters, with a description and bounds for each. Constraints that involve several parameters
+   * are checked in `make`.
+   */
   readonly parameters: P;
   /** Estimates the size of a graph before it is generated, so that callers can reject graphs that are too large. */
   sizeOf(parameters: z.output<P>): Size;
@@ -48,14 +50,17 @@ export interface Family<P extends z.ZodObject = z.ZodObject> {
   nameOf?(parameters: z.output<P>): string;
 }
 
-/** Infers the types of a family's parameters from their schema. */
+/**
+ * Returns its argument unchanged. It exists so that TypeScript infers the types of a family's parameters from their
+ * schema.
+ */
 export function createFamily<P extends z.ZodObject>(family: Family<P>): Family<P> {
   return family;
 }
 
 /**
- * Creates an empty edge list for a graph whose number of edges is random, with enough capacity for all but very
- * unlikely cases.
+ * Creates an empty edge list for a graph whose number of edges is random. The capacity is chosen so that the list is
+ * very unlikely to have to grow.
  *
  * @param expected the expected number of edges
  * @throws GossipError `input` if a graph cannot have this many edges

@@ -28,9 +28,9 @@ const MAKE = 1;
 const CONNECT = 2;
 
 /**
- * Generates the graph of a request.
+ * Generates the requested graph.
  *
- * @throws GossipError `input`, with the parameter as its field, if there is no such graph
+ * @throws GossipError `input` if no graph has these parameters. The error's `field` names the offending parameter.
  */
 export function generate({ family, parameters, seed, connect: how }: GraphRequest): Connected {
   const maker = getFamily(family);
@@ -75,7 +75,8 @@ export function getFamily(name: string): Family {
  * Validates a family's parameters and fills in defaults.
  *
  * @param place where the parameters come from, such as a file, for messages
- * @throws GossipError `input`, with the parameter as its field, if a parameter is unknown, missing or out of bounds
+ * @throws GossipError `input` if a parameter is unknown, missing or out of bounds. The error's `field` names that
+ * parameter.
  */
 export function checkParameters(
   family: Family,
@@ -116,8 +117,8 @@ export type GraphNaming = Pick<
 >;
 
 /**
- * Wraps a generated graph in a `GraphSource`. Its properties are the family's parameters, with the actual node and edge
- * counts.
+ * Wraps a generated graph in a `GraphSource`. The source's `properties` are the family's parameters, except that
+ * `nodeCount` and `numEdges` are replaced by the actual counts.
  */
 export function toGraphSource(
   { family, parameters: given, seed, connect, near }: GraphRequest & Pick<Origin, 'near'>,
@@ -125,8 +126,8 @@ export function toGraphSource(
   naming: GraphNaming,
 ): GraphSource {
   const parameters = byName(checkParameters(getFamily(family), given, family));
-  // In the graphs of the original Python implementation, these fields hold the actual counts, which may have changed
-  // when the graph was made connected.
+  // Like the original Python implementation, report the actual counts instead of the requested counts. They can differ
+  // because making the graph connected adds edges or removes nodes.
   const counted = { nodeCount: graph.nodeCount, numEdges: graph.edgeCount };
   const properties = Object.fromEntries(
     Object.entries({ ...parameters, ...counted }).filter(([name]) => name in parameters),
@@ -152,8 +153,8 @@ export function toGraphSource(
 
 /**
  * Regenerates the graph that an `Origin` describes. Returns null, without generating anything, if the result would have
- * a different node count than the given graph, because the origin in an untrusted file may be wrong and describe a huge
- * graph.
+ * a different node count than the given graph. This check is needed because the origin in an untrusted file may
+ * describe a huge graph.
  *
  * @throws GossipError `input` if a different generator version produced the graph, or if its parameters are invalid
  */

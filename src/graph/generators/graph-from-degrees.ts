@@ -6,13 +6,19 @@ import type { Size } from './family.ts';
 import { MAX_EDGES } from './parameters.ts';
 
 /**
- * Maximum number of attempts to match stubs (edge endpoints). Most graphs need one attempt. Tiny graphs, and degree
- * sequences that few graphs have, need more.
+ * Maximum number of attempts to match stubs (edge endpoints). Most graphs need one attempt. More are needed for tiny
+ * graphs, and for degree sequences that only a few simple graphs satisfy.
  */
 const MAX_TRIES = 100;
-/** Maximum total number of stubs matched in all attempts after the first. */
+/**
+ * Limits the work spent on retries: the maximum total number of stubs (edge endpoints) that are matched after the first
+ * attempt.
+ */
 const MAX_STUBS = 1e6;
-/** Random switches per stub, to randomize a graph that was built deterministically because stub matching failed. */
+/**
+ * If random stub matching fails, the graph is built deterministically and then randomized with this many edge switches
+ * per stub.
+ */
 const SWITCHES = 10;
 
 /** Estimates the size of a graph whose degrees add up to `ends`. */
@@ -22,16 +28,19 @@ export function estimateSizeFromDegrees(nodes: number, ends: number): Size {
 }
 
 /**
- * Creates a random simple graph in which node i has degrees[i] neighbors. Stubs (edge endpoints) are matched at random,
- * then each self-loop and duplicate edge is switched with a random edge (B. D. McKay, N. C. Wormald: Uniform generation
- * of random regular graphs of moderate degree, J. Algorithms 11, 1990; here without the rejections that make it exactly
- * uniform). If the average degree exceeds half the node count, the result is the complement of a sparser graph. If
- * matching fails, a graph is built deterministically and then randomized by edge switches. Needs about 8 bytes per stub
- * while running, of which 4 remain in the result.
+ * Creates a random simple graph in which node i has degrees[i] neighbors. Stubs (edge endpoints) are matched at random.
+ * Each self-loop and duplicate edge is then removed by swapping endpoints with a random edge, which is called a switch.
+ * This follows B. D. McKay, N. C. Wormald (Uniform generation of random regular graphs of moderate degree, J.
+ * Algorithms 11, 1990), but omits the rejection steps that make the distribution exactly uniform.
+ *
+ * If the average degree exceeds half the node count, the sparser complement graph is generated and then inverted. If
+ * matching fails, a graph is built deterministically and then randomized by switches. Needs about 8 bytes per stub
+ * while running, and the result takes 4 bytes per stub.
  *
  * @param draw returns numbers in [0, 1)
- * @param switches random switches per stub after the matching. If a few degrees are much higher than the others, the
- * matching produces many duplicate edges, and without further switches graphs with triangles would be too frequent
+ * @param switches the number of extra random switches per stub after the matching. They are needed if a few degrees are
+ * much higher than the others. The matching then produces many duplicate edges, and repairing these biases the result
+ * toward triangles.
  * @throws GossipError `input` if there are too many edges, or no graph has these degrees
  */
 export function graphFromDegrees(degrees: Uint32Array, draw: () => number, switches = 0): Graph {
@@ -76,7 +85,8 @@ function matchStubs(offsets: Uint32Array, draw: () => number): Uint32Array {
     rows[filled[ends[i]]++] = ends[i + 1];
     rows[filled[ends[i + 1]]++] = ends[i];
   }
-  // Rows are symmetric, so writing each node into its neighbors' rows in ascending order sorts them.
+  // Sort the neighbor lists without comparisons: visit the nodes in ascending order, and append each node to the lists
+  // of its neighbors. This works because every edge is stored in both directions.
   filled.set(offsets);
   for (let node = 0; node + 1 < offsets.length; node++) {
     for (let i = offsets[node]; i < offsets[node + 1]; i++) ends[filled[rows[i]]++] = node;
@@ -107,13 +117,13 @@ function shuffledStubs(offsets: Uint32Array, draw: () => number): Uint32Array {
 export function realizeDegrees(offsets: Uint32Array): Uint32Array | null {
   const nodeCount = offsets.length - 1;
   const missing = Uint32Array.from({ length: nodeCount }, (_, i) => offsets[i + 1] - offsets[i]);
-  // Nodes in descending order of remaining degree. The order stays sorted, because among nodes with equal remaining
-  // degree the last ones are connected.
+  // Nodes in descending order of remaining degree. When only some of the nodes with the same remaining degree are
+  // connected, they are taken from the end of their group, so the array stays sorted.
   const order = Uint32Array.from(missing.keys()).sort((a, b) => missing[b] - missing[a]);
   const filled = offsets.slice();
   const neighbors = new Uint32Array(offsets[nodeCount]);
-  // behind[count] is the number of nodes with a remaining degree of at least `count`, which is also the position in
-  // `order` after the last such node.
+  // behind[count] is the number of nodes with a remaining degree of at least `count`. Since `order` is sorted, this is
+  // also the index in `order` just past the last such node.
   const behind = new Uint32Array(nodeCount + 1);
   for (const count of missing) behind[Math.min(count, nodeCount)]++;
   for (let count = nodeCount; count > 0; count--) behind[count - 1] += behind[count];
@@ -139,14 +149,14 @@ export function realizeDegrees(offsets: Uint32Array): Uint32Array | null {
   return neighbors;
 }
 
-/** Maximum number of random edges to try for each edge that must be replaced. */
+/** Maximum number of random edges to try as the switch partner of one self-loop or duplicate edge. */
 const MAX_SWITCH_TRIES = 1000;
 
 /** Rewires edges while preserving every node's degree. */
 interface Switcher {
   /**
-   * Makes the graph simple by switching each self-loop and duplicate edge. Returns false if no suitable edge to switch
-   * with was found.
+   * Removes each self-loop and duplicate edge by swapping its endpoints with a random edge. Returns false if no
+   * suitable edge was found for one of these swaps.
    */
   switchDoubles(): boolean;
   /**

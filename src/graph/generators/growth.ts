@@ -39,8 +39,8 @@ interface GrowingNeighbors {
 }
 
 /**
- * The layout of a node's record: its mark, its degree, the start of its neighbor row, and inline space for that row
- * while the row is short.
+ * The layout of a node's record of `SIZE` integers. It holds the node's mark (at offset 0), its degree, and the index
+ * at which its neighbor list starts. The rest of the record holds the neighbor list itself, as long as it fits.
  */
 const SIZE = 16;
 const DEGREE = 1;
@@ -50,7 +50,8 @@ const SHORT = SIZE - ROW;
 
 /**
  * Creates the neighbor lists of a growing graph. Memory access dominates the running time, so all data of a low-degree
- * node fits in 64 bytes. A full row is moved to the end of the array, with about twice the capacity.
+ * node is kept together in 64 bytes. When a node's list is full, it is moved to the end of the shared array and given
+ * about twice the capacity.
  *
  * @param expected approximate number of edges
  */

@@ -56,7 +56,8 @@ export function graphFromRows(parts: readonly NeighborRows[]): Graph {
     for (const { lengths } of parts) offsets[node + 1] += lengths[node];
   }
   const neighbors = new Uint32Array(offsets[nodeCount]);
-  // Each node is written into its neighbors' rows in ascending order, which sorts the rows.
+  // Sort the rows without comparisons: visit the nodes in ascending order, and append each node to the rows of its
+  // neighbors.
   const next = offsets.slice(0, nodeCount);
   for (let node = 0; node < nodeCount; node++) {
     for (const part of parts) {
@@ -76,18 +77,20 @@ function removeFrom({ offsets, lengths, neighbors }: NeighborRows, node: number,
 }
 
 /**
- * The maximum number of attempts to place one invalid edge, and to place all invalid edges, given the number of stubs.
- * In a dense graph, an edge may need many switches to find an unconnected pair of nodes, and there may be none. Large
- * graphs are sparse, so a few attempts per edge are enough.
+ * Limits on the attempts to repair invalid edges, given the number of stubs (edge endpoints). `triesForOne` applies to
+ * a single edge, and `triesForAll` to all edges together. In a dense graph, an edge may need many attempts to find an
+ * unconnected pair of nodes, and there may be none. Large graphs are sparse, so a few attempts per edge are enough.
  */
 const triesForOne = (slots: number) => 4 * slots + 100;
 const triesForAll = (slots: number) => 5 * slots + Math.min(100 * slots, 1e7) + 1000;
 
 /**
- * Connects the nodes first..end-1 at random until their rows are full. Stubs (edge endpoints) are paired, then each
- * invalid edge is switched with random edges (as in B. D. McKay, N. C. Wormald: Uniform generation of random regular
- * graphs of moderate degree, J. Algorithms 11, 1990; here without the rejections that make it exactly uniform). Edges
- * that cannot be placed are left out, so some rows may not be filled.
+ * Connects the nodes first..end-1 at random until their rows are full. Stubs (edge endpoints) are paired at random, and
+ * each invalid edge is then repaired by swapping endpoints with random edges. Edges that cannot be placed are left out,
+ * so some rows may not be filled.
+ *
+ * This follows B. D. McKay, N. C. Wormald (Uniform generation of random regular graphs of moderate degree, J.
+ * Algorithms 11, 1990), but omits the rejection steps that make the distribution exactly uniform.
  *
  * @param rows the rows to fill; the rows of these nodes must be empty
  * @param apart a group for each node; nodes in the same group are never connected. Null allows all edges
@@ -163,9 +166,11 @@ function surplusEdges(
 }
 
 /**
- * Repairs the invalid edge (u, v) by switching it and a random edge (x, y) into (u, x) and (v, y), until both new edges
- * are valid. If only one is valid, it is kept, and the search continues with the other as (u, v). Returns the number of
- * attempts, or `maxTries` + 1 if the edge was left out.
+ * Repairs the invalid edge (u, v). Each attempt draws a random edge (x, y), and tries to replace the two edges with (u,
+ * x) and (v, y). If both new edges are valid, the repair is done. If only one is valid, it is kept, and the invalid
+ * edge becomes the new (u, v).
+ *
+ * @returns the number of attempts, or `maxTries` + 1 if the repair failed and the edge was dropped
  */
 function repairEdge(
   rows: NeighborRows,

@@ -30,7 +30,7 @@ export const MAX_TEXT_LENGTH = 10_000;
 /**
  * Creates a text parameter.
  *
- * @param example a valid value for messages
+ * @param example a valid value, shown as an example in error messages
  */
 export function text(example: string, description: string) {
   return z

@@ -33,7 +33,7 @@ export function powerLawDegrees(
     throw inputError(
       `maximumDegree is ${maximumDegree}, but must be below nodeCount (${nodeCount})`,
     );
-  // The edges of the highest-degree node alone already give this average degree.
+  // The lowest possible average degree: the edges of the highest-degree node alone contribute this much.
   const minAverage = (2 * maximumDegree) / nodeCount;
   if (averageDegree < minAverage || averageDegree > maximumDegree) {
     throw inputError(
@@ -41,8 +41,8 @@ export function powerLawDegrees(
     );
   }
   const power = 1 / (exponent - 1);
-  // Degrees are maximumDegree * (1 + steepness x)^-power, where x grows from 0 to 1 over the nodes. Their mean is the
-  // area under the curve plus half a step.
+  // Degrees are maximumDegree * (1 + steepness * x)^-power, where x grows from 0 to 1 over the nodes. Their mean is
+  // approximated by the integral of this curve, plus a correction for sampling it at the left end of each step.
   const mean = (steepness: number) => {
     const end = 1 + steepness;
     const area = power === 1 ? log(end) : (pow(end, 1 - power) - 1) / (1 - power);

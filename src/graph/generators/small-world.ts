@@ -6,8 +6,8 @@ import type { Size } from './family.ts';
 import { integer, MAX_EDGES } from './parameters.ts';
 
 /**
- * Maximum number of draws for the other endpoint of a shortcut. A node that is connected to almost all other nodes may
- * exhaust them, and then keeps its original edge.
+ * Maximum number of random draws to find the other endpoint of a shortcut. If a node is already connected to almost all
+ * other nodes, every draw may fail. The node then gets no shortcut and keeps its original edge.
  */
 const MAX_DRAWS = 1000;
 
@@ -34,10 +34,10 @@ export function smallWorldSize(
 
 /**
  * Creates a ring in which each node is connected to its nearest nodes. Then, for each edge, adds a shortcut with the
- * given probability, from the edge's first node to a random node that is not yet its neighbor.
+ * given probability. The shortcut leads from the edge's first node to a random node that is not yet its neighbor.
  *
  * @param isRewired whether the shortcut replaces the edge; otherwise both are kept
- * @throws GossipError `input` if each node would have more than about half of the nodes as neighbors
+ * @throws GossipError `input` if `neighbors` is more than about half of `nodeCount`
  */
 export function smallWorld(
   parameters: { nodeCount: number; neighbors: number; probability: number },

@@ -13,7 +13,10 @@ const ANY: Readonly<Record<ParameterType, z.ZodType>> = {
   text: z.string().max(MAX_TEXT_LENGTH),
 };
 
-/** The parameters of all families. If a name has different meanings, its description lists all of them. */
+/**
+ * The parameters of all families, merged by name. If families use the same name with different meanings, the
+ * description lists every meaning.
+ */
 const parameters: Record<string, z.ZodType> = {};
 const types: Record<string, ParameterType> = {};
 for (const family of names) {

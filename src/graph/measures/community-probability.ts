@@ -2,10 +2,11 @@ import type { Graph } from '../graph.ts';
 import { roundTo } from './round.ts';
 
 /**
- * Computes P_j(c(i)), the share of j's neighbors that are in i's community, for every edge from i to a neighbor j. The
- * result is parallel to `graph.neighbors`. Shares are rounded to `decimals` places, or not at all if `decimals` is
- * null. No share is 0, because i itself is such a neighbor. A share that would round to 0 is left unrounded, because
- * strategies divide by it.
+ * For every edge from a node i to a neighbor j, computes P_j(c(i)): the share of j's neighbors that are in i's
+ * community. The result is parallel to `graph.neighbors`.
+ *
+ * No share is 0, because i itself is a neighbor of j. Shares are rounded to `decimals` places, unless `decimals` is
+ * null. A share that would round to 0 is left unrounded, because strategies divide by it.
  */
 export function communityProbabilities(
   graph: Graph,
@@ -19,7 +20,8 @@ export function communityProbabilities(
   }
   const inCommunity = new Uint32Array(communityCount);
   const result = new Float64Array(neighbors.length);
-  // Rows are sorted, so visiting j in ascending order fills each neighbor's row from the start.
+  // The next index to write for each node i. Neighbor lists are sorted and j ascends, so each node's entries are
+  // written in order.
   const next = offsets.slice(0, nodeCount);
   for (let j = 0; j < nodeCount; j++) {
     const start = offsets[j];

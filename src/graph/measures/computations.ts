@@ -16,13 +16,13 @@ import { clustering, countTriangles } from './triangles.ts';
 export interface GraphMeasureOptions extends SumOptions {
   /** Seed for the Louvain partition and for samples. A run with this seed uses the same partition. */
   readonly seed: number;
-  /** Compute slow measures exactly, too. */
+  /** Whether to compute all measures exactly, even those that are slow on this graph. */
   readonly exact?: boolean;
   /** Estimate distances and betweenness from a sample of this many nodes (at least 2), even on a small graph. */
   readonly sample?: number;
   /**
-   * The graph's content hash as words (see `wordsOfHash`), if known. Required if the graph was stripped of its labels,
-   * which are part of the hash.
+   * The graph's content hash as 32-bit words (see `wordsOfHash`), if already known. It must be given if the graph's
+   * labels have been removed, because the hash depends on them and could not be recomputed.
    */
   readonly words?: readonly number[];
   /** The community of each node in the Louvain partition, if known. */
@@ -32,13 +32,14 @@ export interface GraphMeasureOptions extends SumOptions {
 /**
  * The maximum work for exact results, measured as nodes * (nodes + 2 * edges). For example, 10,000 nodes with 20,000
  * edges reach this limit and take a few seconds. On larger graphs, distances and betweenness are estimated from a
- * sample of nodes sized to take about as long, within the two bounds below.
+ * sample of nodes. The sample size is chosen to take about the same time, but stays between `MIN_PIVOTS` and
+ * `MAX_PIVOTS`.
  */
 const EXACT_WORK = 5e8;
 const MIN_PIVOTS = 100;
 const MAX_PIVOTS = 1000;
 
-/** The intermediate results that measures read. Each is computed on first use, then reused. */
+/** The intermediate results that several measures share. Each is computed on first use, then reused. */
 export type Computations = ReturnType<typeof createComputations>;
 
 /** Prepares the computations for a graph. Nothing is computed until it is used. */
@@ -86,22 +87,25 @@ export function createComputations(graph: Graph, options: GraphMeasureOptions) {
     powerLaw: once(() => powerLaw(graph)),
     triangles,
     clustering: once(() => clustering(graph, triangles())),
-    /** `pathLengths`, `eccentricities`, `closeness` and `innerNodes` have one score per pivot. */
+    /**
+     * `pathLengths`, `eccentricities`, `closeness` and `innerNodes` have one score per pivot (sampled source node), not
+     * per node.
+     */
     pathLengths: once(() =>
       ifConnected(() => distances().sums.map((sum) => sum / Math.max(1, nodeCount - 1))),
     ),
     eccentricities: once(() => ifConnected(() => distances().eccentricities)),
     closeness: once(() => {
       const { sums, reached } = distances();
-      // The closeness within the node's connected component, times the share of nodes in that component (Wasserman,
-      // Faust: Social network analysis, 1994).
+      // The closeness within the node's connected component, multiplied by the share of the other nodes that are in
+      // that component (Wasserman, Faust: Social network analysis, 1994).
       return sums.map((sum, i) =>
         sum === 0 ? 0 : reached[i] ** 2 / sum / Math.max(1, nodeCount - 1),
       );
     }),
     /**
-     * A shortest path with k edges has k - 1 inner nodes, so the distances alone give the sum of all nodes'
-     * betweenness.
+     * Per pivot: a score whose mean equals the mean betweenness. It needs only distances, because a shortest path with
+     * k edges passes through k - 1 other nodes, and so adds k - 1 to the total betweenness.
      */
     innerNodes: once(() => {
       const { sums, reached } = distances();

@@ -63,7 +63,8 @@ export function coreNumbers(graph: Graph): Uint32Array {
       const neighbor = neighbors[j];
       const degree = degrees[neighbor];
       if (degree <= degrees[node]) continue;
-      // The neighbor swaps places with the first node of its degree, and so becomes the last node of the degree below.
+      // Decrement the neighbor's degree while keeping `order` sorted. Swap the neighbor to the front of its degree
+      // bucket, then move the bucket boundary past it.
       const place = starts[degree]++;
       const first = order[place];
       order[positions[neighbor]] = first;
@@ -77,9 +78,9 @@ export function coreNumbers(graph: Graph): Uint32Array {
 }
 
 /**
- * Returns the rich-club coefficients for k = 0, 1, …: the density among the nodes with more than k neighbors, for as
- * long as there are at least two such nodes (V. Colizza et al.: Detecting rich-club ordering in complex networks, 2006;
- * not normalized).
+ * Returns the rich-club coefficient for each k = 0, 1, …, without normalization. It is the edge density among the nodes
+ * that have more than k neighbors. The list ends when fewer than two such nodes remain (V. Colizza et al.: Detecting
+ * rich-club ordering in complex networks, 2006).
  */
 export function richClub(graph: Graph): Float64Array {
   const { nodeCount, edgeCount, offsets, neighbors } = graph;
@@ -87,8 +88,8 @@ export function richClub(graph: Graph): Float64Array {
   for (let node = 0; node < nodeCount; node++) largest = Math.max(largest, degreeOf(graph, node));
   const nodesOfDegree = new Uint32Array(largest + 1);
   /**
-   * The number of edges, indexed by the lower degree of their two endpoints. Both endpoints have more than k neighbors
-   * only if that degree is above k.
+   * Entry d counts the edges whose lower-degree endpoint has degree d. Such an edge belongs to the rich club for k only
+   * if d is above k.
    */
   const edgesOfDegree = new Uint32Array(largest + 1);
   for (let node = 0; node < nodeCount; node++) {

@@ -33,8 +33,8 @@ export function distancesFrom(graph: Graph, sources: Uint32Array): Distances {
 interface Reached {
   readonly order: Uint32Array;
   /**
-   * levels[d] is the number of nodes at most d edges away. The nodes at distance d occupy `order` from index levels[d -
-   * 1] up to, but excluding, levels[d].
+   * levels[d] is the number of nodes at most d edges away. The nodes at exactly distance d therefore start at index
+   * levels[d - 1] of `order`, and end just before index levels[d].
    */
   readonly levels: readonly number[];
 }
@@ -73,9 +73,10 @@ export interface DiameterBounds {
 }
 
 /**
- * Finds the diameter of a connected graph. Each search bounds the eccentricities of all nodes by the triangle
- * inequality, and the next search starts at the node with the highest upper bound or the lowest lower bound. Most
- * graphs need few searches (F. W. Takes, W. A. Kosters: Determining the diameter of small world networks, 2011).
+ * Finds the diameter of a connected graph, which is the largest eccentricity of any node. By the triangle inequality,
+ * each breadth-first search tightens a lower and an upper bound on every node's eccentricity. The next search starts at
+ * the node with the highest upper bound or the lowest lower bound. Most graphs need few searches (F. W. Takes, W. A.
+ * Kosters: Determining the diameter of small world networks, 2011).
  *
  * @param maxSearches maximum number of searches; each takes O(n + m)
  */
@@ -86,7 +87,8 @@ export function diameter(graph: Graph, maxSearches: number): DiameterBounds {
   const high = new Uint32Array(nodeCount).fill(nodeCount - 1);
   let bounds: DiameterBounds = { low: 0, high: nodeCount - 1 };
   for (let searches = 0; searches < maxSearches && bounds.low < bounds.high; searches++) {
-    // Alternates between the node that may be the most distant and the node that may be the most central.
+    // Start alternately from the node with the highest upper bound on its eccentricity and from the node with the
+    // lowest lower bound.
     const { order, levels } = search(searches % 2 === 0 ? farthest(low, high) : central(low, high));
     const eccentricity = levels.length - 1;
     for (let depth = 0, i = 0; depth < levels.length; depth++) {

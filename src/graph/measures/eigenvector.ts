@@ -2,20 +2,22 @@ import type { Graph } from '../graph.ts';
 import type { Scores } from './finding.ts';
 import { dot, lanczos, multiply, normalize } from './lanczos.ts';
 
-/** Maximum error of the scores, relative to their Euclidean norm, which is 1. */
+/** Maximum error of the score vector, which is normalized to a Euclidean norm of 1. */
 const TOLERANCE = 1e-6;
 /**
- * Maximum number of matrix entries to read during the search. Reading this many takes minutes, and happens on graphs
- * whose two largest eigenvalues almost coincide.
+ * Maximum number of matrix entries to read while searching for an eigenvalue. Reaching this limit takes minutes. It is
+ * reached on graphs whose two largest eigenvalues almost coincide.
  */
 const MAXIMUM_WORK = 2e10;
 
 /**
  * Computes eigenvector centrality (P. Bonacich, 1972): the eigenvector for the adjacency matrix's largest eigenvalue,
- * with nonnegative entries and Euclidean norm 1. The eigenvector is unique only if that eigenvalue is simple, so the
- * second largest eigenvalue is also approximated until the two can be distinguished. That check has a failure
- * probability of 1e-6 (J. Kuczynski, H. Wozniakowski: Estimating the largest eigenvalue by the power and Lanczos
- * algorithms with a random start, 1992).
+ * with nonnegative entries and Euclidean norm 1.
+ *
+ * The eigenvector is unique only if the largest eigenvalue is not repeated. To check this, the second largest
+ * eigenvalue is also approximated, until the two can be distinguished. That check has a failure probability of 1e-6 (J.
+ * Kuczynski, H. Wozniakowski: Estimating the largest eigenvalue by the power and Lanczos algorithms with a random
+ * start, 1992).
  */
 export function eigenvector(graph: Graph): Scores {
   const { nodeCount } = graph;
@@ -43,8 +45,8 @@ export function eigenvector(graph: Graph): Scores {
   const second = lanczos(graph, {
     start: pseudorandomVector(nodeCount),
     orthogonalTo: scores,
-    // Stop if the two eigenvalues coincide, or after enough steps that the search would have found any eigenvalue
-    // halfway between `found` and the leading eigenvalue.
+    // Stop if the two eigenvalues coincide. Otherwise, stop once enough steps have been taken to be confident that the
+    // second eigenvalue is below the midpoint of `found` and the leading eigenvalue.
     isEnough: (found, _, steps) =>
       value - found <= 1e-9 * value ||
       Math.sqrt((value - found) / (4 * value)) * (2 * steps - 1) >= confidence,
@@ -73,7 +75,8 @@ function notConverged(value: number): Scores {
 }
 
 /**
- * Corrects the sign and clears rounding errors, because the leading eigenvector of a nonnegative matrix is nonnegative.
+ * Negates the vector if its sum is negative, and sets entries at the level of rounding errors to 0. This is valid
+ * because the leading eigenvector of a nonnegative matrix is nonnegative.
  */
 function makePositive(vector: Float64Array): void {
   let sum = 0;
@@ -89,9 +92,9 @@ function makePositive(vector: Float64Array): void {
 }
 
 /**
- * Applies power iteration with A + I. This gives the entries of distant nodes the same relative accuracy as the other
- * entries, even if they are smaller than the other entries' rounding errors. Entries that are 0, in other connected
- * components, stay 0.
+ * Refines the eigenvector by power iteration with A + I, where A is the adjacency matrix. Peripheral nodes can have
+ * entries smaller than the rounding errors of the large entries, and this step gives them the same relative accuracy.
+ * Nodes in other connected components keep their entries of 0.
  */
 function polish(graph: Graph, vector: Float64Array): void {
   const product = new Float64Array(vector.length);

@@ -26,12 +26,15 @@ export function missing(reason: string | null): Finding {
 }
 
 /**
- * The nominal confidence level of the Student's t intervals for samples. It is above 95 %, so that the intervals still
- * hold in 95 % of cases if a few nodes differ greatly from the others.
+ * The nominal confidence level of the Student's t intervals for measures that are estimated from a sample of nodes. It
+ * is set above 95 % so that the actual coverage is still 95 % when a few nodes are outliers.
  */
 const LEVEL = 0.98;
 
-/** Computes the mean of scores. If there are fewer scores than `populationSize`, the population size, the result is an estimate. */
+/**
+ * Computes the mean of scores. If there are fewer scores than `populationSize`, they are treated as a sample, and the
+ * result is an estimate with an error bound.
+ */
 export function computeMeanFinding({ scores, reason }: Scores, populationSize: number): Finding {
   if (scores === null) return missing(reason);
   const value = mean(scores);
@@ -44,8 +47,8 @@ export function computeMeanFinding({ scores, reason }: Scores, populationSize: n
 }
 
 /**
- * Computes the sample standard deviation (divisor n - 1) of scores. If there are fewer scores than `populationSize`, the
- * population size, the result is an estimate.
+ * Computes the sample standard deviation (divisor n - 1) of scores. If there are fewer scores than `populationSize`,
+ * they are treated as a sample, and the result is an estimate with an error bound.
  */
 export function computeDeviationFinding(
   { scores, reason }: Scores,
@@ -55,8 +58,8 @@ export function computeDeviationFinding(
   const value = standardDeviation(scores);
   if (Number.isNaN(value)) return missing('a standard deviation needs at least two values');
   if (scores.length >= populationSize || value === 0) return exactly(value);
-  // The variance is the mean of the squared deviations, so its error is the error of a mean. That error is then
-  // propagated to the standard deviation.
+  // The variance is the mean of the squared deviations, so its error can be estimated like the error of any mean.
+  // Dividing by 2 * value converts that to an error of the standard deviation (the delta method).
   const center = mean(scores);
   const squares = scores.map((score) => (score - center) ** 2);
   const varianceError = standardDeviation(squares) * errorFactor(scores.length, populationSize);
@@ -64,8 +67,8 @@ export function computeDeviationFinding(
 }
 
 /**
- * Returns the error bound for the mean of `count` values drawn without replacement from a population of size `populationSize`, in
- * units of their standard deviation.
+ * Returns the factor that converts a sample's standard deviation to an error bound for its mean. The sample has `count`
+ * values, drawn without replacement from `populationSize` values.
  */
 function errorFactor(count: number, populationSize: number): number {
   const drawn = Math.sqrt((1 - count / populationSize) / count);

@@ -4,9 +4,11 @@ import type { Scores } from './finding.ts';
 
 /**
  * Computes HITS hub scores (J. Kleinberg: Authoritative sources in a hyperlinked environment, 1999), normalized to sum
- * to 1. On an undirected graph, hub and authority scores are the same: the leading eigenvector of A^2. This is also the
- * leading eigenvector of A, unless the connected component on which that vector is nonzero is bipartite. In that case A
- * has both λ and -λ as eigenvalues, so λ^2 is a double eigenvalue of A^2, and the scores are not unique.
+ * to 1. On an undirected graph with adjacency matrix A, hub and authority scores both equal the leading eigenvector of
+ * A^2, which is normally also the leading eigenvector of A.
+ *
+ * The exception is when A's leading eigenvector lies on a bipartite connected component. A then has both λ and -λ as
+ * eigenvalues, so λ^2 is a repeated eigenvalue of A^2, and the scores are not unique.
  *
  * @param leading the graph's eigenvector centrality, if already known
  */

@@ -3,8 +3,8 @@ import louvainModule from 'graphology-communities-louvain';
 import { inputError } from '../../base/errors/index.ts';
 import type { Graph } from '../graph.ts';
 
-// The type declarations of this CommonJS package claim a default export, but Node and bundlers return the module
-// itself.
+// The type declarations of this CommonJS package put the function in a `default` property, but Node and bundlers
+// provide the function directly.
 type Louvain = typeof louvainModule extends { default: infer Default }
   ? Default
   : typeof louvainModule;

@@ -79,7 +79,10 @@ function all(scores: ArrayLike<number>): NodeScores {
   return { scores, reason: null };
 }
 
-/** Returns per-pivot scores if every node is a pivot. Otherwise returns no scores, with a remark. */
+/**
+ * For measures that are computed only for the sampled source nodes (pivots). Returns the scores if the sample includes
+ * every node, and otherwise a remark without scores.
+ */
 function ifAllNodesArePivots(of: Computations, scores: () => NodeScores): NodeScores {
   if (of.pivots === of.graph.nodeCount) return scores();
   return {

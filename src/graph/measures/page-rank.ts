@@ -3,8 +3,8 @@ import { multiply } from './lanczos.ts';
 
 const DAMPING = 0.85;
 /**
- * The iteration stops when the sum of all changes falls below this value. Each step shrinks that sum by at least the
- * damping factor.
+ * The iteration stops when the absolute changes of all ranks in one step sum to less than this value. After each step,
+ * that sum is at most `DAMPING` times its previous value.
  */
 const TOLERANCE = 1e-13;
 

@@ -1,19 +1,20 @@
 import { log, pow } from '../../base/random/index.ts';
 import { degreeOf, type Graph } from '../graph.ts';
 
-/** A power law x^-exponent fitted to the degrees of at least `from`. */
+/** A power law x^-exponent, fitted to the degrees that are greater than or equal to `from`. */
 export interface PowerLawFit {
   readonly exponent: number;
   readonly from: number;
 }
 
 /**
- * Fits a continuous power law to the degrees. For each lower bound, computes the maximum-likelihood exponent, and then
- * returns the fit with the smallest Kolmogorov-Smirnov distance (A. Clauset, C. R. Shalizi, M. E. J. Newman: Power-law
- * distributions in empirical data, 2009). Returns null if all nonzero degrees are equal.
+ * Fits a continuous power law to the degrees. Tries each degree as the lower bound of the fit, and computes the
+ * maximum-likelihood exponent for it. Returns the fit with the smallest Kolmogorov-Smirnov distance (A. Clauset, C. R.
+ * Shalizi, M. E. J. Newman: Power-law distributions in empirical data, 2009). Returns null if all nonzero degrees are
+ * equal.
  *
  * The results match the Python package powerlaw up to version 1.5, which was used to measure the graphs of the original
- * Python implementation. Version 2.0 compares equal degrees one by one and gives different results.
+ * Python implementation. Version 2.0 gives different results, because it treats tied degrees as separate points.
  */
 export function powerLaw(graph: Graph): PowerLawFit | null {
   const counts = new Map<number, number>();

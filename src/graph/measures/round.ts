@@ -17,8 +17,8 @@ export function roundTo(value: number, decimals: number | null): number {
   if (Math.abs(scaled) < 1e9 && Math.abs(fraction - 0.5) > 1e-6) {
     return (fraction < 0.5 ? floor : floor + 1) / scale;
   }
-  // Exact ties are odd multiples of 2^-(decimals + 1). Among values this close to a tie, `scaled` is exact only for
-  // those.
+  // The value is close to halfway between two results. It is exactly halfway only if it is an odd multiple of
+  // 2^-(decimals + 1). In that case `scaled` is exact, so round to the even digit.
   if (Math.abs((value * 2 ** (decimals + 1)) % 2) === 1) {
     return (floor % 2 === 0 ? floor : floor + 1) / scale;
   }

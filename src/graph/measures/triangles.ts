@@ -35,7 +35,10 @@ export function clustering(graph: Graph, triangles: Float64Array): Float64Array 
   return triangles.map((count, node) => count / Math.max(1, pairsAt(graph, node)));
 }
 
-/** Computes three times the number of triangles divided by the number of two-edge paths; 0 if there are none. */
+/**
+ * Computes the transitivity: three times the number of triangles, divided by the number of two-edge paths. Returns 0 if
+ * there are no such paths.
+ */
 export function transitivity(graph: Graph, triangles = countTriangles(graph)): number {
   let closed = 0;
   let paths = 0;

@@ -37,8 +37,8 @@ export function attributeTexts(source: GraphSource, name: string): string[] | nu
 }
 
 /**
- * Describes a graph's node attributes, or only the numeric ones, for a message: "the graph g has the node attributes a,
- * b".
+ * Lists a graph's node attributes for a message, as in "the graph g has the node attributes a, b". With
+ * `isNumericOnly`, lists only the numeric attributes.
  */
 export function listAttributes(source: GraphSource, isNumericOnly: boolean): string {
   const { name, attributes, numericAttributes } = source;
@@ -56,8 +56,9 @@ const MAX_LISTED = 20;
 /**
  * Reads communities from a node attribute. Returns null if there is no such attribute.
  *
- * @param attribute defaults to the attribute whose name indicates communities (see `findCommunityAttribute`)
- * @throws GossipError `input` if the default is ambiguous, or if a node does not have exactly one community
+ * @param attribute defaults to the attribute whose name suggests communities (see `findCommunityAttribute`)
+ * @throws GossipError `input` if several attributes could be the default, or if a node does not have exactly one
+ * community
  */
 export function withCommunityAttribute(
   source: GraphSource,
@@ -95,10 +96,10 @@ export function mayBeCommunity(name: string): boolean {
 }
 
 /**
- * Finds the attribute or column that holds the communities: `community` if it exists, and otherwise the only candidate.
- * Returns undefined if there is no candidate.
+ * Finds the attribute or column that holds the communities. Returns `community` if that name exists, and otherwise the
+ * only name that `mayBeCommunity` accepts. Returns undefined if it accepts none.
  *
- * @throws GossipError `input` if there are several candidates
+ * @throws GossipError `input` if it accepts several names and none of them is `community`
  */
 export function findCommunityAttribute(
   names: Iterable<string>,
@@ -114,7 +115,10 @@ export function findCommunityAttribute(
   );
 }
 
-/** A community number has at most 7 digits, because nodes are counted in arrays indexed by that number. */
+/**
+ * A community number may have at most 7 digits, because it is used as an array index, and larger numbers would need
+ * huge arrays.
+ */
 const NUMBER = /^\d{1,7}$/;
 /** Maximum number of community names to list in a notice. */
 const MAX_NAMED = 5;
@@ -154,8 +158,8 @@ export function numberCommunities(texts: readonly string[]): NumberedCommunities
 }
 
 /**
- * Returns a note about the first two names that differ only in case, Unicode normalization, whitespace or a trailing
- * period.
+ * Returns a note for users if two community names differ only in case, Unicode normalization, whitespace or a trailing
+ * period. Only the first such pair is reported. Returns an empty string if there is none.
  */
 function describeSimilarNames(texts: Iterable<string>): string {
   const seen = new Map<string, string>();

@@ -15,8 +15,8 @@ export interface Quantity {
   /** Checks whether a column with this name may hold the quantity. */
   mayBe(name: string): boolean;
   /**
-   * Chooses the column that holds the quantity. Returns undefined if no name matches, and throws GossipError `input` if
-   * several do.
+   * Chooses the column that holds the quantity. Returns undefined if no column can be chosen by its name. May throw
+   * GossipError `input` if several names match.
    */
   choose(names: readonly string[], file: string): string | undefined;
 }
@@ -89,8 +89,8 @@ export function cellsFor(whole: Columns, source: GraphSource, quantity: Quantity
 }
 
 /**
- * Returns the nodes that a cell names. Also tries the cell without a leading apostrophe, which CSV for spreadsheets
- * adds to text that would be read as a formula.
+ * Returns the nodes that a cell names. If there are none, tries again without a leading apostrophe. CSV files meant for
+ * spreadsheets add this apostrophe to text that would otherwise be read as a formula.
  */
 export function findCell(names: NodeNames, cell: string): readonly number[] {
   const nodes = names.find(cell);
@@ -108,7 +108,8 @@ export function isQuantityHeader({ mayBe }: Quantity, cells: readonly string[]):
 /** Removes the empty columns that spreadsheets leave around a table. */
 function withoutMargins(table: Columns): Columns {
   const filled = table.columns.filter((column) => column.some((cell) => cell !== ''));
-  // Keep the empty columns if only one column would remain, because a single column is read as values in node order.
+  // Keep the empty columns if only one column would remain. Otherwise, a list of nodes with empty value cells would be
+  // misread as a list of values.
   return filled.length > 1 ? { ...table, columns: filled } : table;
 }
 
@@ -118,8 +119,8 @@ interface NodeColumns {
   readonly node: number | null;
   readonly cell: number;
   /**
-   * The column with the graph's name, which `gossip measure --nodes` writes when it measures several graphs. Null if
-   * the rows apply to any graph.
+   * The column with the graph's name. The command `gossip measure --nodes` writes such a column when it measures
+   * several graphs. Null if there is no such column, in which case all rows are used.
    */
   readonly graph: number | null;
   /** The index of the first data row: 1 if there is a header. */
@@ -169,7 +170,7 @@ function columnsFor(
       { place },
     );
   }
-  // Gephi writes both the ids of nodes and their labels.
+  // Several columns may identify the node. Gephi, for example, writes both an id column and a label column.
   const others = called.length > 0 ? called : indices.filter((column) => column !== cell);
   const allAre = (test: (cell: string) => boolean) => (column: number) =>
     others.length === 1 || columns[column].every((text, row) => row === 0 || test(text));

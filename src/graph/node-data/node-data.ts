@@ -1,6 +1,6 @@
 /**
- * Reads the communities and start values that users specify along with a graph. Each comes from a file or, if no such
- * file exists, from a node attribute.
+ * Reads the communities and start values that users specify along with a graph. For each of the two, the user gives a
+ * name. It is treated as a file if that file exists, and otherwise as a node attribute.
  */
 
 import { statSync } from 'node:fs';
@@ -31,9 +31,11 @@ const COMMUNITIES: Quantity = {
 };
 
 /**
- * Reads a file with a community for each node. The file may be a table (separated by commas, tabs or spaces) with a
- * node and its community in each row, with or without a header. It may also have one community per line, in node order,
- * or be a JSON object.
+ * Reads a file with a community for each node. The file may be:
+ *
+ * - a table with a node and its community in each row, separated by commas, tabs or spaces, with or without a header
+ * - a list with one community per line, in node order
+ * - a JSON object that maps nodes to communities
  *
  * @throws GossipError `input` with the file and the line
  */
@@ -57,25 +59,26 @@ const KINDS = {
   values: { read: readValues, ofAttribute: withValueAttribute, isNumeric: true },
 };
 
-/** Adapts `readNodeData` to where the user specified the communities and start values, such as in flags or in a study. */
+/** The callbacks for `readNodeData`. They depend on whether the user specified the data in CLI flags or in a study file. */
 interface NodeDataOptions {
   /** Resolves a file name given by the user to a path. */
   pathOf(text: string): string;
   /**
-   * Returns the start of the error message for a value that is neither a file nor an attribute. The message also lists
-   * what else the value could be.
+   * Returns the start of the error message for a `text` that names neither a file nor a node attribute. The returned
+   * message should also mention any other values that the setting accepts.
    */
   missing(kind: keyof typeof KINDS, text: string): string;
   notice(text: string): void;
 }
 
 /**
- * Reads the communities and start values that are given as files. Any other value is treated as the name of a node
- * attribute.
+ * Prepares the communities and start values that the user named. A name that is an existing file is read now. Any other
+ * name is looked up later as a node attribute.
  *
- * @returns a function that adds the communities and start values to a graph, caching the result per graph. It throws
- * GossipError `input` if the data does not match the graph's nodes, or if a value names neither a file nor an attribute
- * of the graph
+ * Returns a function that adds the data to a graph, and caches its result for each graph. That function throws
+ * GossipError `input` if the data does not match the graph's nodes, or if a name is neither a file nor an attribute of
+ * the graph.
+ *
  * @throws GossipError `input` with the line if a file is invalid
  */
 export async function readNodeData(

@@ -1,7 +1,7 @@
 /**
- * Node tables, which assign attributes to nodes. A spec stores its table as CSV text, so that the table is part of the
- * simulation's id and results without changing the graph. Simulations on the same graph with different tables therefore
- * share their random draws.
+ * Node tables, which assign attributes to nodes. A Simulation's spec stores its node table as CSV text. The table thus
+ * affects the simulation's id and results, but not the graph's hash, which seeds the random draws. Simulations on the
+ * same graph with different tables therefore use the same random draws.
  */
 import { excerpt, inputError, quoted } from '../../base/errors/index.ts';
 import { checkLabel } from '../formats/label.ts';
@@ -23,8 +23,8 @@ import { findCell, NODE } from './cells.ts';
 const MAX_TABLE_NODES = 1_000_000;
 const MAX_COLUMNS = 100;
 /**
- * Maximum length of a node table's CSV text. A manifest can hold a table of this length together with the largest table
- * of regions.
+ * Maximum length of a node table's CSV text. It is chosen so that a manifest has room for both this table and the
+ * largest allowed table of latencies between regions.
  */
 export const MAX_NODE_TABLE_LENGTH = 2 ** 24;
 /** The error message for a table that exceeds `MAX_NODE_TABLE_LENGTH`. */
@@ -38,7 +38,7 @@ export interface NodeTable {
   readonly columns: ReadonlyMap<string, readonly string[]>;
   /** The line number of each row. */
   readonly lines: readonly number[];
-  /** The column with the node names, if a column's name identifies it as such. */
+  /** The name of the column that identifies the nodes, such as "node" or "id". Absent if no column has such a name. */
   readonly nodeColumn?: string;
   /** The column that gives the number of nodes in each row's group, if there is one. */
   readonly countColumn?: string;
@@ -150,15 +150,18 @@ export function formatNodeTable(columns: NodeTable['columns']): string {
     .join('');
 }
 
-/** Returns the row index of each node, for a table that defines the nodes itself because no graph is given. */
+/**
+ * Returns the row index of each node, repeating a row as often as its count says. This is used when no graph is given,
+ * so that the table itself defines the nodes.
+ */
 function expandRows({ columns, countColumn, lines }: NodeTable): number[] {
   const counts = columns.get(countColumn ?? '');
   return lines.flatMap((_, row) => new Array<number>(Number(counts?.[row] ?? 1)).fill(row));
 }
 
 /**
- * Returns the node labels of a table that defines the nodes itself because no graph is given. Returns null if the table
- * has no node column. The nodes of a group `dc` are named dc-1, dc-2 and so on.
+ * Returns the node labels for the case that no graph is given and the table itself defines the nodes. Returns null if
+ * the table has no node column. A row named `dc` with a count above 1 yields the labels dc-1, dc-2 and so on.
  *
  * @throws GossipError `input` if a name is missing, or two nodes have the same label
  */
@@ -205,8 +208,8 @@ export function withGroups(source: GraphSource, table: NodeTable): GraphSource {
 /**
  * Assigns each row's attributes to the node that the row names. Nodes without a row get none of these attributes.
  *
- * @param isSubgraph whether the graph may be a subgraph of the graph that the table describes
- * @throws GossipError `input` if the table has groups, or a row does not name exactly one node
+ * @param isSubgraph whether the graph may have only some of the table's nodes. If so, rows for other nodes are skipped.
+ * @throws GossipError `input` if the table has a count column, or a row does not name exactly one node
  */
 export function withNamedRows(
   source: GraphSource,
@@ -238,7 +241,8 @@ export function withNamedRows(
   }
   const columns = new Map(table.columns);
   columns.delete(nodeColumn);
-  // Store the table with node labels, because stored graphs and Graph resources keep no other names for their nodes.
+  // In the stored table, identify nodes by their labels. The user may have written other names, such as a name
+  // attribute, but stored graphs and Graph resources do not keep those.
   const labels = isSubgraph ? table.columns.get(nodeColumn)! : [...rows.keys()];
   return withColumns(
     source,

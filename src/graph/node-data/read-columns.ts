@@ -42,11 +42,14 @@ async function readJsonText(file: string): Promise<string | null> {
   }
 }
 
-/** Matches only valid JSON strings, because `JSON.parse` would later throw on an invalid one. */
+/**
+ * Matches a JSON string. The pattern is strict about escapes, because the match is later passed to `JSON.parse`, which
+ * would throw on an invalid string.
+ */
 const TEXT = String.raw`"((?:[^"\\\u0000-\u001f]|\\(?:["\\/bfnrt]|u[\da-fA-F]{4})){0,5000})"`;
 /**
- * Matches a key-value pair and the character after it. `JSON.parse` is not used for the object, because it keeps only
- * the last of two pairs with the same key and reports no line numbers.
+ * Matches a key-value pair and the comma or closing brace after it. The object is not parsed with `JSON.parse`, because
+ * that silently drops duplicate keys and reports no line numbers.
  */
 const PAIR = new RegExp(
   `\\s*${TEXT}\\s*:\\s*(?:${TEXT}|(-?\\d[-+.\\deE]*|true|false))\\s*(,|\\}\\s*$)`,

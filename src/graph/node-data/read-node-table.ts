@@ -27,9 +27,10 @@ const NODE_TABLE: TableKind = {
 };
 
 /**
- * Reads each value of `nodeTable` that names a file. A multi-line value is already a table, and is skipped.
+ * Reads the files named in the `nodeTable` setting, which may have one value or a list of values. A value with several
+ * lines is an inline table instead of a file name, and is skipped.
  *
- * @returns the CSV text of each table, keyed by the original value
+ * @returns the CSV text of each table, keyed by the file name as the user wrote it
  * @throws GossipError `input` with the file and the line
  */
 export async function readNodeTables(
@@ -72,8 +73,8 @@ function rejectTotalsRow({ file, columns, lines }: Columns): void {
 }
 
 /**
- * Converts decimal commas to points: 48,85 becomes 48.85, and 1,5 Mbit becomes 1.5 Mbit. A value such as 1,500 may have
- * a thousands separator, and is converted only if cells are separated by semicolons.
+ * Converts decimal commas to points: 48,85 becomes 48.85, and 1,5 Mbit becomes 1.5 Mbit. In a value such as 1,500, the
+ * comma could be a thousands separator, so it is converted only if the table's cells are separated by semicolons.
  */
 function withDecimalPoints(table: Columns, warn: FileContext['warn']): Columns {
   const { file, columns, separator } = table;

@@ -34,8 +34,8 @@ function orDuration(rounds: z.ZodNumber, min: number) {
 }
 
 /**
- * For a field that accepts either rounds or a duration, returns the schema of the rounds. Returns undefined for other
- * fields.
+ * Takes the schema of a field that accepts either a number of rounds or a duration, and returns the part that validates
+ * the number of rounds. Returns undefined for any other field.
  */
 export function findRoundsSchema(field: z.core.$ZodType): z.ZodNumber | undefined {
   return field instanceof z.ZodPipe ? roundsSchemas.get(field.in) : undefined;
@@ -46,8 +46,8 @@ const moment = orDuration(
   0,
 );
 /**
- * The length of a fault. It has a lower bound because with shorter lengths, a run would consist almost entirely of
- * fault events.
+ * The schema of how long a fault lasts. Very short lengths are rejected, because a run would then consist almost
+ * entirely of fault events.
  */
 const length = orDuration(z.number().min(0.1).max(MAX_ROUND), 1000);
 
@@ -66,8 +66,8 @@ function selectionText(word?: string) {
 }
 
 /**
- * The fields that select the nodes a fault affects. Exactly one must be set, unless the fault defaults to all nodes.
- * After planning, a spec with `where` also has `count`, the number of nodes that matched.
+ * The fields that select which nodes a fault affects. Exactly one must be set, unless the fault affects all nodes by
+ * default. If `where` is set, planning later sets `count` too, to the number of matching nodes.
  */
 const selection = {
   share: z

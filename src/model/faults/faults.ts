@@ -9,8 +9,8 @@ export type DeliveryResult = 'delivered' | 'request lost' | 'reply lost';
 /** The faults of one round. */
 export interface RoundFaults {
   /**
-   * Each node's state, as one bit for each of the five predicates below; see outages.ts. The array is reused across
-   * rounds in which no bit changes.
+   * Each node's state as bit flags (defined in outages.ts), with one bit for each of the five predicates below.
+   * Consecutive rounds share the same array if no bit changes.
    */
   readonly states: Uint8Array;
   isDown(node: number): boolean;
@@ -18,15 +18,18 @@ export interface RoundFaults {
   isGone(node: number): boolean;
   /** Whether a node may be reset to its start value in a later round. */
   mayForget(node: number): boolean;
-  /** Whether a node is reset to its start value in this round. Another outage may still keep the node down. */
+  /**
+   * Whether a node is reset to its start value in this round. The node can still be down, if a second outage also
+   * affects it.
+   */
   isRestarted(node: number): boolean;
-  /** Whether a node is on the selected side of an active partition. */
+  /** Whether a node is among the nodes that an active partition separates from the rest of the network. */
   isCutOff(node: number): boolean;
   /** The nodes that restart in this round. */
   readonly restarted: readonly number[];
   /**
-   * The random key for message loss. Each draw uses the exchange's position in the round as its counter, with attempt 0
-   * for the request and attempt 1 for the reply.
+   * The key of the random draws that decide which messages are lost. The counter of a draw is the exchange's position
+   * in the round. Its attempt number is 0 for the request and 1 for the reply.
    */
   readonly lossKey: Key;
   /**
@@ -72,8 +75,8 @@ export function createFaults(simulation: FaultsConfiguration): Faults | null {
   let run = 1;
   let losses: Key = { k0: 0, k1: 0 };
   /**
-   * The round to which the outages have advanced (0 before the first round). `marked` holds the node states for that
-   * round.
+   * `current` is the round to which the outages have advanced, or 0 before the first round. `marked` holds the node
+   * states for that round.
    */
   let current = 0;
   let marked = { states: new Uint8Array(nodeCount), restarted: [] as number[] };
@@ -91,8 +94,8 @@ export function createFaults(simulation: FaultsConfiguration): Faults | null {
     );
 
   /**
-   * Advances the outages to a round, replaying from the start if necessary. Nodes that restarted in a skipped round are
-   * not reported as restarted.
+   * Advances the outages to `round`. If they have already reached that round, they are replayed from the start of the
+   * run. If rounds are skipped, nodes that restarted in those rounds are not reported as restarted.
    */
   function seekToRound(round: number): void {
     if (round <= current) beginOutages();

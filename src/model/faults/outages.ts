@@ -26,8 +26,8 @@ export interface OutageState {
 }
 
 /**
- * Creates the state of an outage in a graph of `nodeCount` nodes. A node is up or down for whole rounds: a change during
- * a round applies to all of it.
+ * Creates the state of an outage in a graph of `nodeCount` nodes. A node is up or down for whole rounds: if it goes
+ * down or comes back partway through a round, the new state applies to that entire round.
  */
 export function createOutage(outage: Outage, nodeCount: number): OutageState {
   const { down, up, first, forgets } = outage;
@@ -39,7 +39,7 @@ export function createOutage(outage: Outage, nodeCount: number): OutageState {
   let next = new Float64Array(0);
   let changes = new Uint32Array(0);
   let bits = new Uint8Array(0);
-  /** No state bit changes in any round up to and including this time. */
+  /** The time, in rounds, up to which (inclusive) no node's state changes. `advance` can skip its work until then. */
   let stableUntil = 0;
   let lengths: Key = { k0: 0, k1: 0 };
 

@@ -25,16 +25,22 @@ export interface Outage {
   /** Whether a node comes back with its start value instead of its previous state. */
   readonly forgets: boolean;
   /**
-   * Timed only: whether messages are queued until the node is up again. Otherwise the node has crashed, and messages do
-   * not reach it.
+   * Timed only. If set, the node is paused, and messages to it are queued until it is up again. If not set, the node
+   * has crashed, and messages do not reach it.
    */
   readonly isPause?: true;
-  /** Timed only, in microseconds: `first` is measured from `from` (default 0), and the nodes stay up after `until`. */
+  /**
+   * Timed only: the period in which the outage is active, in microseconds. The delay `first` starts at the time `from`
+   * (default 0). After the time `until`, the nodes stay up.
+   */
   readonly from?: number;
   readonly until?: number;
 }
 
-/** Nodes that handle each message `delay` after it arrives. All times are in microseconds; `until` may be Infinity. */
+/**
+ * Nodes that wait for `delay` before they handle each incoming message. All times are in microseconds; `until` may be
+ * Infinity.
+ */
 export interface SlowNodes {
   readonly nodes: Selection;
   readonly delay: number;
@@ -47,7 +53,10 @@ export interface LateJoin {
   readonly nodes: Selection;
   readonly at: number;
   readonly over: number;
-  /** The node to join through, which is never one of the joining nodes. null means any running node. */
+  /**
+   * The node that new nodes contact in order to join. It is never itself one of the joining nodes. null means any
+   * running node.
+   */
   readonly contact: number | null;
 }
 

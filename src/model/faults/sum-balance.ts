@@ -3,14 +3,14 @@ import type { Protocol } from '../protocols/index.ts';
 import type { RoundFaults } from './faults.ts';
 
 /**
- * Accounts for the sum of all start values, for protocols that conserve it. After each round, `heldBy` plus
- * `missingAt`, summed over all nodes, equals the initial sum up to rounding. Each term is computed from one node's
- * local state, so the result does not depend on how nodes are assigned to hosts.
+ * Tracks where the sum of all start values has gone, for protocols that conserve this sum. After each round, the total
+ * of `heldBy` and `missingAt` over all nodes equals the initial sum, up to rounding. Both are computed from a single
+ * node's local state, so the result does not depend on how nodes are assigned to hosts.
  */
 export interface Balance {
   /** Begins a run. */
   begin(): void;
-  /** Returns a node's share of the sum. */
+  /** Returns how much of the sum of all start values a node currently holds. */
   heldBy(node: number): number;
   /**
    * Returns how much of the sum has been lost to faults at a node. The result is negative if faults have increased the
@@ -30,7 +30,10 @@ export interface Balance {
   forget(node: number, before: number): void;
 }
 
-/** Creates the balance for a protocol that conserves the sum. The amount lost at each node is stored in `missing`. */
+/**
+ * Creates the `Balance` for a protocol that conserves the sum of all values. The amount that faults remove from this
+ * sum at each node is stored in `missing`.
+ */
 export function createBalance(
   { load }: Pick<Participants, 'load'>,
   { held, sent, repaired }: NonNullable<Protocol['sum']>,
@@ -58,7 +61,10 @@ export function createBalance(
 /** The effects of simulated faults on the nodes at the end of a round. */
 export interface Damage {
   isDown(node: number): boolean;
-  /** The balance of each node; null if the simulation has no `Balance`. */
+  /**
+   * For each node, how much of the sum of all start values it holds, and how much was lost there. null if the
+   * simulation has no `Balance`.
+   */
   readonly sums: { readonly held: Float64Array; readonly missing: Float64Array } | null;
 }
 

@@ -1,7 +1,10 @@
 import type { HostConfiguration } from '../configuration.ts';
 import { PLAIN } from './settings.ts';
 
-/** All node state that exchanges modify, except for the weights. The fast loop allocates these arrays in its own memory. */
+/**
+ * All node state that exchanges modify, except for the neighbor weights. The optimized round loop allocates these
+ * arrays in its own memory.
+ */
 export type NodeArrays = ReturnType<typeof createArrays>;
 
 /** Whether a simulation needs a `Balance`: it has faults, computes the mean, and uses a protocol that conserves the sum. */
@@ -22,18 +25,21 @@ export function createArrays(
   const interested = interest === null ? 0 : nodeCount;
   return {
     values: new Float64Array(nodeCount),
-    /** The protocol's state: `kept` per node, and `keptForNeighbors` per slot (position in the graph's `neighbors`). */
+    /**
+     * The protocol's state. `kept` holds the state of each node. `keptForNeighbors` holds the state that nodes keep
+     * about each neighbor, indexed by slot (position in the graph's `neighbors`).
+     */
     kept: new Float64Array(nodeCount * protocol.numbers.node),
     keptForNeighbors: new Float64Array(neighbors.length * protocol.numbers.neighbor),
-    /** The amount of the sum lost to faults at each node; see `Balance`. */
+    /** For each node, how much of the sum of all values has been lost there because of faults; see `Balance`. */
     missing: new Float64Array(hasBalance(configuration) ? nodeCount : 0),
     /** 1 if the node has lost interest. */
     bored: new Uint8Array(interested),
-    /** The number of exchanges that count toward the node losing interest. */
+    /** For each node, how many of its exchanges have counted toward losing interest in the rumor. */
     tellings: new Uint32Array(interested),
     /**
-     * Whether the node has sent the rumor as a partner in this round: 0 if not, 1 if every initiator already knew it, 2
-     * if it was new to at least one.
+     * For each node, the result of the replies in which it sent the rumor in this round: 0 if it sent no such reply, 1
+     * if every recipient already knew the rumor, 2 if the rumor was new to at least one recipient.
      */
     answered: new Uint8Array(interested),
   };

@@ -20,7 +20,10 @@ export interface Behavior {
   readonly partners: Partners;
   /** Whether the partners picked in a round are independent of that round's exchanges. */
   readonly picksAreFixed: boolean;
-  /** Whether an exchange depends on which neighbor is involved. If not, callers can pass any slot. */
+  /**
+   * Whether the methods need the `slot` argument, which identifies the neighbor in an exchange. If false, callers can
+   * pass any slot.
+   */
   readonly readsSlots: boolean;
   /** null if nodes cannot lose interest. */
   readonly interests: Interests | null;
@@ -44,16 +47,20 @@ export interface Behavior {
   /** Whether a node still spreads the rumor. Always false if nodes cannot lose interest. */
   isSpreading(node: number): boolean;
   /**
-   * Whether a node will never pass the rumor on: it is permanently down, it is not spreading the rumor, or it can
-   * neither reach a neighbor nor lose interest.
+   * Whether a node will never pass the rumor on. This is the case if the node is permanently down, or is not spreading
+   * the rumor. It is also the case if all of its neighbors are permanently down and it cannot lose interest without
+   * them.
    */
   isStuck(node: number, faults: RoundFaults | null): boolean;
   /**
-   * Writes a node's request to the neighbor in `slot`. The request is flagged `IDLE` if the node has nothing to pull or
-   * push.
+   * Fills in `request`, the message that a node sends to the neighbor in `slot`. The request gets the `IDLE` flag if
+   * the node has nothing to pull or push.
    */
   ask(node: number, slot: number, round: number, request: Message): void;
-  /** Writes a partner's reply to the neighbor in `slot`, based on the partner's state before it applies the request. */
+  /**
+   * Fills in `reply`, the message that `node` sends back to the neighbor in `slot`. The reply is based on the node's
+   * state before the request is applied.
+   */
   answer(node: number, slot: number, round: number, request: Message, reply: Message): void;
   /**
    * Whether an exchange gives either node new information. Call this before the initiator applies the reply. `isDelivered`
@@ -61,9 +68,9 @@ export interface Behavior {
    */
   isUseful(initiator: number, slot: number, reply: Message, isDelivered: boolean): boolean;
   /**
-   * Applies a message from the neighbor in `slot` to a node.
+   * Updates a node's state with a message that it received from the neighbor in `slot`.
    *
-   * @param exchanges see `Participant`
+   * @param exchanges passed to the protocol as `Participant.exchanges`
    * @returns whether the node's value changed
    */
   hear(
@@ -91,12 +98,12 @@ export interface Behavior {
   /** Completes an exchange on the partner's side. */
   completeAsPartner(node: number, request: Message, reply: Message): void;
   /**
-   * Returns the placeholder that an initiator gets for a lost reply. It carries only the reply's flags, which are
-   * needed to count the exchange.
+   * Returns a placeholder message that the initiator gets in place of a lost reply. The placeholder has no content,
+   * only the reply's flags, which are needed to update the counters for the exchange.
    */
   acknowledge(reply: Message): Message;
   /**
-   * Counts the messages of an exchange that contain the rumor. Returns 0 if nodes cannot lose interest.
+   * Returns how many of an exchange's two messages contain the rumor. Returns 0 if nodes cannot lose interest.
    *
    * @param reply null if the request was lost
    */
@@ -108,7 +115,7 @@ export interface Behavior {
 /**
  * Creates the behavior of the nodes of a graph.
  *
- * @param choice holds the neighbor weights, which memory lowers after exchanges
+ * @param choice holds the neighbor weights for picking partners. If memory is enabled, exchanges lower these weights.
  * @param counters defaults to one set of counters for all nodes
  */
 export function createBehavior(
@@ -176,7 +183,8 @@ export function createBehavior(
     isStuck(node, faults) {
       if (!isSpreading(node) || faults?.isGone(node)) return true;
       const { offsets, neighbors } = graph;
-      // A blind initiator also loses interest through unanswered requests, so it needs no reachable neighbor.
+      // With the `blind` rule, unanswered requests also count toward losing interest. Such a node can therefore lose
+      // interest even if it has no reachable neighbor.
       const isBlind = interest?.after === 'blind' && speakers !== 'partner';
       for (let slot = offsets[node]; slot < offsets[node + 1]; slot++) {
         if (isBlind || !faults?.isGone(neighbors[slot])) return false;
@@ -223,7 +231,8 @@ export function createBehavior(
     },
     completeAsInitiator(node, round, exchange, request, reply) {
       if (interests === null || (request.flags & EMPTY) !== 0) return;
-      // Feedback comes from the reply, so an exchange with a lost message does not count.
+      // With the `feedback` rule, the initiator needs the reply to learn whether the partner knew the rumor. So if a
+      // message was lost, the exchange does not count toward losing interest.
       if (reply === null && interest?.after === 'feedback') return;
       interests.countAsInitiator(
         node,

@@ -1,7 +1,7 @@
 /**
- * The per-round counters, all set to zero. Every loop, shard and host reports the counters listed here in a run's
- * outcomes. Model code increments one with `counters.of(node, round).name++`, and must do so in a function that runs
- * exactly once per counted event. Partner selection does not qualify, because shards may repeat it.
+ * The per-round counters, all set to zero. Every counter listed here is reported in a run's outcomes, whichever loop,
+ * shard or host simulates the run. To increment a counter, write `counters.of(node, round).name++` in a function that
+ * runs exactly once per counted event. Do not count during partner selection, because shards may repeat that step.
  */
 export const ZERO_COUNTS = {
   exchanges: 0,
@@ -33,16 +33,19 @@ export function pickCounts(counted: Readonly<Partial<Counts>>): Counts {
 }
 
 /**
- * The counts of the rounds in progress. The nodes of a host share these counts, although they may be in different
- * rounds.
+ * The counters of the rounds that are in progress. All nodes of a host share one set of counters per round. Several
+ * rounds can be in progress at once, because the nodes may be in different rounds.
  */
 export interface RoundCounters {
   /**
-   * Returns the counts that a node increments in a round. Every process computes the turns of all nodes, so counts for
-   * nodes in other processes are discarded.
+   * Returns the counters that a node should increment in a round. Every process computes the turns of all nodes,
+   * including nodes held by other processes. For those nodes, this returns dummy counters that are never reported.
    */
   of(node: number, round: number): Counts;
-  /** Removes and returns the counts of a node's host. Call this once all of the host's nodes have finished the round. */
+  /**
+   * Removes and returns a round's counts for the host that holds `node`. Call this after all of that host's nodes have
+   * finished the round.
+   */
   take(node: number, round: number): Counts;
   /** Begins a run. */
   clear(): void;

@@ -2,10 +2,10 @@
  * Detects runs that can never finish because their nodes are permanently cut off from each other.
  *
  * Removing the permanently crashed nodes splits the graph into connected components, and no value can cross between
- * components. Nodes that will recover and links that a partition interrupts still belong to their components. With a
- * built-in protocol, values stay between the minimum and maximum of their component, so a component whose nodes agree
- * has settled. A run is cut off when every component has settled, and the values do not satisfy the run's stopping
- * rule.
+ * components. Temporary faults, such as a partition or a crash with recovery, do not split a component. With a built-in
+ * protocol, values stay between the minimum and maximum of their component. So once the nodes of a component agree, the
+ * component has settled: its values no longer change. A run is cut off when every component has settled, and the values
+ * do not satisfy the run's stopping rule.
  */
 import type { HostConfiguration } from '../configuration.ts';
 import type { RoundFaults } from '../faults/faults.ts';
@@ -17,7 +17,7 @@ export interface RunState {
   readonly beginning: Pick<RunStart, 'final' | 'allowed'>;
   /** The faults of the round; null if the simulation has no faults. */
   readonly faults: Pick<RoundFaults, 'isGone' | 'mayForget'> | null;
-  /** Whether the rumor is stuck at every node (see `Behavior`). Only used if nodes can lose interest. */
+  /** Whether no node will ever pass the rumor on (see `Behavior.isStuck`). Only used if nodes can lose interest. */
   readonly isStuck: boolean;
 }
 
@@ -31,8 +31,9 @@ export interface CutOff {
    */
   count(state: RunState): number;
   /**
-   * Returns the number of nodes that the final value can reach: the total size of the components that contain it. Only
-   * for a minimum or maximum without faults. A run cannot be cut off until that many nodes hold the final value.
+   * Returns the number of nodes that the final value can reach, which is the total size of the connected components
+   * that contain this value. A run cannot be cut off until that many nodes hold the final value. Only valid for runs
+   * that compute a minimum or maximum and have no faults.
    */
   countReachable(getValues: () => Float64Array, final: number): number;
 }
@@ -54,13 +55,13 @@ export function createCutOff(configuration: HostConfiguration): CutOff {
   let componentCount = 0;
   let largest = 0;
   /**
-   * The number of permanently crashed nodes at the last search. That set only grows during a run, so an equal count
-   * means an equal set.
+   * The number of permanently crashed nodes when the components were last computed. Such nodes never come back during a
+   * run, so if the count is unchanged, the components are unchanged too.
    */
   let lastGoneCount = -1;
   /**
-   * The node last found to have a neighbor that can change its value. This is usually still true in the next round, so
-   * starting there ends the check immediately.
+   * The node at which `canNeighborsChange` last found a neighbor that can change the node's value. The same node
+   * usually still has such a neighbor in the next round, so a search that starts there ends immediately.
    */
   let witness = 0;
   /** The cached result of `countReachable`, which is valid for all runs with the same start values. */
@@ -107,8 +108,9 @@ export function createCutOff(configuration: HostConfiguration): CutOff {
   }
 
   /**
-   * Whether the nodes of each component agree within `tolerance`, and no values within the components' ranges could satisfy
-   * the stopping rule.
+   * Whether the run has settled without converging. This requires that the nodes of each component agree within
+   * `tolerance`. It also requires that the stopping rule cannot be met as long as every value stays between the minimum
+   * and maximum of its component.
    */
   function isSettledApart({ values, faults, beginning: { final } }: RunState, tolerance: number) {
     let maxLow = -Infinity;

@@ -16,13 +16,13 @@ export function exchange(
     return [result, result];
   }
   const result = initiator + (partner - initiator) / 2;
-  // The partner gets the remainder, so that rounding does not change the sum.
+  // The partner gets the sum of both values minus the initiator's new value, so that rounding does not change the sum.
   return [result, initiator + partner - result];
 }
 
 /**
- * Updates a node's neighbor weights, in the slots [begin, end), after its exchanges. If the node's value has changed,
- * its earlier contacts are forgotten first. The new contacts are then recorded.
+ * Updates a node's neighbor weights after its exchanges. The weights are in the slots [begin, end). If the node's value
+ * has changed, the node first forgets its earlier partners. Then it remembers the new partners.
  *
  * @param met the slots of the neighbors that the node exchanged with
  */

@@ -2,10 +2,14 @@ import { deriveKey, deriveStreamKey, type Key, Purpose, unit } from '../../base/
 import type { NodeArrays } from './arrays.ts';
 
 /**
- * The rule by which a node loses interest in spreading a rumor (Demers et al., 1987). An exchange counts if the other
- * node already knew the rumor (`feedback`), or always (`blind`). The node loses interest after `k` such exchanges
- * (`counter`), or with probability 1 / k after each one (`coin`). With feedback, an exchange that informs the other
- * node resets the counter to 0.
+ * The rule by which a node loses interest in spreading a rumor (Demers et al., 1987).
+ *
+ * `after` says which exchanges count toward losing interest: only exchanges in which the other node already knew the
+ * rumor (`feedback`), or all exchanges (`blind`). With `feedback`, an exchange that informs the other node resets the
+ * count to 0.
+ *
+ * `by` says when the node loses interest: after `k` counted exchanges (`counter`), or with probability 1 / k after each
+ * counted exchange (`coin`).
  */
 export interface Interest {
   readonly after: 'feedback' | 'blind';
@@ -18,7 +22,7 @@ export interface Interest {
 export interface Interests {
   /** Starts a run. `repetition` counts from 1. */
   begin(repetition: number): void;
-  /** Returns the random key for a round's coin tosses. */
+  /** Returns the key of the random draws that decide whether nodes lose interest in a round, for the `coin` rule. */
   coinsOf(round: number): Key;
   hasLost(node: number): boolean;
   /** Restores a node's interest. */
@@ -31,8 +35,8 @@ export interface Interests {
   /** Records an exchange in which a node sent the rumor as the partner. */
   recordAsPartner(node: number, wasNews: boolean): void;
   /**
-   * Counts all exchanges recorded by `recordAsPartner` in this round as a single exchange, which is informative if any of
-   * them was.
+   * Finishes a node's round. All exchanges that `recordAsPartner` recorded in this round count as a single exchange.
+   * That exchange counts as informing the other node if the rumor was new to at least one initiator.
    */
   endRound(node: number, round: number): void;
 }

@@ -16,7 +16,10 @@ export interface Participants {
   restart(node: number): void;
 }
 
-/** Creates the reusable object through which a protocol accesses one node at a time. */
+/**
+ * Creates a `Participant`, the object through which a protocol reads and writes a node's state. The same object can be
+ * reused for every node.
+ */
 export function createParticipant(
   aggregate: Aggregate,
   { numbers }: Protocol,

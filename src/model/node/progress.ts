@@ -5,11 +5,12 @@ import { type Aggregate, finalValue, spread } from './aggregate.ts';
 import { addCounts, type Counts, ZERO_COUNTS } from './counters.ts';
 import { startValues } from './start.ts';
 
-/** The counts and arrivals of one completed round. */
+/** What happened in one completed round: its counters, and when nodes received the final value. */
 export interface RoundActivity extends Readonly<Counts> {
   /**
-   * For the `asynchronous` schedule: the positions in the round, in ascending order, of the exchanges in which a node
-   * received the final value (one entry per node). Empty for other schedules and for the mean.
+   * When nodes received the final value, with one entry per node. Each entry is the position, within the round, of the
+   * exchange that delivered the value. Sorted in ascending order. Empty unless the schedule is `asynchronous` and the
+   * aggregate is a minimum or maximum.
    */
   readonly arrivals: readonly number[];
 }
@@ -18,7 +19,7 @@ export interface RoundActivity extends Readonly<Counts> {
 export interface PartialRoundActivity extends RoundActivity {
   /** The number of nodes in the subset that still spread the rumor after the round; 0 if nodes cannot lose interest. */
   readonly spreading: number;
-  /** Whether the rumor is stuck at every node in the subset; see `Behavior`. */
+  /** Whether no node in the subset will ever pass the rumor on; see `Behavior.isStuck`. */
   readonly isStuck: boolean;
 }
 
@@ -34,9 +35,15 @@ export function mergeRoundActivity(parts: readonly PartialRoundActivity[]): Part
 
 /** The progress of a run. */
 export interface Progress {
-  /** Whether the run has converged: all nodes agree or, if nodes can lose interest, no node spreads the rumor anymore. */
+  /**
+   * Whether the run has converged. Normally this means that all nodes agree. If nodes can lose interest, it means that
+   * no node spreads the rumor anymore.
+   */
   readonly converged: boolean;
-  /** The number of nodes that hold the final value or, for the mean, a value within the tolerance. */
+  /**
+   * The number of nodes that hold the final value. When computing the mean, any value within the tolerance of the final
+   * value counts.
+   */
   readonly holding: number;
   /**
    * Set if the run ended because it is cut off: the number of nodes that are permanently down or outside the largest
@@ -80,8 +87,9 @@ const ROUNDING = 1e-9;
  * Computes the progress of a run from the current values of its nodes.
  *
  * @param spreading the number of nodes that still spread the rumor; null if nodes cannot lose interest
- * @param faults the faults of the latest round, or null. Nodes that are down need not agree.
- * @param counted for a minimum or maximum, the number of nodes that hold the final value, if already known
+ * @param faults the faults of the latest round, or null. Nodes that are down are ignored when checking for agreement.
+ * @param counted the number of nodes that hold the final value, if the caller already knows it. Only used for a minimum
+ * or maximum.
  */
 export function computeProgress(
   aggregate: Aggregate,
@@ -108,8 +116,8 @@ export function computeProgress(
 }
 
 /**
- * Whether at least one node is up and the values of all running nodes differ by at most `tolerance`. Returns early at the
- * first value that exceeds the limit.
+ * Whether at least one node is up and the values of all running nodes differ by at most `tolerance`. Returns as soon as
+ * it finds two values that differ by more.
  */
 function agree(
   values: Float64Array,

@@ -9,8 +9,8 @@ export interface LearningOrigin {
   readonly strategy: CodeOrigin;
   readonly parameters: Readonly<Record<string, number | string>>;
   /**
-   * The measures of neighbors that the strategy reads, by name. Each array has one entry per slot (position in the
-   * graph's `neighbors`).
+   * The graph measures (such as degree) that the strategy reads about a node's neighbors, keyed by name. Each array has
+   * one entry per slot (position in the graph's `neighbors`).
    */
   readonly measures: Readonly<Record<string, Float64Array>>;
   /** The numeric node attributes that the strategy reads, in the same layout as `measures`. */
@@ -38,8 +38,9 @@ export interface BehaviorSettings extends NodeSettings {
 }
 
 /**
- * Whether partners send replies. A reply carries either the partner's payload or, with feedback, an acknowledgment that
- * tells the initiator whether the partner already knew the rumor.
+ * Whether partners send replies. A reply normally carries the partner's payload. In a push-only protocol, partners only
+ * reply if nodes lose interest by the `feedback` rule. That reply tells the initiator whether the partner already knew
+ * the rumor.
  */
 export function hasReplies({
   protocol,

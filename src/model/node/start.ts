@@ -2,7 +2,7 @@ import { integer, type Key } from '../../base/random/index.ts';
 import { degreeOf, type Graph, numberOf } from '../../graph/index.ts';
 import type { Aggregate } from './aggregate.ts';
 
-/** The maximum of random start values; the minimum is 0. */
+/** The largest random start value. The smallest is 0. */
 export const RANDOM_START_MAXIMUM = 100;
 
 /** How the start values of nodes are chosen. */
@@ -10,7 +10,7 @@ export type Start =
   | { readonly kind: 'values'; readonly values: Float64Array }
   | { readonly kind: 'numbers' }
   | { readonly kind: 'random' }
-  /** A rumor: one informed node, or several. */
+  /** The run spreads a rumor, which at first only the source nodes (one or several) know. */
   | {
       readonly kind: 'source';
       readonly source:
@@ -20,8 +20,8 @@ export type Start =
         | {
             readonly nodes: readonly number[];
             /**
-             * In a broadcast: whether each item's source is drawn at random from `nodes`. Otherwise the nodes take
-             * turns.
+             * In a broadcast: if set, the source of each item is drawn at random from `nodes`. Otherwise the nodes take
+             * turns as the source.
              */
             readonly isDrawn?: true;
           };

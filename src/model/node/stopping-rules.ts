@@ -7,8 +7,9 @@ import type { Progress } from './progress.ts';
 export interface StoppingRules {
   begin(): void;
   /**
-   * Returns the progress according to the configured rules. Call this once per round. `progress` is the result of the
-   * default rule.
+   * Applies the configured stopping rules, and returns the updated progress. Call this once per round.
+   *
+   * @param progress the progress according to the default rule, which ends a run when all running nodes agree
    */
   judge(progress: Progress, state: RunState): Progress;
 }

@@ -12,13 +12,22 @@ import {
   pickByScan,
 } from './sampling.ts';
 
-/** The data for picking partners: uniformly, by fixed weights, or by weights that memory lowers after exchanges. */
+/**
+ * The data that nodes need to pick partners. They pick uniformly, by fixed weights, or (with memory) by weights that
+ * are lowered for earlier partners.
+ */
 export interface Choice {
   readonly offsets: Uint32Array;
   readonly neighbors: Uint32Array;
-  /** Set if the weights are fixed, or if memory is used and a node's degree is at least `LARGE_DEGREE`. */
+  /**
+   * Alias tables for weighted sampling. Without memory, they exist if there are weights. With memory, they exist if
+   * some node's degree is at least `LARGE_DEGREE`. Otherwise null.
+   */
   readonly tables: AliasTables | null;
-  /** Set if exchanges lower weights. Each pick then depends on all earlier exchanges. */
+  /**
+   * The memory of earlier partners, whose weights are lowered; null if memory is disabled. With memory, each pick
+   * depends on all earlier exchanges.
+   */
   readonly memory: Memory | null;
 }
 
@@ -44,7 +53,10 @@ export function resetChoice(choice: Choice): void {
   if (choice.memory !== null) clearMemory(choice.memory);
 }
 
-/** Picks a partner for a node and returns its slot. `counter` selects the random draws. The node must have a neighbor. */
+/**
+ * Picks a partner for a node, and returns the partner's slot (position in `neighbors`). `counter` is the counter for
+ * the random number generator. The node must have at least one neighbor.
+ */
 export function pickOne(choice: Choice, node: number, counter: number, { k0, k1 }: Key): number {
   const { offsets, tables, memory } = choice;
   const begin = offsets[node];

@@ -6,14 +6,22 @@ import { largestDegree, pickByScan } from './sampling.ts';
 /** Chooses the partners for each node's turn. */
 export interface Partners {
   readonly fanOut: number;
-  /** Whether a turn picks a single partner with `pickOne`, using the same random draws as the plain exchange. */
+  /**
+   * Whether each turn has a single partner, picked by `pickOne`. The random draws are then the same as with the default
+   * settings (plain push-pull).
+   */
   readonly isPlain: boolean;
-  /** The slots (positions in the graph's `neighbors`) of the partners from the latest `choose` call, in exchange order. */
+  /**
+   * The partners that the latest `choose` call picked, as slots (positions in the graph's `neighbors`). Their exchanges
+   * happen in this order.
+   */
   readonly slots: Uint32Array;
   /**
-   * Chooses the partners of a node whose current value is `value`, by weighted sampling without replacement. The random
-   * draws come from `counter` and the round's `key`. Returns the number of partners. A node with at most `fanOut`
-   * neighbors gets all of them.
+   * Chooses a node's partners by weighted sampling without replacement, and writes them to `slots`. If the node has at
+   * most `fanOut` neighbors, all of them are chosen. `value` is the node's current value. `counter` and the round's
+   * `key` determine the random draws.
+   *
+   * @returns the number of partners
    */
   choose(node: number, value: number, round: number, counter: number, key: Key): number;
   /** Returns the weights that a node's next choice would use, one per neighbor. */
@@ -51,7 +59,8 @@ export function createPartners(
     }
     learner.weigh(node, value, round, weights);
     if (known === null) return;
-    // With a learner, `known` holds only the memory's factors for previous partners.
+    // With a learner, the strategy's weights come from the learner. `known` then holds only the factors by which memory
+    // lowers the weights of earlier partners.
     for (let place = 0; place < degree; place++) weights[place] *= known[begin + place];
   }
 
@@ -71,14 +80,15 @@ export function createPartners(
     }
   }
 
-  /** Chooses partners by the weights in `current`, which it overwrites. */
+  /** Chooses partners at random, in proportion to the weights in `current`. Modifies `current`. */
   function chooseByWeight(begin: number, degree: number, counter: number, { k0, k1 }: Key): void {
     for (let count = 0; count < fanOut; count++) {
       const place = pickByScan(current, 0, degree, unit(k0, k1, counter, count));
       slots[count] = begin + place;
       if (count === fanOut - 1) return;
       current[place] = 0;
-      // Neighbors with weight 0 are chosen, uniformly, only when no others are left.
+      // Neighbors with weight 0 are only chosen when no neighbor with a positive weight is left. They are then all
+      // equally likely.
       if (hasWeight(current, degree)) continue;
       current.fill(1, 0, degree);
       for (let chosen = 0; chosen <= count; chosen++) current[slots[chosen] - begin] = 0;

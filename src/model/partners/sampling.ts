@@ -5,7 +5,7 @@ import { unit } from '../../base/random/index.ts';
  * sampling by fixed weights in constant time (Walker 1977; built as in Vose 1991).
  */
 export interface AliasTables {
-  /** Slot s is kept with probability keep[s], otherwise alias[s] is taken. */
+  /** To sample, draw a slot s uniformly. The result is s with probability `keep[s]`, and `alias[s]` otherwise. */
   readonly keep: Float64Array;
   readonly alias: Uint32Array;
 }
@@ -15,7 +15,8 @@ export function aliasTables(offsets: Uint32Array, weights: Float64Array): AliasT
   const keep = new Float64Array(weights.length).fill(1);
   const alias = new Uint32Array(weights.length);
   const largest = largestDegree(offsets);
-  // Two stacks in one array: slots below the mean grow from the left, the others from the right.
+  // Two stacks share this array. The stack of slots whose weight is below the node's mean weight grows from the left.
+  // The stack of all other slots grows from the right.
   const stack = new Uint32Array(largest);
   for (let node = 0; node + 1 < offsets.length; node++) {
     const begin = offsets[node];
@@ -41,7 +42,7 @@ export function aliasTables(offsets: Uint32Array, weights: Float64Array): AliasT
         stack[small++] = high;
       }
     }
-    // The remaining entries differ from 1 only by rounding.
+    // Any slot left on a stack has a `keep` value of 1 except for rounding errors, so set it to exactly 1.
     while (small > 0) keep[stack[--small]] = 1;
     while (large < largest) keep[stack[large++]] = 1;
   }
@@ -73,8 +74,9 @@ export function pickByAlias(
 }
 
 /**
- * Picks a slot by a linear scan, for weights that change during a run. One pass sums the weights and a second locates
- * the draw. Picks uniformly if the sum is 0.
+ * Picks a slot with probability proportional to its weight, by a linear scan. Used for weights that change during a
+ * run. The first pass sums the weights, and the second finds the slot at which the cumulative weight exceeds `draw *
+ * sum`. Picks uniformly if the sum is 0.
  */
 export function pickByScan(
   weights: Float64Array,
@@ -103,13 +105,13 @@ export function pickByScan(
 
 /** When weights change during a run, nodes of at least this degree try rejection sampling before falling back to a scan. */
 export const LARGE_DEGREE = 64;
-/** Number of rejection attempts before the scan. */
+/** The number of attempts at rejection sampling that `pickByRejection` makes before it falls back to a linear scan. */
 export const REJECTIONS = 4;
 
 /**
- * Picks a slot by weights that never exceed the initial weights. Makes a few attempts at rejection sampling with the
- * alias tables of the initial weights, then falls back to a scan. The fallback bounds the cost no matter how low the
- * weights have become.
+ * Picks a slot with probability proportional to its current weight, which must not exceed its initial weight in
+ * `start`. First makes a few attempts at rejection sampling, using the alias tables of the initial weights. If all
+ * attempts fail, it falls back to a linear scan. This bounds the cost no matter how low the weights have become.
  */
 export function pickByRejection(
   tables: AliasTables,

@@ -4,8 +4,8 @@
  */
 
 /**
- * The bytes of JavaScript heap per node that survive a full garbage collection. These figures can cause a run to be
- * rejected, so round them down.
+ * How many bytes of JavaScript heap a protocol needs per node, measured after a full garbage collection. Round these
+ * figures down, because a run is rejected if its estimate exceeds the available memory.
  */
 export interface HeapCost {
   /** The size of a node's initial state. */
@@ -13,13 +13,16 @@ export interface HeapCost {
   /** The additional state per neighbor. */
   readonly peer?: number;
   /**
-   * The additional state under traffic: `busy` once per node, `item` per cached item, and `link` per link that an item
-   * is crossing.
+   * The additional bytes that are needed while items are spreading: `busy` once per node, `item` for each cached item,
+   * and `link` for each link over which an item is being sent.
    */
   readonly busy?: number;
   readonly item?: number;
   readonly link?: number;
-  /** The maximum additional state per link for each further item in flight. */
+  /**
+   * The maximum number of additional bytes per link when several items spread at the same time, for each item beyond
+   * the first.
+   */
   readonly overlap?: number;
 }
 
@@ -39,15 +42,17 @@ export interface ProtocolCost {
   /** The maximum number of peers to which a node sends an item. Default: all neighbors. */
   readonly maxCopies?: number;
   /**
-   * For a broadcast protocol on full views, where every node is a neighbor: the bytes of state and the number of
-   * pending events per pair of nodes.
+   * The cost of a broadcast protocol that runs on full membership views, where all nodes are neighbors of each other.
+   * Both figures are per pair of nodes: `bytes` is the size of the state, and `waiting` is the number of pending
+   * events.
    */
   readonly onFullViews?: { readonly bytes: number; readonly waiting: number };
   /** For a membership protocol: the time between two probes by a node. */
   readonly probeInterval?: number;
   /**
-   * For full views: the value of `bytesPerMember` when there is no loss and there are no slow nodes to cause
-   * refutations. Default: `bytesPerMember`.
+   * For a membership protocol with full views: the bytes that a node stores per member, in runs without message loss or
+   * slow nodes. In such runs, nodes do not have to refute suspicions, so they may need less memory. Default:
+   * `membership.bytesPerMember`.
    */
   readonly calmBytesPerMember?: number;
 }

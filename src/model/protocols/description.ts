@@ -1,13 +1,13 @@
 /**
- * A timed protocol's description of itself, used in analysis answers and reports. It is plain data, so that it can be
+ * A timed protocol's description of itself, used in analysis results and reports. It is plain data, so that it can be
  * stored with the results and read without loading the protocol's code. It does not affect a simulation's id. Leave the
- * protocol's name out of all strings, because answers add it.
+ * protocol's name out of all strings, because the analysis adds the name when it shows them.
  */
 
 /**
- * Conditions that a run must all meet. Each key is a parameter, `items`, `warmUp`, or a fault such as `partition`.
- * `true` requires it to be enabled, above 0 or present, and `false` requires the opposite. Durations are in
- * milliseconds.
+ * A set of conditions, all of which a run must meet. Each key is the name of a parameter, `items`, `warmUp`, or a fault
+ * such as `partition`. The value `true` requires that setting to be enabled, above 0 or present, and `false` requires
+ * the opposite. Durations in `below` are in milliseconds.
  */
 export type RunConditions = Readonly<Record<string, boolean | { readonly below: number }>>;
 
@@ -26,8 +26,8 @@ export interface Caveat extends ConditionalText {
   /** The outcomes next to which the caveat is shown. Default: all outcomes. */
   readonly about?: readonly string[];
   /**
-   * Whether the caveat explains why a run can lack the outcomes in `about`, no matter how long it lasts. If so, the
-   * caveat is only shown when some runs lack them.
+   * Whether the caveat explains why the outcomes listed in `about` can be missing from a run, however long the run
+   * lasts. If true, the caveat is only shown when those outcomes are missing from some runs.
    */
   readonly explainsAbsence?: boolean;
 }
@@ -38,7 +38,7 @@ export interface CounterDescription {
   readonly unit?: string;
   /** Whether lower values are better, which lets comparisons name a winner. Default: neither direction is better. */
   readonly lessIsBetter?: boolean;
-  /** A clause that is added to the headline of an answer if the counter is above 0. */
+  /** A clause that is added to the headline of an analysis result if the counter is above 0. */
   readonly warning?: string;
 }
 
@@ -59,7 +59,10 @@ export interface ProtocolDescription {
   /** Sentences for the methods section of a report. */
   readonly methods?: readonly (string | ConditionalText)[];
   readonly caveats?: readonly Caveat[];
-  /** Maps each message kind to a label for its purpose. Answers sum the bytes of kinds that share a label. */
+  /**
+   * Maps each message kind to a label that describes its purpose. The analysis reports traffic per label, adding up the
+   * bytes of all kinds with the same label.
+   */
   readonly kindLabels?: Readonly<Record<string, string>>;
   /** A plural noun for the protocol's items. Default: "items". */
   readonly itemLabel?: string;
@@ -69,6 +72,9 @@ export interface ProtocolDescription {
   readonly probes?: boolean;
   /** Whether nodes suspect a member before declaring it dead. Default: inferred from the runs. */
   readonly suspects?: boolean;
-  /** The config block for each preset. Answers use it to show parameters under the product's config keys. */
+  /**
+   * For each preset, the corresponding block of a product's config file. The analysis uses it to show parameters with
+   * the names that they have in that config file.
+   */
   readonly configs?: Readonly<Record<string, ConfigBlock>>;
 }

@@ -53,7 +53,10 @@ export function joinDescriptions(
   };
 }
 
-/** The assumed cost on full views of a broadcast protocol that declares none: the same as for a mesh-based protocol. */
+/**
+ * The default for `onFullViews`, used if a broadcast protocol does not declare it. The figures are those of a
+ * mesh-based protocol such as gossipsub.
+ */
 const DEFAULT_ON_FULL_VIEWS = { bytes: 160, waiting: 0 };
 
 /** Merges the costs of the two protocols. The heap cost is only known if both declare one. */

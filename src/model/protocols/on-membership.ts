@@ -22,8 +22,9 @@ interface State {
 }
 
 /**
- * A message or timer, tagged with its layer. Plain numbers belong to the upper protocol and are not wrapped, which
- * keeps item messages cheap.
+ * A message or timer, wrapped in an object that says which of the two protocols it belongs to. A plain number always
+ * belongs to the upper (broadcast) protocol. Numbers are not wrapped, so that messages that consist of just an item
+ * stay cheap.
  */
 type Wrapped =
   | number
@@ -33,10 +34,11 @@ type Node = MembershipNode<State, Wrapped, Wrapped, TimedValues>;
 type Layer = MembershipNode<never, unknown, unknown, TimedValues>;
 
 /**
- * Returns a protocol that runs `upper` on the views maintained by `lower`. The result has the parameters, presets and
- * counters of both. The message kinds of `lower` are prefixed with `membership_`.
+ * Returns a protocol that runs the broadcast protocol `upper` on top of the membership protocol `lower`, which supplies
+ * each node's neighbors. The result has the parameters, presets and counters of both protocols. The message kinds of
+ * `lower` are prefixed with `membership_`.
  *
- * @throws Error if both protocols have a parameter or a counter with the same name
+ * @throws Error if the two protocols use the same name for a parameter or for a counter
  */
 export function onMembership(
   upper: TimedProtocol,
@@ -50,7 +52,10 @@ export function onMembership(
   const changes: [peer: number, hasCome: boolean][] = [];
   let layers: { readonly node: Node; readonly upper: Layer; readonly lower: Layer } | undefined;
 
-  /** Returns the node wrappers for the two layers. A driver reuses its node object, so the wrappers are cached too. */
+  /**
+   * Returns the node wrappers for the two layers. The wrappers are cached, because the caller passes the same `node`
+   * object to every handler.
+   */
   function getLayers(node: Node): NonNullable<typeof layers> {
     if (layers?.node === node) return layers;
     const { itemBytes = node.itemBytes } = lowerDefaults(node.parameters);
@@ -79,8 +84,9 @@ export function onMembership(
   }
 
   /**
-   * Calls a handler of the lower protocol, and only afterward notifies the upper protocol of view changes. A new
-   * neighbor therefore gets the lower protocol's messages first.
+   * Calls a handler of the lower protocol. The upper protocol is only told about added and removed peers after the
+   * handler has returned. This way, a new neighbor receives the lower protocol's messages before any message of the
+   * upper protocol.
    */
   function callLower(node: Node, handler: (layer: Layer) => void): void {
     changes.length = 0;
@@ -140,8 +146,8 @@ export function onMembership(
         return callLower(node, (layer) => lower.receive(layer, from, message.value));
       }
       upper.receive(enter(node, 'upper'), from, unwrap(message));
-      // The message was in flight when its sender left the view, and handling it may have added the sender as a peer
-      // again.
+      // The sender may have left this node's view while the message was in flight. Handling the message may then have
+      // made the upper protocol add the sender as a peer again, so report the sender as unreachable once more.
       if (upper.unreachable && !isNeighbor(node, from))
         upper.unreachable(enter(node, 'upper'), from);
     },
@@ -166,7 +172,7 @@ export function onMembership(
   return protocol as TimedProtocol & MembershipProtocol;
 }
 
-/** Combines the `drawing` of both protocols. The upper protocol's edges take precedence. */
+/** Combines the `drawing` fields of both protocols. If both define edges to draw, the upper protocol's edges are used. */
 function mergeDrawings(upper: TimedProtocol, lower: MembershipProtocol): Drawing<State, Wrapped> {
   const layer = upper.drawing?.edges ? 'upper' : 'lower';
   const edges = { upper, lower }[layer].drawing?.edges;
@@ -185,8 +191,8 @@ const unwrap = (wrapped: Wrapped): unknown =>
   typeof wrapped === 'number' ? wrapped : wrapped.value;
 
 /**
- * Creates the node wrapper that one layer sees. `toOuterKind` maps the kind of one of the layer's messages to its kind in
- * the combined protocol.
+ * Creates the node wrapper that is passed to the handlers of one of the two protocols. `toOuterKind` converts that
+ * protocol's name for a message kind to the name used in the combined protocol.
  */
 function createLayer(
   node: Node,

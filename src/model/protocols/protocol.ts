@@ -21,8 +21,8 @@ export interface Participant {
   /** The node's protocol state: an array of length `Protocol.numbers.node`, zeroed before `begin` is called. */
   readonly kept: Float64Array;
   /**
-   * The node's protocol state for the other node of this exchange: an array of length `Protocol.numbers.neighbor`,
-   * initially zeroed.
+   * The protocol state that this node keeps about the other node in the exchange: an array of length
+   * `Protocol.numbers.neighbor`, initially zeroed.
    */
   readonly keptForNeighbor: Float64Array;
   /** Whether this node started the exchange. */
@@ -33,8 +33,8 @@ export interface Participant {
    */
   readonly said: Float64Array;
   /**
-   * With the `synchronous` schedule, the number of exchanges that the busier of the two nodes has in this round. Always
-   * 0 with the other schedules, where exchanges take effect one at a time.
+   * With the `synchronous` schedule, this is the number of exchanges in this round of whichever of the two nodes has
+   * more. It is always 0 with the other schedules, where exchanges take effect one at a time.
    */
   readonly exchanges: number;
 }
@@ -47,7 +47,7 @@ export interface Participant {
 export interface Protocol {
   /** A one-line description. */
   readonly summary: string;
-  /** Which of the two nodes send data. Messages from a node that is not a speaker have no payload. */
+  /** Which side of an exchange sends data. If only one side does, the other side's message has no payload. */
   readonly speakers: 'both' | 'initiator' | 'partner';
   /** The aggregates that the protocol can compute. */
   readonly aggregates: readonly Aggregate[];
@@ -71,26 +71,31 @@ export interface Protocol {
    */
   readonly numbers: { readonly message: number; readonly node: number; readonly neighbor: number };
   /**
-   * Define this if the protocol conserves the sum across all nodes when it computes the mean and no message is lost.
-   * For built-in protocols, simulations with faults then report how much of the sum was lost.
+   * Define this if the protocol conserves the sum over all nodes while computing the mean, as long as no message is
+   * lost. Simulations with faults then report how much of the sum was lost, but only for built-in protocols.
    */
   readonly sum?: {
     /** Returns a node's share of the sum. */
     held(node: Participant): number;
-    /** Returns the share of the sum that a request carries away from the initiator. Default: 0. */
+    /**
+     * Returns how much of the sum the initiator hands over in a request. This amount disappears if the request is lost.
+     * Default: 0.
+     */
     sent?(request: Float64Array): number;
     /**
-     * Returns the amount that an exchange restores to the sum by repairing earlier losses, if both messages arrive.
-     * Default: 0.
+     * Returns how much of the sum a successful exchange (both messages arrive) recovers, after earlier messages were
+     * lost. Default: 0.
      */
     repaired?(request: Float64Array, reply: Float64Array): number;
   };
   /** Initializes `node.kept` from the node's start value at the beginning of a run. */
   begin?(node: Participant): void;
   /**
-   * Writes the node's outgoing message, and must fill every element of `message`. It may also modify `kept` and
-   * `keptForNeighbor`. However, the messages of a synchronous round are unordered, so a protocol with
-   * `supports.synchronous` may only do so if `speakers` is `initiator`.
+   * Writes the node's outgoing message, and must fill every element of `message`.
+   *
+   * It may also modify `kept` and `keptForNeighbor`, with one restriction. If the protocol sets `supports.synchronous`,
+   * it may only modify them if `speakers` is `initiator`. The reason is that the messages of a synchronous round have
+   * no defined order.
    */
   say(node: Participant, message: Float64Array): void;
   /** Updates the node with the message from the other node. Not called if that message has no payload. */

@@ -28,7 +28,7 @@ type Code = LoadedProtocol['protocol'];
 /** The available protocols: the built-in protocols (the default first) and the user's custom protocols. */
 export type Protocols = Registry<LoadedProtocol>;
 
-/** The maximum length of a protocol's arrays: a message, the state per node, and the state per neighbor. */
+/** The maximum length of each of a protocol's three arrays: the message, the state per node, and the state per neighbor. */
 const MAX_ARRAY_LENGTH = 64;
 
 const aggregate = z.enum(['minimum', 'maximum', 'mean'], 'it must be minimum, maximum or mean');
@@ -89,7 +89,8 @@ export const PROTOCOL: PluginKind<Protocol | TimedProtocol> = {
   builtin: { ...BUILTIN_PROTOCOLS, ...TIMED_PROTOCOLS },
   replaceable: Object.keys(TIMED_PROTOCOLS),
   shape: z.unknown().superRefine((code, context) => {
-    // Also recognize a timed protocol whose two handlers are both misnamed, as onPublish and onReceive.
+    // Also treat the export as a timed protocol if its handlers are misnamed (onPublish and onReceive instead of
+    // publish and receive), so that the error messages are about the right kind of protocol.
     const isTimed =
       isTimedProtocol(code) || (isObject(code) && 'onReceive' in code && !('hear' in code));
     const { error } = (isTimed ? createTimedProtocolSchema(code) : exchangeShape).safeParse(code);
@@ -126,14 +127,14 @@ export const JOINED_PROTOCOLS = TIMED_NAMES.flatMap((upper) =>
 );
 
 /**
- * Creates the set of protocols from a registry (default: the built-in protocols). A name such as `plumtree+hyparview`
- * denotes a broadcast protocol on top of a membership protocol. At most one of the two may be custom, and its file then
- * counts as the file of the combination.
+ * Creates the set of available protocols from a registry (default: the built-in protocols). A name such as
+ * `plumtree+hyparview` denotes a broadcast protocol on top of a membership protocol. At most one of the two may be a
+ * custom protocol. The combination then reports the custom protocol's file as its own file.
  */
 export function createProtocols(registry = createRegistry(PROTOCOL)): Protocols {
   /**
-   * Returns the component of a combined name that determines its file: the custom protocol if there is one, otherwise
-   * the first.
+   * Takes a name such as `a+b`, and returns the protocol whose file stands for the whole combination. This is the
+   * custom protocol if there is one, and otherwise the first protocol.
    */
   const mainPart = (name: string) => name.split('+').find(registry.isCustom) ?? name.split('+')[0];
   return {
@@ -167,8 +168,8 @@ function validateNameParts(parts: readonly string[], isCustom: (name: string) =>
 }
 
 /**
- * Returns the protocol that is actually run. A membership protocol without `publish` gets flooding on top, and any
- * other protocol is returned unchanged.
+ * Returns the protocol that is actually run. If `protocol` is a membership protocol that cannot publish items itself,
+ * this adds flooding on top of it to spread the items. Any other protocol is returned unchanged.
  */
 export function withFlooding(protocol: TimedProtocol): TimedProtocol {
   if (!isMembership(protocol) || protocol.publish !== undefined) return protocol;
@@ -188,15 +189,19 @@ export function withFlooding(protocol: TimedProtocol): TimedProtocol {
 
 const FLOODING = { text: 'Items are flooded over the views.', when: { items: true } };
 
-/** Placeholders for the custom half of a combined protocol. They declare no parameters, costs or description. */
+/**
+ * Placeholders for the custom protocol in a combination such as `a+b`, used when custom code is not loaded. They
+ * declare no parameters, costs or description.
+ */
 const UNKNOWN_BROADCAST: TimedProtocol = { summary: 'unknown', publish() {}, receive() {} };
 const UNKNOWN_MEMBERSHIP = { ...UNKNOWN_BROADCAST, membership: { views: 'full' } };
 
 /**
- * Looks up a timed protocol without loading custom code. Returns a built-in protocol, or a combination in which a
- * placeholder replaces the custom half.
+ * Looks up a timed protocol by name, without loading custom code. If the name combines a built-in protocol with a
+ * custom protocol (`a+b`), a placeholder replaces the custom protocol.
  *
- * @param custom the component of the name that is custom, in case it shadows a built-in protocol
+ * @param custom the name of the custom protocol, if any. This is needed because a custom protocol can have the same
+ * name as a built-in protocol.
  */
 export function findBuiltIn(name: string, custom?: string): TimedProtocol | undefined {
   const parts = name.split('+');

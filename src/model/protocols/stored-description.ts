@@ -12,7 +12,10 @@ export interface StoredDescription extends Omit<ProtocolDescription, 'configs'> 
   readonly defaults?: Pick<TimedDefaults, 'items' | 'streamTimeout' | 'warmUp'> & {
     readonly parameters: Readonly<Record<string, number | string>>;
   };
-  /** The preset's config block, with the preset's parameter values in the format that executions use. */
+  /**
+   * The block of a product's config file that corresponds to this preset. Its `defaults` are the preset's parameter
+   * values, in the format in which executions store them (such as `700ms`).
+   */
   readonly config?: ConfigBlock & { readonly defaults: Readonly<Record<string, number | string>> };
 }
 

@@ -29,7 +29,8 @@ export function parameterProblem(parameter: TimedParameter, value: unknown): str
   if (typeof value !== 'number' || !Number.isFinite(value)) return 'it must be a finite number';
   if (parameter.type === 'integer' && !Number.isSafeInteger(value)) return 'it must be an integer';
   const { minimum, maximum } = resolveBounds(parameter);
-  // Executions round durations to microseconds, which can push a value that equals a bound slightly past it.
+  // Durations are stored rounded to whole microseconds. A value that equals a bound can end up slightly outside the
+  // bound after rounding, so accept the rounded bound too.
   const isAt = (bound: number) =>
     parameter.type === 'duration' && value === Math.round(bound * 1000) / 1000;
   if (value < minimum && !isAt(minimum))
@@ -48,7 +49,10 @@ function resolveBounds({ type, minimum, maximum }: Exclude<TimedParameter, { typ
   };
 }
 
-/** Converts a value to the format that executions store. */
+/**
+ * Converts a parameter value to the format in which executions store it: a number, a duration string such as `700ms`,
+ * or the string `true` or `false`.
+ */
 export function writtenValue({ type }: TimedParameter, value: number | boolean): Written {
   if (typeof value === 'boolean') return String(value);
   return type === 'duration' ? durationText(value * 1000) : value;
@@ -103,8 +107,9 @@ export function presetValues(
 }
 
 /**
- * Returns every combination of the given values, after applying the protocol's `settle`. Parameters that are not given
- * come from the preset or the defaults. The last parameter varies fastest.
+ * Returns every combination of the given parameter values. Each combination is passed through the protocol's `settle`
+ * hook, which can adjust or reject it. Parameters that are not given come from the preset or the defaults. The last
+ * parameter varies fastest.
  *
  * @param given a value or a list of values per name; names that are not parameters of the protocol are ignored
  * @param maxExecutions the maximum number of combinations

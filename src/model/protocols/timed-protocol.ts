@@ -1,7 +1,8 @@
 /**
- * A timed protocol is a state machine that performs no I/O. A driver calls its handlers one at a time, and no simulated
- * time passes during a handler. Handlers act only through their `node` argument. They report events, such as
- * deliveries, from which the driver computes all outcomes.
+ * A timed protocol is a state machine that performs no I/O. A driver (the code that runs the protocol) calls the
+ * protocol's handlers one at a time, and no simulated time passes during a handler. Handlers act only through their
+ * `node` argument. They also use it to report events, such as the delivery of an item. The driver computes all outcomes
+ * of a run from these events.
  */
 import { toRecord } from '../../base/schema/record.ts';
 import type { ProtocolCost } from './cost.ts';
@@ -31,15 +32,18 @@ export interface TimedNode<State = unknown, Message = unknown, Timer = unknown, 
    * membership protocol, the peers in its view.
    */
   neighbors(): number[];
-  /** Returns whether this node opened the connection to a peer. A seeded coin toss decides which of the two nodes did. */
+  /**
+   * Returns whether this node, rather than the peer, opened the connection between them. For each pair of nodes, this
+   * is decided at random, based on the seed.
+   */
   hasDialed(peer: number): boolean;
   /** Returns a seeded random number in [0, 1). */
   random(): number;
   /** Returns a new array with `count` randomly chosen entries in random order, or with all entries if there are fewer. */
   sample<Entry>(entries: Iterable<Entry>, count: number): Entry[];
   /**
-   * Picks a neighbor using the simulation's strategy. Returns undefined if the node has no neighbors. The protocol must
-   * set `picks`.
+   * Picks a neighbor using the simulation's strategy. Returns undefined if the node has no neighbors. A protocol that
+   * calls this must declare `picks: true`.
    */
   pick(): number | undefined;
 
@@ -52,17 +56,20 @@ export interface TimedNode<State = unknown, Message = unknown, Timer = unknown, 
    */
   send(peer: number, message: Message, bytes: number): void;
   /**
-   * Like `send`, but the message jumps ahead of any non-urgent messages to that peer whose transmission has not
-   * started.
+   * Like `send`, but with priority: the message is sent before all non-urgent messages to the same peer that are still
+   * queued. A message that is already being transmitted is not interrupted.
    */
   sendUrgent(peer: number, message: Message, bytes: number): void;
   /**
-   * Returns the number of messages on the persistent stream to a peer that are waiting for the uplink or the congestion
-   * window, including the message being transmitted. Use it to model a bounded queue, by dropping messages when the
-   * backlog is too long.
+   * Returns how many messages are queued on the persistent stream to a peer, including the message being transmitted.
+   * Messages queue up when the uplink or the congestion window is full. To model a bounded queue, drop messages when
+   * this number is too high.
    */
   backlog(peer: number): number;
-  /** Like `send`, but opens a new stream for the message, which first takes one round trip. */
+  /**
+   * Like `send`, but opens a new stream for the message. Opening the stream takes one round trip before the message is
+   * sent.
+   */
   dial(peer: number, message: Message, bytes: number): void;
   /** Like `send`, but as a datagram, which may be lost or arrive out of order. */
   sendDatagram(peer: number, message: Message, bytes: number): void;
@@ -72,9 +79,11 @@ export interface TimedNode<State = unknown, Message = unknown, Timer = unknown, 
   /** Returns whether the node has published or delivered an item. */
   has(item: Item): boolean;
   /**
-   * Reports that the node received a copy of an item from the peer `from`, or that data from this peer completed a
-   * copy. Returns true for the first copy, and false for a duplicate. If the peer does not have the item itself (for
-   * example, because it only relays chunks), the run reports no hop counts.
+   * Reports that the node has received a copy of an item from the peer `from`. If the item arrives in chunks, call this
+   * when the copy is complete, with the peer that sent the last chunk. If that peer does not have the whole item
+   * itself, the run's results contain no hop counts.
+   *
+   * @returns true for the node's first copy of the item, and false for a duplicate
    */
   deliver(item: Item, from: number): boolean;
   /** Increments one of the protocol's `counters` by `amount` (default: 1). */
@@ -93,17 +102,21 @@ export interface MembershipPart {
   /** Reports the node's new belief about a peer. */
   believe(peer: number, belief: Belief): void;
   /**
-   * Returns the belief that the node last reported about a peer. A partial view does not remember dead peers, so they
-   * are `unknown`.
+   * Returns the belief about a peer that this node last reported with `believe`. With partial views, dead peers are not
+   * remembered, so the result for a dead peer is `unknown`.
    */
   beliefOf(peer: number): Belief;
   /** Reports that this node's probe of a peer failed, regardless of what the node believes afterward. */
   accuse(peer: number): void;
   /**
-   * Returns a node to join through, like a seed list would. In order of preference, this is the contact named in the
-   * faults, a random running node that has been there from the start, or the node that has been running longest.
-   * Returns undefined if no node is running. At time 0 the contact has a lower id than this node, so that the joins of
-   * the initial nodes connect them all.
+   * Returns a node through which this node can join the cluster, like an entry of a seed list. The result is the first
+   * of these that is available:
+   * - the contact node that the simulation's `join` fault specifies
+   * - a random running node that has been present from the start
+   * - the node that has been running longest
+   *
+   * Returns undefined if no node is running. At time 0, the result always has a lower id than this node, which
+   * guarantees that the initial nodes form one connected cluster.
    */
   contact(): number | undefined;
 }
@@ -140,8 +153,8 @@ export interface MembershipDeclaration {
    *   alive.
    * - `partial`: each node has a few neighbors, and starts with none.
    *
-   * A node that joins later, or restarts with amnesia, knows no peers. With full views, message loss also applies
-   * during the warm-up, so that false alarms have reached their steady-state rate when counting starts.
+   * A node that joins later, or restarts without its state, knows no peers. With full views, messages are also lost
+   * during the warm-up. This lets the rate of false alarms reach its steady state before outcomes are counted.
    */
   readonly views: 'full' | 'partial';
   /** With full views, the memory that a node needs for each other node, in bytes. Default: 100. */
@@ -160,8 +173,8 @@ export interface MembershipDeclaration {
 export type TimedParameter = {
   readonly description: string;
   /**
-   * Alternative names that users can write, such as the keys in the config files of real libraries. Results always use
-   * the parameter's primary name.
+   * Alternative names that users can write for this parameter, such as the keys in the config files of real libraries.
+   * Results always show the parameter's main name, never an alias.
    */
   readonly aliases?: readonly string[];
 } & (
@@ -179,7 +192,10 @@ export type TimedValues = Readonly<Record<string, number | boolean>>;
 
 /** Defines how visualizations of a run show the protocol. Its functions must not modify the state or the timer. */
 export interface Drawing<State = unknown, Timer = unknown> {
-  /** The edges to draw. `name` labels them, such as "mesh", and `of` returns the peers to which a node has such an edge. */
+  /**
+   * The edges to draw. `name` is their label, such as "mesh". `of` takes a node's state and returns the peers to which
+   * an edge is drawn from that node.
+   */
   readonly edges?: { readonly name: string; of(state: State): Iterable<number> };
   /**
    * Returns a label for a timer, such as "heartbeat". Default: the timer itself if it is a string, otherwise its
@@ -212,20 +228,26 @@ export interface TimedProtocol<
   readonly parameters?: { readonly [Name in keyof Values]: TimedParameter };
   /** Named sets of values that override the parameter defaults. A preset only applies if it is selected with `--preset`. */
   readonly presets?: Readonly<Record<string, Partial<Values>>>;
-  /** The time that nodes need before items are published, in milliseconds. `--warm-up` overrides it. Default: 0. */
+  /**
+   * The default length of the warm-up, in milliseconds: the time that nodes need to get ready before the first item is
+   * published. `--warm-up` overrides it. Default: 0.
+   */
   readonly warmUp?: number;
   /**
-   * The possible values of the `kind` field of the protocol's messages. Each kind gets a result column
-   * `bytes_per_s_KIND`. A message without a `kind` field counts as the first kind. Default: a single kind, without a
-   * column.
+   * The possible values of the `kind` field of the protocol's messages. For each kind, the results get a column
+   * `bytes_per_s_KIND`. A message without a `kind` field counts as the first kind in this list. If the list is omitted,
+   * the results do not break traffic down by kind.
    */
   readonly kinds?: readonly string[];
-  /** Maps each counter's column name to a description. A run reports each counter's mean over the surviving nodes. */
+  /**
+   * The protocol's own counters, which handlers increment with `node.count`. Maps each counter's name, which is also
+   * its column in the results, to a description. A run reports each counter's mean over the surviving nodes.
+   */
   readonly counters?: Readonly<Record<string, string>>;
   /** Whether the protocol calls `node.pick`, and therefore depends on the strategy. Default: false. */
   readonly picks?: boolean;
   readonly libraryLimits?: LibraryLimits;
-  /** Describes the protocol in analysis answers and reports. */
+  /** Describes the protocol in analysis results and reports. */
   readonly description?: ProtocolDescription;
   /** Returns the resources that the protocol needs with these parameter values. */
   estimateCost?(values: Values): ProtocolCost;
@@ -238,7 +260,7 @@ export interface TimedProtocol<
    */
   settle?(values: Values, given: ReadonlySet<keyof Values>): Values | string;
 
-  /** Called at time 0, and whenever a node restarts with amnesia. Returns the node's initial state. */
+  /** Called at time 0, and whenever a node restarts after losing its state. Returns the node's initial state. */
   start?(node: TimedNode<undefined, Message, Timer, Values> & More): State;
   /** Called on the source node to publish an item. */
   publish(node: TimedNode<State, Message, Timer, Values> & More, item: Item): void;
@@ -249,14 +271,17 @@ export interface TimedProtocol<
   ): void;
   timeout?(node: TimedNode<State, Message, Timer, Values> & More, timer: Timer): void;
   /**
-   * Called for each write on a stream that was not delivered within the stream timeout. If the protocol runs on top of
-   * a membership protocol, it is instead called when a neighbor leaves the view, and after each message from a node
-   * that is not a neighbor.
+   * Called once for each message to `peer` that was sent on a stream and was not delivered within the stream timeout.
+   *
+   * If the protocol runs on top of a membership protocol, this is called in two other cases instead: when a neighbor
+   * leaves the node's view, and after each message from a node that is not a neighbor.
    */
   unreachable?(node: TimedNode<State, Message, Timer, Values> & More, peer: number): void;
   /**
-   * Called after each `unreachable`, as soon as no crash or partition separates the two nodes. If the protocol runs on
-   * top of a membership protocol, it is instead called when a neighbor enters the view.
+   * Called when a peer that was reported as `unreachable` can be reached again, because no crash or partition separates
+   * the two nodes anymore. There is one call for each call to `unreachable`.
+   *
+   * If the protocol runs on top of a membership protocol, this is instead called when a peer enters the node's view.
    */
   reachable?(node: TimedNode<State, Message, Timer, Values> & More, peer: number): void;
   /** Called on each surviving node when the run ends. Use it to report final state with `count`. */
@@ -278,8 +303,8 @@ export interface MembershipProtocol<
   /** The maximum payload of an item, in bytes. Default: unlimited. */
   readonly mostItemBytes?: number;
   /**
-   * Returns default settings that suit these parameter values. If a simulation has several executions, the largest
-   * value of each setting is used.
+   * Returns the default simulation settings for the given parameter values. If a simulation sweeps several combinations
+   * of parameter values, each setting gets the largest value returned for any combination.
    */
   defaults?(values: Values, preset: string | undefined): TimedDefaults;
   publish?(node: MembershipNode<State, Message, Timer, Values>, item: Item): void;
@@ -293,8 +318,8 @@ export function isTimedProtocol(protocol: unknown): protocol is TimedProtocol {
 }
 
 /**
- * Returns whether a protocol is a membership protocol or runs on top of one. Other protocols may happen to have
- * unrelated fields with the same names as the fields of `MembershipProtocol`.
+ * Returns whether a protocol is a membership protocol or runs on top of one. The check looks at `membership.views`,
+ * because other protocols may have unrelated fields with the same names as the fields of `MembershipProtocol`.
  */
 export function isMembership(protocol: unknown): protocol is MembershipProtocol {
   return (

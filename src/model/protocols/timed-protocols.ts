@@ -14,8 +14,8 @@ import { parameterProblem } from './timed-parameters.ts';
 import { isMembership, type TimedProtocol } from './timed-protocol.ts';
 
 /**
- * The built-in timed protocols by name. Their state, message and timer types are erased, because only the protocols
- * themselves use them.
+ * The built-in timed protocols by name. The cast hides their specific state, message and timer types, which no code
+ * outside each protocol needs.
  */
 export const TIMED_PROTOCOLS = {
   flood,
@@ -25,7 +25,7 @@ export const TIMED_PROTOCOLS = {
   hyparview,
 } as unknown as Readonly<Record<string, TimedProtocol>>;
 
-/** The maximum number of parameters, presets, message kinds and counters (each). */
+/** The maximum number of entries in each of a protocol's `parameters`, `presets`, `kinds` and `counters`. */
 const MAX_ENTRIES = 64;
 /** The strategy parameters that every Simulation has as fields. A protocol's parameters cannot use these names. */
 const STRATEGY_PARAMETERS = ['factor', 'favor', 'priorPartnerFactor', 'weightingParamA'];
@@ -178,12 +178,15 @@ export function createTimedProtocolSchema(code: unknown): z.ZodType {
   );
 }
 
-/** The names, other than parameters, that a description's `when` conditions can use. */
+/**
+ * The keys that are allowed in the `when` conditions of a protocol's description, in addition to the protocol's
+ * parameter names.
+ */
 const RUN_CONDITIONS = ['items', 'warmUp', ...Object.keys(faultSpec.shape)];
 
 /**
- * Adds an issue for each invalid field of a protocol's description, and for each name in the description that the
- * protocol does not declare.
+ * Validates a protocol's description, and adds a zod issue for each invalid field. Also adds an issue whenever the
+ * description refers to a parameter, preset, counter or message kind that the protocol does not declare.
  */
 function checkDescription(protocol: TimedProtocol, context: z.RefinementCtx): void {
   const { data: description, error } = descriptionSchema.safeParse(findDescription(protocol) ?? {});

@@ -26,8 +26,8 @@ export function listNodes(nodes: Uint32Array): Uint32Array {
 }
 
 /**
- * Writes the initiators of one round into `turns`, in order. The result depends only on the keys and the round. Only
- * the `shuffled` and `random` schedules use this.
+ * Writes the nodes that take a turn in the given round into `turns`, in turn order. The result depends only on the two
+ * random keys and the round number. Only used for the `shuffled` and `random` schedules.
  */
 export function drawTurns(
   schedule: 'shuffled' | 'random',

@@ -12,10 +12,12 @@ import type { Graph } from '../../graph/index.ts';
 import { type AliasTables, aliasTables, pickByAlias } from '../partners/sampling.ts';
 
 /**
- * The ticks of independent Poisson clocks, one per node, with a round as the unit of time. In each round, the total
- * number of ticks is Poisson distributed, each tick is assigned to a random node in proportion to its rate, and the
- * tick times are independent and uniform. This has the same distribution as simulating each clock, but any round can be
- * drawn without drawing the earlier rounds.
+ * The ticks of independent Poisson clocks, one per node, with a round as the unit of time.
+ *
+ * The clocks are not simulated one by one. Instead, the total number of ticks in a round is drawn from a Poisson
+ * distribution. Each tick is assigned to a random node, with probability proportional to the node's rate, and gets an
+ * independent, uniformly distributed time. The result has the same distribution as separate clocks, and any round can
+ * be drawn without drawing the earlier rounds.
  */
 export interface Ticks {
   /** Starts a run. `repetition` counts from 1. */
@@ -25,8 +27,8 @@ export interface Ticks {
   /** Returns the number of ticks in a round (counted from 1). */
   count(round: number): number;
   /**
-   * Returns the node of each tick in a round (counted from 1), in time order. The array is only valid until the next
-   * call.
+   * Returns which node each tick of a round belongs to, in time order. Rounds count from 1. The array is only valid
+   * until the next call.
    */
   draw(round: number): Uint32Array;
   /** Returns the time of the tick at position `place` in a round, measured in rounds since the start of the run. */
@@ -44,7 +46,10 @@ export function maxTicksPerRound({
   return Math.max(1000 * nodeCount, neighbors.length);
 }
 
-/** A Poisson variate with a large mean is hard to draw exactly, so it is computed as a sum of variates with this mean. */
+/**
+ * It is hard to sample exactly from a Poisson distribution with a large mean. Such a sample is therefore computed as a
+ * sum of smaller Poisson samples, each with this mean.
+ */
 const CHUNK_MEAN = 16;
 
 /** Creates the clocks. `rates` holds each node's mean number of ticks per round; null means all 1. */
@@ -130,8 +135,8 @@ function firstAbove(sums: readonly number[], draw: number): number {
 }
 
 /**
- * Returns the order statistic with the given rank (from 0) among `count` uniform draws. Only the draws near its
- * expected value are sorted.
+ * Draws `count` uniform random numbers, and returns the number that would be at index `rank` if they were sorted in
+ * ascending order. To save time, only the numbers close to the expected result are actually sorted.
  */
 function uniformOfRank({ k0, k1 }: Key, count: number, rank: number): number {
   const deviation = Math.sqrt(((rank + 1) * (count - rank)) / count);

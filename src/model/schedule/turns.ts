@@ -7,8 +7,8 @@ import { createTicks } from './ticks.ts';
 /** The turns of a round. */
 export interface Turns {
   /**
-   * The number of turns. It equals the number of nodes, except with Poisson clocks. Nodes without neighbors skip their
-   * turn.
+   * The number of turns in the round. It equals the number of nodes, except with the `asynchronous` schedule, where it
+   * is random. A node without neighbors does nothing on its turn.
    */
   readonly count: number;
   /** `nodeKey` is the random key for drawing the initiators, and `key` is the random key for picking their partners. */
@@ -24,11 +24,14 @@ export interface Order {
   turnsOf(round: number): Turns;
   /** Returns the initiators of a round, in turn order. The array is only valid until the next call. */
   draw(round: number): Uint32Array;
-  /** The alias tables that assign ticks to nodes; null unless the clocks have individual rates. */
+  /**
+   * The alias tables for drawing which node takes the next turn, in proportion to the nodes' clock rates. null unless
+   * the nodes have Poisson clocks with individual rates.
+   */
   readonly rateTables: AliasTables | null;
   /**
-   * Whether a turn's random draws use its position in the round as the counter, which is necessary if a node can have
-   * several turns. Otherwise the counter is the node index.
+   * Selects the counter that is passed to the random number generator for a turn. If true, it is the turn's position in
+   * the round, which is necessary if a node can have several turns per round. If false, it is the node index.
    */
   readonly drawsByPlace: boolean;
   /** Whether nodes have Poisson clocks (the `asynchronous` schedule). */

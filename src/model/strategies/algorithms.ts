@@ -52,7 +52,10 @@ export interface LoadedStrategy extends CodeHashes {
   readonly parameters: Readonly<Record<string, ParameterSchema>>;
 }
 
-/** The available algorithms: every built-in and custom strategy, each without memory and with both kinds of memory. */
+/**
+ * The available algorithms. Each built-in or custom strategy provides up to three: without memory, with plain memory,
+ * and with complex memory.
+ */
 export interface Strategies extends Registry<LoadedStrategy> {
   /** The available protocols. */
   readonly protocols: Protocols;

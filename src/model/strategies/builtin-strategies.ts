@@ -12,7 +12,7 @@ import hubScoreWeighted from './builtin/hub_score_weighted.ts';
 import weightedFactor from './builtin/weighted_factor.ts';
 import type { Strategy } from './strategy.ts';
 
-/** The built-in strategies by the names of their files in builtin/, in display order. */
+/** The built-in strategies, in display order. Each key is the name of the strategy's file in builtin/. */
 export const BUILTIN_STRATEGIES: Readonly<Record<string, Strategy>> = {
   default: anyNeighbor,
   weighted_factor: weightedFactor,

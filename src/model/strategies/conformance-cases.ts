@@ -18,12 +18,12 @@ export interface StrategyCase {
   readonly exchanges: number;
 }
 
-/** The numbers of exchanges with which learning strategies are tested. */
+/** Each test case for a learning strategy is run twice: without any exchanges, and after six exchanges. */
 const EXCHANGES = [0, 6];
 
 /**
- * Creates the test cases: every example node with the default parameters, and with each parameter in turn set to each
- * of its extreme values.
+ * Creates the test cases for a strategy. Every example node is tested with the default parameters. It is also tested
+ * with one parameter at a time set to each of that parameter's extreme values.
  */
 export function createStrategyCases(strategy: Strategy): StrategyCase[] {
   const defaults = Object.fromEntries(
@@ -46,8 +46,9 @@ export function createStrategyCases(strategy: Strategy): StrategyCase[] {
 }
 
 /**
- * Returns the extreme values of a parameter. For a number, these are its bounds (plus or minus one million if
- * unbounded) and the values just inside them. For a string, they are all allowed values.
+ * Returns the extreme values of a parameter, for testing. For a numeric parameter, these are its bounds and the values
+ * just inside the bounds. A missing bound counts as plus or minus one million. For a string parameter, all allowed
+ * values are returned.
  */
 function extremes(schema: ParameterSchema): (number | string)[] {
   if (schema.type === 'string') return [...schema.enum];
@@ -69,7 +70,10 @@ interface ExampleNode {
   readonly measures: Readonly<Record<Measure, Float64Array>>;
 }
 
-/** The measures of one neighbor of a node in community 0, within the ranges documented on `Measure`. */
+/**
+ * The measures of one neighbor of an example node. The example node is assumed to be in community 0. Each value is
+ * within the range documented on `Measure`.
+ */
 type Neighbor = Record<Measure, number>;
 
 /**
@@ -119,8 +123,8 @@ function node(name: string, degree: number, make: (k: number) => Neighbor): Exam
 }
 
 /**
- * Returns a random neighbor. Some measures are rounded to 4 decimals, as in the original Python implementation, so that
- * a few of them are 0.
+ * Returns a neighbor with random measures. Betweenness and hub score are rounded to 4 decimals, as in the original
+ * Python implementation, so that some neighbors get a value of exactly 0.
  */
 function neighbor(random: () => number, fixed: Partial<Neighbor> = {}): Neighbor {
   const community = Math.floor(random() * 4);

@@ -15,7 +15,10 @@ export interface Learned {
   readonly numbers: readonly number[];
 }
 
-/** The values that the two nodes cycle through in successive exchanges. */
+/**
+ * The node values used in the simulated exchanges. Both nodes take the next value from this list in each exchange,
+ * wrapping around at the end.
+ */
 const VALUES = [3, -2.5, 0, 1e6, 7, 7];
 
 /**

@@ -25,8 +25,8 @@ export interface StrategyFinding {
 type Check = StrategyFinding['check'];
 
 /**
- * Sentinel values for the array entries that a strategy must not read. The two passes use different sentinels, so that
- * reading one changes the result.
+ * Sentinel values for the array entries that a strategy must not read. Each test case runs twice, with different
+ * sentinels. If a strategy reads such an entry, the two results differ, which reveals the mistake.
  */
 interface Fill {
   readonly out: number;
@@ -44,9 +44,10 @@ interface Outcome {
 }
 
 /**
- * Tests a strategy on small example nodes, with its default parameters and their extreme values. The cases run twice,
- * the second time in reverse order. An empty result means that the strategy meets the contract of `Strategy` in all of
- * these cases. The strategy's shape is not validated here; `loadPluginFile` does that.
+ * Tests a strategy on small example nodes, with its default parameters and with extreme parameter values. All cases run
+ * twice, the second time in reverse order. An empty result means that the strategy meets the contract of `Strategy` in
+ * all of these cases. This function does not check that the object has the fields of a strategy; `loadPluginFile` does
+ * that.
  *
  * @returns for each violated rule, the first case that violates it
  */
@@ -84,7 +85,8 @@ function attempt(strategy: Strategy, testCase: StrategyCase, fill: Fill): Outcom
     get(target, key) {
       if (key in target || typeof key === 'symbol') return Reflect.get(target, key);
       problems.set('measures listed', unlisted(key));
-      // Return the measure anyway, so that only this problem is reported and not its consequences.
+      // Return the undeclared measure anyway. Returning undefined would cause follow-up errors, which would also be
+      // reported.
       return MEASURES.includes(key as Measure)
         ? padded(node.measures[key as Measure], fill.beyond)
         : undefined;

@@ -6,8 +6,9 @@ import type { ParameterSchema, Strategy } from './strategy.ts';
 export type Knowledge = 'nothing' | 'its neighbors' | 'the whole graph';
 
 /**
- * Returns what each node must know to run a strategy. All measures except the degree require the whole graph. A
- * strategy that learns from exchanges or reads edge attributes only needs information about its neighbors.
+ * Returns how much of the graph each node must know to run a strategy. A strategy that reads any measure other than the
+ * degree requires the whole graph. Otherwise, a node needs to know its neighbors if the strategy reads degrees or edge
+ * attributes, or learns from exchanges.
  */
 export function knowledge({
   measures,
@@ -55,8 +56,8 @@ export async function describeStrategy(
 }
 
 /**
- * Returns a function that looks up what nodes must know for an algorithm. The function returns null for unknown names,
- * such as a custom strategy that is not loaded in this process.
+ * Returns a function that takes an algorithm name and returns how much of the graph a node must know to run that
+ * algorithm. The function returns null for unknown names, such as a custom strategy that is not loaded in this process.
  */
 export function createKnowledgeLookup(
   strategies: Strategies,

@@ -10,8 +10,8 @@ type MutableView = Omit<View, 'node'> & {
 };
 
 /**
- * Returns a factory for the state of a learning strategy, covering all nodes of a graph. Each node's view is created on
- * first use and then reused, so exchanges do not allocate.
+ * Returns a function that creates a `Learner`, which holds the state of a learning strategy for all nodes of a graph.
+ * Each node's view is created on first use and then reused, so exchanges do not allocate.
  *
  * @throws GossipError `input` if the strategy does not learn. The learner also throws later if the strategy produces a
  * negative or non-finite weight.
@@ -102,7 +102,7 @@ function createLearner(
     },
     tell(node, value, round, told) {
       if (tell === undefined) return;
-      // The array is reused, so it still holds another node's data.
+      // Clear the array first: it is reused, so it still holds another node's data.
       for (let i = 0; i < numbers.told; i++) told[i] = 0;
       tell(getView(node, value, round), parameters, told);
     },

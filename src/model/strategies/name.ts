@@ -34,8 +34,9 @@ export function listAlgorithmNames(base: string, withMemory = true): string[] {
 }
 
 /**
- * Returns whether a name (without the file extension) is valid for a strategy file. The suffix `_complex` is reserved,
- * because appending `_memory` to it would produce the name of another strategy's complex memory variant.
+ * Returns whether a name (without the file extension) is valid for a strategy file. Names that end in `_complex` are
+ * rejected because they would be ambiguous: `x_complex_memory` could mean `x_complex` with plain memory, or `x` with
+ * complex memory.
  */
 export function isBaseName(base: string): boolean {
   return /^[a-z][a-z0-9_]{0,62}$/.test(base) && !/(_memory|_complex)$/.test(base);

@@ -3,7 +3,7 @@ import { inputError, nearest } from '../../base/errors/index.ts';
 import { quoted } from './name.ts';
 import type { ParameterSchema, Parameters } from './strategy.ts';
 
-/** Parameters that are swept for every algorithm that has them, in this order. The last one varies fastest. */
+/** The parameters that come first in a sweep, in this order, if the algorithm has them. Later parameters vary faster. */
 const SWEPT = ['factor', 'priorPartnerFactor', 'weightingParamA'];
 
 /**
@@ -37,8 +37,9 @@ export function createParameterSchema(schema: ParameterSchema): z.ZodType<number
 }
 
 /**
- * Parses a parameter value. Returns a number only if the string is that number's canonical form. Any other string is
- * returned unchanged, because the parameter may turn out to be a string enum.
+ * Parses a parameter value. Converts the text to a number only if printing that number gives the same text again, so
+ * "1.5" is converted but "1.50" is not. Any other text is returned unchanged, because the parameter may turn out to be
+ * a string enum.
  */
 export function parseParameterValue(text: string): number | string {
   const value = Number(text);
@@ -49,8 +50,9 @@ export function parseParameterValue(text: string): number | string {
 type Given = Record<string, number | string | (number | string)[]>;
 
 /**
- * Coerces values to the types of the algorithm's parameters: 1 may become a string, and "1e3" a number. Values that
- * cannot be coerced are returned unchanged.
+ * Converts each value to the type that the algorithm declares for its parameter. For example, 1 becomes "1" for a
+ * string parameter, and "1e3" becomes 1000 for a numeric parameter. Values that cannot be converted are returned
+ * unchanged.
  */
 export function typedParameters({ parameters }: Parameterized, given: Readonly<Given>): Given {
   const typed = (name: string) => (value: number | string) => {

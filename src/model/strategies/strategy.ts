@@ -73,9 +73,9 @@ export interface LearningNode {
 }
 
 /**
- * The hooks with which a strategy learns from exchanges, by piggybacking data on messages. They must depend only on
- * their arguments, and write only finite numbers. They are called for every exchange, which can be millions of times
- * per run, so do not allocate in them.
+ * The hooks with which a strategy learns from exchanges, by piggybacking data on messages. The hooks must depend only
+ * on their arguments, and write only finite numbers. Avoid allocating memory in them, because they are called for every
+ * exchange, which can be millions of times per run.
  */
 export interface Learning {
   /**
@@ -93,8 +93,9 @@ export interface Learning {
   tell?(view: View, parameters: Parameters, told: Float64Array): void;
   /**
    * Updates the node's state with the data that a neighbor sent. `neighbor` is the sender's position in the node's
-   * neighbor list, starting at 0. `lastMet` still holds the round of the previous message. With the protocols push and
-   * push-sum, this is only called on the partner, not on the initiator.
+   * neighbor list, starting at 0. During this call, `lastMet[neighbor]` has not been updated yet, so it holds the round
+   * of that neighbor's previous message. With the protocols push and push-sum, this is only called on the partner, not
+   * on the initiator.
    */
   hear?(view: View, parameters: Parameters, neighbor: number, told: Float64Array): void;
 }
@@ -131,8 +132,8 @@ export interface Strategy {
   /** A one-line description. */
   readonly summary: string;
   /**
-   * The strategy's parameters by name, or {} for none. The name `priorPartnerFactor` is reserved for the memory
-   * variants.
+   * The strategy's parameters by name, or {} for none. Do not use the name `priorPartnerFactor`, which is added
+   * automatically to the versions of the strategy that have memory.
    */
   readonly parameters: Readonly<Record<string, ParameterSchema>>;
   /** The measures that `weigh` reads, or [] for none. */

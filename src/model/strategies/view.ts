@@ -25,19 +25,19 @@ export interface NodeData extends NodeMeasures {
   readonly edgeAttributes?: Readonly<Record<string, Float64Array>>;
 }
 
-/** A reusable view of one node at a time. `look` refills the same arrays for another node. */
+/** A `View` that shows one node at a time. Calling `look(node)` overwrites the view's arrays with the data of that node. */
 export interface MovingView {
   readonly view: View;
   look(node: number): void;
 }
 
-/** Writes one measure of a node's neighbors to out[0..degree). */
+/** Writes the value of one measure for each of a node's neighbors to out[0..degree). */
 type Fill = (node: number, out: Float64Array) => void;
 
 /**
- * Creates a reusable view with the given measures and attributes of one node's neighbors. Its memory use is
- * proportional to the maximum degree rather than to the number of edges. The exception is communityProbability, which
- * stores one value for each end of every edge.
+ * Creates a reusable view that holds the given measures and attributes for the neighbors of one node at a time. The
+ * view needs memory proportional to the maximum degree, rather than to the number of edges. The exception is the
+ * measure `communityProbability`, which needs two values per edge (one for each direction).
  *
  * @throws GossipError `failed` if `data` lacks a required measure
  */

@@ -33,8 +33,8 @@ export function weigh(
   // Most browser pages have no SharedArrayBuffer, but they also have no threads to share memory with.
   const { SharedArrayBuffer: Memory = ArrayBuffer } = globalThis;
   const slots = new Float64Array(new Memory(neighbors.length * Float64Array.BYTES_PER_ELEMENT));
-  // Reusable output buffers, indexed by degree. Creating a subarray of `slots` for each node would cost more than most
-  // strategies do.
+  // Reusable output buffers, one for each degree. Creating a subarray of `slots` for each node instead would take
+  // longer than most strategies need to compute the weights.
   const outs: Float64Array[] = [];
   let fallbacks = 0;
   let isUniform = true;
@@ -61,7 +61,8 @@ export function weigh(
     }
     if (!(sum > 0)) fallbacks++;
   }
-  // Keep the array if a node's weights are all 0. Memory multiplies weights, so zeros stay uniform whereas ones would
-  // be lowered.
+  // Uniform weights are normally dropped (null), which makes them all 1. That would change the behavior of a node whose
+  // weights are all 0. With memory, weights of 1 are lowered for earlier partners, whereas weights of 0 stay 0, so the
+  // node keeps picking uniformly. The array is therefore kept if there is such a node.
   return { slots: isUniform && fallbacks === 0 ? null : slots, fallbacks };
 }

@@ -18,7 +18,10 @@ export const HEADER_BYTES = 52;
 
 const INITIAL_WINDOW = 10;
 const MIN_THRESHOLD = 2;
-/** Linux's TCP_RTO_MIN. On a path with a steady delay, the RTO is the round-trip time plus this value. */
+/**
+ * Linux's TCP_RTO_MIN, in microseconds. On a path with a steady delay, the retransmission timeout (RTO) is the
+ * round-trip time plus this value.
+ */
 const MIN_RTO = 200_000;
 /** The constants of RFC 9438, section 4. C is in segments per second cubed, and ALPHA is 3 (1 - BETA) / (1 + BETA). */
 const C = 0.4;
@@ -27,9 +30,9 @@ const ALPHA = 9 / 17;
 
 /** The congestion control state. The field comments give the corresponding names in RFC 9438. */
 export interface CongestionWindow {
-  /** cwnd. Only whole segments can be sent. */
+  /** The window size in segments (cwnd). It can be fractional, but only whole segments can be sent. */
   size: number;
-  /** ssthresh */
+  /** The slow start threshold (ssthresh), in segments. */
   threshold: number;
   /** W_max: the size before the latest loss. */
   peak: number;
@@ -38,20 +41,23 @@ export interface CongestionWindow {
 }
 
 interface Epoch {
-  /** t - K: the sending time, in seconds, since the cubic curve reached W_max. It is negative until then. */
+  /**
+   * The position on CUBIC's growth curve (t - K), in seconds spent sending. It is 0 when the curve reaches the window
+   * size before the latest loss (W_max), and negative before that.
+   */
   sincePeak: number;
-  /** W_est: the size that Reno would have. */
+  /** The window size that TCP Reno would have reached by now (W_est). */
   renoSize: number;
 }
 
-/** What the sender learns about a flight. */
+/** What the sender learns from the acknowledgments of a flight (a group of segments that were sent together). */
 export interface Acknowledgment {
   readonly segments: number;
   /** The number of segments in the flight before the first lost segment. */
   readonly inSequence: number;
   /**
-   * The total number of segments in flight on the connection, including this flight. It only exceeds `segments` if
-   * messages overlap.
+   * The total number of unacknowledged segments on the connection, including this flight. It only exceeds `segments` if
+   * several messages are being sent at the same time.
    */
   readonly used: number;
 }
@@ -76,7 +82,10 @@ export function restartAfterIdle(window: CongestionWindow, idle: number, roundTr
   }
 }
 
-/** Grows the window for the segments that precede the flight's first loss, and then shrinks it if any segment was lost. */
+/**
+ * Updates the window after a flight has been acknowledged. The window first grows, counting only the segments before
+ * the first lost segment. It then shrinks if any segment was lost.
+ */
 export function acknowledge(
   window: CongestionWindow,
   flight: Acknowledgment,
@@ -95,14 +104,14 @@ export function acknowledge(
   window.epoch = null;
 }
 
-/** Falls back to one segment, after a retransmission timeout. */
+/** Shrinks the window to one segment. Call this after a retransmission timeout. */
 export function collapse(window: CongestionWindow): void {
   window.size = 1;
 }
 
 /**
- * Grows the window during congestion avoidance. If several flights share the window, each contributes its share of one
- * round trip's growth.
+ * Grows the window during congestion avoidance. If several flights are under way at once, one round trip's worth of
+ * growth is split among them in proportion to their segments.
  */
 function avoidCongestion(
   window: CongestionWindow,
@@ -123,8 +132,8 @@ function avoidCongestion(
 }
 
 /**
- * Replaces Math.cbrt, whose last bit can differ between runtimes. That bit can decide whether a segment fits into the
- * window.
+ * Returns the cube root. `Math.cbrt` is avoided because its last bit can differ between runtimes, and that bit can
+ * decide whether a segment fits into the window.
  */
 function cubeRoot(value: number): number {
   return value === 0 ? 0 : exp(log(value) / 3);

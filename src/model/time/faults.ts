@@ -20,7 +20,10 @@ export interface TimedFaults {
    * ends, and Infinity for surviving nodes.
    */
   readonly goneAt: Float64Array;
-  /** The last time in the run at which a node comes back or another fault ends; null if that never happens. */
+  /**
+   * The time of the last recovery in the run, that is, when a node comes back or a partition or slowdown ends. null if
+   * nothing recovers during the run.
+   */
   readonly lastRecovery: number | null;
   /** The last time in the run at which a node joins; 0 if no node joins. */
   readonly lastJoin: number;
@@ -29,34 +32,34 @@ export interface TimedFaults {
   /** Whether a node is present from the start. A node that joins later counts as crashed until it joins. */
   isFounder(node: number): boolean;
   /**
-   * Whether a node is unaffected by all faults except loss during the run. A partition affects its selected nodes, but
-   * not its `peers`.
+   * Whether no fault, other than random message loss, affects a node at any time in the run. A partition only counts as
+   * affecting the nodes that it selects, not the nodes on the other side (`peers`).
    */
   isHealthy(node: number): boolean;
   isCrashed(node: number, time: number): boolean;
   isPaused(node: number, time: number): boolean;
   /**
-   * Returns when a node handles a message that arrives at `arrival`, which is later if the node is slow. Returns null
-   * if the node crashes first.
+   * Returns the time at which a node handles a message that arrives at time `arrival`. This is `arrival` itself unless
+   * the node is slow. Returns null if a slow node crashes before it handles the message.
    */
   handledAt(node: number, arrival: number): number | null;
   /** Whether a partition drops a datagram or stream message that `from` sends to `to` at this time. */
   isCut(from: number, to: number, time: number, isDatagram: boolean): boolean;
   /**
-   * Returns the first time at or after `time` at which no crash or partition blocks streams between two nodes, or
-   * Infinity if that does not happen before the run ends.
+   * Returns when two nodes can next communicate over streams: the first time, at or after `time`, at which neither node
+   * is crashed and no partition separates them. Returns Infinity if there is no such time before the run ends.
    */
   joinedAt(node: number, other: number, time: number): number;
   /**
-   * Calls `visit` for every time that a node goes down or comes back during the run, ordered by outage, then node, then
-   * time.
+   * Calls `visit` once for each time that a node goes down or comes back during the run. The calls are sorted by
+   * outage, then by node, then by time.
    */
   forEachChange(visit: (node: number, time: number, forgets: boolean) => void): void;
 }
 
 /**
- * The state changes of an outage. For node i, times[offsets[i]..offsets[i + 1]) alternates between going down and
- * coming back.
+ * The times at which the nodes of an outage go down and come back. The times of node i are times[offsets[i]..offsets[i
+ * + 1]). They alternate, starting with a time at which the node goes down.
  */
 interface Changes extends Pick<Outage, 'forgets' | 'isPause'> {
   readonly offsets: Uint32Array;
@@ -70,12 +73,12 @@ interface Span {
   readonly until: number;
 }
 
-/** The maximum number of state changes of one outage in a run. */
+/** The maximum number of times that nodes can go down or come back in a run, summed over all nodes of one outage. */
 const MAX_CHANGES = 2 ** 23;
 
 /**
- * Draws the faults of a repetition (counted from 1). They affect the same nodes as they would in a simulation in
- * rounds.
+ * Draws the faults of a repetition (counted from 1). Random selections pick the same nodes as they would if the
+ * simulation ran in rounds.
  *
  * @throws GossipError `input` if nodes go down and come back too often
  */
@@ -123,7 +126,10 @@ export function createTimedFaults(
     }
   }
 
-  /** Returns when the partitions that cut a link at `time` end. Returns `time` if no partition cuts the link. */
+  /**
+   * Returns when the link from `from` to `to` works again: the latest end of any partition that blocks it at `time`.
+   * Returns `time` if no partition blocks the link.
+   */
   function openAt(from: number, to: number, time: number, isDatagram: boolean): number {
     let open = time;
     for (const partition of partitions) {

@@ -38,7 +38,7 @@ export function createDelay(
   }
 }
 
-/** The Earth's mean radius (6,371 km), expressed as a delay in microseconds at 200 km per millisecond. */
+/** The time in microseconds that a signal needs to travel the Earth's mean radius (6,371 km), at 200 km per millisecond. */
 const RADIUS = 6371 * 5;
 
 function createDistanceDelay(latitudes: Float64Array, longitudes: Float64Array): Delay {
@@ -49,7 +49,8 @@ function createDistanceDelay(latitudes: Float64Array, longitudes: Float64Array):
   return (from, to) => {
     const apart = length(x[from] - x[to], y[from] - y[to], z[from] - z[to]);
     const together = length(x[from] + x[to], y[from] + y[to], z[from] + z[to]);
-    // This formula is accurate for both nearby and antipodal points.
+    // Compute the great-circle distance. This formula is accurate both for nearby points and for points on opposite
+    // sides of the Earth.
     return Math.round(RADIUS * 4 * arctangent(apart / (2 + together)));
   };
 }
@@ -65,7 +66,10 @@ function cosine(degrees: number): number {
   return sum;
 }
 
-/** Computes the arctangent of a value from 0 to 1, using the series for the half angle. */
+/**
+ * Computes the arctangent of a value from 0 to 1. It evaluates the Taylor series for half the angle, and doubles the
+ * result.
+ */
 function arctangent(tangent: number): number {
   const half = tangent / (1 + Math.sqrt(1 + tangent * tangent));
   let sum = 0;

@@ -1,7 +1,7 @@
 /**
- * Models what happens to a message after it leaves its sender. Faults are known in advance, so the arrival time is
- * computed immediately, including all retransmissions, unless the stream has a congestion window. Times are in
- * microseconds since the nodes started.
+ * Models what happens to a message after it leaves its sender. Faults are known in advance, so a message's arrival time
+ * is normally computed as soon as it is sent, including all retransmissions. Streams with a congestion window are the
+ * exception. Times are in microseconds since the nodes started.
  */
 import { deriveStreamKey, type Key, log, Purpose, unit } from '../../base/random/index.ts';
 import { slotOf } from '../../graph/index.ts';
@@ -18,9 +18,9 @@ import type { TimeSettings } from './settings.ts';
  */
 export type Transport = 'stream' | 'dialed' | 'datagram';
 
-/** The message never arrives, and its sender does not notice. */
+/** Returned instead of an arrival time if the message never arrives and its sender does not notice. */
 export const LOST = -1;
-/** The write is not delivered within the stream timeout. */
+/** Returned instead of an arrival time if a message on a stream is not delivered within the stream timeout. */
 export const TIMED_OUT = -2;
 
 /** The links between the nodes. Calls must be made in chronological order. */
@@ -30,11 +30,17 @@ export interface Network {
    * never arrives. For a slow receiver, the arrival time includes the receiver's delay.
    */
   travel(from: number, to: number, transport: Transport, time: number): number;
-  /** Like `travel`, for a message whose last outstanding segment is sent at `time` and is known to get through. */
+  /**
+   * Returns the arrival time of a message that is sent in segments. `time` is when its last missing segment is sent.
+   * The caller has already determined that this segment is not lost. Otherwise like `travel`.
+   */
   complete(from: number, to: number, transport: Transport, time: number): number;
-  /** Returns when a stream that is dialed at `time` is open, or a negative number if it never opens. */
+  /**
+   * Returns when the handshake for a new stream completes, if it starts at `time`. Returns a negative number if it
+   * never completes.
+   */
   handshake(from: number, to: number, time: number): number;
-  /** Returns the round-trip time that paces a congestion window. */
+  /** Returns the round-trip time between two nodes that is used to model their congestion window. */
   roundTrip(from: number, to: number): number;
   /** Whether a packet sent at `time` is lost because of a partition or a crashed receiver. */
   isBlocked(from: number, to: number, time: number): boolean;
@@ -64,8 +70,8 @@ export function createNetwork(...given: Parameters<typeof createLinks>): Network
 /**
  * Creates the network without the processing delay at slow receivers.
  *
- * @param isEmulated whether messages also travel over real connections, whose congestion windows already account for
- * the measured latency
+ * @param isEmulated whether this network is emulated on top of real connections, in a live run. If so, `roundTrip`
+ * leaves out the measured real latency, because the congestion windows of the real connections already account for it.
  */
 function createLinks(
   configuration: Pick<
@@ -97,7 +103,10 @@ function createLinks(
     deriveStreamKey(configuration, Purpose.jitter, repetition),
     graph.nodeCount,
   );
-  /** When the last write on each stream arrives or times out. Indexed by slot for neighbors, and by node pair otherwise. */
+  /**
+   * For each stream, the time at which its latest message arrives or times out. `lastBySlot` covers streams between
+   * graph neighbors, by position in the graph's `neighbors`. `lastByPair` covers all other pairs of nodes.
+   */
   const lastBySlot = new Float64Array(graph.neighbors.length);
   const lastByPair = new Map<number, number>();
 
@@ -143,8 +152,8 @@ function createLinks(
   }
 
   /**
-   * Keeps a stream in order: returns the later of `time` and the time of the stream's previous write, and records the
-   * result for the next write.
+   * Keeps the messages of a stream in order, by delaying a message until the previous message has arrived or timed out.
+   * Takes the message's arrival time, and returns the adjusted time. Also records that time for the next message.
    */
   function inOrder(from: number, to: number, time: number): number {
     const slot = slotOf(graph, from, to);

@@ -1,11 +1,15 @@
 /** Tables of latencies between regions, including the built-in table. */
 import * as z from 'zod';
 
-/** The maximum number of regions. A packed table of this size takes half of the size limit of a manifest. */
+/**
+ * The maximum number of regions. Even in packed form, a table with this many regions takes up half of the maximum size
+ * of a manifest.
+ */
 export const MAX_REGIONS = 2500;
 /**
- * The maximum number of regions for which the table is stored as plain numbers instead of packed. This is also the
- * limit for a Simulation resource, because its spec must fit into a pod's environment variable (128 KiB).
+ * Tables with up to this many regions are stored as plain numbers (`ms`). Larger tables are stored in binary form
+ * (`packed`). A Simulation resource cannot have more regions than this, because its spec must fit into a pod's
+ * environment variable (128 KiB).
  */
 export const MAX_LISTED_REGIONS = 100;
 /** Maximum length of a region's name. */
@@ -59,7 +63,10 @@ export const regionsSpec = createRegionsSchema(MAX_REGIONS)
  */
 export type Regions = z.output<typeof regionsSpec>;
 
-/** A multiple of 3, so that the base64 chunks have no padding and can be concatenated. */
+/**
+ * The number of bytes that are base64-encoded at a time. It is a multiple of 3, so that the encoded chunks have no
+ * padding and can be concatenated.
+ */
 const CHUNK_BYTES = 3 << 12;
 
 /**
@@ -132,8 +139,8 @@ export const REGIONS_CREDIT =
   'Latencies between regions are halves of the median round trips in Microsoft\'s "Azure network round-trip latency statistics" for the 30 days up to July 2, 2026 (CC BY 4.0), with 1 ms inside a region.';
 
 /**
- * The built-in table. Each simulation stores the entries that it uses, so this table can be updated without affecting
- * stored results.
+ * The built-in table of latencies between regions. Each simulation stores a copy of the entries that it uses, so this
+ * table can be updated without affecting stored results.
  */
 export const SHIPPED_REGIONS: Regions = {
   names: Object.keys(ROUND_TRIPS),
@@ -158,8 +165,9 @@ export function regionKey(name: string): string {
 }
 
 /**
- * Returns a function that looks up a region's index by name, or returns undefined if there is no match. Names such as
- * us-east-1 and us-east1 have the same key, so if a table has both, the name must match exactly (ignoring case).
+ * Returns a function that looks up a region's index by name, or returns undefined if there is no match. Matching
+ * normally ignores punctuation (see `regionKey`). If that leaves several candidates, such as us-east-1 and us-east1,
+ * the name must match exactly, ignoring only case.
  */
 export function createRegionSearch(names: readonly string[]): (name: string) => number | undefined {
   const byKey = Map.groupBy(names.keys(), (region) => regionKey(names[region]));

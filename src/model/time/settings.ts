@@ -12,7 +12,10 @@ export type Latency =
   | { readonly kind: 'uniform'; readonly low: number; readonly high: number }
   /** One delay per slot (position in the graph's `neighbors`). Nodes can then only send to their neighbors. */
   | { readonly kind: 'edges'; readonly delays: Float64Array }
-  /** The great-circle distance at 200 km per millisecond. The arrays hold each node's coordinates in degrees. */
+  /**
+   * The delay is the time to travel the great-circle distance between the nodes at 200 km per millisecond. The arrays
+   * hold each node's coordinates in degrees.
+   */
   | {
       readonly kind: 'distance';
       readonly latitudes: Float64Array;
@@ -29,9 +32,9 @@ export interface RegionLatency {
 }
 
 /**
- * The transport models for streams. `tcp` and `quic` have a congestion window and lose individual segments. The other
- * two have no window: random loss delays a whole message (`retransmitted`) or does not affect streams at all
- * (`reliable`).
+ * The transport models for streams. `tcp` and `quic` have a congestion window, and loss affects individual segments.
+ * `retransmitted` has no window, and a loss delays the whole message. `reliable` has no window, and is not affected by
+ * random loss at all.
  */
 export const STREAMS = ['tcp', 'quic', 'retransmitted', 'reliable'] as const;
 
@@ -56,13 +59,16 @@ export const UPLINKS = ['fair', 'fifo'] as const;
 export interface NetworkSettings {
   readonly latency: Latency;
   /**
-   * For a live run and its prediction: the measured real latency, which is added to `latency`. Each process counts as a
-   * region.
+   * The measured latency between the processes of a live run, which is added to `latency`. Also set for the simulation
+   * that predicts that live run. It is stored as a region table in which each process is one region.
    */
   readonly measured?: RegionLatency;
   /** The mean of an exponentially distributed extra delay per message; 0 for none. */
   readonly jitter: number;
-  /** The upload rate in bits per second, either one for all nodes or one per node; null for unlimited. */
+  /**
+   * The upload rate in bits per second: a single rate for all nodes, or an array with each node's rate. null for
+   * unlimited.
+   */
   readonly upload: number | Float64Array | null;
   /** Defaults to `fair`. */
   readonly uplink?: (typeof UPLINKS)[number];
@@ -80,7 +86,10 @@ export interface Broadcast {
   readonly protocol: CodeOrigin;
   /** A value for each parameter of the protocol. */
   readonly parameters: TimedValues;
-  /** In a live run: the counters that the trace refers to by index. Defaults to all of the protocol's counters. */
+  /**
+   * For a live run: the names of the protocol's counters. The trace identifies a counter by its index in this list.
+   * Defaults to all of the protocol's counters.
+   */
   readonly counters?: readonly string[];
   /** The number of items. Item i is published i * interval after the warm-up, and always before the end of the run. */
   readonly items: number;
@@ -88,14 +97,14 @@ export interface Broadcast {
 }
 
 /**
- * A workload of periodic turns of the configuration's exchange protocol. The run ends early once all running nodes
- * agree.
+ * A workload in which each node periodically takes a turn, using the configuration's exchange protocol (such as
+ * push-pull). The run ends early once all running nodes agree.
  */
 export interface Exchanges {
   readonly kind: 'exchanges';
   /**
-   * The time between two turns of a node. With the `asynchronous` schedule, this is the mean time for a clock rate of
-   * 1.
+   * The time between two turns of a node. With the `asynchronous` schedule, the intervals are random, and this is their
+   * mean for a node whose clock rate is 1.
    */
   readonly period: number;
   /**
@@ -106,8 +115,8 @@ export interface Exchanges {
 }
 
 /**
- * The settings of a timed simulation. Its faults specify durations in microseconds, and times in microseconds after the
- * warm-up.
+ * The settings of a timed simulation. In such a simulation, the fault settings use microseconds instead of rounds, and
+ * their points in time are measured from the end of the warm-up.
  */
 export interface TimeSettings {
   readonly network: NetworkSettings;
@@ -122,23 +131,32 @@ export interface TimeSettings {
   readonly isLive?: true;
 }
 
-/** By default, a broadcast run continues for this long after the interval of its last item ends. */
+/**
+ * The default duration of a broadcast run is the number of items multiplied by their interval, plus this many
+ * milliseconds.
+ */
 export const DEFAULT_TAIL_MS = 10_000;
 /** By default, a run of an exchange protocol continues for at most this many periods after the last fault. */
 export const DEFAULT_PERIODS = 1000;
 /** The upper limit for the warm-up, the duration and every other time: 5 days, in microseconds. */
 export const MAX_TIME_MICROS = 5 * 24 * 3600 * 1e6;
-/** The maximum number of nodes with full views, which gives 2^30 pairs. */
+/**
+ * The maximum number of nodes for a membership protocol with full views, in which every node lists every other node. At
+ * this limit, there are 2^30 pairs of nodes.
+ */
 export const MAX_FULL_VIEW_NODES = 2 ** 15;
-/** The maximum number of processes or pods in a live run. Every pair of them is connected, and its latency is measured. */
+/**
+ * The maximum number of processes or pods in a live run. There is a limit because every pair of them opens connections
+ * and measures its latency.
+ */
 export const MAX_LIVE_HOSTS = 100;
 /** Maximum size of a message in a live run, in bytes. */
 export const MAX_LIVE_MESSAGE_BYTES = 2 ** 24;
 /** Maximum number of items in a run. */
 export const MAX_ITEMS = 1_000_000;
 /**
- * The limit on the total weight of the pending messages and timers in a run. One whose value is a number has weight 1,
- * and one whose value is an object has weight 8.
+ * Limits how many messages and timers can be pending in a run. Each counts toward this limit with a weight: 1 if its
+ * value is a plain number, and 8 if its value is an object.
  */
 export const MAX_PENDING_WEIGHT = 2 ** 25;
 

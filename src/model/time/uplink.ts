@@ -7,8 +7,8 @@ export interface Uplink<Message> {
   /**
    * Queues a message. Times are in microseconds, and must not decrease between calls.
    *
-   * @param overtaken a queued message of the same flow that the new message is inserted before; must not be the flow's
-   * first message
+   * @param overtaken if given, the new message is inserted in front of this queued message, instead of at the end. It
+   * must belong to the same flow, and must not be the flow's first message.
    */
   add(time: number, flow: number, bytes: number, message: Message, overtaken?: Message): void;
   /**
@@ -29,7 +29,10 @@ export interface Uplink<Message> {
   take(): Message;
 }
 
-/** A queued message. `finish` is its virtual finish time: the value of `served` at which it has been fully sent. */
+/**
+ * A queued message. `finish` is its virtual finish time: the message has been fully sent when the uplink's virtual time
+ * (`served`) reaches this value.
+ */
 interface QueuedMessage<Message> {
   readonly finish: number;
   readonly flow: number;
@@ -37,8 +40,8 @@ interface QueuedMessage<Message> {
 }
 
 /**
- * The minimum number of sent messages before the queue is compacted. Most uplinks are discarded earlier, so compacting
- * them would be wasted work.
+ * Sent messages stay in the queue's array until at least this many have accumulated. Most uplinks are discarded before
+ * that, so removing sent messages earlier would be wasted work.
  */
 const MIN_COMPACTION = 32;
 
@@ -50,7 +53,10 @@ export function createUplink<Message>(bitsPerSecond: number): Uplink<Message> {
   let first = 0;
   /** The last message of each active flow. */
   const last = new Map<number, QueuedMessage<Message>>();
-  /** The virtual time: the number of bytes served per active flow as of the time `updated`, which is not rounded. */
+  /**
+   * `served` is the virtual time: how many bytes a continuously active flow would have sent so far. `updated` is the
+   * simulation time, in fractional microseconds, at which `served` was last computed.
+   */
   let served = 0;
   let updated = 0;
 

@@ -13,7 +13,10 @@ export interface ClusterCapacity {
   readonly notes: readonly string[];
 }
 
-/** The factor by which the search for a fix increases the nodes per host, until all hosts fit. */
+/**
+ * `suggestNodesPerHost` multiplies the number of nodes per host by this factor in each step, until all hosts fit into
+ * the cluster.
+ */
 const GROWTH = 1.1;
 
 /**

@@ -15,9 +15,12 @@ import type { GraphSizes, SimulationSizes } from './sizes.ts';
  * largest graph.
  */
 export interface ClusterNeeds {
-  /** The pods that hold the nodes: host pods, or worker pods that execute whole runs. */
+  /**
+   * The pods that simulate the graph's nodes. These are either host pods, which each hold some of the nodes, or worker
+   * pods, which each execute whole runs.
+   */
   readonly holders: Pods;
-  /** The runner pod; null with workers, which need no runner. */
+  /** The runner pod, which drives the host pods. null if the simulation uses worker pods, which need no runner. */
   readonly runner: Pods | null;
   /** Number of nodes of the largest graph. */
   readonly nodes: number;
@@ -38,7 +41,7 @@ export interface ClusterNeeds {
   readonly bytes: number;
   /** Size of the largest Graph resource, in bytes. */
   readonly graphBytes: number;
-  /** The size of the Secret that holds the assignment, in bytes. */
+  /** The size of the Kubernetes Secret that tells the pods what to simulate (their assignment), in bytes. */
   readonly secretBytes: number;
 }
 
@@ -73,7 +76,7 @@ export function clusterNeeds(sizes: SimulationSizes, deployment: DeploymentSpec)
   const all = runner === null ? [holders] : [holders, runner];
   const pods = all.reduce((sum, { count }) => sum + count, 0);
   const slices = onHosts ? Math.ceil(count / ENDPOINTS_PER_SLICE) : 0;
-  // Finished runner pods are kept for their logs, along with the objects that they depend on.
+  // Finished runner pods are kept so that their logs can be read. The objects that those pods depend on are kept too.
   const runners = onHosts ? graphs.length : 1;
   const objects = {
     Pod: pods + runners - 1,
@@ -112,7 +115,10 @@ export function clusterNeeds(sizes: SimulationSizes, deployment: DeploymentSpec)
   };
 }
 
-/** Returns the sizes of the graph with the most nodes, but with the largest edge count of any graph. */
+/**
+ * Returns an upper bound on the graphs' sizes: a copy of the entry with the most nodes, with `edges` set to the largest
+ * edge count of any graph.
+ */
 export function findLargestSizes(graphs: readonly GraphSizes[]): GraphSizes {
   const nodes = Math.max(...graphs.map((graph) => graph.nodes));
   const edges = Math.max(...graphs.map((graph) => graph.edges));
@@ -121,8 +127,8 @@ export function findLargestSizes(graphs: readonly GraphSizes[]): GraphSizes {
 
 /**
  * Merges the estimated resources with the resources that a Simulation specifies. If the Simulation sets a request or a
- * limit for a resource, both estimates for that resource are dropped. As in Kubernetes, a limit without a request also
- * serves as the request.
+ * limit for a resource, neither the estimated request nor the estimated limit for that resource is used. As in
+ * Kubernetes, a limit without a request also serves as the request.
  */
 function mergeResources(
   ours: PodResources,

@@ -1,68 +1,84 @@
 /**
- * Measured costs, in bytes and in seconds of one core of a 2-core Intel Xeon virtual machine. Each figure is the
- * rounded slope of a line fitted to measurements; run bench/needs.ts and bench/estimates.ts to repeat them. On other
- * machines, all times scale by about the same factor.
+ * Measured costs. Sizes are in bytes. Times are in seconds, on one core of a 2-core Intel Xeon virtual machine. Each
+ * figure is the rounded slope of a line fitted to measurements; run bench/needs.ts and bench/estimates.ts to repeat the
+ * measurements. On other machines, all times scale by about the same factor.
  *
- * A slot is a position in a graph's arrays. There is one slot per node and two per edge.
+ * Many costs are given per slot. A slot is a position in a graph's arrays, so a graph has nodes + 2 * edges slots.
  */
 
 /** Seconds to start and stop the program. */
 export const START_PROGRAM = 0.4;
 
-/** Seconds per slot to read a graph file, including finding its connected components and hashing it. */
+/**
+ * Seconds per slot (a graph has nodes + 2 * edges slots) to read a graph file, including finding its connected
+ * components and hashing it.
+ */
 export const READ_SLOT = 2e-7;
-/** Seconds per slot to compute a measure. */
+/** Seconds per slot (a graph has nodes + 2 * edges slots) to compute each graph measure. */
 export const MEASURE_SLOT = { communities: 4e-6, eigenvector: 4e-7, hubScore: 2e-7 } as const;
-/** Seconds to compute betweenness, per (number of nodes * number of slots). */
+/** Multiply this by the number of nodes and by the number of slots to get the seconds needed to compute betweenness. */
 export const BETWEENNESS_NODE_SLOT = 1.2e-8;
-/** Seconds per slot and execution to compute a strategy's weights. */
+/** Seconds to compute a strategy's weights, per slot of the graph and per execution (combination of parameters). */
 export const WEIGH_SLOT = 3e-8;
 
 /**
- * Seconds per exchange in memory. The first value is for graphs that fit in the CPU cache, and the second for graphs
- * with at least `CACHED_SLOTS` slots.
+ * Seconds per exchange for a simulation that runs in a single process, by how partners are picked. In each pair, the
+ * first value is for graphs that fit in the CPU cache, and the second is for graphs with at least `CACHED_SLOTS` slots.
  */
 export const EXCHANGE = {
   uniform: [2e-8, 4e-8],
   weighted: [2.5e-8, 6e-8],
   memory: [9e-8, 2e-7],
-  /** The cost in the general loop. The entries above are for the fast loop. */
+  /**
+   * The cost in the engine's general round loop, which supports all settings. The entries above are for the optimized
+   * (fast) loop.
+   */
   general: [2e-7, 4e-7],
 } as const;
 export const CACHED_SLOTS = 2_000_000;
 /**
- * The fraction of the `EXCHANGE` time that the lanes loop needs. It lies between the ratios that bench/rounds.ts
- * measures without and with memory.
+ * The time per exchange in the `lanes` loop, which simulates several runs at once with vector instructions, as a
+ * fraction of the `EXCHANGE` time. The value lies between the ratios that bench/rounds.ts measures for algorithms
+ * without memory and with memory.
  */
 export const LANES_TIME_FACTOR = 0.25;
-/** Seconds per run in memory, in addition to its exchanges. */
+/**
+ * The fixed overhead of a run that is simulated in a single process, in seconds. It is added to the time of the run's
+ * exchanges.
+ */
 export const RUN = 5e-5;
-/** Seconds per node and round to write a history, by its kind. */
+/** Seconds per node and round to write a run's history of node values, for each kind of history. */
 export const HISTORY = { rounds: 1e-7, changes: 4e-8, summaries: 0, none: 0 } as const;
-/** Seconds per written object with 16 concurrent writes, to a folder and to MinIO on the same machine. */
+/**
+ * Seconds to write one object to a folder, or to a MinIO server on the same machine. Measured with 16 concurrent
+ * writes.
+ */
 export const PUT = { folder: 1.5e-4, minio: 1e-3 } as const;
-/** Seconds per frame of a GIF, and per node in a frame. */
+/** Seconds to draw one frame of a GIF: a fixed cost (`each`), plus a cost per node (`node`). */
 export const FRAME = { each: 0.15, node: 1.5e-4 } as const;
 
 /** Seconds of wall time per host process until it is ready, with 8 concurrent starts on 2 cores. */
 export const START_HOST = 0.11;
 /**
- * Seconds to configure a host: per call, per number in the graph's arrays, and per peer address. The runner spends the
- * same time.
+ * Seconds to configure a host: a fixed cost (`call`), plus a cost for each number in the graph's arrays (`number`),
+ * plus a cost for each address of another host (`peer`). The host and the runner each spend this time.
  */
 export const CONFIGURE = { call: 3e-3, number: 1.5e-7, peer: 2e-6 } as const;
 /**
- * Seconds per call that runs a batch of rounds, on the runner and on the host. `value` is the additional cost per start
- * value, on each of them.
+ * The overhead, in seconds, of one call in which the runner asks a host to run a batch of rounds. `runner` and `host`
+ * are the fixed costs on the two sides. `value` is the additional cost per start value, which both sides pay.
  */
 export const CALL = { runner: 3e-4, host: 5e-4, value: 5e-8 } as const;
-/** Seconds per node to plan a round. Every process plans the turns of all nodes. */
+/**
+ * Seconds per node to compute the turns of one round. Every process computes the turns of all nodes, including nodes
+ * that it does not hold.
+ */
 export const PLAN_NODE = 1e-7;
-/** Seconds per node and round for the runner to read a value. */
+/** Seconds that the runner needs to read one node's value in one round. */
 export const ROUND_NODE = 3e-7;
 /**
- * Seconds per exchange between two hosts, summed over both: `alone` if the hosts are otherwise idle, and `among` if
- * they are handling many other messages.
+ * Seconds for an exchange between nodes on different hosts, summed over both hosts. `alone` applies if the hosts are
+ * otherwise idle, and `among` applies if they are handling many other messages.
  */
 export const MESSAGE = { alone: 4e-4, among: 1.2e-5 } as const;
 
@@ -86,17 +102,20 @@ export const ETCD = {
   networkPolicy: 1500,
   simulation: 2500,
 } as const;
-/** Bytes of the Secret that holds an assignment: a fixed size, plus a size per graph that excludes the graph's name. */
+/**
+ * The size in bytes of the Kubernetes Secret that tells pods what to simulate. `assignment` is the fixed size. Each
+ * graph adds `graph` bytes, plus the length of its name.
+ */
 export const SECRET = { assignment: 1800, graph: 90 } as const;
 
 /**
- * Bytes used by a host whose memory limit is below 512 MiB (V8 collects garbage earlier under a lower limit), measured
- * with the default number of concurrent runs.
+ * Bytes used by a host. Measured with the default number of concurrent runs, and with a memory limit below 512 MiB (the
+ * limit matters because V8 collects garbage earlier under a lower limit).
  * - `slot`, `weight`: per slot of the graph
  * - `address`: per host
  * - `planned`: per node of the graph and concurrent run
- * - `played`: per local node and concurrent run, counting at most `mostPlayed`, because no more than that have a
- *   pending message
+ * - `played`: per node on this host and concurrent run. At most `mostPlayed` of these are counted, because no more than
+ *   that many have a pending message.
  */
 export const HOST = {
   process: 38e6,
@@ -108,8 +127,12 @@ export const HOST = {
   mostPlayed: 4000,
 } as const;
 /**
- * Bytes used by a runner: for the process, per slot, per slot for communities, per host, and per node and concurrent
- * run (`planned`).
+ * Bytes used by a runner.
+ * - `process`: the base size
+ * - `slot`: per slot of the graph
+ * - `community`: per slot of the graph, for detecting communities
+ * - `host`: per host
+ * - `planned`: per node of the graph and concurrent run
  */
 export const RUNNER = {
   process: 180e6,
@@ -121,10 +144,13 @@ export const RUNNER = {
 /**
  * Bytes used by a process that simulates in memory.
  * - `process`: the base size
- * - `thread`, `threadSlot`: per additional thread, and per slot in that thread (including its kernel's copy of the
- *   graph)
- * - `slot`, `community`: per slot, and per slot for communities
- * - `history`, `histories`: for histories that have not been written yet, per node and as an overall cap
+ * - `thread`: per additional thread
+ * - `threadSlot`: per slot of the graph in each additional thread, including the copy of the graph in WebAssembly
+ *   memory
+ * - `slot`: per slot of the graph
+ * - `community`: per slot of the graph, for detecting communities
+ * - `history`: per node, for run histories that have not been written yet
+ * - `histories`: the maximum total for those histories
  */
 export const WORKER = {
   process: 130e6,
@@ -149,53 +175,69 @@ export const TIMED_RUN_BYTES = {
 } as const;
 
 /**
- * The costs of full and partial views, measured with the built-in protocols. Byte figures are peaks that include
- * uncollected garbage.
+ * The costs of membership protocols with full views (every node lists every other node) and with partial views. They
+ * were measured with the built-in protocols. Byte figures are peaks that include uncollected garbage.
  */
 export const VIEWS = {
   /**
-   * Bytes per node, excluding the member lists: with full views, with partial views, and with partial views under a
-   * broadcast protocol that keeps objects.
+   * Bytes per node, excluding the member lists. `full` applies to full views, and `partial` to partial views.
+   * `partialBelow` replaces `partial` if a broadcast protocol that keeps its state in objects runs on top.
    */
   full: 12_000,
   partial: 16_000,
   partialBelow: 28_000,
   /** Bytes per pair of nodes, for a protocol that does not declare `bytesPerMember`. */
   member: 100,
-  /** The cost of one node handling an update about one member: in bytes, in weight of pending timers, and in seconds. */
+  /**
+   * The cost of one node handling a membership update about one member. `news` is the memory in bytes, and `newsTime`
+   * is the time in seconds. `newsWaiting` is how much its pending timers count toward `MAX_PENDING_WEIGHT`.
+   */
   news: 800,
   newsWaiting: 7,
   newsTime: 4.5e-5,
-  /** The additional bytes of garbage per such update, and the cap on the total. */
+  /**
+   * `garbage` is the bytes of garbage that one node creates while handling one membership update. `maxGarbage` caps the
+   * total over all updates.
+   */
   garbage: 1600,
   maxGarbage: 160e6,
   /** How long an update occupies memory, in seconds. */
   newsSeconds: 60,
-  /** The fraction of the object bytes that is not garbage. */
+  /** The fraction of the estimated memory for objects that is live data rather than garbage. */
   liveShare: 0.4,
   /** Seconds per pair of nodes to initialize the member lists. */
   startSeconds: 2.7e-8,
-  /** Events per node: per idle second, per item, and per member whose status changes. */
+  /**
+   * The number of events per node. `quiet` is per second without any activity, and `item` is per published item.
+   * `change` is multiplied by the square root of the number of members whose status changes.
+   */
   events: {
     full: { quiet: 4, item: 20, change: 35 },
     partial: { quiet: 0.35, item: 5, change: 0 },
   },
 } as const;
 /**
- * Bytes of heap that survive a full garbage collection, measured on Node 24 with 4 to 50 peers and rounded down. Each
- * protocol declares its own usage separately. heap.test.ts repeats the measurements.
+ * Heap usage in bytes after a full garbage collection. It was measured on Node 24 with 4 to 50 peers per node, and
+ * rounded down. These figures exclude the state of timed protocols, which each protocol declares itself. heap.test.ts
+ * repeats the measurements.
  */
 export const HEAP = {
   /**
-   * The heap of the program itself. The minimum is a worker thread of the bundle, and the maximum is the main thread
-   * when running from source.
+   * The heap that the program itself uses. `min` was measured in a worker thread of the bundled build, and `max` in the
+   * main thread when running from source.
    */
   program: { min: 8 * 2 ** 20, max: 32 * 2 ** 20 },
-  /** Per node, for an exchange protocol. */
+  /** The heap per node in a run of an exchange protocol, in bytes. */
   exchanges: { min: 48, max: 200 },
-  /** With congestion windows, the maximum per link: for its connection, and for each item in flight on the link. */
+  /**
+   * The maximum bytes per link if streams have a congestion window: `connection` once, plus `write` for each item in
+   * flight on the link.
+   */
   window: { connection: 800, write: 300 },
-  /** The assumed number of neighbors of a broadcast protocol that runs on partial views. */
+  /**
+   * The assumed number of neighbors per node when a broadcast protocol runs on top of a membership protocol with
+   * partial views.
+   */
   activeView: 4,
   /** How long an item is assumed to be in flight. */
   spreadMicroseconds: 2e6,

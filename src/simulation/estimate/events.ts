@@ -18,12 +18,15 @@ export interface EventSizes {
    * settings.
    */
   readonly secondsEach?: number;
-  /** The number of pilot runs, and how many of them were stopped early. If none finished, `events` is only a guess. */
+  /**
+   * `tried` is the number of pilot runs, and `unfinished` is how many of them were stopped early. If no pilot run
+   * finished, `events` is only a guess.
+   */
   readonly tried?: number;
   readonly unfinished?: number;
 }
 
-/** The assumed number of periods until the nodes of a well-connected graph agree. */
+/** How many turns each node is assumed to need until all nodes agree, in a well-connected graph. */
 const PERIODS = 20;
 /** The events per turn: the turn itself, a request and a reply. */
 const EVENTS_PER_TURN = 3;
@@ -32,8 +35,8 @@ const SPREAD_MICROS = 1e6;
 
 /**
  * Estimates the work of a timed run without simulating it. Assumes that each item crosses each edge in both directions,
- * as with flooding, and that each node has one timer per second. Protocols with a mesh or a tree send several times
- * less.
+ * as with flooding, and that each node has one timer per second. This overestimates protocols that use a mesh or a
+ * tree, which send several times fewer messages.
  */
 export function guessEvents(
   { graph, time }: Pick<Setup, 'graph' | 'time'>,
@@ -61,13 +64,14 @@ export function guessEvents(
 }
 
 /**
- * Returns whether nodes keep their state in objects, as far as this can be determined from the spec alone. The spec
- * does not have to be planned.
+ * Returns whether the protocol stores node state in JavaScript objects rather than typed arrays, as far as the spec
+ * alone tells. This also works for a spec that has not been through the planner.
  */
 export function keepsObjects(spec: SimulationSpec): boolean {
   const { protocol = 'push-pull' } = spec;
   const builtIn = findBuiltIn(protocol);
-  // Views are always objects, even under a broadcast protocol that keeps no objects itself.
+  // A membership protocol always stores its views in objects, even if the broadcast protocol on top of it uses no
+  // objects.
   if (builtIn !== undefined)
     return isMembership(builtIn) || (defaultCost(builtIn).keepsObjects ?? true);
   return isTimed(spec) && !Object.hasOwn(BUILTIN_PROTOCOLS, protocol);

@@ -29,7 +29,7 @@ export interface Limits {
 /** A ResourceQuota. */
 export interface Quota {
   readonly name: string;
-  /** spec.hard */
+  /** The quota's limits by resource name (its `spec.hard` field). */
   readonly hard: Readonly<Record<string, string>>;
   /** Whether it has scopes or a scopeSelector. */
   readonly scoped?: boolean;
@@ -40,7 +40,10 @@ const MAX_SECRET_BYTES = 2 ** 20;
 /** Maximum number of pods of an indexed Job. */
 const MAX_PODS_PER_JOB = 100_000;
 
-/** Returns a message for each need that exceeds a cluster's limits. Each message is a sentence without a final period. */
+/**
+ * Returns a message for each resource of which the simulation needs more than the cluster's limits allow. Each message
+ * is a sentence without a final period.
+ */
 export function findLimitViolations(
   cluster: ClusterNeeds,
   limits: Limits,
@@ -180,7 +183,7 @@ interface Taint {
 type PodSpec = NonNullable<DeploymentSpec['pod']>;
 type Toleration = NonNullable<PodSpec['tolerations']>[number];
 
-/** An epsilon for quotients that fall just below a whole number because of rounding. */
+/** Added to a quotient before rounding it down, in case floating-point error has left it just below a whole number. */
 const ROUNDING = 1e-9;
 
 /** Returns the machines on which the pods of a Simulation can be scheduled. */
@@ -210,7 +213,8 @@ export function podsThatFit(machines: readonly Machine[], pods: Pods, runner: Po
   const room = machines.map(({ allocatable }) => podsOn(allocatable, pods));
   const all = room.reduce((sum, count) => sum + count, 0);
   if (runner === null) return all;
-  // Places the runner where it displaces the fewest other pods.
+  // Try the runner on each machine that has room for it, and keep the placement that leaves room for the most other
+  // pods.
   const without = machines.flatMap(({ allocatable }, index) =>
     podsOn(allocatable, runner) === 0
       ? []

@@ -16,11 +16,14 @@ const MIB = 2 ** 20;
 export interface HeapEstimate {
   readonly protocol: string;
   readonly nodes: number;
-  /** Whether the size comes from --nodes rather than from a graph. */
+  /** Whether the number of nodes was set with --nodes, rather than taken from a graph. */
   readonly hasNodesFlag: boolean;
   /** A lower bound, in bytes. Only this bound can cause a run to be rejected. */
   readonly min: number;
-  /** A size that is expected to suffice, in bytes. Suggested fixes are based on this size. */
+  /**
+   * A heap size that is expected to be enough, in bytes. Error messages use it to suggest a heap limit or a number of
+   * nodes.
+   */
   readonly max: number;
 }
 
@@ -28,7 +31,8 @@ export interface HeapEstimate {
  * Estimates the heap of a plan's largest run. Returns undefined for a simulation in rounds, and for a protocol that
  * does not declare its heap usage.
  *
- * @param updateBytes the additional bytes that membership updates caused by faults may need with full member lists
+ * @param updateBytes extra bytes to add to the upper estimate. With full member lists, they cover the membership
+ * updates that faults cause.
  */
 export function estimateHeap(plan: SimulationPlan, updateBytes: number): HeapEstimate | undefined {
   if (plan.timedKind === undefined) return undefined;
@@ -63,8 +67,8 @@ function estimateNode(plan: SimulationPlan, planned: PlannedGraph, execution: nu
     partial: HEAP.activeView,
     none: (2 * graph.edgeCount) / graph.nodeCount,
   }[plan.timedKind!.views ?? 'none'];
-  // A Set's capacity is a power of two. Round up only with --nodes, because only then do all nodes have the same
-  // degree.
+  // Peers are stored in a Set, whose capacity is a power of two. Rounding the mean degree up to that capacity is only
+  // valid if all nodes have the same degree, which is only known with --nodes.
   const capacity = nodes === undefined ? degree : 2 ** Math.ceil(Math.log2(degree));
   const countItems = (microseconds: number) =>
     Math.min(
@@ -73,7 +77,8 @@ function estimateNode(plan: SimulationPlan, planned: PlannedGraph, execution: nu
     );
   const { heap, cacheTime = 0, maxCopies = Infinity } = declaredCost(plan, execution);
   const cached = countItems(cacheTime * 1000);
-  // If the first item is flooded and later items are announced, the later items need twice the memory.
+  // Some protocols flood the first item and announce later items. The later items then need twice as much memory per
+  // link as the first item.
   const waves = Math.min(2, countItems(duration));
   const overlapping = Math.max(0, countItems(HEAP.spreadMicroseconds) - 1);
 
@@ -85,8 +90,8 @@ function estimateNode(plan: SimulationPlan, planned: PlannedGraph, execution: nu
     const links = Math.min(degree, maxCopies);
     burst += links * (HEAP.window.connection + HEAP.window.write * (1 + overlapping));
   }
-  // Traffic only counts toward the lower bound if items spread freely. Otherwise an item may keep only a few nodes busy
-  // at a time.
+  // The memory for traffic only counts toward the lower bound if nothing slows the items down or blocks them.
+  // Otherwise, only a few nodes may be handling an item at any one time.
   const spreadsFreely =
     nodes !== undefined &&
     faults === undefined &&
@@ -107,8 +112,8 @@ export function mayExceedHeap(
 }
 
 /**
- * If a run cannot fit in the heap, returns the reason and possible fixes as a sentence without a final period. Returns
- * null if the run may fit.
+ * Returns an error message if a run cannot fit in the heap, or null if it may fit. The message gives the reason and
+ * possible fixes, as a sentence without a final period.
  */
 export function findHeapProblem(
   estimate: HeapEstimate | undefined,
@@ -121,7 +126,10 @@ export function findHeapProblem(
     : null;
 }
 
-/** Like `findHeapProblem`, but for a run that is not rejected and yet may run out of heap. */
+/**
+ * Returns a warning if a run may run out of heap, but is not certain to. Returns null if the run is expected to fit, or
+ * if `findHeapProblem` already rejects it.
+ */
 export function findHeapWarning(
   estimate: HeapEstimate | undefined,
   room: Partial<MemoryLimits>,

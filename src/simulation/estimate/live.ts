@@ -31,7 +31,7 @@ export function computeLiveSizes({ spec }: SimulationPlan): LiveSizes {
 
 /** Formats a wall-clock time, rounded up to whole seconds, such as "1 min 40 s" or "at most 2 h 5 s". */
 export function realTimeText({ seconds, mayEndEarly }: LiveSizes): string {
-  // Sums of decimal fractions can be slightly above a whole number.
+  // Subtract an epsilon before rounding up, because floating-point error can leave a sum slightly above a whole number.
   const whole = Math.ceil(seconds - 1e-9);
   const parts = { h: whole / 3600, min: (whole / 60) % 60, s: whole % 60 };
   const texts = Object.entries(parts).flatMap(([unit, count]) =>
@@ -78,8 +78,8 @@ export function liveTimeText(
 }
 
 /**
- * Rejects live plans whose trace is certain to overflow, judging by the costs that their protocols declare. A run that
- * passes this check still fails if its trace fills up.
+ * Rejects a live plan if its runs are certain to record more events than a trace can hold. The estimate uses the costs
+ * that the plan's protocol declares. A run that passes this check can still fail later, if its trace does fill up.
  *
  * @throws GossipError `input`
  */
@@ -99,7 +99,10 @@ export function rejectLongTraces(plans: readonly SimulationPlan[]): void {
   }
 }
 
-/** Returns a lower bound on the number of facts in a run's trace, so that a run that would fit is never rejected. */
+/**
+ * Returns a lower bound on the number of entries (facts) in a run's trace. Using a lower bound ensures that a run whose
+ * trace would fit is never rejected.
+ */
 function estimateMinFacts(plan: SimulationPlan, planned: PlannedGraph, execution: number): number {
   const { graph, time } = plannedSetup(plan, planned, execution);
   const { workload, duration } = time!;
@@ -107,13 +110,13 @@ function estimateMinFacts(plan: SimulationPlan, planned: PlannedGraph, execution
   // Nodes may agree after any number of turns, so there is no useful lower bound.
   if (workload.kind === 'exchanges') return 0;
   const { probeInterval = Infinity, minCopies = 0 } = declaredCost(plan, execution);
-  // Acks are not counted, to allow for nodes that are down.
+  // Count one trace entry per probe. Acks are left out, because nodes that are down do not send them.
   const probes = (nodeCount * duration) / 1000 / probeInterval;
   // Faults other than loss can prevent items from reaching most nodes.
   if (Object.keys(plan.spec.faults ?? {}).some((fault) => fault !== 'loss')) return probes;
   const flooded = Math.max(nodeCount - 1, 2 * edgeCount - nodeCount + 1);
   const copies = Math.min(flooded, minCopies * (nodeCount - 1));
-  // Each copy yields two facts, a send and a delivery. In a protocol that probes, copies share datagrams, so only the
-  // delivery counts.
+  // Each copy of an item adds two entries to the trace: a send and a delivery. A protocol that probes packs several
+  // copies into one datagram, so for such a protocol only the delivery is counted.
   return probes + workload.items * copies * (probes > 0 ? 1 : 2);
 }

@@ -42,13 +42,13 @@ export interface Needs {
   /** The estimated events per run of a timed simulation. Absent for a simulation in rounds. */
   readonly events?: RoundsEstimate;
   /**
-   * The loops that execute the runs. There is only one, unless graphs of different sizes use different loops. Hosts
-   * always use `shards`.
+   * The names of the engine loops that will execute the runs. There is usually a single loop, but graphs of different
+   * sizes can use different loops. A simulation that runs on hosts always uses the loop `shards`.
    */
   readonly loops: readonly (GraphSizes['loop'] | 'shards')[];
   /** Number of host processes, host pods or worker pods; 0 in memory. */
   readonly processes: number;
-  /** For a membership protocol in memory, the number of threads that execute runs. */
+  /** The number of threads that execute runs. Only set for a membership protocol that is simulated in a single process. */
   readonly threads?: number;
   /** The peak memory of all local processes, or the total memory request of all pods, in bytes. */
   readonly memory: number;
@@ -56,7 +56,10 @@ export interface Needs {
   readonly cluster: ClusterNeeds | null;
   readonly results: ResultsNeeds;
   readonly time: TimeNeeds;
-  /** A message for each need that exceeds the limits, as a sentence without a final period. */
+  /**
+   * A message for each resource of which the simulation needs more than the limits allow. Each is a sentence without a
+   * final period.
+   */
   readonly problems: readonly string[];
   /** Additional notes, as sentences without a final period. */
   readonly notes: readonly string[];
@@ -64,7 +67,10 @@ export interface Needs {
 
 /** Assumed number of cores per machine if it is unknown. */
 const CORES_PER_MACHINE = 2;
-/** The maximum size of a Graph resource, in bytes. etcd accepts 1.5 MiB, part of which the API server needs. */
+/**
+ * The maximum size of a Graph resource, in bytes. etcd accepts objects of up to 1.5 MiB, but the API server needs some
+ * of that space for itself.
+ */
 const MAX_GRAPH_BYTES = 1.4 * 2 ** 20;
 /**
  * The maximum size of an object for client-side `kubectl apply`, in bytes. The limit exists because kubectl stores a
@@ -126,8 +132,8 @@ function estimateTimedBytes(
 }
 
 /**
- * Warns if a worker's memory limit may be too low. The operator sizes workers by the graph alone, but many items in
- * flight at once need more memory.
+ * Returns a warning if a worker pod's memory limit may be too low. The operator computes that limit from the size of
+ * the graph alone, but a run needs more memory when many items are in flight at once.
  */
 function warnAboutWorkerMemory(sizes: SimulationSizes, { holders }: ClusterNeeds): string[] {
   const bytes = sizes.views || sizes.live ? 0 : (estimateTimedBytes(sizes, 1) ?? 0);
@@ -138,8 +144,8 @@ function warnAboutWorkerMemory(sizes: SimulationSizes, { holders }: ClusterNeeds
 }
 
 /**
- * Estimates the needs of a membership protocol in memory. Each thread holds the member lists of its own run, so memory
- * limits the number of threads.
+ * Estimates the needs of a membership protocol that is simulated in a single process. Each thread holds the member
+ * lists of its own run, so the available memory limits the number of threads.
  */
 function withViews(sizes: SimulationSizes, views: ViewSizes, jobs: number, limits: Limits) {
   const { nodes } = findLargestSizes(sizes.graphs);
@@ -161,8 +167,8 @@ function withViews(sizes: SimulationSizes, views: ViewSizes, jobs: number, limit
 }
 
 /**
- * Returns the problems that would make a worker reject a run of a membership protocol, such as exceeding its memory
- * limit.
+ * Returns a message for each reason why a run of a membership protocol would be rejected in the cluster, such as
+ * needing more memory than a worker pod's limit.
  */
 function viewsOnWorkers({ views, graphs }: SimulationSizes, { holders, runner }: ClusterNeeds) {
   if (views === undefined) return [];
@@ -203,7 +209,7 @@ function inCluster(
 ) {
   const needed = clusterNeeds(sizes, deployment);
   const room = limits.cluster && checkClusterCapacity(limits.cluster, sizes, deployment);
-  // With fewer pods than machines, only as many machines as pods are used.
+  // The number of machines in use, if the cluster is known. It cannot exceed the number of pods.
   const known = room && Math.max(1, Math.min(room.machines, needed.pods));
   const cluster = { ...needed, machines: limits.machines ?? known ?? needed.machines };
   const { holders, runner, machines, requests } = cluster;

@@ -9,7 +9,10 @@ export interface PodResources {
   readonly limits: { readonly memory: string };
 }
 
-/** The largest graph that a pod handles. The estimates assume an algorithm that uses weights, measures and memory. */
+/**
+ * The size of the largest graph that a pod handles. The estimates assume the most demanding kind of algorithm, which
+ * uses neighbor weights, graph measures and a memory of earlier partners.
+ */
 export interface PodGraph {
   readonly nodes: number;
   readonly edges: number;
@@ -26,8 +29,8 @@ const LIMIT_TO_REQUEST_RATIO = 2;
 const MIN_LIMIT_MIB = 128;
 
 /**
- * CPU requests in millicores. `HOST_CPU` is per host, which mostly waits for other hosts, and `NODE_CPU` is per
- * additional node on a host.
+ * CPU requests in millicores. `HOST_CPU` is the base request of a host. It is low because a host mostly waits for other
+ * hosts. `NODE_CPU` is added for each node on the host after the first.
  */
 const HOST_CPU = 5;
 const NODE_CPU = 1;
@@ -36,19 +39,26 @@ const RUNNER_CPU = 100;
 const WORKER_CPU = 500;
 
 /**
- * CPU requests for live runs, in millicores. They are higher because a host needs a core as soon as a timer is due, and
- * a machine shares its cores in proportion to the requests. A host uses at most one core. The runner evaluates the
- * trace's facts as they arrive.
+ * CPU requests for live runs, in millicores. They are higher than for simulated runs, because a live host must get CPU
+ * time as soon as a timer is due, and Kubernetes divides CPU time among pods in proportion to their requests. A host
+ * never uses more than one core. The runner needs CPU time to process trace events as they arrive.
  */
 const LIVE_CPU = { host: 50, node: 5, maxPerHost: 1000, runner: 250 };
 /**
- * Memory for live runs, in bytes. `process` is a host's base size, and `peer` covers its two connections with each
- * other host. `queued` (the maximum backlog for slow peers) and `trace` (the longest trace while the runner compresses
- * it) count only toward the limits, not the requests.
+ * Memory for live runs, in bytes.
+ * - `process`: a host's base size
+ * - `peer`: a host's two connections to one other host
+ * - `queued`: the maximum backlog of a host's messages to slow peers
+ * - `trace`: the largest possible trace, which the runner holds while compressing it
+ *
+ * `queued` and `trace` are added to the pods' memory limits, but not to their requests.
  */
 const LIVE_BYTES = { process: 64e6, peer: 300e3, queued: 2 ** 28, trace: 2 ** 30 };
 
-/** Returns the resources of a host pod, which holds the whole graph and runs `nodesPerHost` of its nodes. */
+/**
+ * Returns the resource requests and limits of a host pod. Such a pod stores the whole graph, and simulates
+ * `nodesPerHost` of the graph's nodes.
+ */
 export function hostResources(graph: PodGraph, nodesPerHost = 1): PodResources {
   const localNodes = Math.min(nodesPerHost, graph.nodes);
   const cpu = Math.min(MAX_HOST_CPU, HOST_CPU + (localNodes - 1) * NODE_CPU);
@@ -80,10 +90,10 @@ export function liveResources(
 }
 
 /**
- * Returns the resources of a worker pod (deployment: memory).
+ * Returns the resource requests and limits of a worker pod (used with `deployment: memory`).
  *
- * @param keepsObjects whether a timed protocol keeps its state in objects; other timed runs need no more memory than
- * runs in rounds
+ * @param keepsObjects whether the simulation uses a timed protocol that stores its state in objects. Other timed
+ * protocols need no more memory than a simulation in rounds.
  */
 export function workerResources(
   graph: PodGraph,
@@ -96,8 +106,8 @@ export function workerResources(
 }
 
 /**
- * Returns NODE_OPTIONS for a pod with this memory limit. By default V8 caps the heap at half the limit, which is too
- * small to detect the communities of a large graph.
+ * Returns the NODE_OPTIONS value for a pod with this memory limit, which lets the heap use 75 % of the limit. By
+ * default V8 allows only half of the limit, which is too little for detecting the communities of a large graph.
  */
 export function nodeOptions(memoryLimit: string): string {
   const mebibytes = (parseQuantity(memoryLimit) ?? 0) / MEBIBYTE;

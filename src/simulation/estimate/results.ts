@@ -6,7 +6,7 @@ export interface ResultsNeeds {
   readonly bytes: number;
 }
 
-/** The sizes of objects and CSV lines that barely depend on the simulation, in bytes. */
+/** The sizes, in bytes, of the stored objects and CSV lines whose size is about the same in every simulation. */
 const MANIFEST = 1000;
 const ROW = 360;
 const SUMMARY = 300;
@@ -15,10 +15,13 @@ const CSV_LINE = 270;
 const TIMED_RUN = 1600;
 /** The compressed bytes that one event of a live run (a message and its delivery) adds to the trace. */
 const TRACED_EVENT = 8;
-/** Bytes per value in a history of all rounds, and per node in a history of changes. */
+/**
+ * Bytes of a stored history. `HISTORY_VALUE` is per node and round, if the values of all rounds are stored.
+ * `CHANGED_NODE` is per node, if only changes are stored.
+ */
 const HISTORY_VALUE = 17;
 const CHANGED_NODE = 25;
-/** Bytes per node for its community in summaries and manifests. */
+/** The bytes needed to store one node's community in summaries and manifests. */
 const COMMUNITY = 10;
 /** The maximum size of an adjacency list in a summary, in bytes. Larger lists are omitted. */
 const MAX_ADJACENCY_BYTES = 2 ** 20;

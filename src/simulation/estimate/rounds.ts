@@ -4,26 +4,33 @@ import type { GraphSizes, SimulationSizes } from './sizes.ts';
 export interface RoundsEstimate {
   /** The mean over all executions, for each graph. */
   readonly byGraph: readonly number[];
-  /** Number of pilot runs; 0 if the estimate comes from the model. */
+  /**
+   * The number of pilot runs on which the estimate is based. 0 if the estimate comes from the formula in `modelRounds`
+   * instead.
+   */
   readonly tried: number;
   /** The number of pilot runs that hit the time limit. If there are any, the estimate is too low. */
   readonly unfinished: number;
 }
 
-/** The additional rounds until the last few nodes have exchanged with an informed node. */
+/**
+ * The number of rounds added to the estimate for the end of a run, when the last few nodes still have to exchange with
+ * an informed node.
+ */
 const LAST_NODES = 2;
 /**
- * The number of rounds in which the informed nodes grow by a factor of e. The true value is below 1 on random regular
- * graphs, and above 3 on trees with hubs. Graphs with a small spectral gap (paths, rings) need far more, which cannot
- * be seen from the number of nodes.
+ * The assumed number of rounds that it takes for the number of informed nodes to grow by a factor of e. The true value
+ * is below 1 on random regular graphs, and above 3 on trees with hubs. Graphs with a small spectral gap (paths, rings)
+ * need far more rounds, but the estimate cannot detect such graphs from their number of nodes.
  */
 const GROWTH = 2;
 
 /**
- * Estimates the rounds without pilot runs, using a model for well-connected graphs. In such graphs, a rumor known to a
- * fraction s of the nodes reaches all nodes in O(log 1/s) rounds (Karp et al., Randomized Rumor Spreading, 2000).
- * Converging to within a given distance of the mean takes the same order of rounds (Boyd et al., Randomized Gossip
- * Algorithms, 2006). The estimate is accurate to a factor of 2 to 3, except on paths, rings and grids.
+ * Estimates the number of rounds per run without pilot runs, using a formula for well-connected graphs. In such graphs,
+ * a rumor known to a fraction s of the nodes reaches all nodes in O(log 1/s) rounds (Karp et al., Randomized Rumor
+ * Spreading, 2000). The number of rounds needed to get within a given distance of the mean has the same order of growth
+ * (Boyd et al., Randomized Gossip Algorithms, 2006). The estimate is accurate to a factor of 2 to 3, except on paths,
+ * rings and grids.
  */
 export function modelRounds(sizes: SimulationSizes): RoundsEstimate {
   return {

@@ -18,7 +18,7 @@ import { computeLiveSizes, type LiveSizes } from './live.ts';
 import { declaredCost } from './protocol-cost.ts';
 import { computeViewSizes, estimateRunHeap, namedViews, type ViewSizes } from './views.ts';
 
-/** The properties of a simulation that determine its needs. */
+/** The properties of a simulation from which its time, memory and storage needs are estimated. */
 export interface SimulationSizes {
   readonly name: string;
   /** Number of parameter combinations. */
@@ -45,8 +45,8 @@ export interface SimulationSizes {
   /** Absent without a membership protocol. */
   readonly views?: ViewSizes;
   /**
-   * The values of `keepsObjects` and `views` as the operator sees them. It loads no custom code, so it only has the
-   * protocol's name.
+   * The values of `keepsObjects` and `views` that the Kubernetes operator uses to size pods. They can differ from the
+   * fields above, because the operator does not load custom code and derives them from the protocol's name alone.
    */
   readonly named?: Pick<SimulationSizes, 'keepsObjects' | 'views'>;
   /** Absent unless the simulation is live. */
@@ -58,7 +58,7 @@ export interface SimulationSizes {
   readonly graphs: readonly GraphSizes[];
 }
 
-/** The properties of a behavior that determine the needs of a simulation. */
+/** The properties of the protocol and node settings that affect how long a simulation takes. */
 export interface BehaviorSizes {
   /** Number of exchanges per turn. */
   readonly fanOut: number;
@@ -74,18 +74,18 @@ export interface GraphSizes {
   readonly name: string;
   readonly nodes: number;
   readonly edges: number;
-  /** The share of nodes that start with the value that spreads. */
+  /** The fraction of nodes that already hold the final value at the start of a run. */
   readonly informed: number;
   /** Mean number of turns per node and round; by default 1. */
   readonly turns?: number;
-  /** The loop that executes this graph's runs in memory. */
+  /** The engine loop that executes this graph's runs when they are simulated in a single process. */
   readonly loop: Loop | 'events';
   /** The work of a timed run. Absent for a simulation in rounds. */
   readonly inTime?: EventSizes;
   /** The size of the Graph resource as JSON, in bytes. */
   readonly resourceBytes: number;
   /**
-   * The maximum number of rounds for which a run still gets pictures; 0 if pictures are disabled or the graph is too
+   * Pictures are only drawn for runs with at most this many rounds. 0 if pictures are disabled or the graph is too
    * large.
    */
   readonly picturedRounds: number;

@@ -18,7 +18,7 @@ export interface TimeNeeds {
   readonly starting: number;
   /** Reading graphs, and computing measures and weights. In a cluster, this overlaps with starting the hosts. */
   readonly measuring: number;
-  /** Sending graphs and settings to hosts, once per execution; 0 in memory. */
+  /** Sending graphs and settings to the hosts, which happens once per execution. 0 if the simulation uses no hosts. */
   readonly configuring: number;
   readonly playing: number;
   readonly storing: number;
@@ -27,7 +27,7 @@ export interface TimeNeeds {
 }
 
 /**
- * Estimates the time in memory with `jobs` threads.
+ * Estimates the time of a simulation that runs in a single process, with up to `jobs` threads.
  *
  * @param rounds the rounds per run, by graph
  */
@@ -64,7 +64,7 @@ export function timeOnProcesses(
 ): TimeNeeds {
   let starting = START_PROGRAM;
   for (const [index, { processes }] of shares.entries()) {
-    // Processes are reused if the next graph needs the same number.
+    // The processes of the previous graph are reused if this graph needs the same number of processes.
     if (processes !== shares[index - 1]?.processes) starting += processes * START_HOST;
   }
   const measuring = measuringAll(sizes, cores);
@@ -95,7 +95,8 @@ export function timeOnPods(
     (sum, { processes }) => sum + podSeconds(processes + 1, machines),
     0,
   );
-  // Every runner computes the measures of all graphs, because the manifest contains them.
+  // Each graph gets its own runner pod. Every runner computes the measures of all graphs, because the manifest contains
+  // the measures of every graph.
   const measuring = shares.length * measuringAll(sizes, 1);
   const { playing, storing, ...work } = onHosts(sizes, rounds, shares, machines * cores, 'minio');
   const first = shares.reduce((sum, { processes }) => sum + processes * POD_WARM_UP, 0);

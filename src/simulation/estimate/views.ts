@@ -25,13 +25,16 @@ import { declaredCost, defaultCost } from './protocol-cost.ts';
 export interface ViewSizes extends Pick<SimulationSpec, 'faults' | 'streams'> {
   readonly protocol: string;
   readonly membership: MembershipDeclaration;
-  /** The cost that the protocol declares. Without `heap`, only the size of the member lists is known for certain. */
+  /**
+   * The cost that the protocol declares. If it declares no `heap` cost, the size of the member lists is the only memory
+   * use that is known for certain.
+   */
   readonly cost: ProtocolCost;
 }
 
 /**
- * Derives the view sizes from the protocol name in a spec, without loading custom code. Returns undefined unless the
- * spec uses a built-in membership protocol.
+ * Returns the `ViewSizes` of the membership protocol that a spec names, without loading custom code. Returns undefined
+ * unless the spec uses a built-in membership protocol.
  */
 export function namedViews(spec: SimulationSpec): ViewSizes | undefined {
   const { protocol: name = '' } = spec;
@@ -40,7 +43,7 @@ export function namedViews(spec: SimulationSpec): ViewSizes | undefined {
   return protocol && describeViews(spec, protocol, defaultCost(protocol));
 }
 
-/** Returns the view sizes of a plan, or undefined if it has no membership protocol. */
+/** Returns the `ViewSizes` of a plan's membership protocol, or undefined if the plan has no membership protocol. */
 export function computeViewSizes(plan: SimulationPlan): ViewSizes | undefined {
   return describeViews(plan.spec, plan.protocol.protocol, declaredCost(plan));
 }
@@ -70,14 +73,16 @@ function changedMembers({ faults = {} }: ViewSizes, nodes: number, within: numbe
   const chosen = (fault?: SelectionSpec) =>
     fault ? (fault.count ?? fault.nodes?.length ?? (fault.share ?? 1) * nodes) : 0;
   const { crash, churn, partition, pause, restart, join } = faults;
-  // Each side suspects the members of the other side. After the partition heals, those members must also refute the
-  // suspicions.
+  // In a partition, the nodes on each side suspect all members of the other side. After the partition heals, those
+  // members must also refute the suspicions. That makes two status changes in each of two directions, hence the factor
+  // 4 below.
   const side = chosen(partition) / (partition?.community === undefined ? 1 : 2);
   const all = [
     chosen(crash) * Math.min(1, (crash?.rate ?? 1) * within),
     churn ? chosen(churn) * Math.min(1, within / seconds(churn.session.mean)) : 0,
     4 * side * Math.max(0, 1 - side / nodes),
-    // Short, repeated pauses are rarely noticed. A join counts half, because it causes one update and no suspicions.
+    // Short, repeated pauses are not counted, because other nodes rarely notice them. A joining node counts as half a
+    // change, because it causes only one update and no suspicions.
     pause?.length === undefined ? chosen(pause) : 0,
     chosen(restart) + chosen(join) / 2,
   ];
@@ -88,8 +93,8 @@ function changedMembers({ faults = {} }: ViewSizes, nodes: number, within: numbe
 }
 
 /**
- * Estimates the total number of updates that running nodes receive during `within` seconds, counting one per node and
- * changed member.
+ * Estimates how many membership updates the running nodes receive in total during `within` seconds. Each running node
+ * is assumed to receive one update for each member whose status changes.
  */
 function estimateUpdateCount(sizes: ViewSizes, nodes: number, within: number): number {
   const { crash } = sizes.faults ?? {};
@@ -97,21 +102,25 @@ function estimateUpdateCount(sizes: ViewSizes, nodes: number, within: number): n
     crash?.recover === undefined
       ? changedMembers({ ...sizes, faults: { crash } }, nodes, within)
       : 0;
-  // Nodes that crash at a random time receive updates until then, so on average they count half.
+  // A node that crashes at a random time still receives updates until it crashes. On average, it therefore counts as
+  // half a running node.
   return (nodes - (crash?.rate ? gone / 2 : gone)) * changedMembers(sizes, nodes, within);
 }
 
 /**
  * Estimates how many members become suspect because of message loss during `within` seconds, assuming one probe per
- * second. A suspicion requires the direct probe and all three indirect probes to fail. The TCP fallback is ignored
- * unless streams are `reliable`, because it only rescues a probe if it is fast.
+ * second. A suspicion requires the direct probe and all three indirect probes to fail. A probe that is repeated over
+ * TCP only prevents a suspicion if the reply comes quickly, so this fallback is ignored unless streams are `reliable`.
  */
 function suspectedMembers({ faults, streams }: ViewSizes, nodes: number, within: number): number {
   const kept = streams === 'reliable' ? 1 : 1 - (faults?.loss ?? 0);
   return nodes * Math.min(1, within * (1 - kept ** 2) * (1 - kept ** 4) ** 3);
 }
 
-/** Estimates a run's memory in typed arrays (`lists`) and in objects, in bytes, and the weight of its pending events. */
+/**
+ * Estimates the memory of one run. `lists` is the bytes in typed arrays (the member lists), and `objects` is the bytes
+ * in objects. `waiting` is how much the run's pending events count toward `MAX_PENDING_WEIGHT`.
+ */
 function estimateRun(sizes: ViewSizes, nodes: number) {
   const { views, bytesPerMember = VIEWS.member } = sizes.membership;
   const { onFullViews: upper, keepsObjects, calmBytesPerMember = bytesPerMember } = sizes.cost;
@@ -131,7 +140,7 @@ function estimateRun(sizes: ViewSizes, nodes: number) {
   const all = Math.min(pairs, news + nodes * suspectedMembers(sizes, nodes, VIEWS.newsSeconds));
   const ofNews = all * VIEWS.news + Math.min(all * VIEWS.garbage, VIEWS.maxGarbage);
   return {
-    // The driver adds one byte per pair of nodes.
+    // The + 1 is for the simulator itself, which stores one more byte per pair of nodes.
     lists: pairs * ((isCalm ? calmBytesPerMember : bytesPerMember) + 1),
     objects: nodes * VIEWS.full + ofNews + pairs * (upper?.bytes ?? 0),
     waiting: news * VIEWS.newsWaiting + pairs * (upper?.waiting ?? 0),
@@ -157,7 +166,10 @@ export function viewBytes(sizes: ViewSizes, nodes: number, threads = 1): number 
   return WORKER.process + (threads - 1) * WORKER.thread + threads * (lists + objects);
 }
 
-/** The fraction of the memory that multiple threads may use. The rest is left for other programs. */
+/**
+ * Additional threads are only used as long as the process stays within this fraction of the memory. The rest is left
+ * for other programs.
+ */
 const MAX_MEMORY_FRACTION = 0.75;
 
 /** Returns how many threads, from 1 to `jobs`, can execute runs concurrently within `memory` bytes. */
@@ -220,8 +232,8 @@ function findExceededLimit(
 }
 
 /**
- * If a run cannot fit, returns the reason and the number of nodes that would fit, as a sentence without a final period.
- * Otherwise returns null.
+ * Returns an error message if a run cannot fit, and null otherwise. The message gives the reason and the number of
+ * nodes that would fit, as a sentence without a final period.
  */
 export function findViewsProblem(
   sizes: ViewSizes,
@@ -231,7 +243,8 @@ export function findViewsProblem(
   const excess = findExceededLimit(sizes, nodes, room);
   if (excess === null) return null;
   let maxNodes = nodes;
-  // Count down through the numbers with two significant digits.
+  // Find the largest number of nodes that fits, trying only round numbers with two significant digits (such as 9900,
+  // 9800, …).
   while (maxNodes >= 2 && findExceededLimit(sizes, maxNodes, room) !== null) {
     const step = 10 ** Math.max(0, String(maxNodes - 1).length - 2);
     maxNodes = Math.floor((maxNodes - 1) / step) * step;
@@ -247,7 +260,10 @@ export function findViewsProblem(
   return `a run of ${sizes.protocol} on ${countText(nodes)} nodes ${excess}: use ${fixes.join(', or ')}`;
 }
 
-/** Every machine is assumed to have this many bytes available, so small runs skip querying the available memory. */
+/**
+ * Every machine is assumed to have at least this many bytes available. For runs that need less, the available memory is
+ * not queried.
+ */
 const ASSUMED_AVAILABLE_BYTES = 2 ** 28;
 
 /**
@@ -265,7 +281,7 @@ export function threadsThatFit(
   for (const plan of plans) {
     const sizes = computeViewSizes(plan);
     const nodes = Math.max(0, ...plan.graphs.map(({ source }) => source.graph.nodeCount));
-    // The nodes of a live run are in other processes.
+    // Skip the heap check for a live run, because its nodes run in other processes.
     const heap = plan.spec.live ? undefined : estimateRunHeap(plan);
     const isLarge =
       mayExceedHeap(heap) || (sizes && viewBytes(sizes, nodes, threads) > ASSUMED_AVAILABLE_BYTES);

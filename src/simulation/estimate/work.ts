@@ -19,9 +19,12 @@ import {
 } from './costs.ts';
 import type { GraphSizes, SimulationSizes } from './sizes.ts';
 
-/** The ratio of executed to necessary exchanges. Hosts execute several rounds per call, so a run overshoots its end. */
+/**
+ * How many exchanges hosts execute, relative to how many a run needs. Hosts execute rounds in batches, so they usually
+ * continue for some rounds after the run has ended.
+ */
 const OVERSHOOT_FACTOR = 1.15;
-/** Number of calls per host and run. */
+/** The number of calls that the runner makes to each host during one run. */
 const CALLS_PER_RUN = 2;
 /** Maximum number of frames of a GIF. Runs with fewer than 10 rounds have 5 frames per round. */
 const MAX_FRAMES = 100;
@@ -50,7 +53,7 @@ export function measureSeconds(
   return seconds;
 }
 
-/** Returns the time of a run in memory, in seconds of one thread. */
+/** Returns how many seconds one thread needs to simulate a run in a single process. */
 export function runInMemory(sizes: SimulationSizes, graph: GraphSizes, rounds: number): number {
   const { nodes, edges, inTime } = graph;
   if (inTime !== undefined) return RUN + inTime.events * (inTime.secondsEach ?? EVENT);
@@ -126,7 +129,8 @@ export function runOnHosts(
   const message = MESSAGE.among + (MESSAGE.alone - MESSAGE.among) / concurrentNodes;
   const remoteExchanges =
     exchangesPerRound(sizes, graph) * (1 - Math.min(nodesPerHost, nodes) / nodes);
-  // With memory, a node's choice is sent to the hosts of all its neighbors.
+  // If the algorithm remembers earlier partners, a node's choice of partner must also be sent to the hosts of all its
+  // neighbors.
   const messagesPerExchange =
     sizes.memory === 'none' ? 1 : 1 + Math.min((2 * edges) / nodes, nodes / nodesPerHost);
   return {

@@ -27,7 +27,7 @@ export const RING: Color = [244, 81, 30];
 /** The number of distinct community colors. With more communities, the colors repeat. */
 export const COMMUNITY_COLORS = BRIGHT.length;
 
-/** Returns the colors of a community's outline and of its paler area. */
+/** Returns the two colors for drawing a community: the color of its outline, and a paler color that fills its area. */
 export function communityColors(community: number): { outline: Color; area: Color } {
   const outline = BRIGHT[community % BRIGHT.length];
   return { outline, area: mix([255, 255, 255], outline, 0.15) };

@@ -23,7 +23,7 @@ export interface Drawing {
   readonly caption: string;
 }
 
-/** Returns the background of all frames, below the nodes, as an SVG document. */
+/** Returns the background that all frames share, as an SVG document. The nodes are drawn on top of it. */
 export function backgroundSvg({ ground }: Scene): string {
   const { width, height } = FRAME;
   return svg(width, height, `<rect width="${width}" height="${height}" fill="#fff"/>${ground}`);
@@ -73,8 +73,8 @@ export function fitFontSize(content: string, size: number, width: number): numbe
 }
 
 /**
- * Draws a sample of the ring that marks the final value, followed by the number of nodes that hold that value. The text
- * ends at (x, y).
+ * Draws a label that says how many nodes hold the final value. The label starts with a small ring, like the rings that
+ * mark those nodes. The text is right-aligned and ends at (x, y).
  */
 export function drawHoldingLabel(
   x: number,

@@ -4,7 +4,10 @@ import { xmlText } from './xml.ts';
 /** The data that all GEXF files of a graph share. */
 export interface GexfSettings {
   readonly graph: Graph;
-  /** The adjacency list as written in the resource, which determines the order of nodes and edges. */
+  /**
+   * The adjacency list exactly as it is written in the Graph resource. It determines the order of nodes and edges in
+   * the GEXF files.
+   */
   readonly adjacencyText: string;
   /** Each node's community; null if communities are not used. */
   readonly communities: ArrayLike<number> | null;
@@ -14,9 +17,11 @@ export interface GexfSettings {
 }
 
 /**
- * Creates a function that serializes the values of a round as GEXF, in UTF-8 chunks. The output matches that of the
- * original Python implementation (GEXF 1.2 as written by networkx 3.0). That rules out graphology-gexf, which names
- * attributes and types differently. All files of a run use the same value `type`.
+ * Creates a function that serializes the node values of one round as a GEXF file, in UTF-8 chunks. Pass the same `type`
+ * for all rounds of a run.
+ *
+ * The output matches that of the original Python implementation (GEXF 1.2 as written by networkx 3.0). The library
+ * graphology-gexf cannot be used, because it names attributes and types differently.
  */
 export function createGexf(
   settings: GexfSettings,

@@ -9,8 +9,8 @@ import { compositeOver, type Renderer } from './render.ts';
 const { GIFEncoder, applyPalette, quantize } = gifenc;
 
 /**
- * The number of the 256 palette entries that are reserved for value colors. The last entry, `SAME`, is transparent and
- * means "unchanged from the previous frame".
+ * A GIF palette has 256 entries, of which `VALUE_COLORS` are reserved for the colors of node values. `SAME` is the
+ * index of the last entry. That entry is transparent, and marks pixels that are unchanged from the previous frame.
  */
 const VALUE_COLORS = 96;
 const SAME = 255;
@@ -58,8 +58,8 @@ export async function drawGif(
 }
 
 /**
- * Builds the palette for all frames: the exact colors of values and communities, plus quantized colors for blended
- * pixels.
+ * Builds the palette for all frames. It contains the exact colors for node values and communities. The remaining
+ * entries are chosen by quantizing `pixels`, to cover anti-aliased and other blended pixels.
  */
 function createPalette(pixels: Uint8Array): Color[] {
   const palette: Color[] = [[255, 255, 255], RING];

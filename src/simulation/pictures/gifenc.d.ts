@@ -9,7 +9,7 @@ declare module 'gifenc' {
     readonly delay: number;
     readonly transparent?: boolean;
     readonly transparentIndex?: number;
-    /** 1: the next frame is drawn over this one. */
+    /** The GIF disposal method. 1 means that this frame stays visible, and the next frame is drawn over it. */
     readonly dispose?: number;
   }
 

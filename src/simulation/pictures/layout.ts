@@ -8,9 +8,15 @@ export interface GraphLayout {
   readonly y: Float64Array;
 }
 
-/** With more nodes than this, the forces of distant nodes are approximated. */
+/**
+ * In graphs with more nodes than this, the repulsion between distant nodes is approximated (Barnes-Hut) instead of
+ * computed exactly.
+ */
 const MAX_EXACT_FORCE_NODES = 1000;
-/** Graphs with up to this many nodes get more iterations, and their nodes are drawn large enough to overlap. */
+/**
+ * Graphs with up to this many nodes count as small. Their layout gets more iterations. Their nodes are drawn so large
+ * that they could overlap, so a spacious layout also pushes them apart.
+ */
 const SMALL_GRAPH_NODES = 300;
 /** The number of final iterations in which a spacious layout (`isSpacious`) prevents nodes from overlapping. */
 const SPACING_ITERATIONS = 100;
@@ -48,7 +54,10 @@ export interface LayoutInProgress {
 /** The number of entries per node and per edge in the arrays of `iterate`. */
 const [PER_NODE, PER_EDGE] = [10, 3];
 
-/** Starts an incremental version of `layOut`. `first` optionally overrides the initial positions. */
+/**
+ * Starts computing the same layout as `layOut`, but lets the caller run one iteration at a time. `first` optionally
+ * overrides the initial positions.
+ */
 export function startLayout(
   graph: Graph,
   communities: ArrayLike<number> | null,
@@ -61,8 +70,8 @@ export function startLayout(
   // Larger graphs have more edges between communities, so edges within a community need a stronger pull.
   const defaultPull = Math.min(20, Math.max(3, Math.sqrt(nodeCount) / 1.6));
   const pull = communities === null ? 1 : isSpacious ? 1.5 : defaultPull;
-  // Per node: x, y, the two force components, their previous values, mass, convergence, size, and whether the node is
-  // fixed.
+  // The entries of each node are: x, y, force in x, force in y, previous force in x, previous force in y, mass,
+  // convergence, size, and whether the node is fixed.
   const nodes = new Float32Array(PER_NODE * nodeCount);
   for (let node = 0; node < nodeCount; node++) {
     nodes.set([start.x[node], start.y[node], 0, 0, 0, 0, 1, 1, 1, 0], PER_NODE * node);
@@ -140,8 +149,8 @@ function extent(coordinates: Float64Array): number {
 }
 
 /**
- * Computes the initial positions, with one spiral per community. The spirals' centers lie on a circle, and each gets an
- * arc in proportion to its number of nodes.
+ * Computes the initial positions. The nodes of each community are arranged in a spiral. The centers of the spirals lie
+ * on a circle, on which each community gets an arc in proportion to its number of nodes.
  */
 function createInitialLayout(
   nodeCount: number,

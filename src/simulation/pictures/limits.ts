@@ -1,16 +1,19 @@
 import type { Graph } from '../../graph/index.ts';
 
-/** The maximum total number of nodes and edges across all GEXF files of a run, which is about 150 MB. */
+/**
+ * The maximum number of nodes plus edges, summed over all GEXF files of a run. At this limit, the files take about 150
+ * MB.
+ */
 const MAX_ELEMENTS = 2_000_000;
-/** Maximum number of rounds of a run with pictures. */
+/** Runs with more rounds than this get no pictures. */
 const MAX_ROUNDS = 1000;
 /** The maximum size of a graph in GIF and PNG pictures. In larger graphs, nodes overlap and drawing is slow. */
 const MAX_NODES = 2000;
 const MAX_EDGES = 20_000;
 
 /**
- * Returns the maximum number of rounds for which a run still gets GEXF files and pictures, or 0 if the graph is too
- * large.
+ * Returns the largest number of rounds that a run on this graph can have and still get GEXF files and pictures. Returns
+ * 0 if the graph is too large for any.
  */
 export function maxPicturedRounds({ nodeCount, edgeCount }: Graph): number {
   return Math.max(0, Math.min(MAX_ROUNDS, Math.floor(MAX_ELEMENTS / (nodeCount + edgeCount)) - 1));

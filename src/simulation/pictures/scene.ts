@@ -16,11 +16,14 @@ export interface ColorRange {
   readonly high: number;
 }
 
-/** A laid-out graph: the elements that all frames of all its runs share. */
+/**
+ * A graph with its node positions, ready to draw. It holds the SVG elements that are the same in every frame of every
+ * run on that graph.
+ */
 export interface Scene {
   /** Communities and edges as SVG elements. They are drawn below the nodes. */
   readonly ground: string;
-  /** Number of outlined communities; null: communities are not shown. */
+  /** The number of communities that are drawn with an outline, or null if communities are not shown. */
   readonly communities: number | null;
   /** Returns the nodes as SVG elements in the colors of their values. Nodes with the value `final` have a ring. */
   nodes(values: ArrayLike<number>, scale: ColorRange, final: number | null): string;
@@ -79,8 +82,8 @@ function fit(layout: GraphLayout, box: Box, margin: number): { x: number[]; y: n
 }
 
 /**
- * Draws each community as disks around its nodes: first large disks in the outline color, then slightly smaller pale
- * disks on top.
+ * Draws each community as an outlined area around its nodes. A disk in the outline color is drawn around each node
+ * first. Slightly smaller, pale disks are then drawn on top, which leaves only the outline visible.
  */
 function drawCommunities(
   communities: ArrayLike<number> | null,

@@ -65,7 +65,10 @@ export function drawSheet(
   return renderer.png(svg(width, height, content.join('\n')), ZOOM);
 }
 
-/** Returns the background, which all panels share, and a clip path for the area of the graph. */
+/**
+ * Returns an SVG `<defs>` element with the background image that all panels share, and a clip path for the area of the
+ * graph.
+ */
 function definitions(ground: Uint8Array): string {
   const { left, top, width, height } = GRAPH_BOX;
   const data = Buffer.from(ground).toString('base64');

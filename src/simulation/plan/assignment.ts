@@ -11,8 +11,8 @@ const assignment = z.strictObject({
   /** The timestamp for the manifest: YYYY-MM-DD-HH-MM-SS. */
   timestamp: z.string().max(32),
   /**
-   * All graphs of the simulation in the order in which they are run, with their hashes from when the operator accepted
-   * the Simulation. A hash is null if the operator has not read the graph.
+   * All graphs of the simulation, in the order in which they are simulated. `sha256` is the hash that a graph had when
+   * the operator accepted the Simulation, or null if the operator has not read the graph.
    */
   graphs: z.array(z.strictObject({ name, sha256: z.string().length(64).nullable() })).max(10_000),
   /** Where to store results, such as s3://simulations. */
@@ -22,7 +22,10 @@ const assignment = z.strictObject({
       on: z.literal('hosts'),
       /** The index of the graph to run, starting at 0. */
       graph: z.int().min(0),
-      /** Number of hosts. Host k is the pod <job>-<k> of the service. */
+      /**
+       * The number of hosts. Host k runs in the pod named `<job>-<k>`, which is reached through the Kubernetes Service
+       * `service`.
+       */
       hosts: z.int().min(1),
       nodesPerHost: z.int().min(1),
       job: name,
@@ -30,7 +33,10 @@ const assignment = z.strictObject({
       /** How long the hosts may take to start, in seconds. */
       startDeadlineSeconds: z.int().min(1),
     }),
-    /** Workers divide the runs of all graphs among themselves. JOB_COMPLETION_INDEX is the index of this worker. */
+    /**
+     * Workers divide the runs of all graphs among themselves. Each worker reads its own index from the environment
+     * variable JOB_COMPLETION_INDEX.
+     */
     z.strictObject({ on: z.literal('memory'), workers: z.int().min(1) }),
   ]),
   /** Whether custom strategies are mounted. */

@@ -8,8 +8,11 @@ import { LATEST_RULES } from './rules.ts';
 import { pickIdFields } from './simulation-id.ts';
 
 /**
- * Writes the manifest, or returns the existing manifest if the same simulation was started before. Throws GossipError
- * `input` if the existing manifest belongs to a different simulation, or uses rules from a later version of Gossip.
+ * Writes the manifest to a results folder, and returns it. If the same simulation was started in that folder before,
+ * returns the existing manifest instead.
+ *
+ * @throws GossipError `input` if the existing manifest belongs to a different simulation, or uses simulation rules from
+ * a later version of Gossip
  */
 export async function claim(storage: Storage, folder: string, wanted: Manifest): Promise<Manifest> {
   const key = manifestKey(folder);
@@ -31,8 +34,10 @@ export async function claim(storage: Storage, folder: string, wanted: Manifest):
 }
 
 /**
- * Makes resumed plans keep the cut-off rule that they were started with. If any plan was started without the rule, the
- * plans that have not started yet also run without it, so that all simulations of one command remain comparable.
+ * Adjusts the plans so that a resumed simulation keeps its original stopping behavior. Current versions end a run when
+ * its nodes are permanently cut off from each other (`endsCutOff`), but earlier versions did not. If any of the plans
+ * was started without that rule, it is also disabled for the plans that have not started yet. This keeps all
+ * simulations of one command comparable.
  *
  * @throws GossipError `input` if a stored manifest is invalid
  */
@@ -74,8 +79,8 @@ export function isSameSimulation(manifest: Manifest, other: Manifest): boolean {
 }
 
 function comparable({ simulation, id, seed, schedule, spec, ...rest }: Manifest) {
-  // Ignore planted communities, which the graph's hash already covers. Earlier manifests only recorded them if an
-  // algorithm used communities.
+  // Do not compare communities that are stored with the graph (`planted`), because the graph's hash already includes
+  // them. Manifests from earlier versions only recorded such communities if an algorithm used them.
   const isPlanted = spec.communities === 'planted';
   return {
     simulation,

@@ -32,8 +32,8 @@ import {
 const MAX_COMBINATIONS = 10_000;
 
 /**
- * The names of stored simulations depend on the order of these settings. All other settings follow in the order of
- * `SETTINGS`.
+ * The settings whose values come first in a simulation's name, in this order. Do not reorder them, because that would
+ * change the names of stored simulations. All other settings follow in the order of `SETTINGS`.
  */
 const LEADING_SETTINGS = [
   'schedule',
@@ -54,8 +54,9 @@ export const LISTABLE_SETTINGS = [
 ] as Exclude<SettingName, NamesWith<{ role: 'parameter' } | { singleValueReason: string }>>[];
 
 /**
- * Settings that only apply if an earlier setting has a specific value. If the earlier setting lists that value among
- * others, the combinations with the other values omit the dependent setting.
+ * Settings that only apply if another setting has a specific value. For example, `clock` only applies if `schedule` is
+ * `asynchronous`. If the user lists several schedules including that value, `clock` is left out of the combinations
+ * with the other schedules.
  */
 const ONLY_WITH: Readonly<Record<string, readonly [setting: string, value: string]>> = {
   source: ['start', 'source'],
@@ -69,15 +70,22 @@ type Lists = Readonly<Record<string, readonly unknown[]>>;
 /** A request to plan Simulations for several values of their settings. */
 export interface CombinationRequest
   extends Omit<PlanRequest, 'overrides' | 'drawnSeed' | 'drawnMeasurement' | 'defaults'> {
-  /** A value or a list of values for each setting in `LISTABLE_SETTINGS`. A list for a single fault uses a key such as faults.loss. */
+  /**
+   * A value or a list of values for each setting in `LISTABLE_SETTINGS`. To list values for just one kind of fault, use
+   * a key such as `faults.loss`.
+   */
   readonly values: Fields;
-  /** Additional groups of overrides, each of which is run with every combination. A group's `favor` may be a list. */
+  /**
+   * Additional sets of overrides. Each set is simulated with every combination of `values`. Within a set, the `favor`
+   * setting may be a list.
+   */
   readonly groups: readonly Overrides[];
 }
 
 /**
- * Plans Simulations for every combination of values. Each name gets a suffix for every setting that has several values.
- * All simulations share one drawn seed, so that their runs are paired, and live simulations share one measurement.
+ * Plans a simulation for every combination of values. For each setting that has several values, the value is appended
+ * to the simulation's name. If a seed has to be drawn, all simulations get the same seed, so that their runs use the
+ * same random draws (paired runs). All live simulations get the same measurement name.
  *
  * @throws GossipError `input` if there are too many combinations
  */
@@ -141,8 +149,9 @@ export async function planCombinations({
 }
 
 /**
- * Returns a warning that lists the settings that were changed to match the other listed protocols, compared to running
- * this protocol alone.
+ * When a command lists several protocols, a protocol may get other settings than it would get alone, so that all
+ * protocols do the same work. Returns a warning that lists those settings for one simulation, or an empty array if
+ * there are none.
  */
 function describeShared(
   { plan: { spec, protocol, timedKind }, shared }: PlannedSimulation,
@@ -210,8 +219,9 @@ function normalizeLists(lists: Lists): Lists {
 }
 
 /**
- * Replaces each fault that affects no nodes with 0. Values that become equal as a result are merged into a single
- * control.
+ * Normalizes a list of fault settings. A fault whose share, count or rate is 0 affects no nodes, and is replaced with
+ * 0. Entries with such a fault serve as the control case of a sweep. If several of them become identical, only the
+ * first is kept.
  */
 function normalizeFaults(values: readonly unknown[]): Fields[] {
   const controls = new Set<string>();
@@ -233,7 +243,8 @@ function normalizeFaults(values: readonly unknown[]): Fields[] {
 
 /** Returns the combinations to run, omitting settings from the combinations in which they would have no effect. */
 function listEffectiveCombinations(lists: Lists): Fields[] {
-  // A single tolerance is part of the id for every aggregate, so only a list of tolerances is restricted to the mean.
+  // If several tolerances are listed, they only apply to combinations that compute the mean. A single tolerance is kept
+  // for every aggregate, because it is part of the simulation's id.
   const needs: typeof ONLY_WITH =
     lists.tolerance?.length > 1 ? { ...ONLY_WITH, tolerance: ['aggregate', 'mean'] } : ONLY_WITH;
   let all: Fields[] = [{}];
@@ -251,7 +262,8 @@ function listEffectiveCombinations(lists: Lists): Fields[] {
 function overridesWith(group: Overrides, combination: Fields): Overrides {
   const fields = { ...combination, ...group.fields };
   if (fields.faults !== undefined) {
-    // Unlike other faults, a loss of 0 is kept, because it is part of simulation ids.
+    // Remove faults that are set to 0. A loss of 0 is the exception: it is kept, because it is part of the simulation's
+    // id.
     const faults = Object.entries(fields.faults!).map(([kind, fault]) =>
       fault === 0 && kind !== 'loss' ? [kind, undefined] : [kind, fault],
     );
@@ -262,8 +274,8 @@ function overridesWith(group: Overrides, combination: Fields): Overrides {
 }
 
 /**
- * Appends the words for a combination's values to a name. If the result would be too long, as can happen with several
- * faults, a hash replaces the words.
+ * Appends `words`, which identify a combination's values, to a simulation's name. If the name would be too long, as can
+ * happen with several faults, a hash of the words is appended instead.
  */
 function nameWith(name: string, words: readonly string[], algorithms: readonly string[] = []) {
   const whole = [name, ...words].join('-');
@@ -288,7 +300,7 @@ function nameWord(field: string, value: unknown): string {
     : isGroup
       ? Object.values(value!).join('-')
       : `${value}`;
-  // Selections that differ only in their operator need different names.
+  // Spell out `!=`, so that the selections `a=b` and `a!=b` get different names.
   const word = text
     .replaceAll('!=', '-not-')
     .toLowerCase()

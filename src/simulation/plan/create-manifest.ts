@@ -70,8 +70,11 @@ function describeCode({
 }
 
 /**
- * The history that a run stores in addition to its row and its curve: all values in each round, only the changes, only
- * a summary in the format of the original Python implementation, or nothing.
+ * Which history of node values is stored for each run, in addition to the run's result row and progress curve:
+ * - `rounds`: all values in each round
+ * - `changes`: only the values that changed
+ * - `summaries`: only a summary, in the format of the original Python implementation
+ * - `none`: nothing
  */
 export type HistoryKind = 'rounds' | 'changes' | 'summaries' | 'none';
 
@@ -94,7 +97,7 @@ export function resolveHistory(plan: SimulationPlan, requested: HistoryKind | nu
   return requested ?? (largest <= MAX_NODES_FOR_DEFAULT_HISTORY ? 'rounds' : 'none');
 }
 
-/** Approximate number of blocks per simulation. */
+/** The target number of blocks per simulation. A block is a stored object that holds the results of several runs. */
 const TARGET_BLOCK_COUNT = 64;
 /**
  * Upper limit on nodes × runs in one block. It bounds the work that is lost when a runner is killed before it finishes
@@ -104,8 +107,8 @@ const MAX_WORK_PER_BLOCK = 2 ** 25;
 const MAX_RUNS_PER_BLOCK = 4096;
 
 /**
- * Returns the number of runs on a graph that are stored in one object. Null means that each run has its own objects,
- * which is necessary for histories and visualizations.
+ * Returns how many runs on a graph are stored together in one object (a block). Returns null if each run is stored in
+ * its own objects, which is necessary for histories and visualizations.
  */
 export function computeBlockSize(plan: SimulationPlan, history: HistoryKind): number | null {
   // A timed run can take minutes or throw, so store each run as soon as it finishes.
@@ -123,8 +126,8 @@ export function computeBlockSize(plan: SimulationPlan, history: HistoryKind): nu
 }
 
 /**
- * Rounds both ends of a part down to a block boundary, so that no block is split between two parts. Adjacent parts stay
- * adjacent.
+ * Rounds the start and the end of a `Part` (a range of runs) down to block boundaries, so that no stored block is split
+ * between two ranges. Ranges that were adjacent stay adjacent. `size` is the number of runs per block.
  */
 export function alignPart(plan: SimulationPlan, { first, end }: Part, size: number | null): Part {
   if (size === null) return { first, end };

@@ -43,7 +43,10 @@ const RESERVED_KEYS = [
   'controller-uid',
   'job-name',
 ];
-/** The key prefixes that users cannot set. The last prefix could be used to disable a container's AppArmor profile. */
+/**
+ * Users cannot set label or annotation keys that begin with these prefixes. The last prefix is blocked because it could
+ * be used to disable a container's AppArmor profile.
+ */
 const RESERVED_PREFIXES = [
   'gossip.io/',
   'batch.kubernetes.io/',
@@ -181,8 +184,9 @@ export const deploymentSpec = z.strictObject({
 export type DeploymentSpec = z.infer<typeof deploymentSpec>;
 
 /**
- * Returns the deployment that a command submits for a planned spec. Live runs require hosts and all other timed runs
- * require workers, so the default is chosen accordingly.
+ * Returns the deployment settings that a command submits to the cluster for a planned spec. Live runs require host
+ * pods, and all other timed runs require worker pods. If the user did not choose a deployment, the required kind is
+ * selected.
  *
  * @throws GossipError `input` if a live simulation is configured to use workers
  */

@@ -13,8 +13,8 @@ import { hasUplinks, withStoredParameters } from './rules.ts';
 import { simulationId } from './simulation-id.ts';
 
 /**
- * The former default workload, which ignored faults: `FORMER_ITEMS` items, followed by a tail of `FORMER_TAIL`
- * microseconds.
+ * The default workload of earlier versions, which did not take faults into account. It published `FORMER_ITEMS` items,
+ * and the run then continued for another `FORMER_TAIL` microseconds.
  */
 const FORMER_ITEMS = 20;
 const FORMER_TAIL = 10e6;
@@ -28,8 +28,8 @@ export interface Defaulted {
   readonly streams: boolean;
   readonly streamTimeout: boolean;
   /**
-   * Whether the command lists a membership protocol. Earlier versions gave that protocol's duration to all protocols
-   * with items.
+   * Whether the command lists a membership protocol. If it did, earlier versions used that protocol's run duration for
+   * every listed protocol that publishes items.
    */
   readonly hasMembership: boolean;
 }
@@ -46,7 +46,8 @@ export function findEarlierPlan(
   defaulted: Defaulted,
 ): SimulationPlan | null {
   const rules = rulesOf(manifest);
-  // If the manifest did not record imports, they were not part of its id either.
+  // Include a custom file's imports in the id only if the manifest recorded them. A version that did not record imports
+  // did not include them in the id either.
   const earlier = {
     ...plan,
     rules,
@@ -70,12 +71,12 @@ export function findEarlierPlan(
 }
 
 /**
- * Returns the plan that versions before the congestion window model would have made for the same command. Unlike
- * `findEarlierPlan`, this needs no manifest. Simulations that an interrupted command never started can therefore be
- * planned to match those that it did start.
+ * Returns the plan that older versions of Gossip, from before congestion windows were modeled, would have made for the
+ * same command. Unlike `findEarlierPlan`, this needs no manifest. It is used to resume an interrupted command: the
+ * simulations that never started have no manifest, but should match the simulations that did start.
  *
  * @param given the spec before planning
- * @param latestRules the latest revision of the rules that the earlier version supported
+ * @param latestRules the latest revision of the simulation rules that the earlier version supported
  */
 export function planWithoutWindow(
   plan: SimulationPlan,
@@ -111,7 +112,10 @@ export function planWithoutWindow(
   };
 }
 
-/** Returns which stream settings a spec leaves at a default that has changed between versions. */
+/**
+ * Returns whether a spec relies on the defaults of `streams` and `streamTimeout`. Both defaults have changed between
+ * versions.
+ */
 export function defaultedStreams(
   { timedKind }: SimulationPlan,
   given: SimulationSpec,
@@ -124,8 +128,8 @@ export function defaultedStreams(
 }
 
 /**
- * Restores the former stream defaults if `stored` comes from a version before the congestion window model. Those
- * versions only recorded `streams` if it was `reliable`.
+ * Restores the former defaults of the stream settings, if the spec `stored` was written by a version that did not model
+ * congestion windows. Such versions only recorded `streams` if it was `reliable`, which is how they are recognized.
  */
 function withFormerStreams(
   spec: SimulationSpec,
@@ -141,8 +145,9 @@ function withFormerStreams(
 }
 
 /**
- * Returns the stored spec's `items`, `itemInterval` and `duration`, as far as they could have been an earlier version's
- * defaults for this command.
+ * Returns the `items`, `itemInterval` and `duration` to take over from a stored spec. A value is only included if the
+ * command left that setting at its default, and the stored value matches what an earlier version would have used as the
+ * default.
  */
 function formerWorkload(
   { spec, protocol }: SimulationPlan,
@@ -151,7 +156,8 @@ function formerWorkload(
 ): Partial<SimulationSpec> {
   if (!items || itemInterval === undefined || duration === undefined) return {};
   const [interval, length] = [microseconds(itemInterval), microseconds(duration)];
-  // Earlier versions gave a custom membership protocol items even if its default was 0.
+  // Earlier versions published items with a custom membership protocol even if that protocol's default number of items
+  // was 0.
   const hadItems = spec.items !== 0 || protocol.sha256 !== null;
   const isFormerCount =
     items === Math.min(FORMER_ITEMS, Math.max(1, Math.floor(length / interval)));

@@ -18,7 +18,10 @@ import { missingCorrections } from './rules.ts';
 
 /** Maximum size of a manifest, in bytes. Large enough for the community assignments of ten million nodes. */
 export const MAX_MANIFEST_BYTES = 64 * 2 ** 20;
-/** Maximum number of JSON values in a manifest and in its spec. Validating many more would take minutes and gigabytes. */
+/**
+ * Limits on the number of JSON values in a whole manifest and in its spec. Validating far larger documents would take
+ * minutes and gigabytes of memory.
+ */
 const MAX_VALUES = 2_000_000;
 const MAX_SPEC_VALUES = 200_000;
 
@@ -73,7 +76,10 @@ const measured = {
   measureDecimals: z.int().nullable(),
   /** Each node's community, in node order and separated by spaces; null if communities are neither used nor planted. */
   communities: z.string().nullable(),
-  /** Number of pivots for the estimate of betweenness; null if it is exact or not used. */
+  /**
+   * Number of sampled source nodes (pivots) from which betweenness is estimated; null if betweenness is exact or not
+   * used.
+   */
   betweennessSample: z.int().nullable(),
 };
 
@@ -101,7 +107,7 @@ const timedKind: z.ZodType<TimedKind> = z.strictObject({
   description: storedDescriptionSchema.optional(),
 });
 
-/** The first format. Each run has its own objects and no curve. */
+/** Format 1, the oldest manifest format. Each run is stored in separate objects, and no convergence curve is stored. */
 const format1 = z.strictObject({
   format: z.literal(1),
   ...identity,
@@ -128,8 +134,8 @@ const format2 = z
     ...identity,
     history: z.enum(['rounds', 'changes', 'summaries', 'none']),
     /**
-     * Number of runs on a graph per stored object; null if each run has its own objects, as in the original Python
-     * implementation.
+     * How many runs on the same graph are stored together in one object. Null if each run is stored in separate
+     * objects, as in the original Python implementation.
      */
     runsPerBlock: z.int().min(1).nullable(),
     ...executionFields,
@@ -139,7 +145,10 @@ const format2 = z
         ...graph,
         /** The user's options for reading the file; absent if everything was detected from its content. */
         reading: (readingSpec as z.ZodType<Reading>).optional(),
-        /** The family and parameters that the graph was generated from, if known. Only the hash identifies the graph. */
+        /**
+         * The graph family and the parameters that the graph was generated from, if known. They are informational: only
+         * the hash identifies the graph.
+         */
         origin: originSpec.optional(),
         /** How the graph was derived from a disconnected graph; absent if the input graph was simulated unchanged. */
         connection: connection.optional(),
@@ -148,14 +157,17 @@ const format2 = z
         /** The edge attributes that the runs use; absent if there are none. */
         edgeAttributes: createListSchema(z.string()).optional(),
         /**
-         * The graph's hash without edge attributes and latency data, used to match its runs with others in comparisons.
-         * Present only if the runs use such data.
+         * The graph's hash without edge attributes and latency data. Comparisons use it to recognize the same graph in
+         * simulations that do not use such data. Present only if the runs use such data.
          */
         unweightedSha256: sha256.optional(),
         ...measured,
         /** The kind of start values. */
         start: z.enum(['values', 'numbers', 'random', 'source']),
-        /** The start values from a table or a node attribute, in the order of the nodes, separated by blanks. */
+        /**
+         * The start values, if they came from a table or a node attribute. They are in node order and separated by
+         * spaces.
+         */
         values: z.string().optional(),
       }),
     ),
@@ -257,7 +269,10 @@ export function rulesOf(manifest: Manifest): number {
   return manifest.format === 1 ? 1 : manifest.rules;
 }
 
-/** Describes the corrections in later versions that affect a stored simulation; null if its results are current. */
+/**
+ * Returns a warning if a stored simulation was recorded before a correction that would change its results. Returns null
+ * if its results are up to date.
+ */
 export function describeOutdated(manifest: Manifest): string | null {
   const problems = missingCorrections(manifest, rulesOf(manifest)).map(({ problem }) => problem);
   const { streams, itemSize = '0B' } = manifest.spec;
@@ -291,13 +306,17 @@ export function resolveDescribedKind(manifest: Manifest | null): TimedKind | und
   const kind = timedKindOf(manifest);
   if (!kind?.isBroadcast || kind.description !== undefined) return kind;
   const { spec, protocol: custom } = manifest!;
-  // A protocol that was passed to the library as a value has no file that is named after it.
+  // A protocol that was passed to the library as an object has no file named after it, so take its name from the end of
+  // `custom.file`.
   const customName = custom && (parsePluginName(custom.file) ?? custom.file.replace(/.*\./s, ''));
   const protocol = findBuiltIn(spec.protocol!, customName);
   return { ...kind, description: protocol && storeDescription(protocol, spec.preset) };
 }
 
-/** Returns the number of runs on a graph per object; null if each run has its own objects. */
+/**
+ * Returns how many runs on the same graph are stored together in one object; null if each run is stored in separate
+ * objects.
+ */
 export function runsPerBlockOf(manifest: Manifest): number | null {
   return manifest.format === 1 ? null : manifest.runsPerBlock;
 }

@@ -1,6 +1,6 @@
 /**
- * The token that distinguishes a measurement from repeats of it. The token is part of the spec, so it affects the
- * simulation id.
+ * Generates the token that identifies a measurement (the live runs of one command), so that repeating the command gives
+ * a distinct simulation. The token is part of the spec, so it affects the simulation id.
  */
 
 /**

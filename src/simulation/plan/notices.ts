@@ -26,7 +26,10 @@ interface Planned {
 /** Maximum number of graphs named in a notice. */
 const MAX_NAMED_GRAPHS = 3;
 
-/** Returns notices about a plan, one sentence each: what determines the order of nodes, and which fields have no effect. */
+/**
+ * Returns the notices about a plan, one sentence each. For example, they report what determines the order of turns, and
+ * which fields have no effect.
+ */
 export function collectNotices(plan: Planned): string[] {
   const specNotices = [
     ...ineffectiveFields(plan),
@@ -56,7 +59,10 @@ export function runsInFileOrder({ graph }: GraphSource, spec: SimulationSpec): b
   );
 }
 
-/** Removes the notice about node order from a plan. For callers that print `summarizeReadGraphs`, which has the same information. */
+/**
+ * Removes the notice about node order from a plan. Use it when also printing `summarizeReadGraphs`, whose output has
+ * the same information.
+ */
 export function withoutOrderNotice<Plan extends { readonly warnings: readonly string[] }>(
   plan: Plan,
 ): Plan {
@@ -115,7 +121,7 @@ function formatGraphNames(graphs: Planned['graphs']): string {
   return more === 0 ? names.join(', ') : `${names.join(', ')} and ${more} more graphs`;
 }
 
-/** Returns a notice for each field that has no effect, or an unwanted one, in combination with the others. */
+/** Returns a notice for each field that has no effect, or an unwanted effect, given the other fields of the spec. */
 function ineffectiveFields({ spec, given, graphs, protocol }: Planned): string[] {
   const { aggregate, tolerance, redraw, faults, until } = spec;
   const isDrawn = graphs.some(

@@ -8,15 +8,15 @@ import type { SimulationSource } from './simulation.ts';
 /** Values that override the fields of Simulations, such as those from command-line flags. */
 export interface Overrides {
   readonly name?: string;
-  /** Each Simulation runs once with each of these algorithms, with the algorithm's name appended to its name. */
+  /** Each Simulation runs once with each of these algorithms. The algorithm's name is appended to the Simulation's name. */
   readonly algorithms?: readonly string[];
   /** Fields of the spec, not yet validated. */
   readonly fields: Readonly<Record<string, unknown>>;
   /** Parameters to add to the spec, by name. Each algorithm gets only the parameters that it uses. */
   readonly parameters: Readonly<Record<string, unknown>>;
   /**
-   * Values of `favor`. An algorithm that has this parameter runs once with each value, which is appended to the
-   * Simulation's name.
+   * The values of the parameter `favor`. An algorithm that has this parameter runs once with each value, and the value
+   * is appended to the Simulation's name.
    */
   readonly sides?: readonly SimulationSpec['favor'][];
   /** Returns the name to use for a field in messages, such as --max-rounds. */
@@ -65,7 +65,7 @@ function applyOverrides(spec: SimulationSpec, { fields, parameters, written }: O
   const field = isFault ? `faults.${String(path[1])}` : String(path[0]);
   const value = isFault ? toRecord(given.faults)[String(path[1])] : given[field];
   const inner = path.slice(isFault ? 2 : 1);
-  // For a nested field, such as `after` in `interest`, report that field instead of the whole object.
+  // If the error is in a nested field, such as `interest.after`, report only that field instead of the whole object.
   const isNamed = inner.length > 0 && inner.every((name) => typeof name === 'string');
   const invalidValue = isNamed
     ? inner.reduce<unknown>((group, name) => toRecord(group)[name], value)
@@ -135,8 +135,9 @@ export function rejectUnusedParameters(
 }
 
 /**
- * Removes the overriding parameters that a Simulation's algorithm and protocol do not use. Returns one Simulation for
- * each value in `sides` if there are several and the algorithm has `favor`.
+ * Removes the overriding parameters that a Simulation's algorithm and protocol do not use. If `sides` lists several
+ * values of `favor` and the algorithm has that parameter, returns one Simulation per value. Otherwise returns a single
+ * Simulation.
  */
 export function withUsedParameters(
   chosen: LoadedSimulation,
@@ -156,8 +157,8 @@ export function withUsedParameters(
 }
 
 /**
- * Returns a warning for each Simulation with fields that none of its algorithms uses. This is not an error, because the
- * files of the original Python implementation have such fields.
+ * Returns a warning for each Simulation that sets parameter fields which none of its algorithms uses. This is not an
+ * error, because Simulation files from the original Python implementation contain such fields.
  */
 export function unusedFields(all: readonly LoadedSimulation[], overrides: Overrides): string[] {
   const byPlace = Map.groupBy(all, ({ simulation }) => simulation.place);

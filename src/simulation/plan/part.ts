@@ -2,15 +2,15 @@ import type { RunRow } from '../storage/index.ts';
 import type { SimulationPlan } from './plan.ts';
 
 /**
- * A range of a simulation's runs, from `first` up to but not including `end`. Runs are numbered from 0, in the order graph,
- * execution, repetition.
+ * A range of a simulation's runs, from `first` up to but not including `end`. Runs are numbered from 0. They are sorted
+ * by graph, then by execution, then by repetition.
  */
 export interface Part {
   readonly first: number;
   readonly end: number;
 }
 
-/** Returns the part with all runs. */
+/** Returns the range that covers all runs of a plan. */
 export function partOfAllRuns(plan: SimulationPlan): Part {
   return { first: 0, end: plan.graphs.length * runsOfGraph(plan) };
 }
@@ -47,8 +47,8 @@ export function executionAt({ spec, executions }: SimulationPlan, runIndex: numb
 }
 
 /**
- * Returns the runs assigned to a worker (0-based) when all runs are divided evenly. The part may be empty if there are
- * fewer runs than workers.
+ * Returns the range of runs that a worker gets when all runs are divided evenly. `worker` counts from 0. The range may
+ * be empty if there are fewer runs than workers.
  */
 export function partOfWorker(plan: SimulationPlan, worker: number, workers: number): Part {
   const { end } = partOfAllRuns(plan);
@@ -58,13 +58,13 @@ export function partOfWorker(plan: SimulationPlan, worker: number, workers: numb
   };
 }
 
-/** Returns the runs that two parts have in common. If there are none, `end` equals `first`. */
+/** Returns the intersection of two ranges of runs. If it is empty, `end` equals `first`. */
 export function intersectParts(part: Part, other: Part): Part {
   const first = Math.max(part.first, other.first);
   return { first, end: Math.max(first, Math.min(part.end, other.end)) };
 }
 
-/** Returns the number of runs in a part. */
+/** Returns the number of runs in a range. */
 export function sizeOfPart({ first, end }: Part): number {
   return end - first;
 }

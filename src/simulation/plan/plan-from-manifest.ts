@@ -72,8 +72,8 @@ export async function planFromManifest(
 }
 
 /**
- * Returns a registry that loads only the recorded version of the code. If the manifest recorded no imports, they are
- * also excluded from the id.
+ * Returns a registry that loads only the version of the code that the manifest recorded. If the manifest has no hashes
+ * of imported files, the loaded code reports none either, so that imports do not affect the simulation id.
  */
 function pinVersion<Loaded extends CodeHashes>(
   registry: Registry<Loaded>,
@@ -110,7 +110,10 @@ export function rejectUnavailableCode(
   );
 }
 
-/** Returns the number of pivots for the estimate of betweenness; null if it is exact or not used. */
+/**
+ * Returns the number of sampled source nodes (pivots) from which betweenness is estimated; null if betweenness is exact
+ * or not used.
+ */
 export function findBetweennessSample({ graphs }: Manifest): number | null {
   return (
     graphs.find(({ betweennessSample }) => betweennessSample !== null)?.betweennessSample ?? null
@@ -120,13 +123,16 @@ export function findBetweennessSample({ graphs }: Manifest): number | null {
 /** A custom strategy or protocol of a simulation. */
 export interface CustomCode extends CodeHashes {
   readonly kind: CodeKind;
-  /** The name in the simulation's spec. For a combination of two protocols, the name of the custom protocol. */
+  /**
+   * The name of the strategy or protocol in the simulation's spec. If the spec combines two protocols, this is the name
+   * of only the custom protocol.
+   */
   readonly name: string;
-  /** Path of its file on the machine that started the simulation. */
+  /** The path of the code's file on the machine that started the simulation. */
   readonly file: string;
-  /** SHA-256 of that file, in hex. */
+  /** The SHA-256 of the code's file, in hex. */
   readonly sha256: string;
-  /** The flag that names its folder. */
+  /** The command-line flag with which the user specifies the folder that contains the code. */
   readonly flag: '--strategies' | '--protocols';
 }
 

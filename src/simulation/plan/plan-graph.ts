@@ -44,14 +44,17 @@ export interface PlannedGraph {
   /** SHA-256 of everything in the graph that results depend on. */
   readonly sha256: string;
   /**
-   * Like `sha256`, but without edge attributes and without the node attributes that latencies, uplinks and selections
-   * are read from. Absent if the simulation uses no such attributes.
+   * Like `sha256`, but it excludes all edge attributes. It also excludes the node attributes that supply latencies,
+   * upload rates and node selections. Absent if the simulation uses no such attributes.
    */
   readonly unweightedSha256?: string;
-  /** The hash of the edges and labels, split into integers. They are an input to every random draw. */
+  /**
+   * The hash of the graph's edges and labels, split into integers. Together with the seed, these integers determine
+   * every random draw.
+   */
   readonly words: readonly number[];
   readonly start: Start;
-  /** With schedule: asynchronous, the mean number of turns per round of each node; null: all 1. */
+  /** Each node's mean number of turns per round, for `schedule: asynchronous`. Null if every node has the rate 1. */
   readonly rates: Float64Array | null;
   /** The numeric node attributes that the simulation uses, by name. Each array is indexed by node. */
   readonly attributes: Readonly<Record<string, Float64Array>>;
@@ -60,17 +63,20 @@ export interface PlannedGraph {
    * `neighbors`).
    */
   readonly edgeAttributes: Readonly<Record<string, Float64Array>>;
-  /** Simulated faults; null: none. */
+  /** The simulated faults; null if there are none. */
   readonly faults: FaultSettings | null;
   /** The delays between nodes; null in a round-based simulation. */
   readonly latency: Latency | null;
-  /** Describes which graph data the delays come from. It is appended to the output line about the graph's file. */
+  /**
+   * Describes which graph data the delays come from. It is appended to the summary line that is printed for the graph's
+   * file.
+   */
   readonly latencySummary?: string;
-  /** With `upload: nodes`, the uplink of each node in bits per second. */
+  /** Each node's upload rate, in bits per second. Present only with the setting `upload: nodes`. */
   readonly uploads?: Float64Array;
   /**
-   * The number of nodes that match the `source` selection and each fault's `where`. The key is `source` or the fault's
-   * name.
+   * How many nodes each node selection matches. The key is `source` for the selection of sources, and the fault's name
+   * for the `where` selection of a fault.
    */
   readonly selected: Readonly<Record<string, number>>;
   /** Number of decimal places that measures are rounded to; null for full precision. */
@@ -88,7 +94,7 @@ interface GraphContext extends SimulationCode {
   readonly graphCount: number;
 }
 
-/** Maximum number of nodes for which measures are rounded by default, as in the published runs. */
+/** By default, measures are rounded on graphs of up to this many nodes, to match the published experiments. */
 const MAX_NODES_FOR_ROUNDING = 1000;
 const PUBLISHED_DECIMALS = 4;
 
@@ -101,7 +107,8 @@ export const computeGraphHashes = oncePerSource((source) => ({
 /**
  * Plans a simulation on one graph.
  *
- * @param connection how an earlier plan connected the graph, if `read` is the graph that this earlier plan ran on
+ * @param connection set this if `read` is the graph that an earlier plan actually simulated. It describes how that plan
+ * made the graph connected.
  * @throws GossipError `input` if the spec does not match the graph
  */
 export async function planGraph(
@@ -204,8 +211,8 @@ function countSelected(source: Selectable, spec: SimulationSpec): Record<string,
 }
 
 /**
- * Returns a spec's faults with `count` set for each selection, because readers of a manifest cannot count the selected
- * nodes without the graph.
+ * Returns a spec's faults with `count` set to the number of nodes that each `where` selection matches. The count is
+ * recorded because code that reads a manifest has no graph on which to evaluate the selection.
  *
  * @throws GossipError `input` if the number of selected nodes differs between the graphs
  */

@@ -31,20 +31,24 @@ export interface PlanRequest {
   readonly resources: {
     readonly graphs: readonly GraphSource[];
     readonly simulations: readonly SimulationSource[];
-    /** Graphs that exist but cannot be read here. Plans contain only the others. */
+    /** Graphs that exist but cannot be loaded by this process. They are left out of the resulting plans. */
     readonly unread?: readonly LabeledGraph[];
   };
   readonly strategies: Strategies;
   readonly overrides?: Overrides;
-  /** The seed for Simulations without one. Set it if several requests must share a seed. Default: a random seed. */
+  /**
+   * The seed for Simulations that do not specify a seed. Set it if several requests must share a seed. Default: a
+   * random seed.
+   */
   readonly drawnSeed?: number;
   /**
-   * The measurement token for live Simulations without one. Set it if several requests must share a token. Default: a
-   * new token.
+   * The measurement token for live Simulations that do not specify a token. Set it if several requests must share a
+   * token. Default: a new token.
    */
   readonly drawnMeasurement?: string;
   /**
-   * Adds separately given data, such as communities, to a selected graph. Throws GossipError `input` if it does not match.
+   * Adds data that was provided separately, such as a file of communities, to a selected graph. Throws GossipError
+   * `input` if the data does not match the graph.
    */
   readonly complete?: (graph: GraphSource) => GraphSource;
   /**
@@ -54,7 +58,7 @@ export interface PlanRequest {
   readonly tables?: ReadonlyMap<string, Regions>;
   /** Node tables that were read from files, keyed by the value of `nodeTable`. */
   readonly nodeTables?: ReadonlyMap<string, string>;
-  /** Overrides each protocol's default item count and size, so that several protocols do the same work. */
+  /** Overrides each protocol's default item count and size, so that several protocols have the same workload. */
   readonly defaults?: TimedDefaults;
   /** Memory limit for the graph that is generated from `nodes`, in bytes. Default: no limit. */
   readonly maxBytes?: number;
@@ -70,7 +74,10 @@ export interface PlannedSimulation {
   readonly plan: SimulationPlan;
   /** Whether the seed was chosen at random because none was given. */
   readonly drawn: boolean;
-  /** The settings that were added only to match the other protocols in the same list. */
+  /**
+   * The settings that were added only to give this Simulation the same workload as the other protocols that it was
+   * requested with.
+   */
   readonly shared?: Partial<SimulationSpec>;
 }
 
@@ -84,9 +91,9 @@ export interface PlanProblem {
 /** The result of planning resources. */
 export interface Planning {
   readonly planned: readonly PlannedSimulation[];
-  /** Warnings in addition to those of each plan. */
+  /** General warnings. Each plan also has its own `warnings`. */
   readonly warnings: readonly string[];
-  /** All problems. The first one is the most useful if only one can be shown. */
+  /** All problems that were found. If there is room to show only one problem, show the first. */
   readonly problems: readonly PlanProblem[];
 }
 
@@ -176,8 +183,8 @@ async function sharedSettings(
 }
 
 /**
- * Replaces a file name in `latency` with the file's table. An override of `latency` also removes the Simulation's
- * `regions` table, unless the override uses regions.
+ * If `latency` names a file, replaces it with the table that was read from that file. Otherwise, if `latency` is
+ * overridden with a value that does not use regions, removes the Simulation's own `regions` table.
  */
 function withLatencyTable(
   simulation: SimulationSource,
@@ -186,7 +193,7 @@ function withLatencyTable(
   const { regions: specRegions, ...spec } = simulation.spec;
   const regions = tables?.get(spec.latency ?? '');
   if (regions) {
-    // These settings were applied when the file was read.
+    // Drop these settings, because they were already applied when the table was read from its file.
     const { roundTrip: _, latencyUnit: __, latencyColumn: ___, ...rest } = spec;
     return { ...simulation, spec: { ...rest, latency: 'regions', regions } };
   }

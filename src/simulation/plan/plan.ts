@@ -66,14 +66,17 @@ export interface SimulationPlan {
   readonly algorithm: LoadedStrategy;
   /** The protocol, which defines what nodes send to each other. */
   readonly protocol: LoadedProtocol;
-  /** Node behavior that goes beyond a plain exchange; null if there is none. */
+  /**
+   * The settings for node behavior other than the default exchange, such as another protocol, fan-out or loss of
+   * interest. Null if nodes behave in the default way.
+   */
   readonly behavior: BehaviorOrigin | null;
   /** The condition that ends a run. Null means the default: all running nodes agree. */
   readonly until: Until | null;
   /**
-   * Whether runs stop when nodes are permanently cut off. False if that cannot happen, and for simulations that were
-   * stored without this rule. It is not part of the id, so the same command still finds and resumes those older
-   * simulations.
+   * Whether runs stop when nodes are permanently cut off. False if nodes cannot be cut off, and for simulations that
+   * were stored before this rule existed. The flag is not part of the id, so that the same command still finds and
+   * resumes those older simulations.
    */
   readonly endsCutOff: boolean;
   /** Determines the outcome columns of a timed simulation; absent for a round-based simulation. */
@@ -84,9 +87,15 @@ export interface SimulationPlan {
 }
 
 const DEFAULT_MAX_ROUNDS = SETTINGS.maxRounds.assumed;
-/** Maximum length of a simulation's name. File systems allow 255 bytes per name, and suffixes take up to 24. */
+/**
+ * Maximum length of a simulation's name. File systems allow 255 bytes per file name, and the suffixes that are appended
+ * to the name take up to 24 bytes.
+ */
 export const MAX_SIMULATION_NAME_LENGTH = 230;
-/** Maximum length of a graph's name with `visualize`, whose files have suffixes such as -round-1000.gexf. */
+/**
+ * Maximum length of a graph's name if `visualize` is set. The picture files are named after the graph, with suffixes
+ * such as -round-1000.gexf.
+ */
 const MAX_VISUALIZED_NAME_LENGTH = 239;
 
 /** Plans a Simulation on the graphs that it selects. Throws GossipError `input` if it cannot run. */
@@ -100,10 +109,11 @@ export async function planSimulation(
 }
 
 /**
- * Plans a Simulation on already selected graphs, in their order. Throws GossipError `input` if it cannot run.
+ * Plans a Simulation on graphs that have already been selected, and keeps their order.
  *
- * @param connections how an earlier plan connected each graph, if `selected` holds the graphs that this earlier plan
- * ran on
+ * @param connections set this if `selected` holds the graphs that an earlier plan actually simulated. Each entry
+ * describes how that plan made the graph connected.
+ * @throws GossipError `input` if the Simulation cannot run
  */
 export async function planOn(
   simulation: SimulationSource,
@@ -201,8 +211,8 @@ export async function planOn(
 }
 
 /**
- * Returns the defaults that apply only to new simulations. In a stored spec, the absence of these fields is
- * significant.
+ * Returns the defaults that apply only to new simulations. They must not be added to a stored spec, in which a missing
+ * field has a meaning of its own.
  */
 function newSimulationDefaults(spec: SimulationSpec): Partial<SimulationSpec> {
   return {
@@ -221,12 +231,13 @@ function plannedSpec(spec: SimulationSpec, planned: readonly PlannedGraph[]): Si
     simulationProperties: byName(spec.simulationProperties),
     // A node id can be written as a number or as a string.
     source: spec.source === undefined ? undefined : String(spec.source),
-    // Record the source count, because readers of a manifest cannot count the sources without the graph. Broadcasts
-    // need no count, because their sources take turns.
+    // Record the number of sources, because code that reads a manifest has no graph on which to count them. Broadcast
+    // protocols need no count, because their sources take turns to publish.
     ...(inferMode(spec) !== 'broadcasts' &&
       start?.kind === 'source' &&
       start.count !== undefined && { sources: start.count }),
-    // Record even `retransmitted`, so that the spec has the same meaning when it is reused for a new simulation.
+    // Record `streams` even if it has the value `retransmitted`. Otherwise, a new simulation that reuses this spec
+    // would get a different default.
     ...(inferMode(spec) === 'broadcasts' && spec.streams && { streams: spec.streams }),
     faults: isWithoutEffect(spec.faults) ? undefined : spec.faults,
     connect: planned.some(({ connection }) => connection) ? (spec.connect ?? 'largest') : undefined,
@@ -237,9 +248,10 @@ function plannedSpec(spec: SimulationSpec, planned: readonly PlannedGraph[]): Si
 }
 
 /**
- * Returns the setup of a simulation on one of its graphs, before the strategy has weighed neighbors.
+ * Returns the engine setup for a simulation on one of its graphs. It does not yet include the neighbor weights that the
+ * strategy computes.
  *
- * @param execution the index of the execution whose parameters a timed protocol gets
+ * @param execution the index of the execution whose parameters are passed to a timed protocol
  */
 export function plannedSetup(plan: SimulationPlan, planned: PlannedGraph, execution = 0): Setup {
   const { seed, aggregate, schedule, behavior, until, spec } = plan;
@@ -284,8 +296,8 @@ export function withSeed(plan: SimulationPlan, seed: number): SimulationPlan {
 }
 
 /**
- * Returns the same simulation with a different number of repetitions. The repetitions that both plans include give
- * identical runs.
+ * Returns the same simulation with a different number of repetitions. A given repetition has the same result in the old
+ * and the new plan.
  */
 export function withRepetitions(plan: SimulationPlan, repetitions: number): SimulationPlan {
   return withFields(plan, { repetitions });

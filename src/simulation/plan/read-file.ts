@@ -93,7 +93,10 @@ export async function readInputFile(
   if (errors.length > 0) throw joinErrors(errors);
 }
 
-/** Returns a warning if reading options were given but no graph came from a file that they apply to. */
+/**
+ * Returns a warning if the user gave options for parsing graph files, but none of the graphs came from a file that
+ * these options apply to.
+ */
 export function unusedReading(reading: Reading, graphs: readonly GraphSource[]): string[] {
   const flags = readingFlags(reading);
   if (flags === '' || graphs.some((graph) => graph.reading !== undefined)) return [];

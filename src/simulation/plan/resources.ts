@@ -24,7 +24,10 @@ export interface Resources {
 
 /** A file in memory. */
 export interface NamedBytes {
-  /** The name for messages. It ends in .yaml, .yml or .json if the file has resources. */
+  /**
+   * The file name, which is used in messages. If the file contains resources, the name must end in .yaml, .yml or
+   * .json.
+   */
   readonly name: string;
   readonly content: Uint8Array;
   /** The reading options, if this is a graph file. */
@@ -125,8 +128,8 @@ export function rejectDuplicateNames(graphs: readonly GraphSource[]): void {
 }
 
 /**
- * Less common graph formats. These files are read from a folder only if it has no resource files and no files that pass
- * `isGraphFile`.
+ * Matches the file names of less common graph formats. When a folder is read, these files are used only as a fallback:
+ * if it has no resource files and no files that pass `isGraphFile`.
  */
 const OTHER_FILE = /^out\.|\.(sif|dot|gv|graph|metis|dat|cyjs|xlsx|gr|col|clq|dimacs|paj)(\.gz)?$/i;
 const MAX_NAMED_FILES = 5;
@@ -179,7 +182,10 @@ function skippedWarning(folder: string, files: readonly string[]): string {
   return `${folder}: skipped ${names.join(', ')}${more}; to read such a file too, pass its path in addition to the folder`;
 }
 
-/** Whether a path is a folder or a link to one. A broken link is not; reading it reports the error. */
+/**
+ * Checks whether a path is a folder or a symbolic link to a folder. Returns false for a broken link, so that the error
+ * is reported later, when the link is read as a file.
+ */
 function isFolder(file: string): boolean {
   try {
     return statSync(file).isDirectory();
@@ -204,9 +210,12 @@ function unreadable(path: string, error: unknown): unknown {
   return inputError(reason, { place: path, cause: error });
 }
 
-/** Reads the documents of a YAML file without resources. Throws GossipError `input` with the file and the line. */
+/**
+ * Reads the documents of a YAML file without interpreting them as resources. Throws GossipError `input` with the file
+ * and the line.
+ */
 export async function readDocuments(file: string): Promise<YamlDocument[]> {
-  // Loaded lazily, because threads that only play need no YAML parser.
+  // Loaded lazily, because worker threads that only execute runs need no YAML parser.
   const { readYaml } = await import('./yaml/yaml.ts');
   return readYaml(file, readChunks(file));
 }

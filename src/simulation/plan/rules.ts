@@ -1,17 +1,21 @@
 /**
- * The revisions of the simulation rules, and what each one changed.
+ * The revisions of the simulation rules, and what each revision changed.
  *
- * A correction that can be expressed as a recorded setting, such as a new default, needs no revision, because stored
- * specs keep their values. Every other correction gets an entry here. A manifest records the lowest revision that
- * reproduces its results, and a revision above 1 is part of the id. A simulation that no correction affects therefore
- * keeps its id, and an affected simulation gets a new folder. Stored simulations are verified, resumed and repeated
- * with the revision that they record.
+ * A correction needs no revision if it can be expressed as a setting, such as a new default, because stored specs keep
+ * their values. Every other correction gets an entry here.
+ *
+ * A manifest records the lowest revision that reproduces its results. A revision above 1 is part of the simulation id.
+ * A simulation that no correction affects therefore keeps its id, while an affected simulation gets a new folder.
+ * Stored simulations are verified, resumed and repeated with the revision in their manifest.
  */
 import type { SimulationSpec } from '../../model/settings.ts';
 import type { Parameters } from '../../model/strategies/index.ts';
 import type { TimedKind } from '../record/timed-outcomes.ts';
 
-/** A plan or a manifest. Whether a correction affects it can be decided without loading its code. */
+/**
+ * The fields of a plan or manifest that determine whether a correction affects it. No strategy or protocol code has to
+ * be loaded for that.
+ */
 interface Simulation {
   readonly spec: SimulationSpec;
   readonly timedKind?: TimedKind;
@@ -20,12 +24,12 @@ interface Simulation {
 /** A change in the results that a given spec produces. */
 export interface Correction {
   readonly revision: number;
-  /** What is wrong with results of earlier revisions, as a clause. */
+  /** What is wrong with the results of earlier revisions, as a clause to insert into a warning. */
   readonly problem: string;
   affects(simulation: Simulation): boolean;
 }
 
-/** All corrections. Revision 1 has none. */
+/** All corrections. Revision 1 is the original set of rules, so it has no entry. */
 export const CORRECTIONS = {
   converged: {
     revision: 2,
@@ -48,12 +52,15 @@ export const CORRECTIONS = {
 } as const satisfies Record<string, Correction>;
 
 /**
- * The parameters that were added to built-in protocols later, with the values to assume for stored executions that lack
- * them.
+ * The parameters that were added to built-in protocols in later versions. Each value is the one to assume for a stored
+ * execution that predates the parameter.
  */
 export const ADDED_PARAMETERS: Parameters = { outboundQueue: 0, coordinates: 'false' };
 
-/** Removes from the executions each of the `ADDED_PARAMETERS` that the stored executions lack, unless the spec sets it. */
+/**
+ * Returns a plan's executions without the parameters that did not exist yet when the simulation was stored. A parameter
+ * from `ADDED_PARAMETERS` is removed if neither the stored executions nor the spec have it.
+ */
 export function withStoredParameters(
   { spec, executions }: Simulation & { readonly executions: readonly Parameters[] },
   [stored = {}]: readonly Parameters[],

@@ -1,9 +1,12 @@
 import { inputError } from '../../base/errors/index.ts';
 import type { SimulationPlan } from './plan.ts';
 
-/** The minimum amount of work, in nodes × runs, at which threads save time. */
+/**
+ * The amount of work above which worker threads save time. Work is measured as the number of nodes times the number of
+ * runs.
+ */
 export const MIN_WORK_FOR_THREADS = 2_000_000;
-/** How many units of that work (see `MIN_WORK_FOR_THREADS`) one event in a timed run counts as. */
+/** The cost of one event in a timed run, in the units of work that `MIN_WORK_FOR_THREADS` uses. */
 export const WORK_PER_EVENT = 2;
 
 /** How nodes and runs are distributed over processes. */
@@ -18,18 +21,21 @@ export interface Sharing {
 /** Default limit on the number of processes. More could exhaust the machine's memory. */
 const MAX_PROCESSES = 256;
 /**
- * Maximum number of concurrent runs. Waking a process costs more than its work for one run, so batching runs saves
- * time.
+ * Maximum number of concurrent runs. Running several at once saves time, because waking a process costs more than the
+ * work that it does for a single run.
  */
 export const MAX_CONCURRENT_RUNS = 32;
-/** The number of nodes × concurrent runs that keeps one process busy. */
+/** A process is fully busy once its number of nodes times the number of concurrent runs reaches this value. */
 const SATURATING_NODES = 500;
-/** Default limit on the nodes × runs that each process plans ahead. */
+/**
+ * Limits the default number of concurrent runs: the graph's number of nodes times that number may not exceed this
+ * value. Each process plans ahead for that many nodes.
+ */
 const MAX_PLANNED_NODES = 400_000;
 
 /**
- * Returns the number of processes for a graph. Throws GossipError `input` if `processes` is not set and the result
- * would exceed the default limit.
+ * Returns the number of processes for a graph. Throws GossipError `input` if `processes` is not set and one process per
+ * host would exceed `MAX_PROCESSES`.
  */
 export function processesFor(nodeCount: number, { nodesPerHost, processes }: Sharing): number {
   const hosts = Math.ceil(nodeCount / nodesPerHost);

@@ -20,11 +20,12 @@ export function simulationId(
     ...(rules > 1 && { rules }),
     executions: combinations,
     strategy: fingerprint(algorithm),
-    // Omitted for built-in protocols, so that their ids stay the same as in versions without custom protocols.
+    // Omitted for built-in protocols, so that simulations which use them keep the ids that they had before custom
+    // protocols existed.
     ...(protocol.sha256 !== null && { protocolSha256: fingerprint(protocol) }),
     graphs: graphs.map(({ sha256 }) => sha256),
-    // Result rows record what was removed, so different graphs with the same simulated component must not share a
-    // folder.
+    // Result rows record how many nodes were left out of a disconnected graph. Two different input graphs must
+    // therefore get different ids, even if the simulated component is the same.
     ...(connections.some(Boolean) && { connections }),
   };
   const hash = createSha256();
@@ -35,7 +36,10 @@ export function simulationId(
 /** Fields that are excluded from the id, because the graphs and executions already reflect them. */
 const REDUNDANT = ['graphSelector', ...namesWhere(({ isInId }) => isInId === false)];
 
-/** Returns the fields of a spec that results depend on, except those that the graphs and executions contain. */
+/**
+ * Returns the fields of a spec that go into the simulation id. These are the fields that results depend on, except for
+ * fields that the graphs and executions already reflect.
+ */
 export function pickIdFields(spec: SimulationSpec): Partial<SimulationSpec> {
   return Object.fromEntries(Object.entries(spec).filter(([field]) => !REDUNDANT.includes(field)));
 }

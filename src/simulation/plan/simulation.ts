@@ -14,22 +14,25 @@ import { type DeploymentSpec, deploymentRules, deploymentSpec } from './deployme
 /** The largest seed. JavaScript numbers represent all integers up to it exactly. */
 export const MAXIMUM_SEED = Number.MAX_SAFE_INTEGER;
 
-/** The CEL equivalent of `hasLabels`. It needs `has()` because the cluster does not fill in defaults. */
+/**
+ * The equivalent of `hasLabels` in CEL, the expression language of Kubernetes validation rules. It needs `has()`
+ * because the cluster does not fill in defaults.
+ */
 const HAS_LABELS = '(has(self.graphSelector) && size(self.graphSelector.matchLabels) > 0)';
 
 function hasLabels({ graphSelector }: Pick<SimulationSpec, 'graphSelector'>): boolean {
   return Object.keys(graphSelector.matchLabels).length > 0;
 }
 
-/** The default depends on `live`, so `splitResourceSpec` fills it in. */
+/** The schema of `repetitions`, without a default. The default depends on `live`, so `splitResourceSpec` fills it in. */
 const repetitions = SETTINGS.repetitions.schema
   .unwrap()
   .optional()
   .describe(`${SETTINGS.repetitions.help} (default: 1; ${LIVE_REPETITIONS} if live)`);
 
 /**
- * The spec must fit into a pod's environment variable, which is limited to 128 KiB, so node tables in a resource have a
- * lower limit.
+ * Maximum length of a node table in a Simulation resource, in characters. It is lower than elsewhere, because the spec
+ * must fit into a pod's environment variable, which is limited to 128 KiB.
  */
 const MAX_NODE_TABLE_LENGTH = 32_000;
 const nodeTable = z
@@ -78,7 +81,10 @@ export const simulationResource = z.strictObject({
   status: z.unknown().optional(),
 });
 
-/** Splits the spec of a Simulation resource into the simulation, and the settings for a cluster. */
+/**
+ * Splits the spec of a Simulation resource into the simulation's own settings and the settings for deploying it on a
+ * cluster.
+ */
 export function splitResourceSpec(spec: z.infer<typeof simulationResource>['spec']): {
   spec: SimulationSpec;
   deployment: DeploymentSpec;
@@ -100,7 +106,10 @@ export interface SimulationSource {
   readonly deployment?: DeploymentSpec;
   /** The labels of its resource, not validated. Only a cluster reads them. */
   readonly labels?: unknown;
-  /** Set if the user did not specify `repetitions`, so that overriding `live` also applies the default for live runs. */
+  /**
+   * Set if the user did not specify `repetitions`. If an override then makes the simulation live, `repetitions` changes
+   * to the default for live runs.
+   */
   readonly hasDefaultRepetitions?: true;
   /** Set if the spec comes from a manifest. Its region table is then used unchanged. */
   readonly isStored?: true;

@@ -6,7 +6,7 @@ import { checkStrategy } from '../../model/strategies/conformance.ts';
 import { checkProtocol } from './exchange-check.ts';
 import { checkTimedProtocol } from './timed-check.ts';
 
-// Not awaited, because a top-level await in the checked file may never settle.
+// These calls are not awaited, because a top-level await in the plugin file under test may never settle.
 answerCheck(STRATEGY, checkStrategy);
 answerCheck(
   PROTOCOL,

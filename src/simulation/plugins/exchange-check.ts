@@ -28,7 +28,7 @@ interface Case {
   readonly start: Float64Array;
   readonly schedule: 'ascending' | 'synchronous';
   readonly fanOut: number;
-  /** The probability that a node stays silent when it would speak. */
+  /** The probability that a node skips sending a message, like a node that has lost interest in a rumor. */
   readonly silence: number;
 }
 
@@ -90,7 +90,7 @@ function listCases({ aggregates, supports }: Protocol): Case[] {
   };
   return Object.entries(modes).flatMap(([mode, settings]) =>
     aggregates
-      // Nodes can lose interest only in a rumor, not in a mean.
+      // Silent nodes model loss of interest in a rumor. That does not apply to computing a mean, so skip those cases.
       .filter((aggregate) => settings.silence === 0 || aggregate !== 'mean')
       .flatMap((aggregate) =>
         Object.entries(STARTS).map(([name, start]) => ({
@@ -104,8 +104,8 @@ function listCases({ aggregates, supports }: Protocol): Case[] {
 }
 
 /**
- * Runs one case. See `Watch` for `filler` and `isReversed`. In the result, `useful` counts the exchanges in synchronous
- * rounds for which `isNews` was true.
+ * Runs one test case. `filler` and `isReversed` are described in `Watch`. The returned `useful` is the number of
+ * exchanges for which `isNews` was true. It is counted only with the synchronous schedule.
  */
 async function runCase(protocol: Protocol, testCase: Case, filler: number, isReversed: boolean) {
   const { aggregate, start, schedule, silence } = testCase;
@@ -145,8 +145,9 @@ async function runCase(protocol: Protocol, testCase: Case, filler: number, isRev
 }
 
 /**
- * Creates the host configuration for a case. The weights force the engine to pick the partners that `random` draws. Do
- * not change this sequence of partners: slowly converging protocols could get a different verdict.
+ * Creates the host configuration for a test case. Partners are drawn with `random`, and the neighbor weights are set so
+ * that the engine picks exactly those partners. Do not change the sequence of partners, because that could change
+ * whether a slowly converging protocol passes the check.
  */
 function createConfiguration(
   protocol: Protocol,

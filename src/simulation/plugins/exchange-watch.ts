@@ -5,11 +5,14 @@ import type { Participant, Protocol } from '../../model/protocols/protocol.ts';
 export type CallRule = 'runs' | 'messages complete' | 'numbers finite' | 'input unchanged' | 'news';
 
 interface Watch {
-  /** A sentinel value for prefilling the arrays that a protocol must overwrite or ignore. */
+  /**
+   * A sentinel value. Arrays that a protocol must overwrite or must not read are filled with it beforehand, so that
+   * violations can be detected.
+   */
   readonly filler: number;
-  /** Whether the nodes in a synchronous round speak in reverse order, as can happen with several hosts. */
+  /** Whether the nodes in a synchronous round send their messages in reverse order, as can happen with several hosts. */
   readonly isReversed: boolean;
-  /** Whether the next speaker stays silent, as a node that has lost interest does. */
+  /** Whether the next node should skip sending its message, like a node that has lost interest in a rumor. */
   isSilent(): boolean;
   /**
    * Called after each exchange. `isNews` is whether the protocol's `isNews` returned true for either node, and `change`
@@ -28,9 +31,11 @@ const READ_ONLY_ARRAYS = {
 } as const;
 
 /**
- * Wraps a protocol for one run and reports the rules that it breaks. The wrapper makes both nodes speak, so that it
- * sees complete exchanges. The engine stores only indices into the wrapper's messages and state arrays, so that calls
- * can be deferred and made in reverse order.
+ * Wraps a protocol for one run, and reports the rules that it breaks. The wrapper declares that both nodes send a
+ * message, so that the engine calls it for both sides of every exchange.
+ *
+ * The wrapper keeps the real messages and node states itself, and gives the engine only indices to them. This lets it
+ * defer the calls to the protocol and make them in reverse order.
  */
 export function watchExchanges(protocol: Protocol, watch: Watch): Protocol {
   const { summary, aggregates, supports, speakers, numbers } = protocol;
@@ -39,7 +44,10 @@ export function watchExchanges(protocol: Protocol, watch: Watch): Protocol {
   /** Each message that a node has sent (null if it was silent), and its effect on the receiver. */
   const sentMessages: { message: Float64Array | null; isNews?: boolean; change?: number }[] = [];
   const arrays: Float64Array[] = [];
-  /** In a reversed round, the calls that are deferred until the first `hear`. */
+  /**
+   * If `watch.isReversed` is set, the `say` and `isNews` calls of a round are queued here. They are made in reverse
+   * order at the round's first `hear`.
+   */
   const deferred: Record<'say' | 'isNews', (() => void)[]> = { say: [], isNews: [] };
 
   function arrayAt(index: Float64Array, length: number): Float64Array {
@@ -125,7 +133,8 @@ export function watchExchanges(protocol: Protocol, watch: Watch): Protocol {
       const heard = sentMessages[index[0]];
       const isNews = heard.message && prepareCall('isNews', node, heard.message);
       callOrDefer('isNews', () => (heard.isNews = isNews?.() === true));
-      // Always false, because after a true result for one node the engine may skip the call for the other.
+      // Always return false, so that the engine calls `isNews` for both nodes. After a true result for the first node,
+      // it might skip the second.
       return false;
     },
     hear(node, index) {

@@ -33,8 +33,8 @@ export interface CodeFolders {
 }
 
 /**
- * Opens the code for nodes that are configured by another process. A request can refer only to code in these folders,
- * and only by name and SHA-256, never by path.
+ * Returns the loaders for protocols and strategies, for nodes that are configured by another process. That process can
+ * refer only to code in these folders. It identifies the code by name and SHA-256, never by path.
  *
  * @throws GossipError `input` if a folder cannot be read, or the name of a file in it is not allowed
  */
@@ -57,8 +57,8 @@ export const codeFromFiles: NodeCode = {
   async loadProtocol(origin) {
     const { name, file, sha256 } = origin;
     if (file === null) return builtin.loadProtocol(origin);
-    // Load through a registry, because the file may be one half of a combined name (`a+b`), or may need flooding added
-    // on top.
+    // Load through a registry, which assembles the complete protocol. The file may define only one part of a combined
+    // protocol (`a+b`), or a membership protocol that needs flooding on top to spread items.
     const part = name.includes('+') ? parse(file).name : name;
     const source = { file, load: () => loadPluginFile(PROTOCOL, file, sha256) };
     const protocols = createProtocols(createRegistry(PROTOCOL, new Map([[part, source]])));
@@ -73,7 +73,11 @@ export const codeFromFiles: NodeCode = {
 
 const WORKER = 'src/simulation/plugins/check.worker';
 
-/** Checks the strategy in a file as checkStrategy does, with `limit` in place of CHECK_TIMEOUT_SECONDS. Throws the errors of checkPluginFile. */
+/**
+ * Runs `checkStrategy` on the strategy in a file. Throws the same errors as `checkPluginFile`.
+ *
+ * @param limit the timeout in seconds (default: `CHECK_TIMEOUT_SECONDS`)
+ */
 export function checkStrategyFile(
   file: string,
   limit?: number,
@@ -81,7 +85,11 @@ export function checkStrategyFile(
   return checkPluginFile(file, { noun: STRATEGY.noun, functions: 'weigh', module: WORKER, limit });
 }
 
-/** Checks the protocol in a file as checkProtocol or checkTimedProtocol does, with `limit` in place of CHECK_TIMEOUT_SECONDS. Throws the errors of checkPluginFile. */
+/**
+ * Runs `checkProtocol` or `checkTimedProtocol` on the protocol in a file. Throws the same errors as `checkPluginFile`.
+ *
+ * @param limit the timeout in seconds (default: `CHECK_TIMEOUT_SECONDS`)
+ */
 export function checkProtocolFile(
   file: string,
   limit?: number,

@@ -50,7 +50,10 @@ const knownFieldNames = (protocol: TimedProtocol): string[] => [
 
 const SECOND = 1e6;
 const ITEMS = 5;
-/** Timers fire for at least `BUSY_SECONDS` seconds after the warm-up. All messages should then stop within `QUIET_SECONDS` seconds. */
+/**
+ * Each test run has two phases after the warm-up. For at least `BUSY_SECONDS` seconds, timers fire normally. Timers are
+ * then suppressed, and all messages should stop within `QUIET_SECONDS` seconds.
+ */
 const BUSY_SECONDS = 20;
 const QUIET_SECONDS = 10;
 
@@ -78,7 +81,7 @@ interface Case {
   readonly faults?: FaultSettings;
 }
 
-/** The first cases have no faults. */
+/** The test cases. The cases without faults come first. */
 const CASES: readonly Case[] = [
   { name: '12 nodes with 4 neighbors each', graph: RING },
   { name: 'a tree of 7 nodes', graph: createTestGraph(7, (a, b) => a === (b - 1) >> 1) },
@@ -150,7 +153,8 @@ export function checkTimedProtocol(
   }
   const [spied, unknownFields] = spyOnUnknownFields(protocol, used);
   let isComplete = true;
-  // Count `send` as used: the flooding that is added on top writes to streams, and those writes can time out too.
+  // A protocol without `publish` runs with flooding on top, which writes to streams. Those writes can time out too, so
+  // mark `send` as used even if the protocol never calls it.
   if (protocol.publish === undefined) used.add('send');
   for (const [preset, settings] of listSettingsToCheck(spied, file)) {
     if (typeof settings === 'string') {
@@ -172,15 +176,18 @@ export function checkTimedProtocol(
   return [...findings.values()];
 }
 
-/** The parameter values, and the protocol's `afterFaults` for those values in milliseconds. */
+/**
+ * The parameter values to test, and the protocol's `afterFaults` for those values: the time that it needs to recover
+ * from faults, in milliseconds.
+ */
 interface Settings {
   readonly parameters: TimedValues;
   readonly afterFaults: number;
 }
 
 /**
- * Returns the named settings to test: the defaults, and each preset that overrides any of them. An invalid entry has an
- * error message instead of settings.
+ * Returns the settings to test as [name, settings] pairs: first the default parameters, then each preset that overrides
+ * at least one parameter. If an entry is invalid, an error message takes the place of its settings.
  */
 function listSettingsToCheck(protocol: TimedProtocol, file: string): [string, Settings | string][] {
   const defaults = Object.entries(protocol.parameters ?? {}).map(([name, parameter]) => [
@@ -283,7 +290,8 @@ function runCase(
   try {
     const run = createTimedRun({ ...configuration, timedProtocol: withFlooding(watched) }, 1);
     const { spread, membership } = withMonitoredGlobals(report, () => run.advance(Infinity)!);
-    // Skip the shared-state check for a nondeterministic protocol: Math.random and clocks would look like shared state.
+    // Skip the check for shared state if the protocol is nondeterministic. Its calls to Math.random or a clock would be
+    // misreported as shared state.
     if (!broken.has('deterministic')) finish();
     if (membership !== undefined && (faults === undefined || faults === MEMBERSHIP_FAULTS)) {
       const views = Array.from({ length: graph.nodeCount }, (_, node) => run.viewOf(node));
@@ -316,8 +324,10 @@ function runCase(
 }
 
 /**
- * Describes what is wrong with the views at the end of a run, or returns null if they are correct. `seconds` is how
- * long timers fired.
+ * Checks the nodes' membership views at the end of a run. Returns a description of the problem, or null if the views
+ * are correct.
+ *
+ * @param seconds how long timers were allowed to fire, for the message
  */
 function findViewsProblem(
   views: readonly (number[] | null)[],
@@ -366,7 +376,7 @@ function withMonitoredGlobals<Result>(report: Observer['report'], work: () => Re
     const spy = new Proxy(original, {
       apply(...call) {
         note();
-        // A real timer would outlive the check.
+        // Do not start a real timer, because it would fire after the check has ended.
         return fix === 'node.setTimer' ? undefined : Reflect.apply(...call);
       },
       construct(...call) {
@@ -385,8 +395,8 @@ function withMonitoredGlobals<Result>(report: Observer['report'], work: () => Re
 }
 
 /**
- * Returns a proxy of the protocol, and the names of its fields that no driver knows. The proxy records in `used` which
- * of these fields the handlers read through `this`.
+ * Finds the protocol's fields that are not part of the `TimedProtocol` interface. Returns a proxy of the protocol, and
+ * the names of these fields. Whenever a handler reads such a field through `this`, the proxy records it in `used`.
  */
 function spyOnUnknownFields(protocol: TimedProtocol, used: Set<string>): [TimedProtocol, string[]] {
   const known = knownFieldNames(protocol);
@@ -401,8 +411,8 @@ function spyOnUnknownFields(protocol: TimedProtocol, used: Set<string>): [TimedP
 }
 
 /**
- * Describes the handlers and unknown fields that are never used. A timer without a `timeout` handler needs no check
- * here, because the engine rejects it.
+ * Returns a message for each handler that is never called and each unknown field that is never read. The opposite
+ * mistake, setting a timer without a `timeout` handler, is rejected by the engine itself.
  */
 function findUnusedHandlers(
   protocol: TimedProtocol,

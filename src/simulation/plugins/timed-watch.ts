@@ -64,14 +64,14 @@ interface Call {
     'id' | 'nodeCount' | 'now' | 'parameters' | 'itemBytes' | 'streamTimeout' | 'warmUp'
   >;
   /**
-   * The handler's arguments. A timer is represented by its per-node sequence number, because its value may not be plain
-   * data.
+   * The handler's arguments. For `timeout`, the argument is the timer's sequence number on its node instead of the
+   * timer's value, because that value may not be cloneable.
    */
   readonly given: unknown[];
   readonly requests: { method: string; given: unknown[]; answer: unknown }[];
 }
 
-/** The per-node state that the watcher holds on behalf of the engine. */
+/** The state and the pending timers of one node. The watcher stores them instead of the engine. */
 interface NodeRecord {
   state?: unknown;
   readonly timers: Map<unknown, unknown>;
@@ -88,8 +88,8 @@ export interface Observer {
 }
 
 /**
- * Returns a monitored wrapper around a protocol, and a `finish` function that checks for shared state after a complete
- * run.
+ * Returns a monitored wrapper around a protocol, and a `finish` function. Call `finish` after a complete run, to check
+ * whether nodes shared any mutable state.
  */
 export function watchProtocol(
   protocol: TimedProtocol,
@@ -181,7 +181,8 @@ function callHandler(
     ...facts,
     ...Object.fromEntries(methods),
     state: handler === 'start' ? undefined : kept.state,
-    // Sample indices instead of entries, so that the recorded result is plain data.
+    // Sample indices instead of the entries themselves, because the result is recorded and entries may not be
+    // cloneable.
     sample(entries: Iterable<unknown>, count: number) {
       const all = [...entries];
       return (ask('sample', [[...all.keys()], count]) as number[]).map((index) => all[index]);
@@ -220,8 +221,9 @@ function callHandler(
 }
 
 /**
- * Replays the recorded calls one node at a time, answering each node's requests from the recording. A node that depends
- * only on its own events makes the same requests again. Returns the first call that behaves differently, or null.
+ * Replays the recorded handler calls one node at a time, and answers their calls to `node` methods from the recording.
+ * If a node depends only on its own events, it makes the same method calls as before. Returns the first handler call
+ * that behaves differently, or null.
  */
 function firstDifference(protocol: TimedProtocol, calls: readonly Call[]): Call | null {
   for (const nodeCalls of Map.groupBy(calls, ({ facts }) => facts.id).values()) {
@@ -250,7 +252,10 @@ function firstDifference(protocol: TimedProtocol, calls: readonly Call[]): Call 
   return null;
 }
 
-/** Detects objects that several nodes share in their initial states and that later change. Sharing constants is allowed. */
+/**
+ * Creates a detector for mutable state that is shared between nodes. It finds objects that appear in the initial state
+ * of several nodes, and reports them if they change later. Shared objects that never change are allowed.
+ */
 function createSharedStateDetector() {
   const owners = new Map<object, number>();
   const shared = new Map<object, { readonly place: string; readonly text: string }>();

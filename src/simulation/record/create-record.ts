@@ -26,8 +26,8 @@ export interface RowsOrigin {
 }
 
 /**
- * An algorithm's name, and the parameters that the original Python implementation has. A parameter is null if the
- * algorithm does not use it.
+ * An algorithm's name and its values for the three parameters that also exist in the original Python implementation. A
+ * parameter is null if the algorithm does not use it.
  */
 export type ConfiguredAlgorithm = Pick<
   Summary,
@@ -75,7 +75,7 @@ export function createRunRecord(
     execution: place.execution,
     run,
     seed,
-    // In stored records, this outcome must precede the next two fields.
+    // The order of keys is part of the stored format: `num_rounds` must precede `converged` and `value`.
     ...('rounds' in result && { num_rounds: result.rounds }),
     converged: 'rounds' in result ? result.converged : hasConverged(result, isBroadcast, rules),
     value: result.value,
@@ -100,8 +100,8 @@ function hasConverged(
 }
 
 /**
- * Returns a run's delivery curve as shares with 4 decimal places. They are rounded down, so that 1 means that
- * everything was delivered.
+ * Returns a run's delivery curve as fractions with 4 decimal places. They are rounded down, so that a value of 1 always
+ * means that everything was delivered.
  */
 function computeDeliveryCurve({ spread: { curve, pairs } }: TimedMeasurements): number[] {
   return curve.map((count) => (pairs === 0 ? 1 : Math.floor((count * 1e4) / pairs) / 1e4));

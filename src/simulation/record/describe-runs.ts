@@ -23,8 +23,8 @@ export interface RunsDescription {
 }
 
 /**
- * The columns that every simulation has: first the derived columns, then the settings that vary between experiments.
- * The settings come last, so that readers can find them when several tables are merged.
+ * The descriptive columns that every simulation has, with their types. Derived values, such as the id and the graph's
+ * size, come first. Settings come last, so that they are easy to find when several tables are merged.
  */
 const FIXED = {
   id: 'text',
@@ -45,8 +45,8 @@ const FIXED = {
 } as const satisfies Readonly<Record<string, Column['type']>>;
 
 /**
- * A simulation has one of these columns if it reduced a disconnected graph to one component or added edges to connect
- * it.
+ * The columns for disconnected graphs. A simulation has `LEFT_OUT` if it reduced a graph to one connected component,
+ * and `ADDED` if it added edges to connect the graph.
  */
 const LEFT_OUT = { name: 'left_out_nodes', type: 'integer', field: 'leftOutNodes' } as const;
 const ADDED = { name: 'added_edges', type: 'integer', field: 'addedEdges' } as const;
@@ -54,7 +54,10 @@ const ADDED = { name: 'added_edges', type: 'integer', field: 'addedEdges' } as c
 /** The names of the `LEFT_OUT` and `ADDED` columns. */
 export const CONNECTION_COLUMNS: readonly string[] = [LEFT_OUT.name, ADDED.name];
 
-/** The columns for the settings of live simulations. Other simulations may use these names for counters and parameters. */
+/**
+ * The columns for the settings of live simulations. Simulations that are not live may use these names for counters and
+ * parameters.
+ */
 export const LIVE_COLUMNS: readonly string[] = ['live', 'measurement'];
 
 /** Number of digits of a graph's hash in a table: enough to distinguish graphs. */
@@ -67,8 +70,8 @@ const PREFIXES =
   /^(bytes_per_s|property|parameter|setting|graph|crash|churn|partition|pause|until|interest)_/;
 
 /**
- * Settings that were added after counters could already use their names. Such a name is therefore reserved only in a
- * simulation that uses the setting.
+ * Settings that were introduced later, when a protocol could already have a counter of the same name. To keep such
+ * protocols working, each of these names is reserved only in simulations that use the setting.
  */
 const ADDED_SETTINGS = [
   'uplink',
@@ -145,8 +148,9 @@ export function resolveRowForm(simulation: Described): RowForm {
 }
 
 /**
- * Describes runs by every field in which their simulation may differ from another one in the same folder. Custom
- * parameters of a strategy and simulationProperties (`property_…`) come last.
+ * Returns the columns that describe a simulation's runs. They cover every field in which the simulation may differ from
+ * another simulation in the same results folder. The strategy's custom parameters and the `simulationProperties` (as
+ * `property_…`) come last.
  */
 export function describeRuns(manifest: Manifest): RunsDescription {
   const { executions, spec } = manifest;
@@ -220,7 +224,8 @@ function describeSettings(spec: Manifest['spec']): (Column & { readonly cell: Ce
     const name = setting.column ?? splitCamelCase(field, '_');
     const value = spec[field];
     if (value === undefined || fixed.includes(name)) return [];
-    // `latency` is not always a number and a column has a single type, so it is always text.
+    // The `latency` column is always text. The setting can be a duration or a word such as `regions`, and a column can
+    // have only one type.
     const amount = field === 'latency' ? null : toNumericColumn(field, setting, value);
     if (amount !== null) return [{ name: amount[0], type: 'number', cell: amount[1] }];
     if (typeof value !== 'number')
@@ -229,7 +234,10 @@ function describeSettings(spec: Manifest['spec']): (Column & { readonly cell: Ce
   });
 }
 
-/** Checks whether a custom strategy has a string value for a parameter whose built-in column is numeric. */
+/**
+ * Checks whether a parameter has a string value although its built-in column is numeric. This can happen if a custom
+ * strategy reuses the name of a built-in parameter.
+ */
 function isWord(parameter: string, value: Cell): boolean {
   return parameter !== 'favor' && typeof value === 'string';
 }
@@ -272,8 +280,8 @@ function fixedCells(
 }
 
 /**
- * Returns the kind of start values on a graph, or null if it is unknown. A format 1 manifest records the kind only if
- * its spec does.
+ * Returns the kind of start values on a graph, or null if it is unknown. In a manifest of format 1, the kind is known
+ * only if the spec sets it explicitly.
  */
 function findStartKind(manifest: Manifest, graph: string): string | null {
   if (manifest.format === 1) {

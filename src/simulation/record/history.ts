@@ -8,7 +8,10 @@ import { historyWriter } from '../storage/index.ts';
 /** Specifies what to record for each round of a run. */
 export interface RoundsToRecord {
   readonly history: HistoryKind;
-  /** Record all values for visualization if a run has at most this many rounds. Default: 0, which records none. */
+  /**
+   * Keep all node values of each round for visualization, unless the run takes more than this many rounds. Default: 0,
+   * which keeps no values.
+   */
   readonly pictureRounds?: number;
   /** The numeric node ids to write in histories; null to use node indices. */
   readonly numbers: Float64Array | null;
@@ -69,7 +72,10 @@ export function listRecordedBuffers(run: CompletedRun): (Uint8Array | Float64Arr
 
 /** Collects the changes of each round of a run as the text of `<simulation>_changes.jsonl`. */
 interface ChangesWriter {
-  /** Adds the values after a round, one per node. The first call takes the start values, which are all written. */
+  /**
+   * Adds the values after a round, one per node. The first call receives the start values and writes all of them. Later
+   * calls write only the values that changed.
+   */
   add(values: Float64Array): void;
   /** Returns the text written so far, as UTF-8 chunks. */
   pieces(): Uint8Array[];

@@ -1,8 +1,9 @@
 /**
- * The feed through which `gossip serve` shows a live run in progress. About once a second, the runner stores the new
- * trace facts as a "piece": a hidden file next to the result folders. It removes all pieces when the run ends. A piece
- * is one line of JSON followed by the facts as little-endian doubles. Feeds are not results, and nothing else reads
- * them.
+ * The feed through which `gossip serve` shows a live run in progress. About once a second, the runner stores the newly
+ * recorded trace events (facts) in a hidden file next to the result folders. Such a file is called a piece. It holds
+ * one line of JSON, followed by the facts as little-endian doubles.
+ *
+ * The runner removes all pieces when the run ends. Feeds are not results, and only `gossip serve` reads them.
  */
 import pMap from 'p-map';
 import * as z from 'zod';
@@ -32,7 +33,7 @@ const head = z.object({
     .max(MAX_LIVE_HOSTS)
     .refine((hosts) => hosts.every((host) => host.latencies.length === hosts.length)),
   until: z.number(),
-  /** Milliseconds since 1970. */
+  /** When the piece was written, in milliseconds since the Unix epoch. */
   written: z.number(),
 });
 
@@ -41,13 +42,16 @@ export type RunInProgress = Pick<RunPlace, 'folder' | 'graph' | 'execution' | 'r
 
 /** Writes the feed of one run at a time. It never throws, because a problem with the feed must not fail the run. */
 export interface LiveFeed {
-  /** Stores a piece if one is due. A different `facts` array starts a new feed. */
+  /**
+   * Stores the new part of a run's trace, unless the last piece was written too recently. If `soFar` returns a
+   * different `facts` array than before, a new feed is started.
+   */
   add(run: RunInProgress, soFar: () => TraceSoFar): void;
   /** Removes the feed, and any pieces that killed runners of the same simulation left behind. */
   clear(): Promise<void>;
 }
 
-/** Creates a feed that has no run yet. */
+/** Creates a feed writer. It stores nothing until `add` is called. */
 export function createLiveFeed(storage: Storage): LiveFeed {
   let feed: {
     folder: string;

@@ -1,6 +1,6 @@
 /**
- * The kind of quantity that an outcome measures. It determines how values are formatted, and which units a limit on the
- * outcome can have.
+ * The kind of quantity that an outcome measures. It determines how values are formatted, and which units users can
+ * write in a limit for the outcome.
  */
 export type OutcomeDimension =
   | 'rounds'
@@ -12,7 +12,7 @@ export type OutcomeDimension =
   | 'byte rate'
   /** Events per node and hour. */
   | 'event rate'
-  /** From 0 to 1, written in percent. */
+  /** A fraction from 0 to 1, displayed as a percentage. */
   | 'share'
   | 'hops'
   | 'number';
@@ -37,10 +37,10 @@ export const SUBJECTS = [
   'counter',
 ] as const;
 
-/** One of SUBJECTS. A `counter` is declared by a protocol. */
+/** One of `SUBJECTS`. The subject `counter` is for outcomes that a protocol declares itself. */
 export type Subject = (typeof SUBJECTS)[number];
 
-/** The cells of a run's row that indicate whether an outcome reached its final value. */
+/** The cells of a run's row that tell whether the run lasted long enough for an outcome to be fully measured. */
 export interface EndedRun {
   readonly converged: boolean;
   readonly cut_off?: number;
@@ -50,20 +50,24 @@ export interface EndedRun {
 }
 
 /**
- * How to treat unfinished runs, which end before an outcome reaches its final value. Such runs never win a comparison
- * or meet a limit.
+ * How to treat unfinished runs, that is, runs that end before the outcome is fully measured. Such runs never win a
+ * comparison, and never count as meeting a limit on the outcome.
  */
 export interface MissingValues {
   /**
-   * - censored: an unfinished run has a value that is too low, so the mean of all runs is shown as a lower bound
-   * - partial: the mean of the runs that have a value is shown, along with the number of those runs
+   * How the mean is reported if some runs are unfinished:
+   * - censored: the value of an unfinished run is too low, so the mean of all runs is shown as a lower bound
+   * - partial: only the runs that have a value are averaged, and their number is shown with the mean
    */
   readonly policy: 'censored' | 'partial';
   /** A phrase that describes the unfinished runs, such as "missed a crash" in "3 of 10 runs missed a crash". */
   readonly reason: string;
   /** Checks whether a run is unfinished even though it has a value. */
   isUnfinished?(run: EndedRun): boolean;
-  /** Checks whether the outcome does not apply to a run without a value, so that the run does not count as unfinished. */
+  /**
+   * For a run without a value, checks whether the outcome simply does not apply, such as a detection time in a run
+   * without crashes. Such a run does not count as unfinished.
+   */
   isMoot?(run: EndedRun): boolean;
 }
 
@@ -76,7 +80,7 @@ export interface OutcomeDeclaration {
   readonly dimension: OutcomeDimension;
   /** The unit in words, for display only. Code uses `dimension`. */
   readonly unit: string;
-  /** Default: other. */
+  /** The topic that the outcome is grouped under (default: `other`). */
   readonly subject?: Subject;
   /** The outcome's definition for a single run, as used in captions and docs: lowercase, without a final period. */
   readonly definition: string;
@@ -86,7 +90,7 @@ export interface OutcomeDeclaration {
   /** The bounds of its values, if it has any. */
   readonly min?: number;
   readonly max?: number;
-  /** Whether the value can be null, in runs that end before it is determined. */
+  /** Whether the value can be null. That happens if a run ends before the outcome is determined. */
   readonly isNullable?: true;
   /** How to treat unfinished runs. If absent, a null value means unknown. */
   readonly missing?: MissingValues;
@@ -105,8 +109,9 @@ export interface OutcomeDeclaration {
    */
   readonly summary?: OutcomeSummary;
   /**
-   * An outcome with both a priority and a summary gets a column in the tables of `run` and `compare`. If space is
-   * short, columns with the highest number are dropped first. Priority 1 is never dropped.
+   * The importance of the outcome's column in the tables that `gossip run` and `gossip compare` print. An outcome gets
+   * such a column only if it has both a priority and a summary. If a table is too wide, the columns with the highest
+   * number are dropped first. Priority 1 is never dropped.
    */
   readonly priority?: Priority;
 }
@@ -123,13 +128,19 @@ export interface OutcomeSummary {
    * - rate: events per node-hour. A run's event count is its value times its `node_hours`, and may be small or zero
    */
   readonly kind: 'mean' | 'interval' | 'censored' | 'rate';
-  /** Number of decimal places in tables. It applies only to dimensions that are not scaled to a unit. */
+  /**
+   * Number of decimal places in tables. It is ignored for dimensions that are displayed with an automatically chosen
+   * unit.
+   */
   readonly decimals: number;
-  /** Whether tables divide it by the number of nodes. */
+  /** Whether tables divide the outcome by the number of nodes. */
   readonly isPerNode?: true;
   /** Overrides the outcome's heading in summary tables. */
   readonly heading?: string;
-  /** Whether a run whose row lacks the outcome is counted with the outcome's implied value. */
+  /**
+   * Whether to include runs that did not record the outcome. Their value is then derived from their other cells by the
+   * outcome's `implied` function.
+   */
   readonly isImplied?: true;
   /** The column is omitted if all rows have this value. */
   readonly omittedAt?: number;

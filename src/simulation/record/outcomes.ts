@@ -45,8 +45,8 @@ export interface Measurements {
 /** The declaration of a round-based outcome. */
 interface RoundsOutcomeDeclaration extends OutcomeDeclaration {
   /**
-   * Checks whether a simulation's runs have this outcome. If absent, all runs do. Every new outcome needs this method,
-   * because stored results lack its column.
+   * Checks whether a simulation's runs have this outcome. If the method is absent, all runs have the outcome. Every new
+   * outcome must define this method, because results that are already stored lack its column.
    *
    * @param builtIn the simulation's protocol; undefined for a custom protocol
    * @param isPlain whether the protocol and all node settings have their defaults
@@ -79,8 +79,8 @@ const SHARE = { ...AMOUNT, dimension: 'share', unit: 'share of nodes', max: 1 } 
 const ROUNDS = { dimension: 'rounds', unit: 'rounds', subject: 'speed' } as const;
 
 /**
- * A run that hits the round limit is censored: how much more it would have needed is unknown, so it must not look fast
- * or cheap.
+ * A run that hits the round limit is censored: its true cost is unknown and higher than recorded. Such a run must not
+ * appear fast or cheap.
  */
 const CENSORED_UNLESS_CONVERGED = {
   policy: 'censored',
@@ -102,9 +102,11 @@ const complement = (share?: number) =>
   share === undefined ? undefined : Number((1 - share).toFixed(SHARE.storedDecimals));
 
 /**
- * Checks whether all nodes hold the final value at the end of a run without faults. Convergence is not enough: with
- * some protocols, nodes agree on a value other than the mean, and then there is no t99. Rows from the original Python
- * implementation have neither t99 nor exchanges.
+ * Checks whether all nodes hold the final value at the end of a run without faults. `converged` alone does not prove
+ * this. With some protocols, nodes agree on a value other than the true mean, and `t99` is then null.
+ *
+ * Rows from the original Python implementation never have `t99`. They are recognized by their missing `exchanges`, and
+ * for them `converged` is enough.
  */
 const isAllReached = ({ converged, t99, exchanges }: ImplyingRow) =>
   converged && (t99 !== null || exchanges === null);
@@ -139,7 +141,10 @@ const timeUntil = (percent: number, index: number) =>
     of: (run: Measurements) => run.times?.[index] ?? null,
   }) as const;
 
-/** Declares one of the three parts of the sum. Together they equal the initial sum, apart from rounding. */
+/**
+ * Declares an outcome for one part of the sum of all node values: held by running nodes, held by crashed nodes, or
+ * lost. The three parts add up to the initial sum, apart from rounding.
+ */
 const partOfSum = (part: 'up' | 'down' | 'missing', definition: string) =>
   ({
     heading: `sum_${part}`,
@@ -208,7 +213,7 @@ const TABLE = {
     exists: (spec, _, isPlain) => !isPlain || spec.faults !== undefined,
     existsWith: '`protocol`, `fanOut`, `interest` or `faults`',
     of: (run) => run.counts.messages,
-    // The plain exchange has a request and a reply.
+    // With the default protocol, each exchange consists of one request and one reply.
     implied: ({ exchanges }) => (typeof exchanges === 'number' ? 2 * exchanges : null),
     summary: {
       kind: 'mean',
@@ -222,8 +227,8 @@ const TABLE = {
   residue: {
     ...SHARE,
     heading: 'residue',
-    // Not formatted as a percentage: papers on rumor spreading report the residue as a fraction, and a stored 0 may be
-    // a rounded value.
+    // Not formatted as a percentage, for two reasons. Papers on rumor spreading report the residue as a fraction. Also,
+    // a stored 0 may be a small value that was rounded, so "0 %" could mislead.
     dimension: 'number',
     subject: 'reach',
     definition: 'share of nodes that never got the rumor',
@@ -302,7 +307,7 @@ const TABLE = {
     label: 'share of nodes cut off',
     definition:
       'share of all nodes that have crashed or are outside the largest connected component, in a run that was cut off; 0 in other runs',
-    // One node in a million must not be rounded to 0.
+    // Keep enough decimal places that a single node in a million is not rounded to 0.
     storedDecimals: 12,
     exists: (_spec, _builtIn, _isPlain, endsCutOff) => endsCutOff,
     existsWith:
@@ -334,7 +339,10 @@ export type OutcomeCells = { readonly [Name in OutcomeName]?: ValueOf<Name> };
 /** A round-based or timed outcome, with its name. */
 export interface RunOutcome extends OutcomeDeclaration, Pick<RoundsOutcomeDeclaration, 'implied'> {
   readonly name: OutcomeName;
-  /** Computes the outcome from the measurements of the corresponding engine. */
+  /**
+   * Computes the outcome from a run's measurements: `Measurements` for a round-based outcome, or `TimedMeasurements`
+   * for a timed outcome.
+   */
   of(run: never): number | null;
 }
 
@@ -358,7 +366,10 @@ export const TIMED_OUTCOME_LIST: readonly (RunOutcome & TimedOutcomeDeclaration)
 
 const ADDED = TIMED_OUTCOME_LIST.filter(({ isAdded }) => isAdded);
 
-/** Returns the `TimedKind` of a new simulation, with `addedOutcomes` set to the `isAdded` outcomes that it can record. */
+/**
+ * Completes the `TimedKind` of a new simulation. Sets `addedOutcomes` to the names of the outcomes that are marked
+ * `isAdded` and that this simulation can record.
+ */
 export function withAddedOutcomes(kind: TimedKind): TimedKind {
   const addedOutcomes = ADDED.filter(
     ({ name, exists }) => (exists?.(kind) ?? true) && !Object.hasOwn(kind.counters, name),
@@ -391,7 +402,10 @@ function namesWith(sort: Partial<TimedKind> = {}): string[] {
 
 const ALWAYS_RESERVED = namesWith();
 
-/** Maps an outcome name to the `TimedKind` field that reserves it. Names that `views` reserves are not listed. */
+/**
+ * Maps the name of an optional outcome to the `TimedKind` field that enables the outcome and thereby reserves its name.
+ * The outcomes that `views` enables are not listed.
+ */
 const RESERVED_BY = new Map<string, keyof TimedKind>(
   (['isLive', 'hasBacklog', 'hasUpdates'] as const).flatMap((field) =>
     namesWith({ [field]: true }).map((name) => [name, field] as const),
@@ -400,15 +414,16 @@ const RESERVED_BY = new Map<string, keyof TimedKind>(
 
 /**
  * The names of the outcomes that only some kinds of simulation have, such as live simulations. Other simulations may
- * use these names for counters and parameters, so such a column is an outcome only if `hasOutcome` returns true.
+ * use these names for counters and parameters. Call `hasOutcome` to find out whether such a column is an outcome in a
+ * given simulation.
  */
 export const UNRESERVED: readonly string[] = TIMED_OUTCOME_LIST.map(({ name }) => name).filter(
   (name) => !ALWAYS_RESERVED.includes(name),
 );
 
 /**
- * Checks whether a column with this name would be one of the outcomes declared here, rather than a counter or
- * parameter, in the given simulation.
+ * Checks whether, in the given simulation, a column name refers to a built-in outcome rather than to a counter or
+ * parameter of the same name.
  */
 export function hasOutcome(
   { timedKind }: { readonly timedKind?: Partial<TimedKind> },

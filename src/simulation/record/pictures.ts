@@ -15,7 +15,7 @@ export interface Drawer {
 export interface DrawerSettings {
   readonly storage: Storage;
   readonly source: Pick<GraphSource, 'name' | 'graph' | 'adjacencyText'>;
-  /** The community of each node; null if the algorithm uses none. */
+  /** The community of each node; null if the algorithm does not use communities. */
   readonly communities: ArrayLike<number> | null;
   /** The simulation's timestamp, YYYY-MM-DD-HH-MM-SS. */
   readonly timestamp: string;

@@ -18,8 +18,8 @@ export interface RecordedExecution extends RowsOrigin {
   /** Whether the curves of runs are stored with their rows. */
   readonly hasCurves: boolean;
   /**
-   * Returns the fields that all run summaries share. It is a function because it needs a pass over the graph, and runs
-   * stored in blocks have no summaries.
+   * Returns the fields that all run summaries share. They are computed on demand, because that takes a pass over the
+   * graph and is not needed for runs that are stored in blocks.
    */
   summarize(): Omit<Summary, 'rounds'>;
 }
@@ -44,7 +44,8 @@ export function recordedExecution(
     aggregate: plan.aggregate,
     seed: plan.seed,
     played: algorithm,
-    // A built-in protocol may have gained kinds or counters since the manifest was written.
+    // For a timed simulation, take the outcomes from the manifest. A built-in protocol may have gained message kinds or
+    // counters since the manifest was written.
     outcomes: listRunOutcomes(plan.timedKind === undefined ? plan : manifest),
     isBroadcast: plan.timedKind?.isBroadcast,
     rules: plan.rules,

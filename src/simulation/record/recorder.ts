@@ -33,15 +33,18 @@ const JSON_TYPE = { contentType: 'application/json' };
 export interface Recorder {
   /** Returns the row of a run that is already stored, or null. */
   finished(repetition: number): Promise<RunRow | null>;
-  /** Records a run. Returns the rows that this call stored, which is none while a block is incomplete. */
+  /**
+   * Records a run, and returns the rows that this call wrote to the storage. If runs are stored in blocks, the result
+   * is empty until the call that completes a block.
+   */
   record(repetition: number, result: CompletedRun): Promise<readonly RunRow[]>;
-  /** Writes the average over all repetitions if there are several. */
+  /** Writes the average over all repetitions. Does nothing if there is only one repetition. */
   average(rows: readonly RunRow[]): Promise<void>;
 }
 
 /**
- * Creates a recorder that writes separate objects for each run, ending with the run's row. It also draws the runs if a
- * drawer is given.
+ * Creates a recorder that stores each run in separate objects. The run's row is written last, because it marks the run
+ * as finished. If a drawer is given, pictures of the runs are stored too.
  */
 export function createRecorder(
   storage: Storage,
@@ -95,7 +98,10 @@ export function createBlocks(size: number): Blocks {
   return { size, begun: new Map(), read: new Map() };
 }
 
-/** Creates a recorder that stores runs in blocks. It writes a block after its last run, and writes no averages. */
+/**
+ * Creates a recorder that stores runs in blocks, with several runs per object. A block is written once all of its runs
+ * have been recorded. This recorder writes no averages.
+ */
 export function createBlockRecorder(
   storage: Storage,
   recorded: RecordedExecution,

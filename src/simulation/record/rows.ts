@@ -33,9 +33,11 @@ import { tidyRow, tidyRuns } from './tidy-runs.ts';
 const CONCURRENT_LOOKUPS = 16;
 
 /**
- * Called after all runs of a part have finished. Writes the objects that also depend on other workers' rows: runs.csv,
- * and the averages of executions that are split between parts. An object whose rows are still missing is left to the
- * worker that finishes last. Two workers that finish at the same time write identical bytes.
+ * Writes the objects that also depend on other workers' rows: runs.csv, and the averages of executions that are split
+ * between workers. Call it after all runs in `part` have finished.
+ *
+ * If some of an object's rows are still missing, the object is skipped, and the worker that finishes last writes it.
+ * Two workers that finish at the same time write identical bytes.
  *
  * @param rows the rows by run index; other workers' rows are added as they are found
  */
@@ -62,7 +64,10 @@ export async function writeSharedObjects(
   });
 }
 
-/** Returns the text of a simulation's runs.csv. Format 1 has no columns that describe the simulation. */
+/**
+ * Returns the text of a simulation's runs.csv. With a manifest of format 1, it has only the columns of the rows, and
+ * none that describe the simulation.
+ */
 export function formatStoredCsv(manifest: Manifest, rows: readonly RunRow[]): string {
   if (manifest.format === 1) return runsCsv(rows);
   const { columns, cellsOf } = describeRuns(manifest);
@@ -146,8 +151,9 @@ async function findRows(
 }
 
 /**
- * Yields all run indices of a part, from coarse to fine: first indices that are far apart, then those in between. Other
- * workers execute their runs in order, so this finds missing rows early.
+ * Yields all run indices of a range, from coarse to fine: first indices that are far apart, then the indices in
+ * between. Each worker executes its runs in order, so unfinished runs form contiguous gaps, which this order finds
+ * quickly.
  */
 export function* coarseToFine(part: Part): Generator<number> {
   const size = sizeOfPart(part);

@@ -13,12 +13,12 @@ import { codeObjects, csvField, graphKey, nodesKey, type Storage } from '../stor
 
 /** Maximum size of a serialized graph that is stored with its simulation, in bytes. */
 const MAX_STORED_GRAPH_BYTES = 2 ** 20;
-/** Each edge takes at least a space and a digit. */
+/** A lower bound on the size of an edge in a serialized graph: each edge takes at least a space and a digit. */
 const MIN_BYTES_PER_EDGE = 2;
 
 /**
- * Writes the node names of a graph (by its index in the plan), and the graph itself unless it is too large. Format 1
- * stores only the names.
+ * Stores the node names of the graph with this index in the plan. Also stores the graph itself, unless it is too large
+ * or the manifest has format 1.
  */
 export async function recordGraph(
   storage: Storage,
@@ -38,8 +38,8 @@ export async function recordGraph(
 }
 
 /**
- * Stores the simulation's custom code and its imports, skipping files that have changed since they were loaded. Format
- * 1 stores no code.
+ * Stores the simulation's custom code and its imports, skipping files that have changed since they were loaded. Does
+ * nothing if the manifest has format 1.
  */
 export async function recordCode(
   storage: Storage,

@@ -1,7 +1,7 @@
 /**
  * Builds the runs table that Gossip exports. A stored runs.csv has columns only for the settings that its simulation
- * uses, and pandas drops rows with an empty key when grouping. Exports therefore fill in every setting, and append the
- * columns that stored tables lack.
+ * uses. Merging such tables would leave empty cells, and pandas drops rows with an empty key when it groups them.
+ * Exports therefore fill in a value for every setting, and append the columns that stored tables lack.
  */
 import { splitCamelCase } from '../../base/errors/index.ts';
 import type { Origin } from '../../graph/index.ts';
@@ -20,7 +20,10 @@ import { listRunOutcomes } from './create-record.ts';
 import { type Cells, type Column, describeRuns, mergeColumns } from './describe-runs.ts';
 import { isTimedRow, OUTCOME, OUTCOMES, UNRESERVED } from './outcomes.ts';
 
-/** The columns that follow `RUN_COLUMNS` in an export of several simulations, and the cells for their settings. */
+/**
+ * The layout of an export of several simulations: the columns that follow `RUN_COLUMNS`, and the functions that fill in
+ * each row's settings.
+ */
 export interface TidyRuns {
   /** The columns that stored tables also have. */
   readonly described: readonly Column[];
@@ -28,7 +31,10 @@ export interface TidyRuns {
   readonly appended: readonly Column[];
   /** Returns the cells that all runs of an execution (1-based) share, given the simulation's index and the graph's name. */
   cellsOf(simulation: number, graph: string, execution: number): Cells;
-  /** Like `tidyRow`, but represents settings that do not apply in the same way as `cellsOf`. */
+  /**
+   * Completes a row as `tidyRow` does. Settings that do not apply get the same representation as in `cellsOf`: null if
+   * the output format supports it, and a fill value otherwise.
+   */
   rowOf(row: PartialRunRow): PartialRunRow;
 }
 
@@ -46,8 +52,8 @@ const FAULTS_WITH_SELECTION = [
 ] as const;
 
 /**
- * The fill value of each column: a neutral value that has no effect, or `unknown` for data that only a manifest
- * provides.
+ * The value that fills each column if a simulation has no value for it. For a setting, this is the value that has no
+ * effect. For data that only a manifest could provide, it is `unknown`.
  */
 const ABSENT: ReadonlyMap<string, number | string> = new Map<string, number | string>([
   ...['factor', 'prior_partner_factor', 'weighting_param_a'].map((name) => [name, 1] as const),
@@ -60,7 +66,10 @@ const ABSENT: ReadonlyMap<string, number | string> = new Map<string, number | st
   ...['id', 'version', 'graph_hash', 'start', 'redraw'].map((name) => [name, 'unknown'] as const),
 ]);
 
-/** Returns the fill value of a column for a simulation that it does not apply to; null for an outcome column. */
+/**
+ * Returns the value that fills a column in the rows of a simulation that the column does not apply to. Returns null for
+ * an outcome column, which stays empty.
+ */
 export function absentCell({ name, type }: Column): Cell {
   if (Object.hasOwn(OUTCOME, name) && !UNRESERVED.includes(name)) return null;
   return ABSENT.get(name) ?? (type === 'text' ? 'none' : NO_NUMBER);
@@ -69,7 +78,10 @@ export function absentCell({ name, type }: Column): Cell {
 /** The only schedule and aggregate that the original Python implementation supports. */
 const ORIGINAL_SETTINGS = { schedule: 'ascending', aggregate: 'minimum' } as const;
 
-/** Returns a simulation's settings by column. Compound settings appear both as one string and as one column per field. */
+/**
+ * Returns a simulation's settings, keyed by column name. A setting with several fields, such as `faults`, appears
+ * twice: as a single string, and as one column per field.
+ */
 function settingCells(spec: Partial<SimulationSpec>): Cells {
   const texts = (['interest', 'faults', 'until'] as const).map((name) => [
     name,
@@ -85,15 +97,18 @@ function settingCells(spec: Partial<SimulationSpec>): Cells {
   return cells;
 }
 
-/** Returns the cells for setting values, with the defaults that tables need filled in. */
+/**
+ * Converts setting values to table cells, and fills in defaults for the number of sources, the clock rate and the nodes
+ * that each fault affects.
+ */
 export function valueCells(values: SettingValues): Cells {
   const cells: Record<string, Cell> = { sources: 0, ...values };
   // `clock_rate` can be an attribute name, so stored tables have it as text.
   cells.clock_rate = String(values.clock_rate ?? 1);
   for (const fault of FAULTS_WITH_SELECTION) {
     if (!Object.keys(values).some((name) => name.startsWith(`${fault}_`))) continue;
-    // A fault affects all nodes unless it selects some by share, count, nodes or community. Selectors that it does not
-    // use get `NO_NUMBER` rather than 0.
+    // A fault affects all nodes (share 1), unless it selects nodes by share, count, list or community. If the fault
+    // does not use `share` or `count`, that cell gets `NO_NUMBER` rather than 0.
     const isChosen = ['count', 'nodes', 'community'].some((way) => `${fault}_${way}` in values);
     cells[`${fault}_share`] ??= isChosen ? NO_NUMBER : 1;
     cells[`${fault}_count`] ??= NO_NUMBER;
@@ -101,7 +116,10 @@ export function valueCells(values: SettingValues): Cells {
   return cells;
 }
 
-/** Returns the family and the parameters of a generated graph. A parameter whose name is taken becomes `graph_…`. */
+/**
+ * Returns the cells for the family and the parameters of a generated graph. If a parameter's name is already used by
+ * another column, its column gets the prefix `graph_`.
+ */
 export function originCells(origin: Origin | undefined, isTaken: (name: string) => boolean): Cells {
   if (origin === undefined) return {};
   const cells = Object.entries({ family: origin.family, ...origin.parameters }).map(
@@ -129,11 +147,11 @@ function inferColumns(cells: Cells): Column[] {
 const IMPLIED = OUTCOMES.filter(({ implied }) => implied !== undefined);
 
 /**
- * Describes the runs of several simulations.
+ * Returns the columns and cells for exporting the runs of several simulations as one table.
  *
- * @param manifests one for each simulation; null for a simulation from the original Python implementation
- * @param measures the names of the columns that the caller adds. A setting with the same name as a measure, a custom
- * parameter or a counter is appended as `setting_…`.
+ * @param manifests the manifest of each simulation; null for a simulation from the original Python implementation
+ * @param measures the names of the columns that the caller adds. If a setting has the same name as one of these
+ * columns, a custom parameter or a counter, its column gets the prefix `setting_`.
  * @param hasNull whether the output format uses null for a setting that does not apply, as JSON does
  */
 export function tidyRuns(
@@ -172,7 +190,8 @@ export function tidyRuns(
   const originCellsFor = (graph?: Manifest['graphs'][number]) =>
     originCells(graph && 'origin' in graph ? graph.origin : undefined, (name) => others.has(name));
   const hasRounds = manifests.length === 0 || manifests.some((manifest) => !timedKindOf(manifest));
-  // Like all outcomes, those that a protocol declares stay empty in the rows of other protocols.
+  // Outcome columns get no fill value. This includes the outcomes that a protocol declares itself, which stay empty in
+  // the rows of other protocols.
   const outcomes = new Set<string>(
     manifests
       .flatMap((manifest) => (manifest ? listRunOutcomes(manifest) : []))
@@ -212,7 +231,10 @@ export function tidyRuns(
   };
 }
 
-/** Returns a row with all settings filled in, and with the outcomes that can be derived from its other outcomes. */
+/**
+ * Returns a row in which missing settings have their fill values. Missing outcomes are derived from the row's other
+ * outcomes where possible.
+ */
 export function tidyRow(row: PartialRunRow): PartialRunRow {
   const tidy: Record<string, Cell | undefined> = withImplied(row);
   for (const column of ROW_SETTINGS) tidy[column.name] ??= absentCell(column);

@@ -15,9 +15,12 @@ export interface TimedKind {
   /** Whether the nodes compute the mean. */
   readonly isMean: boolean;
   readonly hasRegions: boolean;
-  /** The kind of views, if there is a membership protocol, either alone or underneath a broadcast protocol. */
+  /**
+   * Whether nodes keep full or partial membership views. Present only if the simulation has a membership protocol,
+   * either alone or combined with a broadcast protocol.
+   */
   readonly views?: 'full' | 'partial';
-  /** Set if no items are published, which is possible only with `views`. */
+  /** Set if no items are published, which is possible only with a membership protocol. */
   readonly isWithoutItems?: true;
   /** Set if the runs are live, that is, measured on real hosts. */
   readonly isLive?: true;
@@ -25,14 +28,14 @@ export interface TimedKind {
   readonly hasBacklog?: true;
   /** Set if runs record which items were superseded by newer items from the same source. */
   readonly hasUpdates?: true;
-  /** The `isAdded` outcomes that the runs record. */
+  /** The names of the outcomes that are marked `isAdded` in their declaration and that these runs record. */
   readonly addedOutcomes?: readonly string[];
   /** The kinds of messages and the counters that a timed protocol declares. */
   readonly kinds: readonly string[];
   readonly counters: Readonly<Record<string, string>>;
   /**
-   * The protocol's description. Manifests store it only for a custom protocol; analysis samples also have it for a
-   * built-in protocol.
+   * The protocol's description. A manifest stores it only for a custom protocol. For a built-in protocol, it is filled
+   * in when results are read for analysis.
    */
   readonly description?: StoredDescription;
 }
@@ -42,8 +45,11 @@ export interface TimedOutcomeDeclaration extends OutcomeDeclaration {
   /** Checks whether a simulation's runs have this outcome. If absent, all timed runs do. */
   exists?(kind: TimedKind): boolean;
   /**
-   * Every new outcome needs this flag, because stored results lack the outcome and a custom protocol may have a counter
-   * with the same name. A simulation has such an outcome only if its manifest lists it in `addedOutcomes`.
+   * Marks an outcome that was added in a later version. A simulation has such an outcome only if its manifest lists it
+   * in `addedOutcomes`.
+   *
+   * Every new outcome needs this flag. Results that are already stored lack the outcome, and a custom protocol may
+   * already have a counter with the same name.
    */
   readonly isAdded?: true;
   of(run: TimedMeasurements): number | null;
@@ -98,7 +104,7 @@ const time = (name: keyof NonNullable<Spread['times']>, what: string) =>
     summary: interval(1),
   }) as const;
 
-/** Divides a total by the number of surviving nodes. If no node survives, the total is 0. */
+/** Divides a total by the number of surviving nodes. If no node survives, the total is 0, and so is the result. */
 const perNode = ({ liveNodes }: TimedMeasurements, total: number) => total / Math.max(1, liveNodes);
 
 /** Declares a byte rate. It is null for a run whose duration is 0. */
@@ -126,7 +132,8 @@ const detection = (name: keyof Membership['times'], heading: string, until: stri
     missing: {
       policy: 'partial',
       reason: 'missed a crash',
-      // The crashes that a run missed are the slowest to detect, so the mean of the other crashes would be biased low.
+      // A run that missed any crash counts as unfinished. The missed crashes are the slowest to detect, so the mean
+      // over the detected crashes would be too low.
       isUnfinished: ({ detected }: EndedRun) => (detected ?? 1) < 1,
       isMoot: ({ crashes }: EndedRun) => crashes === 0,
     },
@@ -197,12 +204,12 @@ const HOPS = {
   dimension: 'hops',
   unit: 'hops',
   isNullable: true,
-  // A run has a delivery time but no hop count if a node received an item from a relay that did not have the item
-  // itself.
+  // A run can deliver items and still have no hop count. That happens if a node received an item from a relay that had
+  // not delivered the item itself. Such a run does not count as unfinished.
   missing: { ...IF_DELIVERED, isMoot: (run: EndedRun) => run.mean_ms !== null },
 } as const;
 
-/** The outcomes by column name, in the order of runs.csv. Add new outcomes at the end, with `isAdded`. */
+/** The outcomes by column name, in the order of runs.csv. Add new outcomes at the end, and set their `isAdded` flag. */
 export const TIMED_OUTCOMES = {
   duration_ms: {
     ...TIME,

@@ -48,7 +48,10 @@ export function createTimings(storage: Storage): Timings {
     return lines;
   }
 
-  /** Writes happen one after the other, since the last one must contain all lines. */
+  /**
+   * Writes the pending lines. Writes are serialized, because each one replaces the whole file and the last one must
+   * contain all lines.
+   */
   function flush(): Promise<void> {
     written = performance.now();
     writing = writing.catch(() => {}).then(write);

@@ -1,7 +1,8 @@
 /**
- * The file format of a live run's trace: gzip-compressed CSV with one row per fact. The first line is a comment with a
- * JSON object that identifies the run and holds its hosts' measurements. The last line is a comment with the hash of
- * all other lines. A live run cannot be reproduced, so the hash is the only way to detect corruption.
+ * The file format of a live run's trace: gzip-compressed CSV with one row per recorded event (called a fact). The first
+ * line is a comment with a JSON object that identifies the run and holds its hosts' measurements. The last line is a
+ * comment with the hash of all other lines. A live run cannot be reproduced, so the hash is the only way to detect
+ * corruption.
  */
 import { createHash } from 'node:crypto';
 import { createGunzip, gzipSync } from 'node:zlib';

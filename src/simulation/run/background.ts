@@ -1,10 +1,12 @@
 /** Runs a limited amount of work in the background. */
 export interface Background {
   /**
-   * Starts `work` as soon as the memory that it holds, `bytes`, fits within the limit. Work that exceeds the limit by
-   * itself runs alone, and `start` waits until it is done.
+   * Starts `work` as soon as there is room for it within the limits. If `bytes` alone exceeds the memory limit, the
+   * work runs by itself, and `start` waits until it is done.
    *
-   * Throws the first failure of earlier work.
+   * If earlier work has failed, throws the first such failure.
+   *
+   * @param bytes the memory that the work holds while it runs
    */
   start(bytes: number, work: () => Promise<void>): Promise<void>;
   /** Waits until all work is done. Rejects with the first failure. */
@@ -24,7 +26,7 @@ export function createBackground(maxConcurrent: number, maxBytes: number): Backg
   let next: PromiseWithResolvers<void> | null = null;
   const failed = Promise.withResolvers<never>();
   let failure: { readonly error: unknown } | null = null;
-  // Prevents an unhandled rejection if nothing awaits it.
+  // Prevents an unhandled rejection if no caller awaits `failed`.
   failed.promise.catch(() => {});
 
   const throwFailure = () => {

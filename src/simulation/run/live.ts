@@ -9,9 +9,11 @@ import { type RunPlace, traceKey } from '../storage/layout.ts';
 import type { Storage } from '../storage/storage.ts';
 
 /**
- * Stores a run's trace and returns the outcomes for its row. A trace may already exist, because a runner was killed
- * before it wrote the row or another runner is executing the same run. In that case, the existing trace is kept and its
- * outcomes are returned.
+ * Stores a live run's trace, and returns the measurements for the run's row.
+ *
+ * The run may already have a stored trace, if an earlier runner was killed before it wrote the row, or if another
+ * runner is executing the same run. The existing trace is then kept, and the returned measurements are computed from
+ * it.
  */
 export async function storeTrace(
   storage: Storage,
@@ -50,7 +52,7 @@ export async function evaluateStoredTrace(
 /**
  * Validates the stored trace of a run with `nodeCount` nodes, and returns its hosts' measurements.
  *
- * @param facts receives the facts
+ * @param facts a list to which the trace's events are added
  * @throws GossipError `input` if the trace is missing, is invalid, or belongs to another run
  */
 export async function openTrace(

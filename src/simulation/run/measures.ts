@@ -14,11 +14,11 @@ import { definedScores, estimateNotice, measureNodes } from './node-measures.ts'
 
 /** Options for computing graph measures and reporting notices. */
 export interface MeasurerOptions {
-  /** Worker threads. */
+  /** The number of worker threads. */
   readonly jobs: number;
   /** Compute exact betweenness even if it takes long. */
   readonly exact: boolean;
-  /** Number of pivots to estimate betweenness from; null: compute it exactly. */
+  /** The number of sampled source nodes (pivots) from which to estimate betweenness; null to compute it exactly. */
   readonly sample: number | null;
   /** Ignore results that an earlier command cached. */
   readonly anew?: boolean;
@@ -34,7 +34,11 @@ export interface MeasurableGraph extends Pick<PlannedGraph, 'words' | 'decimals'
 
 /** Computes the measures that strategies need, each once per graph and seed. */
 export interface Measurer {
-  /** @throws GossipError `input` if a measure is not defined on the graph or would take too long */
+  /**
+   * Returns the requested measures for all nodes of a graph.
+   *
+   * @throws GossipError `input` if a measure is not defined on the graph or would take too long
+   */
   measure(
     graph: MeasurableGraph,
     measures: readonly Measure[],
@@ -44,7 +48,7 @@ export interface Measurer {
 
 /** Exact betweenness requires --exact if it would take longer than this many seconds. */
 const MAX_SECONDS_WITHOUT_EXACT = 600;
-/** A computation is announced if it takes at least this many seconds. */
+/** The user gets a notice about any computation that is expected to take at least this many seconds. */
 const NOTABLE_SECONDS = 5;
 
 /** Creates a measurer that caches its results while the graphs are in use. */

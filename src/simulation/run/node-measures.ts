@@ -14,7 +14,7 @@ export interface NodeComputations {
   hubScore(): Promise<Float64Array> | Float64Array;
 }
 
-/** Computes the data that these measures need, and nothing else. Throws what the computations throw. */
+/** Computes only the node data that the requested measures need. Errors from `compute` are passed on. */
 export async function measureNodes(
   {
     words,

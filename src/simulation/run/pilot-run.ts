@@ -18,22 +18,24 @@ import type { Measurer } from './measures.ts';
 /** Maximum total number of exchanges in all pilot runs, which keeps them to about a second or less. */
 const MAX_EXCHANGES = 20_000_000;
 /**
- * The maximum numbers of pilot runs per execution, executions per graph, and graphs to sample. The rest are assumed to
- * be similar.
+ * Limits on the pilot runs: how many runs per execution, how many executions per graph, and how many graphs are
+ * sampled. Runs, executions and graphs outside the sample are assumed to behave similarly.
  */
 const MAX_PILOT_RUNS = 3;
 const MAX_PILOT_EXECUTIONS = 3;
 const MAX_PILOT_GRAPHS = 8;
 /**
- * If computing a graph's measures would take longer than this many seconds, nodes pick partners uniformly in the pilot
- * runs.
+ * If computing a graph's measures would take longer than this many seconds, the pilot runs skip the measures, and their
+ * nodes pick partners uniformly instead.
  */
 const MAX_MEASURING_SECONDS = 1;
 
 /**
- * Executes the first few runs of a simulation in memory to estimate how many rounds its runs take. For graphs that are
- * too large, it uses the model's prediction, corrected by the ratio of measured to predicted rounds on the other
- * graphs.
+ * Estimates how many rounds a simulation's runs take, by executing the first few runs in memory.
+ *
+ * Graphs that get no pilot run, for example because they are too large, use the rounds that `modelGraphRounds`
+ * predicts. That prediction is scaled by the mean ratio of measured to predicted rounds on the graphs that did get
+ * pilot runs.
  */
 export async function estimateRoundsByPilot(
   plan: SimulationPlan,
@@ -69,7 +71,10 @@ export async function estimateRoundsByPilot(
   };
 }
 
-/** Executes the first repetitions of an execution within a budget of exchanges, and returns their round counts. */
+/**
+ * Executes the first few repetitions of an execution as pilot runs, with at most `exchanges` exchanges in total.
+ * Returns the number of rounds of each run, and how many runs this limit cut short.
+ */
 async function executePilotRuns(
   plan: SimulationPlan,
   sizes: SimulationSizes,
@@ -100,8 +105,8 @@ async function executePilotRuns(
 /** Maximum total number of events in all timed pilot runs, which keeps them to a few seconds or less. */
 const MAX_EVENTS = 2_000_000;
 /**
- * Additional limits for the pilot runs of a membership protocol, whose events can be slow. The elapsed time is checked
- * after every `SLICE` events.
+ * Memory and time limits for the pilot runs of a membership protocol, whose events can be slow to process. The elapsed
+ * time is checked after every `SLICE` events.
  */
 const MAX_VIEW_BYTES = 2 ** 29;
 const MAX_VIEW_SECONDS = 4;
@@ -148,8 +153,8 @@ export async function estimateTimedByPilot(
       unfinished,
       events: mean(
         runs.map(({ events, isOver, share }) =>
-          // A membership protocol is active throughout a run, so assume that the rest is at least as busy as the
-          // beginning.
+          // Extrapolate the event count of an unfinished run. A membership protocol is active throughout a run, so
+          // assume that its events continue at no less than the rate measured so far.
           isOver ? events : Math.max(events / (views ? share : 1), guess.events),
         ),
       ),

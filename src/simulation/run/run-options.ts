@@ -20,9 +20,12 @@ export interface RunOptions {
   readonly jobs: number;
   /** The remote hosts to use; null to execute runs in memory. */
   readonly processes: RemoteExecutors | null;
-  /** Which histories to write; null: rounds for graphs of up to 10,000 nodes, none for larger ones. */
+  /**
+   * Which kind of history to write. If null, the kind is `rounds` for graphs of up to 10,000 nodes, and `none` for
+   * larger graphs.
+   */
   readonly history: HistoryKind | null;
-  /** Number of pivots to estimate betweenness from; null: compute it exactly. */
+  /** The number of sampled source nodes (pivots) from which to estimate betweenness; null to compute it exactly. */
   readonly sample: number | null;
   /** The timestamp for new manifests, YYYY-MM-DD-HH-MM-SS. */
   readonly timestamp: string;
@@ -32,19 +35,22 @@ export interface RunOptions {
   readonly notice: (text: string) => void;
   /** Called for each finished run. `wasExecuted` is false if the run was already in the storage. */
   readonly onRun: (row: RunRow, wasExecuted: boolean) => void;
-  /** Called during timed runs with the progress that `onRun` has not yet reported, as a fractional number of runs. */
+  /**
+   * Reports the progress of timed runs that have not yet been passed to `onRun`. For example, two runs that are each
+   * half done give `runs` = 1.
+   */
   readonly onProgress?: (runs: number) => void;
   /**
-   * Returns the runs of a simulation to execute in this process; all runs by default. The command does not wait for the
-   * other runs.
+   * Returns the range of a simulation's runs that this process executes (default: all runs). The command does not wait
+   * for runs outside that range.
    */
   readonly partOf?: (plan: SimulationPlan) => Part;
   /**
-   * For workers that share a simulation: yields the parts to execute in this process, in order. `size` is the result of
-   * `runsPerBlockOf`.
+   * Used if several workers share a simulation. Yields the ranges of runs that this process should execute, in order.
+   * `size` is the number of runs per stored object, as returned by `runsPerBlockOf`.
    */
   readonly partsOf?: (plan: SimulationPlan, size: number | null) => AsyncIterable<Part>;
-  /** Called when all graphs are measured. */
+  /** Called once the graph measures, such as betweenness, have been computed for all graphs. */
   readonly onMeasured?: () => void;
   /** Called when a run begins, and returns a listener for its rounds. Not called for runs in worker threads. */
   readonly watch?: (setup: RecordingSetup, place: RunPlace) => OnRound;

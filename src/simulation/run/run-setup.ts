@@ -51,7 +51,8 @@ export async function createRunSetup(
     ...setup,
     graph: { ...graph, labels: null },
     weights: slots,
-    // If the algorithm has no memory, a parameter with this name is a custom parameter of the strategy.
+    // `priorPartnerFactor` configures the algorithm's memory. Without memory, a parameter of this name is just a custom
+    // parameter of the strategy, and is not passed to the engine.
     ...(algorithm.memory !== 'none' && {
       priorPartnerFactor: Number(parameters.priorPartnerFactor),
     }),

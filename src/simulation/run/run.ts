@@ -82,11 +82,13 @@ export async function runSimulations(
   if (threads < wanted) options.notice(fewerThreadsText(threads, wanted));
   const isHeapTight =
     options.processes === null && runCount > 0 && warnOfTightHeap(plans, options.notice);
-  // A worker thread that runs out of heap fails with a message, whereas the main thread aborts the process.
+  // Use worker threads if the heap may run out. A worker thread then fails with an error message, whereas the main
+  // thread would abort the whole process.
   const useThreads =
     isHeapTight || (threads > 1 && totalWork(plans, partOf) > MIN_WORK_FOR_THREADS);
   const finished: { plan: SimulationPlan; manifest: Manifest; rows: RunRow[] }[] = [];
-  // Plans that were built from existing manifests already have those manifests' `endsCutOff` setting.
+  // New plans must adopt the `endsCutOff` setting of any results that are already stored. Plans that were built from
+  // existing manifests already have the right setting.
   const isRepeated = (options.manifests?.length ?? 0) > 0;
   const resolvedPlans = isRepeated
     ? plans
@@ -112,7 +114,7 @@ export async function runSimulations(
     /** The number of timed runs that have finished but are not stored yet. */
     let waiting = 0;
     const report = () => options.onProgress?.(shares.reduce((sum, share) => sum + share, waiting));
-    // During a live run, nothing else is executed and only the feed is written, because other work could delay the
+    // Execute live runs one at a time, and write nothing but the live feed during a run. Any other work could delay the
     // run's timers.
     const isLive = plans.some(({ spec }) => spec.live);
     const allFinished = Promise.all(
@@ -172,7 +174,8 @@ export async function runSimulations(
   } finally {
     options.signal.removeEventListener('abort', abort);
     await close();
-    // Still write the finished runs. Ignore errors here, because the first failure is already being thrown.
+    // Finish writing the completed runs, even after a failure. Ignore errors here, because the first failure is already
+    // being thrown.
     await writing.end().catch(() => {});
     await feed.clear();
     await timings.flush();
@@ -204,8 +207,8 @@ async function openExecutor(
 }
 
 /**
- * Measures a plan's graphs and returns its manifest. All manifests are created before anything is written, because a
- * measure may turn out to be undefined on a graph.
+ * Computes the measures of a plan's graphs, and returns the plan's manifest. Call it for all plans before writing
+ * anything, because it throws if a measure is undefined on a graph.
  */
 async function measured(plan: SimulationPlan, part: Part, options: RunOptions): Promise<Manifest> {
   const { measures } = plan.algorithm.strategy;
@@ -263,8 +266,8 @@ export function countRuns(plans: readonly SimulationPlan[]): number {
 }
 
 /**
- * Estimates the work of one run, in the unit of `MIN_WORK_FOR_THREADS`. For a round-based run, this is the number of exchanges
- * in one round.
+ * Estimates the work of one run, in the units of `MIN_WORK_FOR_THREADS`. For a round-based run, this is the number of
+ * nodes, which equals the number of exchanges in one round.
  */
 function workOfRun(plan: SimulationPlan, graph: PlannedGraph): number {
   if (plan.timedKind === undefined) return graph.source.graph.nodeCount;

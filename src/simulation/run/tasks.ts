@@ -59,9 +59,11 @@ interface ActiveSimulation {
 }
 
 /**
- * Yields tasks for the runs that are not finished yet, ordered by graph, execution and repetition. For each simulation,
- * writes the manifest before the first run, the averages as executions finish, and runs.csv after the last run. Each
- * finished run's row is added to the simulation's `rows` in `finished`.
+ * Yields tasks for the runs that are not finished yet, ordered by graph, execution and repetition.
+ *
+ * It also stores each simulation's shared objects. The manifest is written before the first run, each execution's
+ * average when that execution finishes, and runs.csv after the last run. The row of each finished run is added to its
+ * simulation's `rows` in `finished`.
  *
  * @param threads the number of threads that execute the runs
  */
@@ -95,8 +97,8 @@ export async function* generateTasks(
 }
 
 /**
- * Creates a single-entry cache. One entry is enough, because consecutive parts usually belong to the same graph and
- * execution.
+ * Creates a single-entry cache. One entry is enough, because consecutive ranges of runs usually belong to the same
+ * graph and execution.
  */
 function createSingleEntryCache<T extends object>(): Cache<T> {
   return createCache<T>({ most: 1, weigh: () => 1 });
@@ -230,7 +232,10 @@ async function* lookUpRuns(
   }
 }
 
-/** Maximum number of runs per task. It is large so that each lane gets many runs and is rarely idle. */
+/**
+ * Maximum number of runs per task. It is large so that each of the kernel's vector lanes gets many runs and is rarely
+ * idle.
+ */
 const MAX_RUNS_PER_TASK = 1024;
 /**
  * Upper limit on nodes × runs in a task that records histories, because the histories may wait in memory until they are
@@ -239,7 +244,8 @@ const MAX_RUNS_PER_TASK = 1024;
 const MAX_RECORDED_WORK = 2 ** 18;
 
 /**
- * Returns how many repetitions of a setup a thread should execute in one batch: 1, unless batching is faster.
+ * Returns how many repetitions a thread should execute in one batch. The result is 1 unless the runs can share the
+ * kernel's vector lanes, which makes batching faster.
  *
  * @param repetitions the total number of repetitions, across all threads
  */

@@ -1,4 +1,5 @@
-// A custom parser, because csv-parse returns records one by one only as a stream and otherwise keeps all in memory.
+// This is a custom parser because the csv-parse package can yield records one at a time only through a stream. Its
+// synchronous API keeps all records in memory.
 /**
  * Matches a field and its delimiter. The limit on escaped quotes keeps the regular expression from overflowing the
  * stack.

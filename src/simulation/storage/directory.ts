@@ -27,7 +27,7 @@ import {
  */
 export function createDirectoryStorage(path: string): Storage {
   const root = resolve(path);
-  /** Folders in which leftover files of killed processes were already removed. */
+  /** The folders that have already been cleared of temporary files left behind by killed processes. */
   const clean = new Set<string>();
 
   const resolveKey = (key: string): string => {
@@ -103,7 +103,7 @@ async function write(path: string, content: Content): Promise<void> {
   }
   const file = await open(path, 'wx');
   try {
-    // Each call continues at the end of the previous one.
+    // Each `writeFile` call appends to what the previous call wrote.
     for (const piece of content) await file.writeFile(piece);
   } finally {
     await file.close();
@@ -113,7 +113,10 @@ async function write(path: string, content: Content): Promise<void> {
 /** Error codes of file systems without hard links. */
 const NO_LINKS = ['EPERM', 'ENOTSUP', 'EOPNOTSUPP', 'ENOSYS'];
 
-/** Moves a temporary file to `file` if nothing exists there. Returns false otherwise. */
+/**
+ * Moves a temporary file to `file` and returns true, unless `file` already exists. In that case, deletes the temporary
+ * file and returns false.
+ */
 async function moveIfAbsent(temporary: string, file: string): Promise<boolean> {
   try {
     // Unlike a rename, a link never replaces an existing file.
@@ -123,7 +126,8 @@ async function moveIfAbsent(temporary: string, file: string): Promise<boolean> {
     const noLinks = NO_LINKS.includes(code);
     if (code !== 'EEXIST' && !noLinks) throw error;
     if (noLinks && !(await exists(file))) {
-      // Without hard links, check and then rename. This races only if two processes write at the same moment.
+      // The file system has no hard links, so fall back to checking and then renaming. That is not atomic, but it goes
+      // wrong only if two processes write the file at the same moment.
       await rename(temporary, file);
       return true;
     }
@@ -150,7 +154,8 @@ async function exists(file: string): Promise<boolean> {
 }
 
 /**
- * Yields the keys below `folder` ('' or ending in '/') that start with `prefix`. Keeps one folder per level in memory.
+ * Recursively yields the keys below `folder` that start with `prefix`. `folder` is either empty or ends in '/'. Only
+ * one directory listing per nesting level is held in memory.
  */
 async function* walk(root: string, folder: string, prefix: string): AsyncGenerator<string> {
   for (const name of await namesIn(root, folder)) {

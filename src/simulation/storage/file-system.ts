@@ -12,10 +12,10 @@ import { GossipError, inputError } from '../../base/errors/index.ts';
 import { codeOf } from './storage.ts';
 
 /**
- * Creates a folder and its missing parents. Node's own `recursive` option never returns on file systems that always
- * report ENOENT, such as /proc.
+ * Creates a folder and its missing parents. It does not use the `recursive` option of `mkdir`, which hangs on file
+ * systems that always report ENOENT, such as /proc.
  *
- * @param path absolute
+ * @param path an absolute path
  * @throws GossipError `input` with the part of the path that cannot be created, and the reason
  */
 export async function makeFolder(path: string): Promise<void> {
@@ -86,7 +86,7 @@ async function explainCreateError(error: unknown, path: string): Promise<string>
   }
 }
 
-/** .gossip-<machine>-<process>-<random>.tmp */
+/** Matches the names of temporary files: .gossip-<hash of the host name>-<process id>-<random>.tmp */
 const PATTERN = /^\.gossip-([0-9a-f]{8})-(\d{1,10})-[0-9a-f]{12}\.tmp$/;
 const machine = createHash('sha256').update(hostname()).digest('hex').slice(0, 8);
 const DAY = 24 * 60 * 60 * 1000;
@@ -102,8 +102,8 @@ export function isTemporary(name: string): boolean {
 }
 
 /**
- * Removes abandoned temporary files from a folder: files of processes on this machine that are no longer running, and
- * any that have not changed for a day.
+ * Removes abandoned temporary files from a folder. A file is abandoned if it was created on this machine by a process
+ * that is no longer running, or if it has not changed for a day.
  */
 export async function removeLeftovers(folder: string): Promise<void> {
   for (const name of await readdir(folder)) {
@@ -144,7 +144,8 @@ export function directoryError(
   const cannot = `cannot ${action} ${path}`;
   const cause = { cause: error };
   switch (code) {
-    // These are `input` errors, because only the user can free some space or choose another folder.
+    // These errors have the code `input`, because only the user can fix them, by freeing space or choosing another
+    // folder.
     case 'ENOSPC':
     case 'EDQUOT':
       return inputError(
@@ -199,8 +200,8 @@ export function checkParentFolder(path: string, cause?: unknown): void {
 }
 
 /**
- * Writes a file atomically: `write` gets the path of a temporary file, which is then renamed. Throws GossipError if
- * that fails, and the errors of `write`.
+ * Writes a file atomically. `write` receives the path of a temporary file, which is renamed to `path` afterwards. File
+ * system errors are converted to GossipError. Any other error from `write` is rethrown unchanged.
  */
 export async function writeAtomically(
   path: string,

@@ -17,12 +17,15 @@ export interface HistoryWriter {
 /** Approximate size of a chunk, in bytes. The buffer starts smaller and grows, because most histories are small. */
 const CHUNK_BYTES = 2 ** 18;
 const FIRST_BUFFER = 2 ** 12;
-/** An upper bound on the bytes in one node's line plus the text between two rounds. */
+/**
+ * The free space to reserve in the buffer before each write, in bytes. It is enough for one node's line plus the text
+ * that separates two rounds.
+ */
 const MARGIN = 256;
 const [ZERO, COMMA] = new TextEncoder().encode('0,');
 /**
- * The text around a node id, packed into 32-bit words for faster writing. The node's value overwrites the `_`
- * placeholder.
+ * The fixed text before and after each node id, packed into 32-bit words so that four bytes can be written at once. The
+ * `_` only pads the last word, and is overwritten by the node's value.
  */
 const [BREAK, OPEN, CLOSE] = ['\n   ', '   "', '": _'].map((text) =>
   new DataView(new TextEncoder().encode(text).buffer).getInt32(0),

@@ -1,16 +1,17 @@
 /**
  * The keys of a simulation's stored objects. Some keys match those of the original Python implementation, so that its
- * readers can find the objects. Those readers list `<simulation folder>/<graph>/`, so Gossip's additional files are
- * stored outside that folder. Names are DNS-1123 subdomains, so no graph name starts with '_'.
+ * tools can find the objects. Those tools list `<simulation folder>/<graph>/`, so Gossip stores its additional files
+ * outside that folder, under `_gossip/`. That name cannot collide with a graph's folder, because graph names are
+ * DNS-1123 subdomains and never start with '_'.
  */
 import { inputError } from '../../base/errors/index.ts';
 import { isKey } from './storage.ts';
 
 /** Identifies one run among the objects of its simulation. */
 export interface RunPlace {
-  /** The simulation's name, with which its file names start. */
+  /** The simulation's name. It is the prefix of the simulation's file names. */
   readonly simulation: string;
-  /** The simulation's folder (simulationFolder). */
+  /** The simulation's folder, as returned by `simulationFolder`. */
   readonly folder: string;
   /** The graph's name. */
   readonly graph: string;
@@ -56,17 +57,20 @@ export function runFolder(place: Omit<RunPlace, 'simulation'>): string {
   return executionFolder(place) + runPart(place);
 }
 
-/** Returns the key of a run's parameters and rounds (summaryObject). */
+/** Returns the key of a run's summary, which holds its parameters and its number of rounds. See `summaryObject`. */
 export function summaryKey(place: RunPlace): string {
   return `${runFolder(place)}/${place.simulation}_summary.json`;
 }
 
-/** Returns the key of all values after each round of a run (historyWriter). */
+/** Returns the key of a run's history, which holds all node values after each round. See `historyWriter`. */
 export function historyKey(place: RunPlace): string {
   return `${runFolder(place)}/${place.simulation}_node_value_history.json`;
 }
 
-/** Returns the key of the graph with all values after a round (from 0) of a run, as GEXF. */
+/**
+ * Returns the key of a GEXF file that holds the graph and all node values after one round of a run. Rounds count from
+ * 0.
+ */
 export function gexfKey(place: RunPlace, round: number): string {
   return `${runFolder(place)}/rounds/${place.graph}-round-${round}.gexf`;
 }
@@ -79,12 +83,15 @@ export function averageKey(place: RunPlace): string {
   return `${executionFolder(place)}/${place.simulation}_averaged_result.json`;
 }
 
-/** Returns the key of a run's row and curve (recordLine). It is written last, so it marks the run as finished. */
+/**
+ * Returns the key of the object that holds a run's row and curve (see `recordLine`). It is the last object written for
+ * the run, so its presence marks the run as finished.
+ */
 export function runKey(place: RunPlace): string {
   return `${gossipRunFolder(place)}/${place.simulation}_run.json`;
 }
 
-/** Returns the key of the changes in each round of a run. */
+/** Returns the key of the file that lists the node values that changed in each round of a run. */
 export function changesKey(place: RunPlace): string {
   return `${gossipRunFolder(place)}/${place.simulation}_changes.jsonl`;
 }
@@ -119,7 +126,7 @@ export type CodeKind = 'strategy' | 'protocol';
 
 const CODE_FOLDERS = { strategy: '_strategies', protocol: '_protocols' } as const;
 
-/** Custom code as a manifest records it. `file` is its original path, on any operating system. */
+/** Custom code as a manifest records it. `file` is its original path, which may be a POSIX or a Windows path. */
 interface StoredCode {
   readonly kind: CodeKind;
   readonly file: string;
@@ -128,9 +135,9 @@ interface StoredCode {
 }
 
 /**
- * Returns the key of the entry file of a simulation's custom code. The key keeps as many of the file's parent folders
- * as its imports go up with `..`. That way the stored copy can be loaded, and all its imports stay inside `_strategies`
- * or `_protocols`.
+ * Returns the key of the entry file of a simulation's custom code. If the code imports files from parent folders with
+ * `..`, the key includes that many levels of the file's parent folders. The relative imports of the stored copy then
+ * still resolve, and they all stay inside `_strategies` or `_protocols`.
  */
 export function codeKey(folder: string, { kind, file, imports = {} }: StoredCode): string {
   const depth = Math.max(0, ...Object.keys(imports).map((path) => splitImport(path)?.up ?? 0));
@@ -157,15 +164,18 @@ export function codeObjects(folder: string, code: StoredCode): Map<string, strin
   return objects.set(entryKey, code.sha256);
 }
 
-/** Splits the path of an import into the number of leading `..`, at most 32, and the rest; null if the rest is not a valid key. */
+/**
+ * Splits an import path into `up`, the number of leading `../` segments (at most 32), and `down`, the rest of the path.
+ * Returns null if the rest is not a valid key.
+ */
 function splitImport(path: string): { up: number; down: string } | null {
   const down = path.replace(/^(\.\.\/){0,32}/, '');
   return isKey(down) ? { up: (path.length - down.length) / '../'.length, down } : null;
 }
 
 /**
- * Returns the folder in which runners in a cluster store the end of their log if they fail, one file per pod. Logs are
- * not results, so everything that reads, compares or packs results ignores them.
+ * Returns the folder for the logs of failed runners in a cluster. Each failed pod stores the tail of its log there in
+ * one file. Logs are not results, so all code that reads, compares or packs results ignores them.
  */
 export function logsFolder(folder: string): string {
   return `${folder}/_gossip/_logs`;
@@ -182,8 +192,8 @@ export function runsCsvKey(folder: string): string {
 }
 
 /**
- * Returns the key of the wall-clock timings of runs on processes. It is the only object that differs when a simulation
- * is repeated.
+ * Returns the key of timings.csv, which has the wall-clock timings of runs whose nodes were in other processes. It is
+ * the only object that differs when a simulation is repeated.
  */
 export function timingsCsvKey(folder: string): string {
   return `${folder}/timings.csv`;
@@ -205,14 +215,17 @@ function runPart({ run, repetitions }: Pick<RunPlace, 'run' | 'repetitions'>): s
 }
 
 /**
- * A worker's claim on a stretch (a contiguous range) of a simulation's runs. `worker` and `stretch` are 0-based, and
- * are meaningful only for the given number of `workers`.
+ * A worker's claim on a stretch, that is, a contiguous range of a simulation's runs. `worker` and `stretch` are 0-based
+ * indices. Which runs they refer to depends on the total number of workers, `workers`.
  */
 export interface RunLease {
   readonly workers: number;
   readonly worker: number;
   readonly stretch: number;
-  /** 8 hex digits that identify the worker's process, because a worker that has been replaced may still be running. */
+  /**
+   * Identifies the worker's process, as 8 hex digits. The worker index is not enough, because a worker that has been
+   * replaced may still be running.
+   */
   readonly holder: string;
 }
 

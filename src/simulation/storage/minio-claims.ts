@@ -1,7 +1,11 @@
 /**
- * Writes an object only if it does not exist, on any S3 server. Some servers honor `If-None-Match: *`. Others reject or
- * ignore it, so writers must take turns. Each writer stores an empty "claim" object next to the key, and writes only if
- * a listing then shows no other claim. If there are several claims, all but the one with the lowest name are withdrawn.
+ * Writes an object only if it does not exist, on any S3 server. Some servers honor `If-None-Match: *`. Other servers
+ * reject or ignore that header, so writers must take turns.
+ *
+ * To take a turn, a writer stores an empty "claim" object next to the target key, and then lists the claims. It writes
+ * the target only if there is no other claim. If there are several claims, every writer withdraws its claim except the
+ * writer whose claim sorts first.
+ *
  * This is the one-bit mutual exclusion algorithm of Burns (1981) and Lamport (1986). It requires a server whose reads
  * and listings reflect every completed write.
  */
@@ -19,16 +23,22 @@ interface Bucket {
   readonly bucket: string;
   /** Name of the server for messages. */
   readonly server: string;
-  /** Returns false if the server keeps an existing object because of `ifAbsent`. */
+  /** Writes an object. Returns false if `ifAbsent` is set and the server refuses to replace an existing object. */
   write(name: string, content: string, options?: PutOptions): Promise<boolean>;
-  /** Retries temporary errors. Throws GossipError, and the reason of the signal. */
+  /**
+   * Removes an object, and retries after temporary errors. Throws GossipError if that fails, or the signal's reason if
+   * it aborts.
+   */
   remove(name: string): Promise<void>;
 }
 
 /** Writes the target object, with or without `If-None-Match`. Returns false if the precondition fails. */
 type Send = (isConditional: boolean) => Promise<boolean>;
 
-/** The age at which a claim is assumed to be left over from a killed process, in milliseconds on the server's clock. */
+/**
+ * A claim that is older than this is assumed to be left over from a killed process. The age is in milliseconds, and is
+ * measured with the server's clock.
+ */
 const STALE_CLAIM_MS = 60_000;
 /**
  * The delay between polls of other writers' claims, in milliseconds. It starts at `INITIAL_BACKOFF_MS` and doubles up to
@@ -43,8 +53,9 @@ export function isClaim(name: string): boolean {
 }
 
 /**
- * Returns a factory for attempts to write an object unless it exists. Each attempt resolves to whether it wrote the
- * object, and can be retried. The first attempt detects whether the server supports conditional writes.
+ * Returns a function that prepares to write an object unless it already exists. Given the object's name and a `Send`,
+ * that function returns an attempt. Calling the attempt resolves to whether the object was written, and it can be
+ * called again after an error. The very first attempt also detects whether the server supports conditional writes.
  */
 export function createIfAbsentAttempts(
   { client, bucket, server, write, remove }: Bucket,
@@ -64,8 +75,8 @@ export function createIfAbsentAttempts(
     });
 
   /**
-   * Detects support for conditional writes by trying to overwrite our claim. Testing on any other object would damage
-   * it if the server ignores the condition.
+   * Detects whether the server supports conditional writes, by trying to overwrite this writer's own claim object. If
+   * the server ignores the condition, the object is overwritten, so no real result can be used for the test.
    */
   async function probeConditionalWrites(claim: string): Promise<boolean> {
     await write(claim, '');
@@ -81,8 +92,8 @@ export function createIfAbsentAttempts(
   }
 
   /**
-   * Throws the error for a failed read or listing. The default message would ask for write permission, which the user
-   * already has.
+   * Throws the error for a failed read or listing. A permission error gets its own message, because the generic message
+   * would suggest that write permission is missing, although the user has it.
    */
   function throwReadError(cause: unknown): never {
     if (!isForbidden(cause)) throw cause;
@@ -150,7 +161,8 @@ export function createIfAbsentAttempts(
     // Use a hash instead of the object's name, so that the claim stays within servers' length limits for a key segment.
     const hash = createHash('sha256').update(name).digest('hex').slice(0, 8);
     const start = `${name.slice(0, name.lastIndexOf('/') + 1)}.gossip-claim-${hash}-`;
-    // A retry reuses the same claim, so that it does not wait on an earlier claim of its own that it failed to remove.
+    // All retries use the same claim name. Otherwise, a retry could end up waiting for a claim that an earlier attempt
+    // failed to remove.
     const claim = start + randomBytes(8).toString('hex');
     return async () => {
       hasConditions ??= probeConditionalWrites(claim).catch((error: unknown) => {

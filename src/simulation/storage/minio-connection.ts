@@ -18,7 +18,7 @@ import { codeOf } from './storage.ts';
 
 /** Callbacks of a remote storage. */
 export interface StorageListener {
-  /** Is called when the server becomes unavailable, or lacks a feature. */
+  /** Called with a message for the user when the server becomes unavailable or lacks a feature. */
   readonly notice?: (text: string) => void;
   /** Cancels retries. */
   readonly signal?: AbortSignal;
@@ -31,7 +31,10 @@ interface MinioConnection {
   readonly region: string;
   /** Name of the server for messages. */
   readonly server: string;
-  /** Calls the client, and retries temporary errors. Throws GossipError, and the signal's reason. */
+  /**
+   * Calls the client, and retries after temporary errors. Throws GossipError if the request fails, or the signal's
+   * reason if it aborts.
+   */
   request<T>(action: MinioAction, url: string, call: () => Promise<T>): Promise<T>;
 }
 
@@ -47,7 +50,7 @@ const IDLE_TIMEOUT_MS = 30_000;
 const DEFAULT_REGION = 'us-east-1';
 
 /**
- * Connects to the server of a bucket. The bucket may be missing.
+ * Connects to the server of a bucket. The bucket does not have to exist yet.
  *
  * @throws GossipError `input` if the server is unreachable, does not speak S3, or rejects the user
  */
@@ -72,7 +75,8 @@ export async function connectMinio(
       secretKey: settings.password,
       sessionToken: settings.token ?? undefined,
       region,
-      // One PUT per object, so that objects are complete or missing, and no parts are left over.
+      // This part size disables multipart uploads. With a single PUT, an object is either complete or missing, and no
+      // partial uploads are left behind.
       partSize: 5 * 2 ** 30,
       transport: minioTransport(useSsl, idleTimeoutMs),
       transportAgent,
@@ -84,7 +88,7 @@ export async function connectMinio(
     const opening = action === 'open';
     try {
       const answer = await retry(call, {
-        // If the first connection fails, a wrong address is more likely than an outage.
+        // Do not retry if the very first connection fails, because a wrong address is more likely than an outage.
         delayOf: (error) => (opening && isConnectionError(error) ? null : getRetryDelay(error)),
         patience: opening ? FIRST_RETRY_TIMEOUT_MS : RETRY_TIMEOUT_MS,
         initialBackoffMs: 100,
@@ -119,9 +123,11 @@ function amazonHost(region: string): string {
 }
 
 /**
- * Returns the region of a bucket. In order of precedence, it is the region that the server names in an error response
- * (as in Amazon's clients), the configured region, or the bucket's reported location. Throws if the server does not
- * speak S3.
+ * Returns the region of a bucket, and throws if the server does not speak S3. The region comes from the first of these
+ * sources that is available:
+ * 1. the region that the server names in an error response (Amazon's own clients do the same)
+ * 2. the configured region
+ * 3. the location that the server reports for the bucket
  */
 async function probe(
   clientIn: (region: string | undefined) => Client,
@@ -142,7 +148,8 @@ async function probe(
         if (namedIn(error) === null && statusOf(error) !== 501) tolerate(error);
         return namedIn(error);
       });
-  // List the bucket to verify that the server speaks S3. The location request would accept any HTML page as a response.
+  // List the bucket to verify that the server speaks S3. Asking for the bucket's location cannot verify that, because
+  // the client accepts any HTML page as a response to that request.
   const list = (region: string) => clientIn(region).listObjectsV2Query(bucket, '', '', '', 1, '');
   const first = given ?? (await locate()) ?? DEFAULT_REGION;
   try {

@@ -46,7 +46,10 @@ const ENTITIES: Readonly<Record<string, string>> = {
 /** Maximum number of characters of a server's text in a message. */
 const MAX_SERVER_TEXT_LENGTH = 400;
 
-/** Turns a server's XML or HTML text into one safe line. */
+/**
+ * Converts text from a server's XML or HTML response to a single line that is safe to print: entities are decoded,
+ * control characters are made visible, and long text is truncated.
+ */
 function plain(text: string): string {
   const line = text
     .replace(/&(amp|lt|gt|quot|apos|#34|#39|#xA);/g, (_, name) => ENTITIES[name])
@@ -98,7 +101,10 @@ export function isForbidden(error: unknown): boolean {
   return normalizeErrorCode(error) === 'AccessDenied';
 }
 
-/** Returns the delay before a retry, in milliseconds (0: none given), or null if the error is permanent. */
+/**
+ * Returns how long to wait before retrying after an error, in milliseconds. Returns 0 if the error is temporary but
+ * specifies no delay, and null if the error is permanent.
+ */
 export function getRetryDelay(error: unknown): number | null {
   if (error instanceof ServerError && RETRYABLE_STATUSES.includes(error.status))
     return error.retryAfter;
@@ -117,7 +123,8 @@ function normalizeErrorCode(error: unknown): string {
   if (/virtual[ -]?host|PathStyle|SecondLevelDomain|InvalidPathAccess/i.test(message))
     return 'VirtualHostRequired';
   if (status === 403 && (code === 'AccessDenied' || code === '')) {
-    // The Garage server uses the same code for all three of these causes.
+    // The Garage S3 server reports a wrong password, an unknown user and a missing permission with the same code, so
+    // tell them apart by the message.
     if (/Invalid signature/.test(message)) return 'SignatureDoesNotMatch';
     return /No such key/.test(message) ? 'InvalidAccessKeyId' : 'AccessDenied';
   }

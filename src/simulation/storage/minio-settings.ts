@@ -12,7 +12,7 @@ export interface MinioSettings {
   readonly host: string;
   readonly port: number;
   readonly useSsl: boolean;
-  /** Whether the bucket is part of the host name (virtual-hosted style), and not of the path. */
+  /** Whether the bucket name is part of the host name (virtual-hosted style) instead of the URL path (path style). */
   readonly isVirtual: boolean;
   readonly user: string;
   readonly password: string;
@@ -22,7 +22,7 @@ export interface MinioSettings {
   readonly region: string | null;
   /** Trusted certificate authorities in PEM format; null to use Node's defaults. */
   readonly authorities: string | null;
-  /** The variables that the settings are read from, for messages. */
+  /** The name of the environment variable that each setting is read from, for messages. */
   readonly variables: Readonly<Record<keyof typeof VARIABLES, string>>;
 }
 
@@ -71,9 +71,9 @@ const schema = z.object({
 });
 
 /**
- * Reads the environment variables that docs/operate/storage.md lists. The AWS variables are used only if the
- * credentials also come from AWS variables. A shell often has them set for a different server, whose token or region
- * would break requests to this one.
+ * Reads the S3 settings from the environment variables that docs/operate/storage.md lists. The AWS_* variables are used
+ * only if the credentials also come from AWS_* variables. A shell often has these variables set for a different server,
+ * and that server's token or region would break requests to this server.
  *
  * @param what the name of whatever needs the variables; error messages start with it
  * @throws GossipError `input` that names each missing or invalid variable
@@ -146,8 +146,9 @@ export function minioSettings(environment: Environment, what: string): MinioSett
 }
 
 /**
- * Chooses the variable to read for each setting: the first one that is set, or else the one that an error message
- * should ask for.
+ * Chooses the environment variable to read for each setting. With AWS credentials, this is the first variable that is
+ * set. If none is set, it is the variable that an error message should ask for. Without AWS credentials, it is always
+ * the MINIO_* variable.
  */
 function chooseVariables(environment: Environment, hasAws: boolean): MinioSettings['variables'] {
   const chosen = Object.entries(VARIABLES).map(([setting, names]) => [

@@ -29,8 +29,8 @@ export function minioTransport(
     const host = options.host?.endsWith('.localhost') ? 'localhost' : options.host;
     const request = carrier.request({ ...options, host, timeout: idleTimeoutMs }, (response) => {
       if (response.statusCode! < 300) return callback(response);
-      // MinIO (as of January 2025) closes the connection after a 412 without announcing it, which would reset the next
-      // request.
+      // Do not reuse the connection after a 412 response. MinIO (as of January 2025) closes it without notice, so the
+      // next request on it would fail with a connection reset.
       if (response.statusCode === 412) request.shouldKeepAlive = false;
       // Build the error here, because the client's errors omit the status and any body that is not XML.
       readBodyPrefix(response)

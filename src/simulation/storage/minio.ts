@@ -23,9 +23,11 @@ const MAX_GET_BYTES = 2 * 2 ** 30;
 const PAGE = 1000;
 
 /**
- * Creates a storage in a bucket of a MinIO server or another server that speaks S3. A missing bucket is created at the
- * first write. Requests are retried if the server is busy, or unavailable for up to a minute. A retried put with
- * `ifAbsent` may find its own object, and then returns false.
+ * Creates a storage in a bucket of a MinIO server or another S3-compatible server. A missing bucket is created at the
+ * first write. If the server is busy or unavailable, requests are retried for up to a minute.
+ *
+ * If a `put` with `ifAbsent` is retried, it may find the object that its own earlier attempt wrote. It then returns
+ * false.
  *
  * @throws GossipError `input` if the server is unreachable or rejects the user
  */
@@ -184,7 +186,7 @@ async function readBody(response: IncomingMessage): Promise<Uint8Array> {
     if (size > MAX_GET_BYTES) throw refuse();
     chunks.push(chunk);
   }
-  // Node itself reports a connection that closes early, but other runtimes may not.
+  // Detect a truncated body. Node reports a connection that closes early as an error, but other runtimes may not.
   if (Number.isFinite(length) && size !== length) {
     throw Object.assign(new Error('the response is incomplete'), { code: 'ECONNRESET' });
   }

@@ -6,10 +6,11 @@ import { parseS3Address } from './s3-address.ts';
 import type { Storage } from './storage.ts';
 
 /**
- * Opens the storage at `where`: a folder, or `s3://bucket[/prefix]`. For S3, the environment has the address and the
- * credentials (minioSettings). Folders and buckets are created at the first write.
+ * Opens the storage at `where`, which is a folder or `s3://bucket[/prefix]`. For S3, the server's address and the
+ * credentials are read from environment variables (see `minioSettings`). Folders and buckets are created at the first
+ * write.
  *
- * @throws GossipError `input` if `where` or a variable is invalid, or the server is unreachable
+ * @throws GossipError `input` if `where` or an environment variable is invalid, or the server is unreachable
  */
 export async function openStorage(
   where: string,

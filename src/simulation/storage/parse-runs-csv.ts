@@ -6,7 +6,9 @@ import { RUN_COLUMNS, type RunRow } from './runs-csv.ts';
 const STRING_COLUMNS: readonly string[] = ['simulation', 'graph', 'algorithm'];
 
 /**
- * Yields the rows of a runs.csv (runsCsv) without the columns that describe its simulation. Keeps only the text in memory, not the rows.
+ * Parses a runs.csv as written by `runsCsv`, and yields its rows one at a time. The columns that describe the
+ * simulation as a whole, such as its settings, are left out. Only the file's text is kept in memory, not the parsed
+ * rows.
  *
  * @param place the name of the file in messages
  * @throws GossipError `input` with the line and the field if the file is invalid
@@ -22,14 +24,16 @@ export function* parseRunsCsv(
   if (!header || first.some((column, index) => header[index] !== column)) {
     throw invalidFileError(`${place}, line 1`, `its first columns must be ${first.join(',')}`);
   }
-  // Optional outcomes come before the columns that describe the simulation, which start with `id`.
+  // The columns that describe the simulation start at `id`. All columns before it, including optional outcomes, belong
+  // to the run's own row.
   const described = header.indexOf('id', first.length);
   const rowColumns = header.slice(0, Math.max(described, first.length));
   const columns = rowColumns.filter(
     (column, index) =>
       index < first.length || (Object.hasOwn(row.shape, column) && !first.includes(column)),
   );
-  // The table of a timed simulation omits the leading columns that would be empty.
+  // The table of a timed simulation omits those of the `RUN_COLUMNS` that would always be empty. Fill them in with
+  // null.
   const empty = RUN_COLUMNS.filter((name) => name in row.shape && !first.includes(name));
   const nulls = empty.map((name) => [name, null]);
   let record = 0;

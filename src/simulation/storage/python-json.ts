@@ -2,14 +2,14 @@ import { inputError } from '../../base/errors/index.ts';
 
 const mark: unique symbol = Symbol('float');
 
-/** A number that is written like a Python float: 2 as 2.0. */
+/** A number that is written like a Python float. For example, 2 is written as 2.0. */
 export interface PythonFloat {
   readonly [mark]: number;
 }
 
 /**
- * A value that pythonJson writes. Maps keep the order of their keys; objects move integer keys to the front. A number
- * without a fraction is written as an int.
+ * A value that `pythonJson` can write. Use a Map if the order of keys matters, because JavaScript objects move integer
+ * keys to the front. A plain number without a fractional part is written as a Python int.
  */
 export type PythonValue =
   | null
@@ -34,7 +34,7 @@ export function pythonJson(value: PythonValue): string {
   return jsonText(value, '\n');
 }
 
-/** Formats a value; `newline` is a line break with the indentation of the value. */
+/** Formats a value as JSON. `newline` is a line break followed by the indentation of the value's nesting level. */
 function jsonText(value: PythonValue, newline: string): string {
   if (value === null || typeof value === 'boolean') return String(value);
   if (typeof value === 'string') return quoted(value);
@@ -64,8 +64,8 @@ function finite(value: number): number {
 }
 
 /**
- * Quotes a string as JSON, with \uXXXX for every character that is not printable ASCII (a surrogate pair beyond
- * U+FFFF).
+ * Quotes a string as JSON, and escapes every character that is not printable ASCII. Non-ASCII characters become \uXXXX,
+ * or two such escapes (a surrogate pair) if they are above U+FFFF.
  */
 function quoted(text: string): string {
   return JSON.stringify(text).replace(
@@ -88,7 +88,8 @@ export function pythonFloat(value: number): string {
     const exponentSign = exponent < 0 ? '-' : '+';
     return `${sign}${digits}e${exponentSign}${String(Math.abs(exponent)).padStart(2, '0')}`;
   }
-  // JavaScript writes numbers from 1e-6 to 1e21 without an exponent, which covers the remaining range.
+  // What remains is 0 and the range from 1e-4 to 1e16. JavaScript writes these numbers without an exponent, as it does
+  // for all numbers from 1e-6 to 1e21.
   const plain = String(Math.abs(value));
   return sign + (plain.includes('.') ? plain : `${plain}.0`);
 }

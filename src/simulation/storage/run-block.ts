@@ -50,7 +50,7 @@ export function blockAtPosition(
   return { folder, graph, first, last: Math.min(first + size - 1, runs) };
 }
 
-/** Returns the run at a position (from 1) on a block's graph. */
+/** Returns the graph, execution and repetition of the run at a 1-based position among all runs on a block's graph. */
 export function runAt({ graph }: RunBlock, place: number, repetitions: number): RunName {
   const execution = Math.ceil(place / repetitions);
   return { graph, execution, run: place - (execution - 1) * repetitions };

@@ -4,7 +4,8 @@ import type { RunOutcome } from '../record/outcomes.ts';
 import { RUN_COLUMNS, type RunRow, rowSchema } from './runs-csv.ts';
 
 /**
- * Returns a schema for a list of numbers >= 0. Zod's own list schema would create a message for each invalid number.
+ * Returns a schema for a list of numbers >= 0. It avoids `z.array`, which would create a separate error message for
+ * each invalid number in the list.
  */
 function curveSchema(message: string, isValue: (value: unknown) => boolean) {
   const isCurve = (list: unknown) =>
@@ -17,9 +18,12 @@ function curveSchema(message: string, isValue: (value: unknown) => boolean) {
  * until the end of the run.
  */
 const roundCurves = {
-  /** Number of nodes with the final value after each round; for minimum and maximum. */
+  /** The number of nodes that hold the final value after each round. Present if the aggregate is `minimum` or `maximum`. */
   holding: curveSchema('it must be a list of node counts', Number.isSafeInteger).optional(),
-  /** The largest value minus the smallest after each round, to 4 significant digits; for mean. */
+  /**
+   * The largest node value minus the smallest after each round, to 4 significant digits. Present if the aggregate is
+   * `mean`.
+   */
   spread: curveSchema('it must be a list of distances', Number.isFinite).optional(),
 };
 
@@ -110,7 +114,12 @@ const ADVICE = 'remove the file to redo its runs';
 /** Maximum length of a record in characters, enough for a curve of two million rounds. */
 const MAX_RECORD_LENGTH = 2 ** 24;
 
-/** Reads a record from text. Parameters and errors are those of parseRunObject. */
+/**
+ * Parses a run's record from its JSON text. `place` names the record in messages, and `run` is the expected run
+ * (default: any).
+ *
+ * @throws GossipError `input` with the field if the record is invalid
+ */
 export function parseRecord(
   text: string,
   place: string,

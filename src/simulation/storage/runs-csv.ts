@@ -35,7 +35,10 @@ const identity = {
 };
 
 const end = {
-  /** For a timed run, whether all items were delivered or all surviving nodes agree. */
+  /**
+   * Whether the run converged. For a timed run, this means that all items were delivered, or that all surviving nodes
+   * agree.
+   */
   converged: z.boolean(),
   /** The final value of all nodes; null if the run did not converge or used a broadcast protocol. */
   value: z.number().nullable(),
@@ -60,7 +63,7 @@ export function rowSchema(timedOutcomes?: readonly RunOutcome[]): z.ZodObject {
       outcome.exists ? createOutcomeSchema(outcome).optional() : createOutcomeSchema(outcome),
     ]),
   );
-  // In stored files, this outcome precedes the next two columns.
+  // The order of the fields is part of the stored format: `num_rounds` must precede `converged` and `value`.
   return z.strictObject({ ...identity, num_rounds, ...end, ...outcomes });
 }
 
@@ -69,7 +72,7 @@ type Counted = 'exchanges' | 'useful' | 'max_load';
 /** A row in which some values may be unknown, as in results from the original Python implementation. */
 export type PartialRunRow = Omit<RunRow, Counted> & { readonly [Name in Counted]?: number | null };
 
-/** A cell of a table; null: empty. */
+/** A cell of a table. Null stands for an empty cell. */
 export type Cell = string | number | boolean | null;
 
 /** A run's row with further columns that describe its simulation and its graph. */
@@ -144,8 +147,8 @@ export function runsCsvHeader(names: readonly string[], textField = csvField): s
 }
 
 /**
- * Returns a run's line of runs.csv. The parameters that the original Python implementation has are written as Python
- * floats, to match its results. Null is written as an empty field.
+ * Returns a run's line of runs.csv. Null is written as an empty field. The three parameters that also exist in the
+ * original Python implementation are written as Python floats, such as 2.0, to match its results.
  */
 export function runsCsvLine(
   row: DescribedRow,

@@ -19,8 +19,11 @@ export interface PutOptions {
  */
 export interface Storage {
   /**
-   * Stores an object atomically: readers find the old object or the new one, even after a crash. With `ifAbsent`,
-   * returns false and keeps the object if it exists; of several concurrent calls, exactly one returns true.
+   * Stores an object atomically: readers see either the old content or the new content, even after a crash. Returns
+   * whether the object was written.
+   *
+   * With `ifAbsent`, an existing object is kept and the result is false. If several such calls race to create the same
+   * object, exactly one of them returns true.
    */
   put(key: string, content: Content, options?: PutOptions): Promise<boolean>;
   /** Returns the object, or null if it does not exist. */
@@ -28,13 +31,14 @@ export interface Storage {
   /** Removes an object if it exists. */
   remove(key: string): Promise<void>;
   /**
-   * Yields the keys that start with `prefix`, ascending by their UTF-8 bytes. The prefix may end within a segment; ''
-   * yields all keys. Keeps only as many names in memory as sorting needs.
+   * Yields the keys that start with `prefix`, sorted by their UTF-8 bytes. The prefix may end in the middle of a path
+   * segment, and the empty prefix matches all keys. Keys are streamed, so only the names needed for sorting are held in
+   * memory.
    */
   list(prefix: string): AsyncIterable<string>;
   /**
-   * Yields the folders that start with `prefix`, ascending, without the '/' at the end. The prefix may end within a
-   * segment. Does not read the contents of the folders.
+   * Yields the folders that start with `prefix`, in ascending order and without a trailing '/'. The prefix may end in
+   * the middle of a path segment. Does not read the contents of the folders.
    */
   folders(prefix: string): AsyncIterable<string>;
   /** Returns the location of the storage, for messages. */
@@ -45,7 +49,9 @@ export interface Storage {
 const MAX_KEY_BYTES = 1024;
 
 /**
- * Returns the segments of a key. Keys contain user input, so the checks keep them inside the storage.
+ * Validates a key and splits it into its path segments. Keys contain user input, so the validation ensures that they
+ * cannot point outside the storage.
+ *
  * @throws GossipError `input` if a segment is empty, '.' or '..', or if the key contains a NUL, a backslash or a lone
  * surrogate, or is over 1024 bytes
  */
@@ -84,7 +90,10 @@ export function parsePrefixFolder(prefix: string): string {
   return folder;
 }
 
-/** Compares keys by their UTF-8 bytes, like S3. JavaScript's own order differs beyond U+FFFF. */
+/**
+ * Compares keys by their UTF-8 bytes, as S3 does. JavaScript's own string order differs from that for characters above
+ * U+FFFF.
+ */
 export function compareKeys(a: string, b: string): number {
   return Buffer.compare(Buffer.from(a), Buffer.from(b));
 }

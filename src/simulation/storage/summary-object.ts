@@ -8,18 +8,21 @@ import {
 
 /** The summary of a run, or of an average over runs. Null, absent and empty values are omitted from the output. */
 export interface Summary {
-  /** YYYY-MM-DD-HH-MM-SS. */
+  /** When the simulation first started, as YYYY-MM-DD-HH-MM-SS. */
   readonly timestamp: string;
   /** The round after which all values were equal; in an average, the mean over runs. */
   readonly rounds: number;
   readonly algorithm: string;
-  /** The adjacency list as written in the resource, without the last comma; null if it is too large. */
+  /**
+   * The graph's adjacency list as written in its Graph resource, without the trailing comma. Null if the list is too
+   * large to include.
+   */
   readonly adjacencyText: string | null;
   readonly factor?: number | null;
   readonly priorPartnerFactor?: number | null;
   readonly weightingParamA?: number | null;
   readonly graphMetadata: GraphMetadata;
-  /** The simulation's simulationProperties. */
+  /** The `simulationProperties` from the simulation's spec. */
   readonly algorithmMetadata: Readonly<Record<string, PythonValue>>;
 }
 
@@ -37,7 +40,10 @@ export function summaryObject(summary: Summary): string {
   return summaryText(summary, summary.rounds);
 }
 
-/** Returns the text of `<simulation>_averaged_result.json`: the same keys, but the rounds are a float. */
+/**
+ * Returns the text of `<simulation>_averaged_result.json`. It has the same keys as a run's summary, but `num_rounds` is
+ * written as a float.
+ */
 export function averageObject(summary: Summary): string {
   return summaryText(summary, float(summary.rounds));
 }

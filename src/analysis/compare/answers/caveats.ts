@@ -1,6 +1,6 @@
 /**
- * Caveats that a reader needs in order to interpret the outcomes of timed runs. Unlike objections, they do not block
- * any conclusion.
+ * Caveats that a reader needs in order to interpret the outcomes of timed runs. Unlike an `Objection`, a caveat does
+ * not prevent a conclusion from being drawn.
  */
 import { SEGMENT_BYTES } from '../../../model/time/congestion.ts';
 import { hasWindow } from '../../../model/time/settings.ts';
@@ -24,8 +24,8 @@ export function caveatSentences(rows: readonly Row[]): string[] {
 }
 
 /**
- * Explains the delivered share of the row with the most superseded updates. Returns nothing if no update was superseded
- * in any row.
+ * Explains that some updates were never delivered because newer updates superseded them, using the row in which this
+ * happened most. Returns an empty list if it happened in no row.
  */
 function supersededSentences(rows: readonly Row[]): string[] {
   const share = (row: Row) => (row.timedKind?.hasUpdates && row.outcomes?.superseded?.mean) || 0;
@@ -41,7 +41,10 @@ function supersededSentences(rows: readonly Row[]): string[] {
   ];
 }
 
-/** Returns the warnings that protocols attach to their counters, for each counter that is above 0 in at least one row. */
+/**
+ * A protocol can declare a warning for a counter, such as a count of dropped frames. Returns the warning of each
+ * counter that is above 0 in at least one row.
+ */
 function counterSentences(rows: readonly Row[]): string[] {
   const raised = rows.flatMap((row) =>
     Object.entries(row.timedKind?.description?.outcomes ?? {})
@@ -60,7 +63,7 @@ function counterSentences(rows: readonly Row[]): string[] {
   );
 }
 
-/** Checks whether a row has a fault that can make the peer of a stream unreachable. */
+/** Checks whether a row's protocol is a broadcast protocol and runs with a fault that can make a peer unreachable. */
 function hasOutage(row: Row): boolean {
   return (
     row.timedKind?.isBroadcast === true &&
@@ -69,8 +72,8 @@ function hasOutage(row: Row): boolean {
 }
 
 /**
- * Warns if rows count the bytes sent to unreachable peers differently. With a congestion window, only the first flight
- * is sent, and the rest of the item is held back.
+ * Warns if byte counts are not comparable because rows treat unreachable peers differently. Without a congestion
+ * window, a whole item is sent to such a peer. With one, only the first flight of segments is sent.
  */
 function stalledSentences(rows: readonly Row[]): string[] {
   const windowedSizes = rows
@@ -83,7 +86,10 @@ function stalledSentences(rows: readonly Row[]): string[] {
   ];
 }
 
-/** Warns if protocols use different stream timeouts during an outage, which can matter more than their design. */
+/**
+ * Warns if protocols use different stream timeouts during an outage. The timeout can affect the results more than the
+ * design of the protocol does.
+ */
 function timeoutSentences(rows: readonly Row[]): string[] {
   const exposed = rows.filter(hasOutage);
   const timeoutOf = ({ settings }: Row) => Number(settings.stream_timeout_ms);

@@ -1,4 +1,7 @@
-/** Presents a `Choice` as a table and conclusions. */
+/**
+ * Presents a `Choice` (the cheapest combination of settings that meets the user's requirements) as a table and
+ * conclusions.
+ */
 
 import {
   type ColumnSpec,
@@ -31,12 +34,12 @@ import { MAX_LISTED } from '../trend/findings.ts';
 import type { AnswerParts } from './rows.ts';
 import { listDefinitions } from './trend.ts';
 
-/** With more candidates than this, the table shows only the candidates that the answer depends on. */
+/** If there are more candidates than this, the table shows only the candidates that the answer depends on. */
 const MAX_ROWS = 24;
 
 /**
- * Returns the parts of an answer that describe a choice: what the runs did not test, the overall choice, and the choice
- * in each case.
+ * Returns the parts of an answer that describe a choice. They say which candidates the runs could not evaluate, which
+ * combination is chosen overall, and which is chosen in each case.
  */
 export function choiceParts(choice: Choice): AnswerParts {
   return {
@@ -109,8 +112,8 @@ function formatCandidateName({ ofCandidates }: Choice, { levels }: Alternative):
 }
 
 /**
- * Returns the combination that comes closest to meeting the limits. Ties go to the combination that needs the fewest
- * runs for a verdict.
+ * Returns the combination that comes closest to meeting the limits. In a tie, returns the combination that needs the
+ * fewest runs to reach a verdict.
  */
 function findClosest<One extends Alternative>(all: readonly One[]): One | undefined {
   const runs = ({ runsToDecide }: One) => runsToDecide ?? Number.MAX_VALUE;
@@ -188,8 +191,8 @@ function decide(choice: Choice, all: readonly (Alternative | Candidate)[], where
 }
 
 /**
- * States that no combination qualifies, and names the combination that may qualify with more runs, or else the closest
- * one.
+ * States that no combination qualifies. Also names a combination that may qualify with more runs or, if there is none,
+ * the combination that comes closest to the limits.
  */
 function describeNoChoice(choice: Choice, given: readonly Alternative[], where: string): Note[] {
   if (choice.requirements.length === 0) return findings('choice', `Nothing is chosen${where}.`);
@@ -233,8 +236,8 @@ function nearestText(choice: Choice, all: readonly Alternative[], isAlone: boole
 }
 
 /**
- * Warns if a combination may be cheap or fast only because it does not reach all nodes, unless a requirement limits the
- * reach.
+ * Warns if a combination may be cheap or fast only because its runs did not reach all nodes. There is no warning if a
+ * requirement already specifies how many nodes must be reached.
  */
 function incompleteText({ cases, requirements }: Choice, { name }: Alternative): string {
   if (requirements.some(({ statistic }) => statistic.subject === 'reach')) return '';
@@ -247,7 +250,10 @@ function incompleteText({ cases, requirements }: Choice, { name }: Alternative):
     : `${incomplete} of the choice's runs ended before all nodes held the final value; --require 'reached>=0.9' would limit this.`;
 }
 
-/** For a timed combination, warns about incomplete delivery and about traffic that its bytes per item do not count. */
+/**
+ * Returns warnings for a timed combination: if it did not deliver everything, or if its bytes per item omit the traffic
+ * after nodes agree.
+ */
 function timedTexts({ cases, requirements, cost }: Choice, { name }: Alternative): string[] {
   const matching = cases.flatMap(({ candidates }) =>
     candidates.filter((candidate) => candidate.name === name),
@@ -266,7 +272,10 @@ function timedTexts({ cases, requirements, cost }: Choice, { name }: Alternative
   ].filter((text) => text !== false);
 }
 
-/** Warns if a combination missed crashes, or if it wrongly declared nodes dead and no requirement limits false deaths. */
+/**
+ * Warns if a combination failed to detect some crashes. Also warns if it declared running nodes dead, unless the cost
+ * or a requirement already covers such false deaths.
+ */
 function membershipTexts({ cases, requirements, cost }: Choice, { name }: Alternative): string[] {
   const matching = cases.flatMap(({ candidates }) =>
     candidates.filter((candidate) => candidate.name === name),
@@ -318,7 +327,10 @@ function roundDuration(duration: number): string {
   return minutes > 120 ? `${Math.ceil(minutes / 60)}h` : `${minutes}min`;
 }
 
-/** Lists the estimates of a combination that miss a limit, taken from the case with the largest shortfall. */
+/**
+ * Lists the estimates with which a combination misses its limits. They are taken from the case in which it misses a
+ * limit by the most.
+ */
 function missedText({ cases, requirements, ofCases }: Choice, nearest: Alternative): string {
   const isWorst = (candidate: Candidate) =>
     candidate.name === nearest.name && candidate.shortfall === nearest.shortfall;

@@ -21,7 +21,10 @@ import { estimateIn, type RunsSummary } from '../summarize.ts';
 
 /** A row of an outcome table: the summary of one or more samples, together with their configuration. */
 export interface OutcomeRow extends RunsSummary, Omit<Sample, 'runs'> {
-  /** For a row that spans graphs of several sizes: the range of the per-graph means, by outcome. */
+  /**
+   * Set only for a row that covers graphs of several sizes: for each outcome, the lowest and highest of the per-graph
+   * means.
+   */
   readonly outcomeRanges?: Partial<Record<OutcomeName, Interval | null>>;
 }
 
@@ -31,8 +34,8 @@ export interface OutcomeColumn extends ColumnSpec<OutcomeRow> {
 }
 
 /**
- * Additional conditions, by outcome, for showing the outcome's column. Without a rule, a column is shown if the rows
- * have values for it.
+ * For each outcome, an optional predicate that must hold for the outcome's column to be shown. Without a predicate, the
+ * column is shown whenever the rows have values for it.
  */
 export type ColumnRules = Partial<Record<OutcomeName, (rows: readonly OutcomeRow[]) => boolean>>;
 
@@ -67,12 +70,13 @@ export function outcomeColumns(
     .map(outcomeColumn);
 }
 
-/** Returns the column of an outcome that has a summary. */
+/** Returns the table column of an outcome. The outcome's declaration must have a `summary`. */
 export function outcomeColumn(outcome: RunOutcome): OutcomeColumn {
   const { name, priority = 1, unit, definition, dimension } = outcome;
   const { kind, decimals, isPerNode, heading = outcome.heading } = outcome.summary!;
   const statistic = { ...defaultStatistic(outcome), decimals };
-  // Only the main columns always show intervals. More intervals would bury the few that readers look for.
+  // Only the main columns always show their confidence intervals. Showing all intervals would make the important ones
+  // hard to find.
   const isMain = kind === 'rate' || (priority === 1 && MAIN_SUBJECTS.includes(statistic.subject));
 
   function cell(row: OutcomeRow): Cell {
@@ -95,8 +99,8 @@ export function outcomeColumn(outcome: RunOutcome): OutcomeColumn {
     const bare = { interval: null, isAlike: false };
     const partial = cellEstimate.partial && { ...cellEstimate.partial, ...bare };
     const { text, lines } = estimateCell({ ...cellEstimate, ...bare, partial }, statistic);
-    // Summaries of kind `mean` (the details of runs in rounds) have no interval at all. Other kinds keep a narrow
-    // interval in the cell, but do not print it.
+    // Outcomes with the summary kind `mean` (secondary outcomes of round-based runs) have no interval at all. For other
+    // kinds, a narrow interval stays in the cell's data but is not printed.
     return kind === 'mean' ? { value: whole.value, text, lines } : { ...whole, text, lines };
   }
 
@@ -142,7 +146,10 @@ export function rowsWithGaps(
   });
 }
 
-/** Returns notes on which runs the values in these columns exclude, and on which values have intervals. */
+/**
+ * Returns notes that say which runs are excluded from these columns, and which values are shown with confidence
+ * intervals.
+ */
 export function columnNotes(
   rows: readonly OutcomeRow[],
   columns: readonly OutcomeColumn[],

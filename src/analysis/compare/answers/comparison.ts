@@ -31,10 +31,7 @@ import {
 } from './rows.ts';
 import { trendParts } from './trend.ts';
 
-/**
- * Returns the answers of a comparison: one for its round-based runs and one for its timed runs, as far as it has such
- * runs.
- */
+/** Returns up to two answers for a comparison: one if it has round-based runs, and one if it has timed runs. */
 export function createComparisonAnswers(comparison: Comparison | null): Answer[] {
   return splitByKind(comparison).map(createComparisonAnswer);
 }
@@ -58,7 +55,8 @@ export function createComparisonAnswer(comparison: Comparison): Answer {
     ],
     conclusions: [
       ...questions.flatMap((parts) => parts.conclusions),
-      // A choice already reports excess load, as a proviso on the affected requirements.
+      // If there is a choice, skip this warning: the choice already mentions the overload with each affected
+      // requirement.
       ...warnings(
         'excess-load',
         !choice &&
@@ -110,8 +108,8 @@ function rankingParts(comparison: Comparison, names: Names): AnswerParts {
 }
 
 /**
- * Returns a table of false alarms to accompany a trend that the user did not request, because faster detection costs
- * more false alarms.
+ * Returns a table of false alarms. It accompanies a default trend (one that the user did not request), because faster
+ * failure detection comes at the cost of more false alarms.
  */
 function alarmParts(graphs: readonly ComparedGraph[]): AnswerParts {
   const rows = graphs.flatMap(rowsIn);

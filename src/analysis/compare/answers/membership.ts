@@ -29,7 +29,10 @@ function meanText(row: OutcomeRow, name: OutcomeName): string | null {
   return value === null ? null : formatValue(value, OUTCOME[name]);
 }
 
-/** Returns all findings for one row of a membership protocol, in the order in which users ask about them. */
+/**
+ * Returns all findings for one row of a membership protocol, starting with the findings that users most often ask
+ * about.
+ */
 export function describeMembership(row: OutcomeRow): Note[] {
   const isFull = row.timedKind!.views === 'full';
   const [main, ...details] = isFull ? alarmsTexts(row) : [overlayText(row)];
@@ -74,8 +77,8 @@ function detectionText(row: OutcomeRow, isFull: boolean): string | null {
 /**
  * Explains why some runs lack a detection or agreement time, and whether longer runs would help.
  *
- * @param undetected the rows with runs that lack the time until all nodes know of a crash
- * @param unagreed the rows with runs that lack the time until views agree
+ * @param undetected the rows in which some runs ended before all nodes knew of a crash
+ * @param unagreed the rows in which some runs ended before the nodes' views agreed
  */
 export function explainMissingTimes(undetected: OutcomeRow[], unagreed: OutcomeRow[]): string[] {
   const isRestarted = (row: OutcomeRow) =>
@@ -115,7 +118,10 @@ function pluralize(digits: string, noun: string): string {
   return noun === '' ? digits : `${digits} ${noun}${digits === '1' ? '' : 's'}`;
 }
 
-/** Returns three sentences: on all false deaths, on false deaths of healthy nodes, and on failed probes. */
+/**
+ * Returns up to three sentences. They report all false deaths, the false deaths of healthy nodes, and the failed
+ * probes.
+ */
 function alarmsTexts(row: OutcomeRow): (string | false)[] {
   const { false_deaths: deaths, healthy_deaths: healthy, false_suspicions: probes } = row.estimates;
   if (!deaths?.interval) return [];
@@ -124,7 +130,8 @@ function alarmsTexts(row: OutcomeRow): (string | false)[] {
     events === 1 ? 'once' : `${events.toLocaleString('en-US')} times`;
   function formatRate({ value, interval, events }: Estimate, what = ''): string {
     const [prefix, rate] = events ? ['', value!] : ['at most ', interval!.high];
-    // Do not extrapolate the false alarms of a transient fault to a whole day.
+    // If the fault is transient, report the false alarms per run, because extrapolating them to a whole day would be
+    // misleading.
     const whole = !isSteady(row)
       ? `${rateDigits((rate * deaths!.nodeHours!) / row.runs, !events)} in a run`
       : `${rateDigits(24 * nodes * rate, !events)} a day among ${nodes.toLocaleString('en-US')} nodes`;
@@ -186,8 +193,8 @@ function trafficTexts(row: OutcomeRow): [total: string, byKind: string | false] 
 }
 
 /**
- * Lists the parameters of these rows under the keys that a real product's config file uses. Returns one sentence for
- * each preset that models such a product.
+ * Some presets model a real product. For each such preset, returns a sentence that lists the parameters of these rows
+ * under the names used in that product's config file.
  */
 export function configSentences(rows: readonly OutcomeRow[]): string[] {
   const withConfig = rows.filter(({ timedKind }) => timedKind?.description?.config);
@@ -210,7 +217,7 @@ export function configSentences(rows: readonly OutcomeRow[]): string[] {
   });
 }
 
-/** States how many runs with full views ended with an incorrect view. */
+/** States how many runs ended with an incorrect view at some node. Considers only protocols with full views. */
 export function wrongViewsText(rows: readonly OutcomeRow[]): string[] {
   const full = rows.filter(({ timedKind }) => timedKind?.views === 'full');
   const unconverged = full.filter((row) => row.converged < row.runs);

@@ -42,9 +42,12 @@ import type { OutcomeRow } from './columns.ts';
 import { probabilityCell, reachText } from './rounds.ts';
 import { RUNS_COLUMN, wordingOf } from './rows.ts';
 
-/** With more tables than this, the conclusions describe each series of graphs but not the individual tables. */
+/** If there are more tables than this, the conclusions describe only each series of graphs, not the individual tables. */
 const MAX_DESCRIBED_TABLES = 3;
-/** With more fault slowdowns than this, they appear only in the JSON output. */
+/**
+ * If there are more slowdowns (ratios of rounds with and without faults) than this, they appear only in the JSON
+ * output.
+ */
 const MAX_SLOWDOWNS = 6;
 
 type RankedRow = ComparedRow & OutcomeRow;
@@ -59,7 +62,7 @@ export function rankedStatistic({ rankedBy }: ComparedGraph): Statistic {
   return defaultStatistic(OUTCOME[rankedBy]);
 }
 
-/** The cell of the baseline in a column of ratios. */
+/** The baseline's cell in a column of ratios. Its ratio to itself is always 1. */
 export const BASELINE_CELL = textCell('1', [], 1);
 
 /** Returns the tables of a ranking: first one per series of graphs, then one per graph. */
@@ -193,10 +196,10 @@ export function namedRows(
 }
 
 /**
- * Returns the conclusions of a ranking: first for each series of graphs, then for each table if there are only a few
- * tables.
+ * Returns the conclusions of a ranking. Conclusions about each series of graphs come first. Conclusions about
+ * individual tables follow if there are only a few tables.
  *
- * @param range the conclusion about the range of values, if single-row tables were merged into one table
+ * @param range if single-row tables were merged into one table, the sentence that states its lowest and highest value
  */
 export function rankingConclusions(
   comparison: Comparison,
@@ -225,8 +228,8 @@ export function rankingConclusions(
 
 function slowdownConclusions({ graphs, slowdowns = [] }: Comparison, { rowName }: Names): Note[] {
   if (slowdowns.length === 0 || slowdowns.length > MAX_SLOWDOWNS) return [];
-  // Name the tables among the fault-free ones only. Among all tables, a name would include "loss 0", which contradicts
-  // the sentence.
+  // Derive table names from the fault-free tables only. If all tables were considered, a name would include "loss 0",
+  // which is confusing in a sentence about runs with loss.
   const controls = graphs.filter(({ conditions }) => conditions.fields.faults === undefined);
   const { graphName } = createNames({ graphs: controls });
   return findings(
@@ -239,8 +242,8 @@ function slowdownConclusions({ graphs, slowdowns = [] }: Comparison, { rowName }
 }
 
 /**
- * Names the row that is most often the sole winner of a table. Applies only if there are more tables than a headline
- * has sentences.
+ * Names the row that is the sole winner in the most tables. Applies only if there are more than two tables, because the
+ * headline then has no room for a sentence about each table.
  */
 function commonLeader(graphs: readonly ComparedGraph[], { rowName }: Names): string | false {
   const leaders = graphs.flatMap(({ rows, fastest, rankedBy }) =>
@@ -283,7 +286,8 @@ function tableConclusions({ graphs, baseline }: Comparison, index: number, names
   const by = rankedStatistic(table);
   const rankedEstimate = ({ estimates }: ComparedRow) =>
     estimates[statisticName({ name: table.rankedBy })];
-  // Runs that missed some crashes still have a time and a rank. The sentence then says how many crashes they detected.
+  // Runs that failed to detect some crashes still have a detection time and a rank. The sentence then says what share
+  // of the crashes they detected.
   const meanIn = (row: ComparedRow) => {
     const { value = null, partial } = rankedEstimate(row) ?? {};
     const isWhole = by.missing?.policy !== 'censored' && partial?.runs === row.runs;

@@ -42,15 +42,17 @@ import {
 import type { Wording } from './wording.ts';
 
 /**
- * Random start values range from 0 to 100, so about 1 in 101 nodes draws the minimum. Graphs with at least this many
- * nodes get a warning about that.
+ * Random start values range from 0 to 100, so about 1 in 101 nodes already starts with the minimum. Results on graphs
+ * with at least this many nodes get a warning that says so.
  */
 const MANY_NODES = 200;
 
 const RULES: ColumnRules = {
-  // With the plain exchange, the number of messages follows from the number of rounds.
+  // With the default exchange settings, the number of messages follows from the number of rounds, so the column adds
+  // nothing.
   messages: (rows) => !rows.every(({ behavior }) => isPlain(behavior)),
-  // If nodes lose interest, few runs reach 99 % of the nodes, and the residue shows the reach instead.
+  // If nodes lose interest in a rumor, few runs reach 99 % of the nodes. The residue (the share of nodes never reached)
+  // is shown instead.
   t99: (rows) => rows.some(({ rumor }) => rumor === undefined),
   reached: (rows) => !hasRumors({ rows }),
 };
@@ -105,7 +107,7 @@ export const MEDIAN_COLUMN = {
     median === null ? EMPTY_CELL : textCell(`${median}`, [], median),
 };
 
-/** The wording for round-based runs. */
+/** The columns and sentences that answers use for round-based runs. */
 export const ROUNDS_WORDING: Wording = {
   columns(rows) {
     const others = outcomeColumns(OUTCOMES, rows, RULES).filter(({ id }) => id !== 'rounds');
@@ -251,7 +253,7 @@ function costText({ knows, maxLoad }: ComparedRow, name: string): string | false
   return clauses.length > 0 && `With ${name}, ${clauses.join('; ')}.`;
 }
 
-/** Returns "97.1 % of the nodes with 3.2 messages per node". */
+/** Describes the reach of a row and its cost, such as "97.1 % of the nodes with 3.2 messages per node". */
 export function reachText(row: OutcomeRow): string {
   const { runs, reachedAll = null } = row;
   const residue = computeResidue(row);

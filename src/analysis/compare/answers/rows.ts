@@ -28,7 +28,7 @@ import type { Wording } from './wording.ts';
 
 const WORDINGS = { rounds: ROUNDS_WORDING, time: TIMED_WORDING };
 
-/** Returns the wording for a row's kind of simulation. */
+/** Returns the columns and sentences for a row's kind of simulation (round-based or timed). */
 export function wordingOf(row: Parameters<typeof kindOf>[0]): Wording {
   return WORDINGS[kindOf(row).name];
 }
@@ -86,8 +86,9 @@ function intervalNotes(rows: readonly OutcomeRow[], tables: readonly Table[]): N
   const populations = new Set(rows.map(({ conditions }) => conditions.furtherRuns));
   const hasRates = rows.some(({ estimates }) => estimates.false_deaths?.events !== undefined);
   const scope = hasIntervals && `95 % intervals apply to ${[...populations].join(', or ')}.`;
-  // Readers may wrongly generalize a result from one graph or one set of start values, so state what the intervals
-  // apply to. That is unnecessary for a simulated network, where the question is about that network only.
+  // Readers may wrongly generalize a result from one graph or one set of start values, so state which runs the
+  // intervals generalize to. For a simulated network of a given size, that is obvious, because the question concerns
+  // only that network.
   const isObvious = rows.every((row) => row.conditions.isNetwork && !isLive(row));
   return [
     ...warnings(
@@ -134,8 +135,8 @@ export const RUNS_COLUMN: ColumnSpec<Pick<OutcomeRow, 'runs'>> = {
 };
 
 /**
- * States the lowest and highest value among unranked rows. Returns nothing if a row has no final value, or if a row
- * reached fewer nodes than another row.
+ * States the lowest and highest value among rows that are not ranked. Returns an empty list if the values are not
+ * comparable: if a row has no value or only a lower bound, or if the rows reached different shares of the nodes.
  */
 export function describeRange(
   rows: readonly PlacedRow[],

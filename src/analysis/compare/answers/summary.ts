@@ -45,7 +45,7 @@ import {
 interface Line extends PlacedRow {
   readonly isBaseline: boolean;
   readonly speedUp: { readonly ratio: number; readonly interval: Interval | null } | null;
-  /** For a row that spans several graphs: the lowest and highest speed-up on any one graph. */
+  /** Set only for a row that covers several graphs: the lowest and highest of the per-graph speed-ups. */
   readonly speedUpRange?: Interval | null;
   readonly objection?: Objection;
 }
@@ -53,7 +53,7 @@ interface Line extends PlacedRow {
 /** The additions to the table that depend on the kind of simulation. */
 interface Extras<Row> {
   readonly hasSpeedUps: boolean;
-  /** The rows that summarize a single sample each (default: all rows). */
+  /** The rows that each summarize a single sample, as opposed to several graphs (default: all rows). */
   readonly sampleRows?: readonly Row[];
   readonly columns?: readonly ColumnSpec<Row>[];
   readonly notes?: readonly Note[];
@@ -143,8 +143,8 @@ const withoutRuns = ({ runs: _, ...sample }: Sample) => sample;
 /**
  * Returns the answer for timed runs.
  *
- * @param hasSpeedUps whether the user requested a baseline. If not, the table makes no comparison and only shows what
- * each row delivered.
+ * @param hasSpeedUps whether the user requested a baseline. Without a baseline, the table shows each row's results but
+ * does not compare the rows.
  */
 export function timedAnswer(rows: readonly TimedRow[], hasSpeedUps: boolean): Answer {
   const lines = rows.map(({ sample, summary, levels, isBaseline, speedUp, objection }) => ({
@@ -217,8 +217,8 @@ const SIZE_COLUMN: ColumnSpec<RoundsLine> = {
 };
 
 /**
- * Returns a column that counts the nodes removed from, or the edges added to, disconnected graphs. Omitted if the count
- * is 0 in all rows.
+ * Returns a column that counts the nodes removed or the edges added to make a graph connected. Returns an empty list if
+ * the count is 0 in all rows.
  */
 function connectionColumn(
   lines: readonly RoundsLine[],

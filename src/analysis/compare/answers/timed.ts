@@ -57,13 +57,13 @@ const RULES: ColumnRules = {
     rows.some(
       ({ estimates }) => estimates.healthy_deaths?.events !== estimates.false_deaths?.events,
     ),
-  // With full views, most traffic is unrelated to items.
+  // If every node tracks all members (full views), most traffic is for membership and not for items.
   bytes_per_item: (rows) => !rows.every(hasFullViews),
   cross_region_bytes_per_s: (rows) => rows.every(hasFullViews),
   backlog_bytes: (rows) => rows.some(({ estimates }) => estimates.bytes_per_s?.isLowerBound),
 };
 
-/** The wording for timed runs. */
+/** The columns and sentences that answers use for timed runs. */
 export const TIMED_WORDING: Wording = {
   columns: (rows) =>
     outcomeColumns(TIMED_OUTCOME_LIST, rows, RULES).flatMap((column) => {
@@ -181,8 +181,8 @@ export const TIMED_WORDING: Wording = {
 };
 
 /**
- * Shows the first item's duplicates separately if they differ so much from those of later items that an overall mean
- * would be misleading.
+ * Extends the duplicates column to show the first item separately. This happens only if its number of duplicates
+ * differs so much from that of later items that an overall mean would be misleading.
  */
 function withFirstItem(column: OutcomeColumn): OutcomeColumn {
   return {
@@ -203,8 +203,8 @@ function withFirstItem(column: OutcomeColumn): OutcomeColumn {
 }
 
 /**
- * Returns the column of false deaths per run. A transient fault causes a certain number of false deaths, so a rate
- * would favor the rows with the longest runs.
+ * Returns the column of false deaths per run. A transient fault causes the same number of false deaths however long a
+ * run lasts, so a rate per hour would favor the rows with the longest runs.
  */
 function deathsPerRun({ statistic }: OutcomeColumn): OutcomeColumn {
   return {
@@ -230,8 +230,8 @@ function deliveryText(row: OutcomeRow): string {
 }
 
 /**
- * States the false death rates of the leading rows and of the row with the lowest rate, because faster detection costs
- * more false deaths.
+ * States the false death rates of the top-ranked rows and of the row with the lowest rate. These matter because faster
+ * failure detection comes at the cost of more false deaths.
  */
 function falseDeaths(
   table: ComparedGraph,
@@ -263,7 +263,10 @@ function falseDeaths(
   );
 }
 
-/** Describes the most fragmented overlay, because neither times nor bytes reveal fragmentation. */
+/**
+ * Warns about the row whose overlay is most fragmented, because the times and byte counts do not reveal that an overlay
+ * has split.
+ */
 function brokenOverlay({ rows }: ComparedGraph, { rowName }: Names): string | null {
   const largestComponentShare = (row: ComparedRow) => knownMean(row, 'largest_part').value ?? 1;
   const [worst, ...others] = rows

@@ -18,10 +18,13 @@ import { pointsIn, type Trend, type TrendPoint } from '../trend/trend.ts';
 import { BASELINE_CELL } from './ranking.ts';
 import type { AnswerParts } from './rows.ts';
 
-/** If `by` has more levels than this, the table has a row for each level instead of a column. */
+/**
+ * The table has one column per value of the trend's `by` variable. If there are more values than this, it has one row
+ * per value instead.
+ */
 const MAX_COLUMNS = 5;
 
-/** Returns "Mean rounds by loss". */
+/** Returns the title of a trend, such as "Mean rounds by loss". */
 export function trendTitle({ statistic: { label }, by }: Trend): string {
   return `${capitalized(label)}${by === null ? '' : ` by ${by.label}`}`;
 }
@@ -83,7 +86,7 @@ function sampleText(trend: Trend): string {
   ].join('');
 }
 
-/** A row of a trend's table: either a whole line or a single point. */
+/** A row of a trend's table. It holds either all points of one plotted line or a single point. */
 interface TrendRow {
   readonly levels: Levels;
   readonly points: readonly TrendPoint[];
@@ -92,8 +95,8 @@ interface TrendRow {
 }
 
 /**
- * Returns the table of a trend. If `by` has only a few levels, the table has a row for each line and a column for each
- * level.
+ * Returns the table of a trend. If the trend's `by` variable has only a few values, the table has one row per plotted
+ * line and one column per value.
  */
 function trendTable(trend: Trend): Table {
   const { statistic, by, ofPanels, ofLines, degradations } = trend;

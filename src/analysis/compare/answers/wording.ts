@@ -9,7 +9,7 @@ import type { OutcomeColumn, OutcomeRow } from './columns.ts';
 export interface Wording {
   /** Returns the outcome columns for a table of these rows. */
   columns(rows: readonly OutcomeRow[]): OutcomeColumn[];
-  /** The columns that follow the speed-ups in a ranking. */
+  /** The additional columns that appear after the speed-up column in a ranking. */
   readonly rankingColumns: readonly ColumnSpec<ComparedRow>[];
   /** The columns that show what a row's algorithm requires. They also appear in rankings over several graphs. */
   readonly needsColumns: readonly ColumnSpec<Pick<ComparedRow, 'knows'>>[];
@@ -19,9 +19,12 @@ export interface Wording {
    * @param isAlone whether this is the only row in the answer, so that sentences need not name it
    */
   describeRow(row: OutcomeRow, place: string, name: string, isAlone: boolean): Note[];
-  /** Returns a clause that qualifies the claim that `leaders` are the best rows. Empty if no qualification is needed. */
+  /**
+   * Returns a caveat, such as ", but it delivered only 90 %", to append to the statement that `leaders` are the best
+   * rows. Empty if no caveat is needed.
+   */
   qualify(leaders: readonly ComparedRow[], rankedBy: Statistic, names: Names): string;
-  /** Returns conclusions about the costs of a table's best rows, and about rows that are best by other criteria. */
+  /** Returns conclusions about the drawbacks of a table's best rows, and about rows that are best by other criteria. */
   tradeOffs(table: ComparedGraph, leaders: readonly ComparedRow[], names: Names): Note[];
   /** Returns the warnings about these rows that belong in the headline if there is room. */
   caveats(rows: readonly OutcomeRow[]): Note[];

@@ -39,27 +39,28 @@ import {
   type Verdict,
 } from './requirement.ts';
 
-/** The user's criteria for a choice. Either field alone is enough. */
+/** The user's criteria for choosing a combination. Setting either field requests a choice. */
 export interface ChoiceRequest {
   /** Requirements such as "rounds<=20". */
   readonly require?: readonly string[];
   /**
-   * The outcome to minimize (the cost). Defaults to traffic: messages in round-based runs and bytes in timed runs. If
-   * all requirements limit traffic, defaults to rounds, or to the outcome that timed runs are ranked by.
+   * The outcome to minimize, called the cost. The default is traffic: messages in round-based runs and bytes in timed
+   * runs. If all requirements already limit traffic, the default is instead the outcome that runs are ranked by, such
+   * as rounds.
    */
   readonly minimize?: string;
 }
 
 /**
- * The choice among combinations of the compared settings, for each case (see `ChoiceCase`). The probability that any
- * candidate gets the verdict `meets` although it fails a requirement is at most 5 %.
+ * The result of choosing the cheapest combination of settings that meets the requirements, separately for each
+ * `ChoiceCase`. The probability that any candidate wrongly gets the verdict `meets` is at most 5 %.
  */
 export interface Choice {
   readonly requirements: readonly Requirement[];
   readonly cost: Statistic;
   /**
-   * The outcome that the Pareto frontier trades off against the cost: `--outcome`, or else the outcome of the first
-   * requirement.
+   * The outcome that is plotted against the cost to form the Pareto frontier. It comes from `--outcome`, or else from
+   * the first requirement.
    */
   readonly outcome: Statistic;
   /**
@@ -91,33 +92,39 @@ export interface Alternative {
   /** The name is the same in all cases. Empty if no compared setting varies. */
   readonly name: string;
   readonly levels: Levels;
-  /** Across all cases, this is the mean of the per-case costs. */
+  /** For a combination evaluated across all cases, this is the mean of its per-case costs. */
   readonly cost: Pick<Estimate, 'value'>;
   readonly verdict: Verdict;
   /**
-   * Why the verdict is undecided or, if the verdict is `meets`, why the cost is not comparable. Absent if the runs
-   * support both the verdict and the cost.
+   * If the verdict is `undecided`, this says why the runs cannot decide it. If the verdict is `meets`, this says why
+   * the cost is not comparable. Absent if there is no such problem.
    */
   readonly objection?: Objection;
   /** Whether this is the cheapest combination that meets the requirements and has no objection. */
   readonly isChosen: boolean;
   /**
-   * For an undecided verdict: the number of repetitions needed to decide it, if further runs resemble the current ones.
-   * Null if it is unknown or over a million.
+   * The number of repetitions needed to resolve an undecided verdict, assuming that further runs give similar results.
+   * Null if that number is unknown or over a million.
    */
   readonly runsToDecide: number | null;
-  /** Set if only limits on rates are undecided: the node-hours observed so far, and the node-hours needed for a verdict. */
+  /**
+   * The node-hours observed so far and the node-hours needed for a verdict. Set only if all undecided requirements are
+   * limits on rates.
+   */
   readonly exposure?: Exposure;
   /**
-   * The largest amount by which an estimate misses its limit, relative to that limit. 0 if no limit is missed, null if
-   * unknown.
+   * The largest amount by which an estimate misses its limit, as a fraction of that limit. 0 if no limit is missed, and
+   * null if unknown.
    */
   readonly shortfall: number | null;
 }
 
 /** A combination evaluated in one case. */
 export interface Candidate extends Alternative, CandidateFacts {
-  /** Like all estimates of a candidate, this has an unadjusted 95 % interval. Verdicts use stricter tests. */
+  /**
+   * Like all estimates of a candidate, this has a 95 % interval that is not corrected for multiple comparisons.
+   * Verdicts use stricter tests.
+   */
   readonly cost: Estimate;
   readonly outcome: Estimate;
   /** One entry per requirement. */
@@ -187,8 +194,8 @@ export function computeChoice(
       ? []
       : [parseStatistic(request.outcome, '--outcome', samples)]),
     ...required,
-    // Idle clusters are ranked by traffic, so both other defaults can equal the cost. `datagrams_per_s` is the
-    // fallback.
+    // The outcome must differ from the cost. Idle clusters are ranked by traffic, so `defaultOutcome` and `traffic` can
+    // both equal the cost. `datagrams_per_s` is the fallback for that case.
     ...[defaultOutcome, traffic, 'datagrams_per_s'].map((name) => parseStatistic(name)),
   ].find(({ name }) => name !== cost.name)!;
   if (request.outcome !== undefined) checkOutcome(samples, outcome, '--outcome');
@@ -199,9 +206,8 @@ export function computeChoice(
     levels,
     parts: splitBy(placed, ofCandidates),
   }));
-  // A candidate is wrongly accepted only if the test of a requirement that it fails gives the wrong result. The level
-  // therefore needs no adjustment for the number of requirements (intersection-union test), only for the number of
-  // candidates (Bonferroni).
+  // Apply the Bonferroni correction for the number of candidates only. The number of requirements needs no correction,
+  // because a candidate is accepted only if it passes the tests of all requirements (an intersection-union test).
   const level = bonferroniLevel(splits.reduce((sum, { parts }) => sum + parts.length, 0));
   const question = { requirements, cost, outcome, ofCandidates };
   const cases = splits.map(({ levels, parts }) => ({
@@ -326,7 +332,8 @@ function combineEvidence(parts: readonly Evidence[]): Omit<Evidence, 'isPromisin
     failing.length > 0
       ? Math.min(...failing)
       : largest(undecided.map((evidence) => evidence.runsToDecide));
-  // Longer runs help only with rates, so report the exposure only if all undecided requirements are rates.
+  // Longer runs help only to decide limits on rates. Report the node-hours (`exposure`) only if all undecided
+  // requirements are such limits.
   const exposure =
     undecided.every((evidence) => evidence.exposure) &&
     undecided.find((evidence) => evidence.runsToDecide === runsToDecide)?.exposure;
@@ -334,8 +341,8 @@ function combineEvidence(parts: readonly Evidence[]): Omit<Evidence, 'isPromisin
 }
 
 /**
- * Sorts combinations by cost and marks the first that meets the requirements as chosen. Marks none if an objection
- * means that another combination may actually cost less.
+ * Sorts combinations by cost and marks the cheapest one that meets the requirements as chosen. Marks none if an
+ * objection makes it uncertain which combination is really the cheapest.
  */
 function withChosen<One extends Pick<Alternative, 'cost' | 'verdict' | 'objection'>>(
   statistic: Statistic,
@@ -346,7 +353,8 @@ function withChosen<One extends Pick<Alternative, 'cost' | 'verdict' | 'objectio
   const contenders = sorted.filter(
     ({ verdict, objection }) => verdict === 'meets' && objection?.reason !== 'incomplete',
   );
-  // Idle time at the end of a run inflates the bytes per item. All other objections can only make a cost look too low.
+  // Idle time at the end of a run makes the bytes per item look too high, so an affected candidate may really be the
+  // cheapest. All other objections mean that a cost may look too low.
   const isInflated =
     statistic.outcome === 'bytes_per_item' &&
     contenders.some(({ objection }) => objection?.reason === 'idle');

@@ -40,20 +40,23 @@ export type Verdict = 'meets' | 'undecided' | 'fails';
 /** The result of testing one requirement, with the details behind the verdict. */
 export interface Evidence {
   readonly verdict: Verdict;
-  /** Whether the estimate satisfies the limit, significantly or not. */
+  /** Whether the point estimate satisfies the limit, regardless of statistical significance. */
   readonly isPromising: boolean;
   /**
-   * For an undecided verdict: the number of runs needed to decide it, if further runs resemble the current ones. Null
-   * if it is unknown or over a million.
+   * The number of runs needed to resolve an undecided verdict, assuming that further runs give similar results. Null if
+   * that number is unknown or over a million.
    */
   readonly runsToDecide: number | null;
   /** Set only for a rate, and only if `runsToDecide` is not null. */
   readonly exposure?: Exposure;
-  /** Why these runs cannot decide the requirement, however many there are. Absent if the runs are a valid test of it. */
+  /**
+   * Why runs like these cannot decide the requirement, no matter how many are added. Absent if the runs are a valid
+   * test of the requirement.
+   */
   readonly objection?: Objection;
   /**
-   * If the requirement is met: clauses that name the properties of the workload on which that result depends. Absent if
-   * there are none.
+   * Caveats for a requirement that is met. Each is a clause that names a property of the workload on which the verdict
+   * depends. Absent if there are none.
    */
   readonly provisos?: readonly string[];
 }
@@ -69,7 +72,10 @@ export interface Exposure {
   readonly duration: number | null;
 }
 
-/** With fewer runs, their range says too little about how far further runs may deviate. */
+/**
+ * The minimum number of runs for a verdict on a mean. The test bounds outliers by the range of the observed values,
+ * which is unreliable with fewer runs.
+ */
 const MIN_RUNS_FOR_MEAN = 10;
 const MAX_RUNS = 1_000_000;
 
@@ -140,22 +146,24 @@ export function isUpper({ relation }: Requirement): boolean {
 }
 
 /**
- * Checks whether the test of a requirement assumes a bound on outliers. All other tests are exact, or are tests of a
- * rate.
+ * Checks whether the test of a requirement has to assume that there are no extreme outliers. This applies only to some
+ * means. The other tests are either exact or test a rate.
  */
 export function assumesNoOutliers({ statistic }: Requirement): boolean {
-  // `delivered` is bounded, but without the assumption, showing a delivery of 99.9 % would take thousands of runs with
-  // complete delivery.
+  // `delivered` lies between 0 and 1, but is treated as unbounded here. Without the assumption about outliers, showing
+  // 99.9 % delivery would take thousands of runs that all deliver everything.
   const isUnbounded =
     outcomeBounds(statistic).max === Infinity || statistic.outcome === 'delivered';
   return statistic.kind === 'mean' && isUnbounded;
 }
 
 /**
- * Tests a requirement on the runs of the given samples, with a one-sided test for each verdict.
+ * Tests a requirement on the runs of the given samples. The verdicts `meets` and `fails` each come from a one-sided
+ * test.
  *
- * @param level the maximum probability of a wrong verdict, separately for `meets` and for `fails`
- * @param acceptsMisses whether another requirement specifies how much must be delivered
+ * @param level the significance level of each of the two tests
+ * @param acceptsMisses whether incomplete delivery is acceptable, because another requirement specifies how much must
+ * be delivered
  */
 export function evaluateRequirement(
   samples: readonly Sample[],
@@ -205,7 +213,8 @@ function testRequirement(
   if (high > MAX_RUNS) return { verdict: 'undecided', isPromising, runsToDecide: null };
   const all = samples.flatMap(({ runs }) => runs).length;
   return {
-    // Runs without a crash contribute no value but still have to be simulated, so scale up to the total number of runs.
+    // `high` counts only runs that have a value. Runs without a crash have no detection value but must still be
+    // simulated, so scale `high` up to the total number of runs.
     verdict: 'undecided',
     isPromising,
     runsToDecide: Math.ceil((high * all) / values.length),
@@ -233,8 +242,8 @@ function computeExposure(samples: readonly Sample[], factor: number): Exposure {
 }
 
 /**
- * Checks whether a limit on a share of nodes is so tight that it depends on single nodes, which the rounded stored
- * values cannot resolve.
+ * Checks whether a limit on a share of nodes is too close to 0 or 1 to be tested. On large graphs, such a limit depends
+ * on single nodes, but the stored shares are rounded too coarsely to show a single node.
  */
 function isTooFine(samples: readonly Sample[], { statistic, limit }: Requirement): boolean {
   return (
@@ -248,13 +257,13 @@ function isTooFine(samples: readonly Sample[], { statistic, limit }: Requirement
 interface Test {
   readonly isPromising: boolean;
   /**
-   * Checks whether `runs` runs like the current ones would show, at significance `level`, on which side of the limit
-   * the true value lies.
+   * Checks whether a sample of `runs` runs, with results like the observed ones, would decide the requirement at
+   * significance `level`.
    */
   isDecided(runs: number, level: number): boolean;
 }
 
-/** From this many runs on, the sample size no longer widens the interval of a rate. */
+/** With at least this many runs, the confidence interval of a rate needs no further small-sample correction. */
 const MANY_RUNS = 200;
 
 /**
@@ -269,8 +278,8 @@ function rateTest(samples: readonly Sample[], requirement: Requirement): Test {
   return {
     isPromising: rate === limit || isBelow === isUpper(requirement),
     isDecided(runs, level) {
-      // Model further runs as copies of the observed ones. Beyond `MANY_RUNS`, each copy represents several runs and
-      // has the variance of their sum.
+      // Model further runs as copies of the observed runs. If `runs` exceeds `MANY_RUNS`, each copy stands for several
+      // runs, and its event count is scaled to have the variance of their sum.
       const copies = Math.ceil(Math.min(runs, MANY_RUNS) / seen.length);
       const runsPerCopy = runs / (copies * seen.length);
       const scaled = seen.map(({ events, exposure }) => ({
@@ -285,8 +294,8 @@ function rateTest(samples: readonly Sample[], requirement: Requirement): Test {
 }
 
 /**
- * Tests a share or a quantile. A limit on either means that a certain fraction of runs must be good, so the exact
- * binomial test applies.
+ * Tests a limit on a share or a quantile. Such a limit means that a certain fraction of the runs must satisfy a
+ * condition, so the exact binomial test applies.
  */
 function countTest(values: readonly number[], requirement: Requirement): Test {
   const { statistic, relation, limit } = requirement;
@@ -308,9 +317,9 @@ function countTest(values: readonly number[], requirement: Requirement): Test {
 }
 
 /**
- * Tests a mean. A valid test of a mean needs a bound on the values. Shares of nodes have a natural bound. For other
- * outcomes, the bound is assumed to lie a margin beyond both the most extreme run and the limit. The margin is the
- * range of the runs or `estimateOutlierMargin`, whichever is larger.
+ * Tests a limit on a mean. A valid test needs a bound on the individual values. Shares of nodes are naturally bounded.
+ * For other outcomes, the bound is assumed: take the most extreme run or the limit, whichever is further out, and add a
+ * margin. The margin is the larger of the observed range and `estimateOutlierMargin`.
  */
 function meanTest(
   values: readonly number[],
@@ -340,8 +349,8 @@ function meanTest(
 }
 
 /**
- * Estimates how far a rare run may deviate upward (`sign` 1) or downward (`sign` -1), even if all runs so far have the
- * same value.
+ * Estimates how far a rare outlier may deviate from the observed runs, even if those all have the same value. `sign` is
+ * 1 for an upward deviation and -1 for a downward deviation.
  */
 function estimateOutlierMargin(
   samples: readonly Sample[],
@@ -353,13 +362,13 @@ function estimateOutlierMargin(
   if (statistic.outcome === 'delivered') return 1 - limit;
   const rounds = samples.flatMap(({ runs }) => runs.flatMap((run) => run.num_rounds ?? []));
   if (rounds.length > 0) return (wait * Math.abs(center)) / Math.max(1, mean(rounds));
-  // One extra hop adds about a tenth.
+  // Assume that an outlier needs one extra hop, which adds about a tenth to the value.
   return Math.max(Math.abs(center) / 10, statistic.dimension === 'time' ? wait : 0);
 }
 
 /**
- * Returns how long a fault may delay a rare run, in rounds or milliseconds, and at least 1. For faults of random
- * length, uses 3 times the mean length.
+ * Returns the longest delay that a fault may cause in a run, in rounds or milliseconds. The result is at least 1. A
+ * fault of random length counts as 3 times its mean length.
  */
 function maxFaultDelay({ settings }: Sample): number {
   const readSetting = (name: string) => Number(settings[name] ?? settings[`${name}_ms`] ?? 0);

@@ -27,8 +27,8 @@ const CONDITIONS = settingsWhere(({ role }) => role === 'condition').map(([name]
  * Finds the variables in which samples differ, and the values that they share. `samples` must not be empty, and must be
  * either all round-based or all timed.
  *
- * @param graphs how to distinguish graphs: by family and parameters (`family`), so that graphs that differ only in
- * their seed have the same levels; by name (`graph`); or by family and a measure
+ * @param graphs how to tell graphs apart. `family` uses their family and parameters, so graphs that differ only in
+ * their seed are pooled. `graph` uses their name. A `MeasuredGraphs` object uses their family and that measure.
  * @param requestedNames variable names that the user specified. These variables are never treated as dependent on other
  * variables.
  */
@@ -40,7 +40,10 @@ export function distinguish(
   const kind = kindOf(samples[0]);
   const cells = samples.map((): Record<string, Level> => ({}));
   const found = new Map<string, Pick<Variable, 'role' | 'fault'>>();
-  /** Adds variables. A name that is already in use gets `prefix`. */
+  /**
+   * Registers the variables in `all`, which has one entry per sample. A variable whose name is already taken is renamed
+   * to `<prefix>_<name>`.
+   */
   function add(all: readonly Levels[], roleOf: (name: string) => Variable['role'], prefix = '') {
     for (const name of new Set(all.flatMap(Object.keys))) {
       const uniqueName = found.has(name) ? `${prefix}_${name}` : name;
@@ -60,8 +63,8 @@ export function distinguish(
       found.set(name, { role: 'fault', fault: group! });
   add(parameters, () => 'compared', 'parameter');
   add(graphLevels(samples, graphs), () => 'graph', 'graph');
-  // Earlier versions let cut-off runs continue, so their simulations have different round counts despite equal
-  // settings.
+  // Earlier versions of Gossip let runs continue after nodes were permanently cut off. Such runs have different round
+  // counts despite equal settings, so treat this behavior as a variable.
   const rules = samples.map(({ conditions }) => inferCutOffRule(conditions.fields));
   if (rules.includes('end') && rules.includes('go on')) {
     add(
@@ -69,8 +72,8 @@ export function distinguish(
       () => 'condition',
     );
   }
-  // Each command draws a new seed, which alone should not split a line. Add these variables only while some samples are
-  // otherwise indistinguishable.
+  // Each command draws a new seed, and that alone should not split a plotted line in two. Add seed, folder and
+  // execution one at a time, and stop as soon as all samples can be told apart.
   for (const name of ['seed', 'folder', 'execution'] as const) {
     const keys = samples.map(({ conditions: { graph, sha256 } }, index) =>
       JSON.stringify([sha256 ?? graph, cells[index]]),
@@ -110,7 +113,7 @@ export function distinguishRows(samples: readonly Sample[]): Design {
   return distinguish(samples, isNetwork ? 'family' : 'graph');
 }
 
-/** Levels that represent a control sort first. */
+/** Levels that denote a control group. They are sorted before all other levels. */
 const CONTROL_LEVELS: readonly Level[] = ['no', 'none', 'default'];
 
 function compareLevels(level: Level, other: Level): number {
@@ -147,9 +150,10 @@ function roleOfSetting(name: string): Variable['role'] {
 }
 
 /**
- * Fills in the fields of a nested setting that only some samples have, so that the samples differ in a value and not
- * merely in which fields exist. Modifies `all`. Returns the field that indicates whether a sample has the setting, or
- * null if no sample has it.
+ * Completes a nested setting, such as `crash`, that only some samples have. Missing fields get placeholder values, so
+ * that samples differ in a value and not merely in which fields exist. Modifies `all`.
+ *
+ * Returns the name of the field that shows whether a sample has the setting, or null if there is no such field.
  */
 function completeNestedSetting(
   all: readonly Record<string, Level>[],

@@ -11,18 +11,30 @@ import type { Sample } from '../samples.ts';
 import { distinguish, distinguishRows, withoutContained } from './distinguish.ts';
 import { type Levels, levelsText, levelTexts, levelValue, type Variable } from './variables.ts';
 
-/** A row of one table or, if `folder` is absent, a combination that appears in several tables. */
+/**
+ * Something that needs a row name. With `folder`, it is a row of one table. Without `folder`, it is a combination that
+ * appears in several tables.
+ */
 export type Named = Combination & Partial<Pick<ComparedRow, 'folder' | 'execution' | 'graph'>>;
 
 /** Names of rows and tables in a comparison. */
 export interface Names {
-  /** Returns the algorithm or protocol, followed by what distinguishes it from others: "weighted_factor (factor 1.5)". */
+  /**
+   * Returns the row's algorithm or protocol, followed by the settings that distinguish it from other rows:
+   * "weighted_factor (factor 1.5)".
+   */
   rowName(row: Named): string;
   /** Returns the row name as a table cell. */
   rowCell(row: Named): Cell;
-  /** Returns the graph, followed by what distinguishes its table from others: "karate (schedule random)". */
+  /**
+   * Returns the title of a table: its graph, followed by the conditions that distinguish it from other tables, as in
+   * "karate (schedule random)".
+   */
   graphName(index: number): string;
-  /** Returns the number of graphs, followed by what distinguishes their table from others: "5 graphs (schedule random)". */
+  /**
+   * Returns the title of a series: its number of graphs, followed by the conditions that distinguish it from other
+   * series, as in "5 graphs (schedule random)".
+   */
   seriesName(series: Pick<ComparedSeries, 'graphs'>): string;
   /** Returns the name of a table as used in the file names of its figures. */
   fileName(index: number): string;
@@ -37,7 +49,7 @@ export function samplesInTables(tables: readonly ComparedGraph[]): Sample[] {
   );
 }
 
-/** Matches the variables that only distinguish repeats of the same combination. */
+/** Matches the variables that only tell repeated simulations of the same combination apart. */
 const REPEAT_VARIABLES = /^(simulation_)?(seed|folder|execution)$/;
 
 /** Creates names that are consistent over all tables of a comparison. */
@@ -72,7 +84,8 @@ export function createNames({ graphs }: { readonly graphs: readonly ComparedGrap
       rowVariables.filter(({ name }) => rowLevels !== undefined || !REPEAT_VARIABLES.test(name)),
     );
     const cell = textCell(subjectOf(row, kind.rowSubject), details);
-    // Keep an existing name: it may have been assigned to distinguish this row among a larger set of rows.
+    // If the row already has a name, keep it. That name may have been chosen to be unique within a larger set of rows
+    // than this one.
     return row.name === undefined || row.name === cell.text ? cell : textCell(row.name);
   }
 
@@ -119,8 +132,9 @@ export function createNames({ graphs }: { readonly graphs: readonly ComparedGrap
 }
 
 /**
- * Adds names and complete conditions to timed samples, and drops samples whose runs are contained in another sample.
- * Returns round-based samples unchanged: they have no name in JSON, and their conditions are already complete.
+ * Gives each timed sample a name and adds its workload to its conditions. Drops samples whose runs are all contained in
+ * another sample. Round-based samples are returned unchanged, because they have no name in the JSON output and their
+ * conditions are already complete.
  */
 export function withNames(samples: readonly Sample[]): readonly Sample[] {
   const kind = kindOf(samples[0]);

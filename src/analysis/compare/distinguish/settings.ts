@@ -8,7 +8,10 @@ import { kindOf } from '../kinds/index.ts';
 import { WORKLOAD_SETTINGS } from '../kinds/workloads.ts';
 import { type Design, levelText, levelValue, type Variable } from './variables.ts';
 
-/** Beyond these limits, graph families and levels are counted instead of listed. */
+/**
+ * If there are more graph families or levels than these limits, the text gives their number instead of listing them
+ * all.
+ */
 const MAX_DESCRIBED_GRAPHS = 6;
 const MAX_LISTED_LEVELS = 8;
 
@@ -36,8 +39,8 @@ function withoutDefaults({ placed }: Design, variables: readonly Variable[]): Va
 }
 
 /**
- * Returns one line with the graphs, the settings that differ from their defaults and have no column, the runs and the seed:
- * "karate; start source; crash (count 1, at 2); 30 runs each; seed 1."
+ * Summarizes a design in one line: its graphs, the non-default settings that have no table column, the number of runs
+ * and the seed. For example: "karate; start source; crash (count 1, at 2); 30 runs each; seed 1."
  *
  * @param runs the number of runs of each sample
  */
@@ -118,7 +121,10 @@ function distinctGraphs(all: readonly Conditions[]): Conditions[] {
   ];
 }
 
-/** Returns "Graphs: 10 of the family barabasi-albert (new edges 3, node count 1000); karate (34 nodes, 78 edges)." */
+/**
+ * Describes the graphs in one sentence, such as "Graphs: 10 graphs of the family barabasi-albert (new edges 3, node
+ * count 1000); karate (34 nodes, 78 edges)."
+ */
 function describeGraphs(all: readonly Conditions[]): string {
   const graphs = distinctGraphs(all);
   const sizes = graphs.map(({ nodes }) => nodes!).sort((a, b) => a - b);

@@ -25,7 +25,7 @@ export interface Variable {
   readonly name: string;
   /** The display name: "fan-out". */
   readonly label: string;
-  /** Samples compete with each other if they differ only in variables with the role `compared`. */
+  /** Samples are ranked against each other only if all variables in which they differ have the role `compared`. */
   readonly role: 'graph' | 'fault' | 'condition' | 'compared';
   /** Sorted, so that a line's position and color do not depend on the order in which runs were loaded. */
   readonly levels: readonly Level[];
@@ -34,7 +34,10 @@ export interface Variable {
   readonly unit?: Unit;
   /** Whether this variable is the node count of timed runs. */
   readonly isNetworkSize?: true;
-  /** The name of a fault, such as "crash", if this variable indicates that fault's presence and magnitude. */
+  /**
+   * Set if this variable says whether a fault is present and how large it is. Holds the name of that fault, such as
+   * "crash".
+   */
   readonly fault?: string;
 }
 
@@ -47,8 +50,8 @@ export interface PlacedSample {
 }
 
 /**
- * The experimental design of a set of samples: the variables in which they differ. Samples with the same levels are on
- * different graphs.
+ * The experimental design of a set of samples: the variables in which they differ. Two samples have the same value of
+ * every variable only if they ran on different graphs.
  */
 export interface Design {
   readonly variables: readonly Variable[];
@@ -98,8 +101,9 @@ export interface Split {
 }
 
 /**
- * Groups samples by the given variables, in the order of their levels. If a variable does not apply to a sample, the
- * sample joins the group of every level. For example, the runs without a crash are the control for each crash round.
+ * Groups samples by the given variables, and sorts the groups by their levels. If a variable does not apply to a
+ * sample, the sample is added to the groups of all levels of that variable. For example, when grouping by crash round,
+ * every group gets the runs without a crash as its control.
  */
 export function splitBy(placed: readonly PlacedSample[], variables: readonly Variable[]): Split[] {
   const groups = [
@@ -139,7 +143,7 @@ export function samplesIn({ placed }: Split): Sample[] {
 /** The variables whose levels are shown without the variable's name. */
 const UNLABELED_VARIABLES = ['algorithm', 'protocol', 'family', 'graph', 'folder'];
 
-/** Returns a level in words: "push", "fan-out 2", "no churn". */
+/** Formats a level for use in a sentence, such as "push", "fan-out 2" or "no churn". */
 export function levelText(variable: Variable, level: Level): string {
   const { name, label } = variable;
   if (name === 'interest') return level === 'no' ? 'no loss of interest' : 'loss of interest';
@@ -171,19 +175,22 @@ export function variableColumn(variable: Variable): ColumnSpec<Pick<PlacedSample
   };
 }
 
-/** Returns each level in words, in the order of the variables. */
+/** Formats each level with `levelText`, in the order of `variables`. */
 export function levelTexts(levels: Levels, variables: readonly Variable[]): string[] {
   return variables.flatMap((variable) =>
     Object.hasOwn(levels, variable.name) ? levelText(variable, levels[variable.name]) : [],
   );
 }
 
-/** Returns levels in words: "push, fan-out 2". */
+/** Formats levels as a comma-separated list, such as "push, fan-out 2". */
 export function levelsText(levels: Levels, variables: readonly Variable[]): string {
   return levelTexts(levels, variables).join(', ');
 }
 
-/** Returns "on ba with loss 0.1"; empty without levels. */
+/**
+ * Formats levels as a phrase that names the graph and the conditions, such as "on karate with loss 0.1". Empty if there
+ * are no levels.
+ */
 export function placeText(levels: Levels, variables: readonly Variable[]): string {
   const [graph, other] = [true, false].map((isGraph) =>
     levelsText(
@@ -194,13 +201,19 @@ export function placeText(levels: Levels, variables: readonly Variable[]): strin
   return `${graph && `on ${graph}`} ${other && `with ${other}`}`.trim();
 }
 
-/** Returns "push (fan-out 2)", which can stand in a list of names. */
+/**
+ * Formats levels as a name, such as "push (fan-out 2)". All levels after the first go in parentheses, so the name is
+ * unambiguous in a comma-separated list.
+ */
 export function nameText(levels: Levels, variables: readonly Variable[]): string {
   const [first = '', ...rest] = levelTexts(levels, variables);
   return textCell(first, rest).text;
 }
 
-/** Returns the two levels of a fault that a ratio compares: the lowest and the highest. */
+/**
+ * Returns the lowest and the highest level of a fault variable. The effect of the fault is measured as a ratio between
+ * these two levels.
+ */
 export function extremeLevels({ levels, isNumeric }: Variable): [Level, Level] {
   return isNumeric ? [levels[0], levels.at(-1)!] : ['no', 'yes'];
 }

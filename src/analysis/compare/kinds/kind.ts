@@ -24,8 +24,8 @@ export interface Kind {
   /** The outcome that tables are ranked by, unless `findMain` selects another. */
   readonly rankedBy: RunOutcome;
   /**
-   * Returns the relevant outcomes for these samples if they depend on the protocols and faults, and otherwise
-   * undefined.
+   * Selects the outcomes to rank by and to show, based on the samples' protocols and faults. Returns undefined if the
+   * defaults of this kind apply.
    */
   findMain(samples: readonly Sample[]): MainOutcomes | undefined;
   /** Returns the name of the outcome that measures the speed of these samples. */
@@ -34,7 +34,7 @@ export interface Kind {
   typicalOutcomes(kinds: Kinds): [speed: string, traffic: string];
   /** Returns the p-value for the hypothesis of equal means, or null if no test is possible. */
   testDifference(means: TwoMeans): number | null;
-  /** Returns the facts that a choice must report about a candidate, regardless of the requirements. */
+  /** Returns the results that must be reported for every candidate of a choice, even if no requirement mentions them. */
   describeCandidate(samples: readonly Sample[]): CandidateFacts;
 
   /** Returns the settings and the parameters of each sample. `requestedNames` holds the variable names that the user specified. */
@@ -64,14 +64,14 @@ export interface Kind {
 /** The fields of a choice candidate that exist only for some protocols. */
 export interface CandidateFacts {
   /**
-   * Set only for timed runs: the mean share of (item, node) pairs that were delivered, and whether runs end when the
-   * nodes agree.
+   * Both fields are set only for timed runs. `delivered` is the mean share of (item, node) pairs that were delivered.
+   * `isExchange` says whether the protocol is an exchange protocol, whose runs end when the nodes agree.
    */
   readonly delivered?: number;
   readonly isExchange?: boolean;
   /**
-   * Set only for membership protocols: the mean share of crashes that were detected and, with full views, the false
-   * deaths.
+   * Both fields are set only for membership protocols. `detected` is the mean share of crashes that were detected.
+   * `falseDeaths` is the rate of false deaths, and is set only if the protocol has full views.
    */
   readonly detected?: number;
   readonly falseDeaths?: Estimate;

@@ -13,11 +13,11 @@ export interface MainOutcomes {
 }
 
 /**
- * Selects the outcomes for timed samples. The samples are ranked by the first of these outcomes that all of them can
- * have:
- * 1. the time until all nodes know of a crash, with full views
+ * Selects the outcomes for timed samples. The samples are ranked by the first outcome in this list that applies to all
+ * of them:
+ * 1. the time until all nodes know of a crash, if all protocols have full views
  * 2. the mean delivery time of items
- * 3. the time until all nodes know of a crash, with any views
+ * 3. the time until all nodes know of a crash, with full or partial views
  * 4. the time until views agree after a fault
  * 5. false deaths, if there were any
  * 6. traffic

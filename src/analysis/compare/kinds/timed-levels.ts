@@ -27,7 +27,7 @@ export const readLevels: Kind['readLevels'] = (samples, requestedNames) => ({
   parameters: withAddedParameters(samples).map(readTimedParameters),
 });
 
-/** Implements Kind.resolveTimedDefaults. If a protocol has no description, only the general defaults are known. */
+/** Implements Kind.defaultsOf. If a protocol has no description, only the defaults that all protocols share are known. */
 export function resolveTimedDefaults({ timedKind, settings, conditions }: Sample): Levels {
   const { isBroadcast, description: { defaults, defaultItemBytes } = {} } = timedKind!;
   const { items, item_interval_ms: interval, period_ms: period, peers } = settings;
@@ -50,7 +50,10 @@ export function resolveTimedDefaults({ timedKind, settings, conditions }: Sample
   );
 }
 
-/** Returns the settings of timed samples, with an explicit value wherever an absent setting has a meaning. */
+/**
+ * Returns the settings of timed samples. Where the absence of a setting has a meaning, such as an unlimited upload
+ * rate, that meaning is filled in as an explicit value.
+ */
 function readTimedSettings(samples: readonly Sample[]): Record<string, Level>[] {
   const has = (name: string) => samples.some(({ settings }) => name in settings);
   const [hasTexts, hasUpload, hasUplink, hasPreset] = [
@@ -75,7 +78,8 @@ function readTimedSettings(samples: readonly Sample[]): Record<string, Level>[] 
       ...(hasTable && { node_table: 'none' }),
       ...(hasUplink && { uplink: 'fair' }),
       ...others,
-      // Runs are also valid under every later revision of the rules, up to the first correction that affects them.
+      // Report the newest revision of the simulation rules under which these runs are still valid. That is the last
+      // revision before a correction that affects them.
       ...(latest > 1 && { rules: Math.min(latest, correctedIn - 1) }),
       ...(hasLive && { measurement: timedKind?.isLive ? measurementOf({ settings }) : 'none' }),
     };
@@ -85,8 +89,10 @@ function readTimedSettings(samples: readonly Sample[]): Record<string, Level>[] 
 const haveViews = (samples: readonly Sample[]) => samples.some(({ timedKind }) => timedKind?.views);
 
 /**
- * For membership protocols, converts a fault's node share to a node count if other samples use counts, so that the
- * fault's size is a single variable. Keeps shares if the user named them, if the samples differ in node count, or if
+ * The size of a fault can be given as a share of the nodes or as a node count. If samples of membership protocols use
+ * both forms, converts the shares to counts, so that the size is a single variable.
+ *
+ * Shares are kept if the user asked for the share variable by name, if the samples differ in node count, or if
  * converting would make samples indistinguishable.
  */
 function withCounts(
@@ -95,7 +101,7 @@ function withCounts(
   requestedNames: readonly string[],
 ): Record<string, Level>[] {
   const [nodes, ...others] = new Set(samples.map(({ conditions }) => conditions.nodes));
-  // Keep the existing columns for other protocols, because programs depend on them.
+  // Convert only for membership protocols. For other protocols, existing programs depend on the current columns.
   if (!haveViews(samples) || !nodes || others.length > 0) return all;
   const toNodeCount = (share: Level) => Math.round(Number(share) * nodes);
   for (const [count, share] of FAULTS.map((fault) => [`${fault}_count`, `${fault}_share`])) {
@@ -114,8 +120,8 @@ function withCounts(
 }
 
 /**
- * Returns the parameters of each sample. A sample that predates a parameter gets its value from `ADDED_PARAMETERS`, so
- * that it does not appear to share the value of newer samples.
+ * Returns the parameters of each sample. If a sample was stored before a parameter existed, the value is taken from
+ * `ADDED_PARAMETERS`. Otherwise, the sample would appear to have the same value as newer samples.
  */
 function withAddedParameters(samples: readonly Sample[]): Sample['parameterValues'][] {
   const all = samples.map(({ parameterValues }) => ({ ...parameterValues }));
@@ -170,8 +176,8 @@ const NETWORK_CONDITIONS =
   /^(latency(_ms)?|latency_unit|round_trip|node_table|jitter_ms|upload_mbit|item_bytes|aggregate|tolerance|rules|measurement)$/;
 
 /**
- * Returns the variables whose levels are determined by earlier variables. Timed specs have all defaults filled in, and
- * those defaults depend on the protocol, its preset and each other.
+ * Returns the dependent variables: those whose value is fully determined by other variables. They exist because timed
+ * specs have all defaults filled in, and these defaults depend on the protocol, its preset and other settings.
  */
 export function findFollowing(
   varying: readonly Variable[],
@@ -191,8 +197,8 @@ export function findFollowing(
   const hasFaults = cells.some((levels) =>
     Object.keys(levels).some((name) => /_(at|from)_ms$/.test(name)),
   );
-  // Check the duration last, because its default depends on most other settings, including later ones. The same applies
-  // to the warm-up of membership protocols, and to the number of items that span a fault.
+  // Check the duration last, because its default depends on most other settings. For the same reason, two other
+  // variables are checked late: the warm-up of membership protocols, and the item count if there are faults.
   const checkOrder = (variable: Variable) =>
     isDuration(variable)
       ? 2
@@ -204,8 +210,8 @@ export function findFollowing(
       /^(seed|folder|execution)$/.test(variable.name)
     )
       continue;
-    // The default duration and item count extend past the last fault, so they can depend on fault variables. Small
-    // networks have fewer peers, so `peers` can depend on graph variables.
+    // The default duration and item count are chosen so that a run continues past the last fault, so they can depend on
+    // fault variables. Small networks have fewer peers, so `peers` can depend on graph variables.
     const given = varying.filter(({ role }) =>
       isDuration(variable) || (hasFaults && variable.name === 'items')
         ? role === 'fault'

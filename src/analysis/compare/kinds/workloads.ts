@@ -10,8 +10,8 @@ import type { Statistic } from '../statistic.ts';
 export const WORKLOAD_SETTINGS = /^(peers|items|(item_interval|warm_up|max_duration|period)_ms)$/;
 
 /**
- * Lists the settings that differ but have no column, and describes the workloads, which readers need in order to
- * interpret byte counts.
+ * Returns caption sentences for timed runs. They list the settings that vary but have no table column. They also
+ * describe the workloads, which readers need in order to interpret byte counts.
  */
 export function describeWorkloads({ following, placed }: Design): string[] {
   const canTimeOut = placed.some(
@@ -99,7 +99,7 @@ function exchangeText(samples: readonly Sample[]): string {
   return `With ${listText(listSettingValues(samples, 'protocol'))}, each node ${knows}takes a turn every ${settingText('period_ms')}, and a run has one item, ${item}. It ends when the ${mayBeDown ? 'nodes that are up' : 'surviving nodes'} agree${joined}${isLate ? `, even before ${joined ? 'another' : 'a'} fault begins` : ''}, or else after ${settingText('max_duration_ms')}. Bytes per item count only until then; real nodes keep sending at the reported bytes per second.`;
 }
 
-/** The caveat about rates, for runs in which `isSteady` is false. */
+/** The caveat for rates of runs with a transient fault, that is, runs for which `isSteady` is false. */
 export const UNSTEADY_RATE_CAVEAT =
   'Rates are means over whole runs, but a fault lasts for only part of a run, so rates depend on the duration.';
 
@@ -109,8 +109,8 @@ export function durationSentences(
   samples: readonly Pick<Sample, 'settings'>[],
 ): string[] {
   const isTransient = !samples.every(isSteady);
-  // A permanent crash causes no false alarms, but it still counts for `wrong_views`, because views are wrong only until
-  // the crash is detected.
+  // A permanent crash causes no false alarms, so it does not affect rates. It does make `wrong_views` depend on the
+  // duration, because views are wrong only until the crash is detected.
   const isOnce = isTransient || samples.some(({ settings }) => 'crash_at_ms' in settings);
   return [
     ...(isTransient && statistics.some(({ kind }) => kind === 'rate')

@@ -15,8 +15,8 @@ export interface Experiment extends Pick<Sample, 'settings'> {
 }
 
 /**
- * A statement about an outcome. Without `below` and `above`, the claim depends on the value itself, as a rank or a
- * ratio does.
+ * A statement about an outcome that an answer would make. With `below` or `above`, it says that the outcome is on one
+ * side of a limit. Without them, it relies on the exact value, as a rank or a ratio does.
  */
 export interface Claim {
   /**
@@ -30,8 +30,8 @@ export interface Claim {
   readonly below?: number;
   readonly above?: number;
   /**
-   * Set when candidates are compared: the highest delivered or detected share, and the highest `activeShare`, among all
-   * candidates.
+   * The reference values when several candidates are compared. `completeShare` is the highest share that any candidate
+   * delivered or detected. `activeShare` is the highest result of the function `activeShare` for any candidate.
    */
   readonly standard?: { readonly completeShare: number; readonly activeShare: number };
   /**
@@ -51,14 +51,17 @@ export interface Objection {
     | 'incomplete'
     | 'idle'
     | 'diluted';
-  /** What happened in the runs, as a clause. */
+  /** A clause that says what went wrong in the runs. */
   readonly problem: string;
-  /** How to change the experiment or the question, as a clause that names flags. */
+  /** A clause that says which flags to change in order to fix the problem. */
   readonly fix: string;
 }
 
 /** An objection before its reason is attached. */
 export type Problem = Omit<Objection, 'reason'>;
 
-/** Delivered shares that differ by no more than this are comparable. Even p99 ignores this share of the nodes. */
+/**
+ * Two delivered shares are comparable if they differ by at most this amount. The value is 1 %, because even the 99th
+ * percentile of delivery times ignores that share of the nodes.
+ */
 export const MISS_TOLERANCE = 0.01;

@@ -1,5 +1,5 @@
 /**
- * Detects timed runs that ended before an outcome reached its final value. The measured value is then only a lower
+ * Detects timed runs that ended too early to measure an outcome completely. The measured value is then only a lower
  * bound.
  */
 
@@ -20,21 +20,24 @@ import {
 import { durationFlag, faultName, faultWindows, readWorkload, timeText } from './timeline.ts';
 
 /**
- * A missed item may still be repaired within this many periods of an exchange protocol, or within `DEFAULT_TAIL_MS` if
- * that is longer.
+ * With an exchange protocol, a node that missed an item is assumed to be able to receive it for this many more periods,
+ * or for `DEFAULT_TAIL_MS` if that is longer.
  */
 const SETTLING_PERIODS = 50;
 /**
- * Nodes that spread updates also sync their full state periodically (every 30 to 60 s in memberlist). That sync
- * determines when the last deliveries happen.
+ * The assumed interval of full-state syncs. Protocols that spread updates also sync their full state periodically
+ * (every 30 to 60 s in memberlist), and the last deliveries happen in such a sync.
  */
 const SYNC_MS = 60_000;
-/** Retries are considered until the probability that all attempts of a write are lost drops to this value. */
+/**
+ * When estimating how long retries can take, stop counting attempts once the probability that all of them are lost
+ * falls to this value.
+ */
 const NEGLIGIBLE_LOSS = 1e-4;
 /** The latency to assume if it is not constant. */
 const TYPICAL_LATENCY_MS = 100;
 
-/** Returns an objection if a longer run could overturn a claim. */
+/** Returns an objection if a claim might turn out to be false in a longer run. */
 export function findCutShort(experiment: Experiment, claim: Claim): Objection | null {
   if (experiment.timedKind === undefined) return null;
   const { subject } = claim;
@@ -66,8 +69,8 @@ function findUnsettledItems(experiment: Experiment, claim: Claim): Problem | nul
   if (subject === 'traffic rate' || isNegligible) return null;
   const { items, lastItem, duration } = readWorkload(experiment);
   const stopped = incomplete.filter((run) => run.duration_ms! >= duration);
-  // Would nodes that are down have received the rumor later? If nothing was delivered, the rumor was lost, unless its
-  // source was only paused.
+  // Checks whether nodes that were down would have received the rumor after coming back. If nothing was delivered, they
+  // would not, because the rumor was lost. The exception is a source that was only paused.
   const wouldReturn = (run: ComparedRun) =>
     hasFault(experiment, 'pause') || (hasRecoveries(experiment) && run.delivered! > 0);
   if (incomplete.some((run) => run.duration_ms! < duration && wouldReturn(run))) {
@@ -76,7 +79,8 @@ function findUnsettledItems(experiment: Experiment, claim: Claim): Problem | nul
       fix: 'use --partition instead, because runs wait for partitioned nodes to reconnect',
     };
   }
-  // If more is missing than can still arrive, the delivered share would be too low even in a longer run.
+  // A run does not count as cut short if it would miss the limit on the delivered share even after all pending items
+  // arrived.
   const allowed = claim.outcome === 'delivered' ? 1 - (claim.below ?? 1) : 0;
   const sync = timedKind?.hasUpdates && claim.below !== undefined ? SYNC_MS : 0;
   const settlingTimeForRun = (run: ComparedRun) => Math.max(sync, settlingTime(experiment, run));
@@ -121,11 +125,14 @@ function isUplinkBusy(experiment: Experiment, run: ComparedRun): boolean {
   return run.busiest_bytes_per_s! > 0.75 * uplinkRate(experiment);
 }
 
-/** Checks whether the send backlog at the end of a run exceeded the few messages that are always being sent. */
+/**
+ * Checks whether a run ended with a real send backlog, as opposed to the few messages that are being sent at any
+ * moment.
+ */
 function isOverloaded(experiment: Experiment, run: ComparedRun): boolean {
   const { timedKind, settings } = experiment;
-  // If uplink rates differ between nodes, use the measured send rate as a lower bound, since each uplink is at least as
-  // fast as its node sends.
+  // If uplink rates differ between nodes, use the measured send rate instead. It is a lower bound on the uplink rate,
+  // because no node can send faster than its uplink allows.
   const rate = settings.upload === 'nodes' ? run.bytes_per_s! : uplinkRate(experiment);
   // Live runs and runs under earlier rules record no backlog, so use the load of the busiest uplink instead.
   if (!timedKind?.hasBacklog) return isUplinkBusy(experiment, run);
@@ -160,8 +167,8 @@ function describeOverload(experiment: Experiment, isRate: boolean): Problem {
   const canRaiseUpload = hasLimitedUplinks(experiment) && !isWindowLimited;
   if (isRate)
     return { problem, fix: `raise ${canRaiseUpload ? '--upload or ' : ''}--item-interval` };
-  // Draining the backlog is not enough. Nodes must still forward the items they have not received yet, and some uplinks
-  // have more to send than the mean.
+  // The suggested duration must be longer than the time to drain the backlog. Nodes still have to receive and forward
+  // the remaining items, and some uplinks have an above-average backlog.
   const delivered = Math.max(0.05, mean(runs.map((run) => run.delivered!)));
   const drainTime = (1000 * backlog) / (isWindowLimited ? rate : uplinkRate(experiment) || rate);
   const drained = (2 * (duration + (drainTime || 0))) / delivered;
@@ -183,7 +190,7 @@ function settlingTime(experiment: Experiment, run: ComparedRun): number {
   );
 }
 
-/** Returns how many milliseconds the retries of a write can still take to succeed at the end of a run. */
+/** Returns how many milliseconds a write that is still being retried at the end of a run may need in order to succeed. */
 function retryTime(experiment: Experiment): number {
   const {
     loss,
@@ -192,8 +199,8 @@ function retryTime(experiment: Experiment): number {
   } = experiment.settings;
   const timeout = Number(stream_timeout_ms);
   const firstWait = retransmissionTimeout(2000 * Number(latency)) / 1000;
-  // The retry delay doubles each time, so without loss, the first attempt after an outage comes within about half the
-  // timeout.
+  // The retry delay doubles with each attempt. Without loss, the first attempt after an outage therefore succeeds, and
+  // it comes within about half the stream timeout.
   const afterOutage = loss ? timeout : Math.min(timeout, timeout / 2 + firstWait);
   const { duration } = readWorkload(experiment);
   const endsLate = faultWindows(experiment).some(
@@ -240,8 +247,8 @@ function findUnfinishedFault(experiment: Experiment, claim: Claim): Problem | nu
 }
 
 /**
- * Objects if crashes may have gone undetected only because they were too brief or too recent. Such crashes do not show
- * that a limit on the detection time is exceeded.
+ * Objects to a claim that the detection time exceeds a limit, if crashes may have gone undetected for another reason:
+ * the node came back quickly, or crashed shortly before the run ended.
  */
 function findShortOutages(experiment: Experiment, claim: Claim): Problem | null {
   const { outcome, dimension, above } = claim;
@@ -263,8 +270,8 @@ function findShortOutages(experiment: Experiment, claim: Claim): Problem | null 
 }
 
 /**
- * Objects if runs ended before views settled. Such a run counts as infinitely slow, but it shows that a time limit is
- * exceeded only if it waited at least that long.
+ * Objects if runs ended before all nodes detected a crash or agreed on their views. Such a run counts as infinitely
+ * slow. However, it proves that a time limit is exceeded only if it continued for at least that long after the fault.
  */
 function findUnsettledViews(experiment: Experiment, claim: Claim): Problem | null {
   const isAgreement = claim.outcome === 'agreed_ms';
@@ -272,8 +279,9 @@ function findUnsettledViews(experiment: Experiment, claim: Claim): Problem | nul
   if (isAgreement && claim.above === undefined) return null;
   const moments = faultWindows(experiment).flatMap(({ fault, from, until, meanWait }) => {
     if (isAgreement) return fault === 'join' ? from : until < Infinity ? until : [];
-    // Only a permanent crash at a fixed time counts. A longer run would not detect a crash whose node has returned, and
-    // with recurring crashes it would still end with recent ones undetected.
+    // Consider only a permanent crash at a fixed time, because a longer run helps only in that case. A crash can no
+    // longer be detected once its node has returned. With recurring crashes, even a longer run would end with the
+    // latest crashes undetected.
     return fault === 'crash' && meanWait === undefined && !hasRecoveries(experiment) ? from : [];
   });
   const { runs, timedKind } = experiment;

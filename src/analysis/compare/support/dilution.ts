@@ -1,4 +1,4 @@
-/** Detects means over timed runs that are dominated by time in which nothing of interest happened. */
+/** Detects means over timed runs that are misleading because much of each run had no items or no fault. */
 
 import { mean } from '../../../base/statistics/index.ts';
 import { DEFAULT_TAIL_MS } from '../../../model/time/settings.ts';
@@ -19,9 +19,12 @@ import {
  * publishes for 6/7 of the run.
  */
 const MIN_ACTIVE_SHARE = 0.75;
-/** A fault counts as diluted if it can affect less than this share of the items, or of the run's duration. */
+/**
+ * If a fault can affect less than this share of the items or of the run's duration, its effect on a mean counts as
+ * diluted.
+ */
 const MIN_AFFECTED_SHARE = 0.6;
-/** False alarms within this many milliseconds after a fault still count as its effect. */
+/** False alarms that occur within this many milliseconds after a fault ends are still attributed to that fault. */
 const AFTERMATH_MS = 60_000;
 
 /**
@@ -82,8 +85,8 @@ function findMostDilutedFault(
 }
 
 /**
- * Objects if a limit on a mean might be met only because of the fault-free time in a run. With enough such time before
- * the fault, any limit on a mean is met.
+ * Objects if a mean might meet its limit only because much of each run was free of faults. A long enough period before
+ * the fault would make the mean meet any limit.
  */
 export function findDilutedFault(experiment: Experiment, claim: Claim): Objection | null {
   const { outcome, below = Infinity, above = -Infinity, standard } = claim;

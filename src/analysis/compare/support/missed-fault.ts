@@ -11,11 +11,14 @@ import {
   timeText,
 } from './timeline.ts';
 
-/** If a random fault is expected to occur this many times, it occurs at least once with a probability of 95 %. */
+/**
+ * If a random fault is expected to occur this many times in total, the probability that it occurs at least once is 95
+ * %.
+ */
 const MIN_EXPECTED_STRIKES = 3;
 /**
- * For suggested fixes: how long a run continues after a fault, in milliseconds, and how many items it publishes after
- * the fault.
+ * Used to suggest flags: a run should continue for `AFTER_FAULT_MS` milliseconds after a fault, and should publish
+ * `ITEMS_AFTER_FAULT` more items.
  */
 const AFTER_FAULT_MS = 60_000;
 const ITEMS_AFTER_FAULT = 20;
@@ -23,13 +26,13 @@ const ITEMS_AFTER_FAULT = 20;
 const ITEM_SUBJECTS: readonly Claim['subject'][] = ['delivery time', 'delivery share', 'item cost'];
 
 /**
- * Returns an objection if most runs ended before a fault began, or if the claim is about items and no item encountered
- * the fault.
+ * Returns an objection if most runs ended before a fault began. For a claim about items, objects instead if no item was
+ * in transit during the fault.
  */
 export function findMissedFault(experiment: Experiment, claim: Claim): Objection | null {
   const { isBroadcast, isWithoutItems, views } = experiment.timedKind ?? {};
-  // A membership protocol keeps sending and updating its views without items, so only claims about items need an item
-  // to encounter the fault.
+  // A membership protocol sends messages and updates its views even without items. For such a protocol, items have to
+  // overlap with the fault only if the claim is about items.
   const isAboutItems =
     isBroadcast && !isWithoutItems && (!views || ITEM_SUBJECTS.includes(claim.subject));
   for (const window of faultWindows(experiment)) {
@@ -49,8 +52,8 @@ function missedByRuns(experiment: Experiment, window: FaultWindow): Problem | nu
   const missed = runs.filter((run) =>
     timedKind ? from >= duration || run.duration_ms! < from : from > 1 && run.num_rounds! < from,
   );
-  // If only the fastest runs finish before a fault, that is part of the fault's effect and not a flaw of the
-  // experiment.
+  // Object only if most runs missed the fault. If just the fastest runs finish before it, that is a valid result and
+  // not a flaw of the experiment.
   if (2 * missed.length <= runs.length) return null;
   const which =
     missed.length === runs.length ? 'the runs' : `${missed.length} of ${runs.length} runs`;

@@ -1,10 +1,13 @@
-/** Provisos that limit the scope of a supported claim, where readers might otherwise overgeneralize it. */
+/** Provisos: caveats for a claim that the runs do support, but that readers might generalize too far. */
 import { mean } from '../../../base/statistics/index.ts';
 import type { Claim, Experiment } from './claim.ts';
 import { uplinkRate } from './cut-short.ts';
 import { faultName, faultWindows, readWorkload } from './timeline.ts';
 
-/** Returns clauses that name the properties of the workload on which meeting a limit depends. */
+/**
+ * Returns the caveats for a limit that is met. Each is a clause that names a property of the workload on which that
+ * result depends.
+ */
 export function findProvisos(experiment: Experiment, claim: Claim): string[] {
   const { timedKind } = experiment;
   const { items, interval } = readWorkload(experiment);
@@ -33,7 +36,10 @@ export function findProvisos(experiment: Experiment, claim: Claim): string[] {
 export const EXCESS_LOAD =
   'items came faster than the busiest uplink could send them, so more --items may take longer';
 
-/** Checks whether a send queue grew with each item, even if it drained afterward. */
+/**
+ * Checks whether items were published faster than the busiest uplink could send them. Its queue then grew with each
+ * item, even if it drained before the run ended.
+ */
 export function exceedsUplink(experiment: Experiment): boolean {
   const { items, interval, duration } = readWorkload(experiment);
   const bytesPerSecond = mean(experiment.runs.map((run) => run.busiest_bytes_per_s!));

@@ -34,8 +34,9 @@ export function findObjection(experiments: readonly Experiment[], claim: Claim):
 }
 
 /**
- * Returns the objection to each competing candidate's value, or null for a candidate without one. Candidates are first
- * checked individually. Only those that pass set the standard that all candidates are then checked against.
+ * Returns one entry per competing candidate: the objection to its value, or null. Each candidate is first checked
+ * individually. The candidates that pass define the reference values in `Claim.standard`, and are then checked again
+ * against those values.
  */
 export function findObjections(
   candidates: readonly (readonly Experiment[])[],
@@ -67,8 +68,8 @@ function findLateness({ timedKind, runs }: Experiment): Objection | null {
 }
 
 /**
- * Objects if the outcome does not apply to the protocol. For example, a protocol without probes has no false
- * suspicions, but must not win on that outcome.
+ * Objects if the outcome does not apply to the protocol. For example, a protocol without probes always has 0 false
+ * suspicions, but should not be ranked best for that reason.
  */
 function findInapplicable({ timedKind }: Experiment, { outcome }: Claim): Objection | null {
   const feature = findMissingFeature(timedKind, outcome);
@@ -81,8 +82,8 @@ function findInapplicable({ timedKind }: Experiment, { outcome }: Claim): Object
 }
 
 /**
- * Returns the mean share of crashes that were detected if the claim is about detection, and otherwise the mean share
- * that was delivered or superseded.
+ * Returns how complete the runs were, as a mean share. For a claim about detection, this is the share of crashes that
+ * were detected. Otherwise, it is the share of (item, node) pairs that were delivered or superseded.
  */
 function completeShare(experiments: readonly Experiment[], claim: Claim): number {
   const isAboutCrashes = claim.subject === 'detection';

@@ -4,8 +4,8 @@ import { listText } from '../../answer/format.ts';
 import type { Objection } from './claim.ts';
 
 /**
- * A row, point or candidate that may have an objection, with its name for use in sentences. The name is empty if there
- * is nothing else to distinguish it from.
+ * A row, point or candidate that may have an objection. `name` identifies it in sentences, and is empty if it is the
+ * only one.
  */
 export interface Disputed {
   readonly name: string;
@@ -13,9 +13,10 @@ export interface Disputed {
 }
 
 /**
- * Returns one sentence per objection reason, with the problem and the fix of the first row that has this reason.
+ * Returns one sentence for each distinct `reason` among the objections. Each sentence uses the problem and the fix of
+ * the first row with that reason.
  *
- * @param lead the start of each sentence, which says what is withheld, such as "No verdict"
+ * @param lead the start of each sentence, which says what cannot be concluded, such as "No verdict"
  */
 export function objectionSentences(lead: string, rows: readonly Disputed[]): string[] {
   const disputed = rows.flatMap(({ name, objection }) => (objection ? { name, ...objection } : []));

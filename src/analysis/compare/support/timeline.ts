@@ -1,4 +1,7 @@
-/** The timeline of an experiment's items and faults. Times are milliseconds after the warm-up, or 1-based rounds. */
+/**
+ * The timeline of an experiment's items and faults. In timed runs, times are milliseconds since the end of the warm-up.
+ * In round-based runs, they are 1-based round numbers.
+ */
 
 import { settingAmount } from '../../answer/format.ts';
 import { FAULTS, hasFault } from '../../results/faults.ts';
@@ -9,11 +12,14 @@ export interface Workload {
   readonly items: number;
   readonly interval: number;
   readonly lastItem: number;
-  /** For an exchange protocol, this is only an upper limit. */
+  /**
+   * The duration of a run in milliseconds. For an exchange protocol, this is only an upper limit, because the run ends
+   * when the nodes agree.
+   */
   readonly duration: number;
 }
 
-/** The time span of a fault. Loss has no window, because it applies to every message. */
+/** The time span during which a fault is active. Message loss has no such span, because it applies throughout a run. */
 export interface FaultWindow {
   /** The fault's field name in `faults`, which is also the name of its flag. */
   readonly fault: string;

@@ -1,4 +1,4 @@
-/** The findings of a trend: which combination is best, and what makes its points hard to compare. */
+/** Builds the sentences about a trend: which combination is best, and why some points are hard to compare. */
 
 import { capitalized, listText } from '../../answer/format.ts';
 import { bonferroniLevel, findLeaders } from '../contrast.ts';
@@ -28,16 +28,17 @@ import type { Objection } from '../support/claim.ts';
 import { findObjections } from '../support/support.ts';
 import { objectionSentences } from '../support/texts.ts';
 
-/** The maximum number of cases or groups of leaders that a sentence lists. */
+/** The maximum number of cases, or of distinct sets of winners, that a sentence lists individually. */
 export const MAX_LISTED = 3;
 
-/** The objections to the points of a trend, keyed by each sample of the point. */
+/** Maps each sample to the objection against the trend point that the sample belongs to. */
 export type Objections = ReadonlyMap<Sample, Objection>;
 
 /**
- * Splits the variables into those that define competitors and those that define the cases in which they compete. A
- * categorical `by`, such as the protocol, still defines competitors. A numeric `by` does not, because the question is
- * then how the outcome changes.
+ * Splits the variables into two lists. `compared` distinguishes the competing combinations, and `ofPlaces`
+ * distinguishes the cases in which they compete. A categorical `by` variable, such as the protocol, can be in
+ * `compared`. A numeric `by` never is, because the question is then how the outcome changes with it, not which value is
+ * best.
  */
 function splitRoles({ variables }: Design, by: Variable | null) {
   const compared = variables.filter(
@@ -74,9 +75,8 @@ export function disputePoints(
 }
 
 /**
- * States which combinations of the compared variables are best. They compete separately in each place, which is one
- * combination of levels of `by` and the other variables that are not compared. Returns nothing if there is no short
- * summary.
+ * States which combinations of the compared variables are best. They are ranked separately in each "place", that is,
+ * for each set of values of the remaining variables. Returns an empty list if the result cannot be summarized briefly.
  *
  * @param tests receives the names of the tests that were applied
  */
@@ -135,8 +135,8 @@ export function leadSentences(
 }
 
 /**
- * Returns the combinations in one place that no other combination beats significantly. Returns null if there is nothing
- * to compare.
+ * Compares the combinations that share the same graph and conditions (one "place"). Returns the combinations that no
+ * other beats significantly, or null if there is nothing to compare.
  */
 function compareInPlace(
   { levels, placed }: Split,
@@ -171,8 +171,8 @@ function compareInPlace(
 }
 
 /**
- * States the values at both ends of each line, either for the combination `only` or for all lines. Returns nothing if
- * there are too many lines.
+ * States the values at both ends of each plotted line. If `only` is given, describes only the lines with those levels.
+ * Returns an empty list if there are too many lines.
  */
 function valuesText(
   { variables, placed }: Design,

@@ -35,12 +35,15 @@ export interface Degradation extends Ratio {
   readonly levels: Levels;
 }
 
-/** A ratio that the runs do not support. */
+/** A ratio that is not reported because there is an objection to the runs behind it. */
 export interface WithheldRatio extends Pick<Degradation, 'fault' | 'levels'> {
   readonly objection: Objection;
 }
 
-/** For each fault that varies, returns the ratios, and sentences that say which combination degrades least. */
+/**
+ * Returns one entry for each fault variable. The entry holds the ratios of the statistic with and without the fault,
+ * and sentences that say which combination degrades least.
+ */
 export function analyzeRobustness(
   design: Design,
   requested: Statistic,
@@ -56,7 +59,8 @@ export function analyzeRobustness(
     if (fault.fault === undefined || statistic.lessIsBetter === null) return [];
     const { degradations, withheld } = computeDegradations(design, statistic, fault);
     const among = withheld.length > 0 ? ', among those that have a ratio' : '';
-    // Objections with other reasons apply to individual points, and the trend has already reported them.
+    // Report only the objections that arise from comparing two points. The trend has already reported the objections to
+    // individual points.
     const unequal = withheld
       .filter(({ objection }) => ['incomplete', 'idle', 'diluted'].includes(objection.reason))
       .map(({ levels, objection }) => ({ name: nameText(levels, design.variables), objection }));
@@ -106,8 +110,8 @@ function groupBy(subset: readonly Degradation[], variables: readonly Variable[])
 }
 
 /**
- * States which combinations degrade least. As in the figure, combinations compete separately on each graph and within
- * each panel of a compared variable.
+ * States which combinations degrade least. They are ranked separately on each graph. If the figure has a panel for each
+ * value of a compared variable, they are also ranked separately within each panel.
  */
 function describeDegradations(
   { variables }: Design,
@@ -178,8 +182,8 @@ function describeDegradations(
 }
 
 /**
- * Returns the degradations that no other degradation beats significantly. Ratios that cannot be tested are compared by
- * their point estimates.
+ * Returns the entries with the least degradation, meaning that no other entry has a significantly better ratio. Ratios
+ * that cannot be tested are compared by their point estimates.
  */
 function findLeastDegraded(subset: readonly Degradation[], lessIsBetter: boolean): Degradation[] {
   const ranked = subset.toSorted((a, b) => (lessIsBetter ? 1 : -1) * (a.ratio - b.ratio));

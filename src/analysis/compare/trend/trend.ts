@@ -49,7 +49,7 @@ export interface Question {
  * their graph.
  */
 export interface Trend {
-  /** False if the user specified no part of the question. */
+  /** Whether the user requested this trend by specifying at least one of `outcome`, `by` and `panels`. */
   readonly isAsked: boolean;
   readonly statistic: Statistic;
   /** The variable on the horizontal axis. Null if each line has a single point. */
@@ -67,13 +67,13 @@ export interface Trend {
   /** The ratios that are omitted from `degradations` because of an objection. Absent if there are none. */
   readonly withheldRatios?: readonly WithheldRatio[];
   /**
-   * Sentences that state the objections to points. They are also the first entries of `findings`, and are repeated here
-   * for figure captions. Absent if there are none.
+   * Sentences that explain why some points support no conclusion. The same sentences begin `findings`; this field
+   * provides them separately for figure captions. Absent if there are none.
    */
   readonly disputes?: readonly string[];
   /** The conclusions, as sentences. */
   readonly findings: readonly string[];
-  /** The statistical tests that `findings` used to identify the best combinations. */
+  /** The statistical tests that were used to identify the best combinations in `findings`. */
   readonly tests: readonly TestName[];
   /** Sentences that describe the graphs and the settings that do not vary. */
   readonly setting: readonly string[];
@@ -97,8 +97,8 @@ export interface TrendLine {
   /** Ordered by the levels of `by`. If `by` does not apply to this line, its single estimate is repeated at every level. */
   readonly points: readonly TrendPoint[];
   /**
-   * Set only if the trend has no `by`: this line's statistic divided by that of the baseline in the same panel. Absent
-   * for the baseline itself, and if there is no ratio.
+   * This line's statistic divided by the baseline's statistic in the same panel. Set only if the trend has no `by`
+   * variable. Absent for the baseline itself, and if the ratio cannot be computed.
    */
   readonly versus?: Ratio;
 }
@@ -121,9 +121,9 @@ const MAX_PANELS = 100;
 
 /**
  * Computes the trend that answers a question. Returns null if the question is empty and no numeric variable or fault
- * varies, because the ranking is then the answer.
+ * varies, because a ranking is then the better answer.
  *
- * @param baseline a sample of the line that the other lines are compared with, if each line has a single point
+ * @param baseline a sample that identifies the baseline line. It is used only if each line has a single point.
  * @throws GossipError `input` if the runs lack the outcome, or do not differ in a variable that the question names
  */
 export function computeTrend(
@@ -146,7 +146,7 @@ export function computeTrend(
   const isBase = (line: Split) =>
     samplesIn(line).some((sample) => combinationKey(sample) === combinationKey(baseline));
   const base = by === null ? splitBy(design.placed, ofLines).find(isBase) : undefined;
-  // None of the variables that distinguish the other lines may apply to a line. Name such a line "without <variable>".
+  // A line has no levels if none of the variables in `ofLines` applies to it. Name such a line "without <variable>".
   const formatLineName = ({ levels }: Split) =>
     levelsText(levels, ofLines) || ofLines.map(({ label }) => `without ${label}`).join(', ');
   const baseName = base && formatLineName(base);
@@ -239,8 +239,8 @@ export function computeTrendLayout(samples: readonly Sample[], question: Questio
 }
 
 /**
- * Drops graph variables until the remaining kinds of graph fit into panels, so that a point pools several graphs. This
- * is needed, for example, if each graph has randomly drawn parameters.
+ * Drops graph variables until the number of panels is small enough to read. A point then pools the runs of several
+ * graphs. This is needed, for example, if each graph has randomly drawn parameters.
  */
 function poolGraphs(design: Design, kept: readonly (Variable | null)[]): Design {
   const graphVariables = design.variables.filter(
@@ -268,7 +268,10 @@ export function isExplicitQuestion({ outcome, by, panels }: Question): boolean {
   return (outcome ?? by ?? panels) !== undefined;
 }
 
-/** Returns the design, with graphs distinguished as the question requires. Excludes graphs that have no value of `by`. */
+/**
+ * Returns the experimental design for a question. Graphs are told apart by name, family or measure, depending on the
+ * question. Graphs that have no value for the `by` variable are excluded.
+ */
 function designFor(samples: readonly Sample[], { by = '', panels = [], measured }: Question) {
   const name = columnName(by);
   const graphs = [by, ...panels].includes('graph') ? 'graph' : 'family';
@@ -321,12 +324,15 @@ function resolveVariable({ variables, shared }: Design, given: string, flag: str
   throw inputError(`${flag} ${quoted(given)}: ${why}; ${fix}`);
 }
 
-/** Chooses the default horizontal axis: a fault, or else a numeric variable, that varies within the lines. */
+/**
+ * Chooses the default variable for the horizontal axis. Prefers a fault, and otherwise a numeric variable. The variable
+ * must have several values within a line.
+ */
 function defaultBy({ variables, placed }: Design, panels: readonly string[] = []): Variable | null {
   const isSwept = ({ isNumeric, levels, name, role }: Variable) =>
     isNumeric &&
     (role !== 'graph' || placed.every((entry) => name in entry.levels)) &&
-    // A ranking is more useful than a trend for just two graphs, or two values of a strategy parameter.
+    // If a graph variable or a strategy parameter has only two values, a ranking is more useful than a trend.
     (levels.length > 2 || placed.some(({ sample }) => name in sample.settings));
   const candidates = [
     ...variables.filter(({ role, isNumeric }) => role === 'fault' && isNumeric),
@@ -336,7 +342,8 @@ function defaultBy({ variables, placed }: Design, panels: readonly string[] = []
   const isCrossed = (by: Variable) => {
     const others = variables.filter((variable) => variable !== by);
     const counts = splitBy(placed, others).map((line) => splitBy(line.placed, [by]).length);
-    // With several kinds of fault, each kind has a separate line, so a fault only needs to vary within one line.
+    // If there are several kinds of fault, each kind gets its own line. A fault variable therefore needs to vary in
+    // only one line.
     return by.role === 'fault' ? counts.some((count) => count > 1) : variesInMostLines(counts);
   };
   return (

@@ -1,4 +1,4 @@
-/** Axes that contain all their values, with round ticks whose labels do not overlap. */
+/** Builds chart axes that cover all plotted values, with ticks at round numbers and labels that do not overlap. */
 import { type Quantity, SYMBOLS } from '../../answer/format.ts';
 import { textWidth } from './canvas.ts';
 
@@ -24,8 +24,8 @@ const LOG_AXIS_RATIO = 30;
  * Returns an axis for result values. A linear axis starts at 0, unless that would leave more than half of the axis
  * empty.
  *
- * @param isLog whether to use a logarithmic scale, provided that all values are positive (default: if the largest value
- * is more than `LOG_AXIS_RATIO` times the smallest)
+ * @param isLog whether to use a logarithmic scale, which requires all values to be positive. By default, it is used if
+ * the largest value is more than `LOG_AXIS_RATIO` times the smallest.
  */
 export function valueAxis(values: readonly number[], isLog?: boolean): Axis {
   const [min, max] = computeExtent(values);
@@ -50,8 +50,9 @@ export function outcomeAxis(values: readonly number[], { dimension }: Quantity):
 }
 
 /**
- * Returns an axis for the ascending values of a setting or a measure. The values themselves become the ticks if their
- * labels fit. With `hasRoundTicks`, the axis is linear and has round ticks instead.
+ * Returns an axis for the values of a setting or a graph measure. `levels` must be in ascending order. The levels
+ * themselves become the ticks if their labels fit. With `hasRoundTicks`, the axis is always linear and has ticks at
+ * round numbers.
  */
 export function levelAxis(levels: readonly number[], { hasRoundTicks = false } = {}): Axis {
   const [min, max] = computeExtent(levels);
@@ -109,7 +110,7 @@ function computeExtent(values: readonly number[]): [number, number] {
   return [known[0] ?? 0, known.at(-1) ?? 0];
 }
 
-/** Returns the smallest of … 0.5, 1, 2, 5, 10 … that is at least `step`. */
+/** Rounds `step` up to the next number in the sequence … 0.5, 1, 2, 5, 10, 20 … */
 export function roundStep(step: number): number {
   const power = 10 ** Math.floor(Math.log10(step));
   return [1, 2, 5, 10]
@@ -137,7 +138,7 @@ function linearAxis(from: number, to: number, step: number): Axis {
 /**
  * Returns a logarithmic axis.
  *
- * @param hasZero whether to add a tick for 0, one decade before `from`
+ * @param hasZero whether to add a tick for 0. It is placed where `from / 10` would be.
  */
 function logAxis(from: number, to: number, hasZero = false): Axis {
   const [low, high] = [Math.log10(from) - Number(hasZero), Math.log10(to)];

@@ -6,7 +6,7 @@ import type { FigurePalette } from './palette.ts';
 export interface Canvas {
   readonly document: Document;
   readonly palette: FigurePalette;
-  /** Whether the figure is one column of a paper wide, which also fits phones, instead of two columns. */
+  /** Whether the figure spans one column of a two-column paper instead of both. The narrow width also fits phones. */
   readonly isNarrow: boolean;
 }
 
@@ -42,8 +42,8 @@ const FONT = 'Inter, system-ui, sans-serif';
 export const DATUM_COLOR = { value: 'color', scale: null } as const;
 
 /**
- * Returns a value and the bounds of its interval as a datum for marks. Without an interval, both bounds equal the
- * value.
+ * Returns a value and the bounds of its interval as a data point for Observable Plot. If there is no interval, both
+ * bounds equal the value.
  */
 export function withEnds(value: number, interval: Interval | null = null) {
   return { value, low: interval?.low ?? value, high: interval?.high ?? value };
@@ -80,7 +80,7 @@ export function drawPlot(
   return svg;
 }
 
-/** Returns the SVG text without attributes for screen readers, and with coordinates rounded to a tenth of a pixel. */
+/** Serializes an SVG element. Removes its ARIA attributes, and rounds coordinates to a tenth of a pixel. */
 export function svgText(svg: SVGSVGElement): string {
   return svg.outerHTML.replace(/<[^>]*>/g, (tag) =>
     tag

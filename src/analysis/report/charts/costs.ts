@@ -76,7 +76,10 @@ function plottedValue(estimate: Estimate): number {
   return toSpot(null, estimate).y;
 }
 
-/** Returns the estimate whose delivered or detected share labels the candidate's dot. */
+/**
+ * Returns the estimate that supplies the label of a candidate's dot. The label shows the share that was delivered or
+ * detected.
+ */
 function labeledEstimate({ cost, outcome }: Candidate): Estimate {
   return outcome.detected === undefined ? cost : outcome;
 }
@@ -85,7 +88,10 @@ function listLimits({ requirements }: Choice, { name }: Statistic): number[] {
   return requirements.flatMap(({ statistic, limit }) => (statistic.name === name ? limit : []));
 }
 
-/** Lists the requirements on the two plotted statistics if `isDrawn` is true, and otherwise the remaining requirements. */
+/**
+ * Lists requirements as text. If `isDrawn` is true, lists the requirements on the two plotted statistics. Otherwise,
+ * lists all other requirements.
+ */
 function requirementsText({ requirements, cost, outcome }: Choice, isDrawn: boolean): string {
   return requirements
     .filter(({ statistic }) => [cost.name, outcome.name].includes(statistic.name) === isDrawn)
@@ -107,7 +113,8 @@ function drawChoice(canvas: Canvas, choice: Choice, x: Axis, y: Axis): SVGSVGEle
     const best = known.filter(({ isOnFrontier }) => isOnFrontier);
     const chosen = candidates.find(({ isChosen }) => isChosen);
     const bare = (at: number | null, value: number | null) => toSpot(at, { value, interval: null });
-    // Draw the frontier as steps, because no combination exists between two neighboring points.
+    // Draw the Pareto frontier as steps. A diagonal line would suggest that combinations exist between two neighboring
+    // points.
     const steps = best.flatMap((candidate, at) =>
       [best[at - 1] ?? candidate, candidate].map((level) =>
         bare(plottedValue(candidate.cost), plottedValue(level.outcome)),

@@ -7,13 +7,13 @@ import { listKnowledgeKinds } from './knowledge-key.ts';
 import { inPixels, lineMarks, type Spot, withoutInterval } from './lines.ts';
 import { knowledgeColor } from './palette.ts';
 
-/** An algorithm and its curves. */
+/** The data for one panel: an algorithm's row and the progress curves of its runs. */
 interface Panel {
   readonly row: ComparedRow;
   readonly spread: Exclude<Spread, { kind: 'delivery' }>;
 }
 
-/** Returns a panel for each algorithm on a graph that has curves, in table order. */
+/** Returns one panel for each row of the table whose runs recorded progress curves, in table order. */
 export function listCurvePanels({ rows }: ComparedGraph, spreads: readonly Spread[]): Panel[] {
   return rows.flatMap((row) => {
     const spread = findSpread(row, spreads);
@@ -79,8 +79,8 @@ function createCurveScale(panels: readonly Panel[], nodes: number | null) {
     ...median,
     ...high,
   ]);
-  // The range of values shrinks by a constant factor each round and finally reaches 0. A logarithmic axis cannot show
-  // 0, so clamp it to the smallest positive value.
+  // The range of the nodes' values (max - min) shrinks by a constant factor each round and finally reaches 0. A
+  // logarithmic axis cannot show 0, so plot 0 as the smallest positive value.
   const minValue = isHolding
     ? 0
     : values.reduce((low, value) => (value > 0 && value < low ? value : low), 1);

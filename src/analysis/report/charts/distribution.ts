@@ -8,8 +8,8 @@ import { drawRows } from './row-chart.ts';
 /** The axis is logarithmic if maximum / minimum is greater than this. */
 const WIDE_RANGE = 15;
 /**
- * The maximum number of bins per row. Each bin covers one round count, or several if the range has more counts than
- * this.
+ * The maximum number of histogram bins per row. Normally, each distinct number of rounds gets its own bin. If that
+ * would exceed this limit, the bins are made wider.
  */
 const MAX_BINS = 60;
 
@@ -81,7 +81,10 @@ export function drawDistribution(
   });
 }
 
-/** Counts the runs in each bin. A bin is positioned at the mean of its runs, so it always lies within their range. */
+/**
+ * Counts the runs in each bin. A bin is drawn at the mean rounds of its runs, so it never lies outside the observed
+ * range.
+ */
 function computeBins({ rounds }: ComparedRow, toBin: (rounds: number) => number) {
   const bins = Map.groupBy(
     rounds.filter((count) => count !== null),

@@ -33,7 +33,10 @@ interface KeyEntry {
 interface Grid {
   readonly panels: readonly GridPanel[];
   readonly columns: number;
-  /** The vertical axis shared by all panels or, for panels with named rows, the minimum row height in pixels. */
+  /**
+   * Either the vertical axis that all panels share, or a number. A number means that panels have named rows instead of
+   * an axis, and gives the minimum row height in pixels.
+   */
   readonly y: { readonly axis: Axis; readonly label: string; readonly height?: number } | number;
   readonly key: readonly KeyEntry[];
 }
@@ -55,14 +58,17 @@ const SWATCH_WIDTH = 32;
 /** Longer texts are truncated to this many lines. */
 const MAX_LINES = 8;
 
-/** Returns the number of columns, at most `maxColumns`, that needs the fewest rows and then leaves the fewest cells empty. */
+/**
+ * Returns the number of grid columns, at most `maxColumns`. Minimizes the number of rows first, and then the number of
+ * empty cells.
+ */
 export function columnsFor(panels: number, maxColumns: number): number {
   return Math.ceil(panels / Math.ceil(panels / maxColumns));
 }
 
 /**
- * Assigns panels to grid cells. If possible, each column shows one level of the variable with the most levels that
- * still fit in `maxColumns` columns. Otherwise, fills the grid row by row.
+ * Assigns panels to grid cells. If possible, each column shows one level of a single variable. That variable is the one
+ * with the most levels, among those with at most `maxColumns` levels. Otherwise, the grid is filled row by row.
  */
 export function assignCells(
   panels: readonly { readonly levels: Levels }[],
@@ -90,12 +96,15 @@ export function assignCells(
   return { columns, cells };
 }
 
-/** Returns the legend entries for styles keyed by series name. A lone series has an empty name and gets no entry. */
+/**
+ * Returns the legend entries for styles keyed by series name. If there is only one series, its name is empty and it
+ * gets no entry.
+ */
 export function createLegendEntries(styles: ReadonlyMap<string, LineStyle>): KeyEntry[] {
   return [...styles].flatMap(([name, style]) => (name ? { name: visibleLine(name), style } : []));
 }
 
-/** Returns a text mark for the non-empty labels. `className` identifies their role. */
+/** Returns an Observable Plot text mark for the non-empty labels. `className` becomes its CSS class, such as "x-ticks". */
 export function labels(className: string, all: readonly Label[], options: TextOptions): Markish {
   const shown = all.filter((label) => label.text !== '');
   return shown.length === 0
@@ -181,8 +190,8 @@ function layOutFrames(canvas: Canvas, { panels, columns, y }: Grid, margin: numb
 }
 
 /**
- * Wraps the vertical axis label to fit beside the panels, and returns it with the left margin that the label and the
- * ticks need.
+ * Wraps the label of the vertical axis to the height of the panels. Returns the wrapped label, and the left margin that
+ * the label and the tick labels need.
  */
 function layOutLeftMargin(canvas: Canvas, grid: Grid): { label: string; margin: number } {
   const { y } = grid;
@@ -193,7 +202,7 @@ function layOutLeftMargin(canvas: Canvas, grid: Grid): { label: string; margin: 
   return { label, margin: ticks + FONT_SIZE * linesIn([label]) };
 }
 
-/** Draws panels below their legend. Panels with a vertical axis share it. */
+/** Draws a grid of panels with the legend above them. All panels share the same vertical axis, if there is one. */
 export function drawGrid(canvas: Canvas, grid: Grid): SVGSVGElement {
   const { panels, y, key } = grid;
   const { ink, quiet, line } = canvas.palette;

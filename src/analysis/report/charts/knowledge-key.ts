@@ -14,7 +14,10 @@ export function listKnowledgeKinds(rows: readonly Knowing[]): (Knowledge | null)
   return ORDER.filter((kind) => rows.some(({ knows }) => knows === kind));
 }
 
-/** Checks whether a figure needs the legend, which is the case if its rows have different colors. */
+/**
+ * Checks whether a figure needs a legend for its colors. It does if its rows require different levels of graph
+ * knowledge, because each level has its own color.
+ */
 export function hasKnowledgeKey(rows: readonly Knowing[]): boolean {
   return listKnowledgeKinds(rows).length > 1;
 }

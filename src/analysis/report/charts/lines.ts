@@ -17,20 +17,26 @@ export interface LineStyle {
   readonly isHollow?: boolean;
   /** An SVG dash array, or "none" for a solid line. If absent, points are not connected. */
   readonly dash?: string;
-  /** Width of a line without symbols, or radius of a ring, in pixels. */
+  /** In pixels. For a line without symbols, this is the stroke width. For a ring around a symbol, it is the radius. */
   readonly width?: number;
 }
 
 /** Converts a value to pixels. */
 export type ToPixels = (value: number) => number;
 
-/** A point, with the bounds of its interval on the result axis. Missing values are NaN. */
+/**
+ * A plotted point. `y` is the result, and `low` and `high` are the bounds of its confidence interval. Missing values
+ * are NaN.
+ */
 export interface Spot {
   readonly x: number;
   readonly y: number;
   readonly low: number;
   readonly high: number;
-  /** Whether the result is a rate with no observed events, in which case the point shows its upper bound. */
+  /**
+   * Whether the point is an upper confidence bound instead of an estimate. This is the case for a rate with no observed
+   * events.
+   */
   readonly isBound?: boolean;
 }
 
@@ -70,7 +76,8 @@ export function createLineStyle(palette: FigurePalette, hue: number, variant = 0
  * Returns a style for each series, keyed by name. If there are only a few series, color encodes the first variable in
  * which they differ, and the dash pattern encodes the other variables.
  *
- * @param areLines whether dashes are visible; if not, only symbols distinguish the series without color
+ * @param areLines whether the series are drawn as lines. If not, there are no dash patterns, so the symbols alone must
+ * tell the series apart in grayscale.
  */
 export function assignLineStyles(
   palette: FigurePalette,
@@ -99,8 +106,8 @@ export function assignLineStyles(
 }
 
 /**
- * Converts an estimate to a point. A rate with no observed events is not known to be 0, so its point is the upper
- * bound.
+ * Converts an estimate to a plotted point. If a rate had no observed events, its true value may still be above 0, so
+ * the point is placed at the upper confidence bound.
  */
 export function toSpot(
   x: number | null,
@@ -120,7 +127,7 @@ export function boundSentence(spots: readonly Spot[]): string | false {
   );
 }
 
-/** Returns a point that draws neither a band nor a bar. */
+/** Returns a point without a confidence interval, so that no band or error bar is drawn for it. */
 export function withoutInterval({ x, y }: Pick<Spot, 'x' | 'y'>): Spot {
   return { x, y, low: Number.NaN, high: Number.NaN };
 }
@@ -145,9 +152,11 @@ export function inPixels(lines: readonly DrawnLine[], toX: ToPixels, toY: ToPixe
 }
 
 /**
- * Returns the marks for series whose coordinates are in pixels, with all bands behind all lines. NaN interrupts a line
- * or a band. An interval that is not part of a band is drawn as a bar. An upper bound gets an arrow toward 0 and is not
- * connected to a line.
+ * Returns the Observable Plot marks for series whose coordinates are in pixels.
+ *
+ * The confidence intervals of connected points form a band, and all bands are drawn behind all lines. Other intervals
+ * are drawn as error bars. NaN leaves a gap in a line or a band. A point that is an upper bound gets an arrow toward 0
+ * and is not connected to the line.
  *
  * @param isHorizontal whether intervals are horizontal
  */
@@ -216,8 +225,8 @@ export function lineMarks(
 }
 
 /**
- * Spreads out upper bounds that would be drawn at the same position. This happens because runs of the same length have
- * the same bound.
+ * Moves upper-bound points apart if they would be drawn at the same position. Such overlaps are common, because rates
+ * with no events have the same bound if their runs have the same length.
  */
 function dodged(lines: readonly DrawnLine[], isHorizontal: boolean): DrawnLine[] {
   const positionKey = ({ x, y }: Spot) => `${Math.round(x)} ${Math.round(y)}`;

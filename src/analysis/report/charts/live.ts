@@ -48,8 +48,8 @@ export function liveFigures(summary: LiveSummary): Figure[] {
 }
 
 /**
- * Returns the styles for measured and predicted values, as symbols or as lines, and the legend entries that these rows
- * need.
+ * Returns the styles for measured and predicted values, and the legend entries for the styles that `parts` use. The
+ * styles are lines if `areLines` is true, and symbols otherwise.
  */
 function createLiveStyles({ palette }: Canvas, parts: readonly LivePart[], areLines: boolean) {
   const createStyle = (
@@ -77,7 +77,7 @@ function createLiveStyles({ palette }: Canvas, parts: readonly LivePart[], areLi
   };
 }
 
-/** The outcomes that appear only in tables, because they largely duplicate another outcome. */
+/** The outcomes that are shown in tables but not in figures, because they add little to the other outcomes. */
 const DETAILS: readonly OutcomeName[] = ['p50_ms', 'max_ms', 'duplicates'];
 /** The offset of a symbol from the center of its row, in pixels, so that equal values do not overlap. */
 const SYMBOL_OFFSET = 4;

@@ -3,7 +3,10 @@ import type { ComparedGraph, ComparedRow } from '../../compare/index.ts';
 import { type Canvas, DATUM_COLOR } from './canvas.ts';
 import { drawRows } from './row-chart.ts';
 
-/** Draws the exchanges per round of the busiest node, ordered by speed. */
+/**
+ * Draws, for each algorithm, how many exchanges per round its busiest node takes part in. Algorithms are ordered by
+ * speed.
+ */
 export function drawLoad(
   canvas: Canvas,
   { rows }: ComparedGraph,

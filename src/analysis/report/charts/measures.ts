@@ -19,11 +19,11 @@ import {
 
 /** A measure gets a panel only if the range of its values exceeds this fraction of its largest absolute value. */
 const MIN_DIFFERENCE = 0.05;
-/** Minimum number of graphs for a fitted line. With fewer graphs, lines connect the points. */
+/** The minimum number of graphs for drawing a regression line. With fewer graphs, the points are simply connected. */
 export const MIN_GRAPHS_FOR_FIT = 5;
 /** Maximum number of rows in the figure, besides the baseline. */
 export const MAX_NON_BASELINE_ROWS = 11;
-/** The number of segments in the confidence band of a fitted line. */
+/** The number of straight segments used to draw the confidence band of a regression line. */
 const SEGMENTS = 12;
 
 /** Returns the measures whose values differ enough between the graphs of a series to be worth a panel. */
@@ -39,8 +39,8 @@ export function selectVaryingMeasures(
 }
 
 /**
- * Draws rounds or a time against graph measures. Each measure has a panel, with one line for the baseline and one for
- * each of the fastest rows.
+ * Plots the mean rounds, or a mean time, against graph measures. Each measure has a panel, with one line for the
+ * baseline and one line for each of the fastest rows.
  *
  * @param time the label of the time outcome, or null for round-based runs
  */

@@ -1,4 +1,7 @@
-/** Figures for membership protocols. Each question gets a dot plot of its outcomes, with one row per combination. */
+/**
+ * A question about membership protocols, such as how long they take to notice a crash. Each question is drawn as a dot
+ * plot, with one row per parameter combination.
+ */
 import {
   OUTCOME,
   type OutcomeName,
@@ -27,7 +30,10 @@ import { pointLabels } from './point-labels.ts';
 import { computePanelLayout, type Drawing } from './timed.ts';
 
 interface Question {
-  /** The outcomes that answer the question, all in the same unit. Only the main outcomes of the tables are drawn. */
+  /**
+   * The outcomes that answer the question, all in the same unit. An outcome is drawn only if at least one result table
+   * lists it among its main outcomes.
+   */
   readonly outcomes: readonly OutcomeName[];
   /** Additional outcomes that are drawn wherever rows have them. */
   readonly details?: readonly OutcomeName[];
@@ -37,7 +43,7 @@ interface Question {
    * counter with the same name.
    */
   appliesTo(row: ComparedRow): boolean;
-  /** Returns a note on what the row's dots exclude, or on why the row has no dots. */
+  /** Returns a note to print in the row. It says which data the row's dots exclude, or why the row has no dots. */
   note?(row: ComparedRow): string;
   /** A caption sentence that explains the notes. */
   readonly notesCaption?: string;
@@ -89,8 +95,8 @@ export function detectedShare(row: Parameters<typeof knownMean>[0]): number | nu
 }
 
 /**
- * Returns the figures for tables with membership protocols, keyed by title. The figure of the ranked outcome comes
- * first.
+ * Returns the figures for tables with membership protocols, keyed by title. The first figure is the one that shows the
+ * outcome by which the rows are ranked.
  */
 export function membershipFigures(
   tables: readonly ComparedGraph[],
@@ -109,7 +115,10 @@ export function membershipFigures(
   );
 }
 
-/** Returns the non-empty panels, with the rows to which a question applies. Single-row tables share one panel. */
+/**
+ * Returns the panels of a question's figure. Each panel has only the rows to which the question applies, and empty
+ * panels are dropped. If all tables have just one row, with the same name, they are merged into one panel.
+ */
 function buildPanels(tables: readonly ComparedGraph[], { appliesTo }: Question) {
   const { panels, names, nameOf } = computePanelLayout(tables);
   const all = panels.map(({ title, rows }) => ({
@@ -131,8 +140,8 @@ function toDot(row: ComparedRow, name: OutcomeName): Spot {
 }
 
 /**
- * Returns the dot plot for a question, or null if it would have fewer than two dots and so add nothing to the text of
- * the answer.
+ * Returns the dot plot for a question. Returns null if the plot would add nothing to the written answer, for example
+ * because it has fewer than two dots.
  */
 function dotsFigure(tables: readonly ComparedGraph[], question: Question): Drawing | null {
   if (question.outcomes.length === 0) return null;

@@ -6,7 +6,10 @@ export interface FigurePalette {
   readonly ink: string;
   readonly quiet: string;
   readonly line: string;
-  /** The next three colors encode how much of the graph nodes must know. */
+  /**
+   * This color and the next two show how much an algorithm needs each node to know: nothing, its neighbors, or the
+   * whole graph.
+   */
   readonly nothing: string;
   readonly neighbors: string;
   readonly graph: string;
@@ -47,7 +50,10 @@ export const LIGHT_DARK = Object.fromEntries(
   ]),
 ) as unknown as FigurePalette;
 
-/** Returns the color for a level of graph knowledge. `knows` is null if the level is unknown. */
+/**
+ * Returns the color that shows how much of the graph an algorithm needs nodes to know. `knows` is null if this
+ * information is unavailable.
+ */
 export function knowledgeColor(knows: Knowledge | null, palette: FigurePalette): string {
   if (knows === null) return palette.quiet;
   const names = { nothing: 'nothing', 'its neighbors': 'neighbors', 'the whole graph': 'graph' };

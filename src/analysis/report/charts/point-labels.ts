@@ -1,4 +1,7 @@
-/** Places each point's label where it overlaps the least. All positions are in pixels. */
+/**
+ * Places each point's label so that it overlaps other labels, points and lines as little as possible. All positions are
+ * in pixels.
+ */
 
 import { link, type Markish } from '@observablehq/plot';
 import { percentText } from '../../answer/format.ts';
@@ -35,7 +38,10 @@ const DISTANCES = [6, 14, 24, 36, 50, 68, 90, 120];
 const ANGLES = [0, 8, 2, 14, 6, 10, 4, 12, 1, 15, 7, 9, 3, 13, 5, 11].map(
   (at) => (at * Math.PI) / 8,
 );
-/** The penalty for each conflict of a label position, in equivalent pixels of distance. */
+/**
+ * The penalties for a label position that conflicts with something else in the figure. They are in pixels, because they
+ * are added to the label's distance from its point.
+ */
 const COST = { text: 10_000, bar: 30, leader: 60, doubt: 25 };
 
 /**
@@ -137,7 +143,10 @@ function shareText({ delivered, detected }: Estimate): string {
   return delivered === undefined ? '' : percentText(delivered);
 }
 
-/** Returns caption sentences that explain the labels from `shareText`, if any of these estimates has such a label. */
+/**
+ * Returns caption sentences that explain the percentage labels made by `shareText`. Returns false if none of the
+ * estimates has such a label.
+ */
 export function shareSentence(estimates: readonly Estimate[]): string | false {
   const drawn = estimates.filter(
     (estimate) => estimate.value !== null && shareText(estimate) !== '',
@@ -152,8 +161,8 @@ export function shareSentence(estimates: readonly Estimate[]): string | false {
 }
 
 /**
- * Returns the box of a label, whether it is left (-1) or right (1) of its point, and the leader line from the point to
- * the label.
+ * Computes a label's bounding box, its `side` (-1 for left of the point, 0 for centered, 1 for right), and the leader
+ * line that connects it to the point.
  */
 function computePlacement({ x, y, text }: LabeledPoint, distance: number, angle: number) {
   const [right, down] = [Math.cos(angle), -Math.sin(angle)];
@@ -178,8 +187,8 @@ function overlap(a: Box, b: Box): boolean {
 }
 
 /**
- * Checks whether a line segment passes through a box. Within the segment's bounds, this is true if the box has corners
- * on both sides of the line.
+ * Checks whether a line segment passes through a box. It does if the box overlaps the segment's bounding box and has
+ * corners on both sides of the line.
  */
 function crosses({ x1, y1, x2, y2 }: Box, box: Box): boolean {
   const [left, top] = [Math.min(x1, x2), Math.min(y1, y2)];

@@ -22,7 +22,7 @@ interface RowChart<Row> {
   /** Heading of the values. */
   readonly valueTitle: string;
   readonly x: Axis & { readonly label: string };
-  /** Position of a line across all rows (default: no line). */
+  /** The x value at which to draw a vertical reference line across all rows (default: no line). */
   readonly line?: number;
   /** Returns the marks of all rows, drawn over the grid. */
   readonly marks: (placed: readonly PlacedRow<Row>[]) => Markish[];
@@ -31,7 +31,10 @@ interface RowChart<Row> {
 const FONT_SIZE = 11;
 /** The minimum font size, which prints at 6 points. */
 const MIN_FONT_SIZE = 9;
-/** On a narrow canvas, the distance from the top of a row up to the center of its name, in pixels. */
+/**
+ * On a narrow canvas, each name is drawn above its row. This is the distance from the center of the name to the top of
+ * the row, in pixels.
+ */
 const NAME_OFFSET = 5;
 const BOTTOM = 36;
 /** With more rows than this, the row height is reduced. */
@@ -121,7 +124,7 @@ export function drawRows<Row extends { readonly knows: Knowledge | null }>(
   return addKnowledgeKey(svg, canvas, rows);
 }
 
-/** Chooses the height of rows, and a font size and line breaks with which the longest name fits. */
+/** Chooses the row height, font size and line breaks so that the longest row name fits. */
 function rowsLayout(rows: readonly string[], isNarrow: boolean, width: number) {
   const isMany = rows.length > MANY_ROWS;
   const linesIn = (names: readonly string[][]) => Math.max(...names.map(({ length }) => length));
@@ -139,7 +142,7 @@ function rowsLayout(rows: readonly string[], isNarrow: boolean, width: number) {
   return { size, above: 0, height: Math.max(isMany ? 32 : 44, 10.5 * linesIn(names)), names };
 }
 
-/** If the ratio of its ends is below this, a logarithmic axis has room for a label on every tick. */
+/** A logarithmic axis has room to label every tick if its maximum divided by its minimum is below this ratio. */
 const SHORT_AXIS_RATIO = 5;
 
 /** The options of an axis. */

@@ -11,9 +11,10 @@ import { type Canvas, DATUM_COLOR, withEnds } from './canvas.ts';
 import { drawRows } from './row-chart.ts';
 
 /**
- * Draws each algorithm's speed-up over the baseline with its interval.
+ * Draws each algorithm's speed-up over the baseline, with its confidence interval.
  *
- * @param onAxis the graphs whose speed-ups the axis must cover. Figures drawn with the same list have the same scale.
+ * @param onAxis the graphs whose speed-ups the axis must cover. Pass the same list to several figures to give them the
+ * same scale.
  */
 export function drawSpeedUps(
   canvas: Canvas,

@@ -1,4 +1,7 @@
-/** Figures for timed runs: delivery over time, and time against bytes. Each table gets a panel. */
+/**
+ * Figures for timed runs: the share delivered over time, and the delivery time plotted against the bytes sent. Each
+ * result table gets its own panel.
+ */
 import { visibleLine } from '../../../base/errors/index.ts';
 import { curveTime } from '../../../engine/events/measurements.ts';
 import { OUTCOME } from '../../../simulation/record/outcomes.ts';
@@ -40,7 +43,10 @@ export type Drawing = Pick<Figure, 'caption' | 'draw'>;
 /** With more combinations than this, each curve gets a separate panel. */
 export const MAX_CURVES = HUES + 1;
 
-/** Returns the panel titles, and the names and order of the combinations. Names and order match those of a trend. */
+/**
+ * Returns the panel titles, and the names and order of the parameter combinations. The combinations are named and
+ * ordered as in the figure of a trend.
+ */
 export function computePanelLayout(tables: readonly ComparedGraph[]) {
   const design = distinguish(samplesInTables(tables));
   const { placed } = design;
@@ -48,7 +54,8 @@ export function computePanelLayout(tables: readonly ComparedGraph[]) {
   const compared = design.variables.filter((variable) => !given.includes(variable));
   const ordered = placed.toSorted(byLevels(compared));
   const isOneProtocol = compared.every(({ name }) => name !== 'protocol');
-  // If all combinations have the same protocol, the caption names it, so their names can omit it.
+  // If all combinations use the same protocol, leave the protocol out of their names, because the caption already
+  // states it.
   const details = new Map(
     placed.map(({ sample, levels }) => [sample.name, levelsText(levels, compared)]),
   );
@@ -74,7 +81,10 @@ export function computePanelLayout(tables: readonly ComparedGraph[]) {
     },
     nameOf: formatName,
     names: [...groups.keys()],
-    /** With many combinations, those with the same level of the first variable share a hue. */
+    /**
+     * Returns the color index of a combination. If there are more than `MAX_CURVES` combinations, they are colored by
+     * the value of the first compared variable.
+     */
     hueOf: (name: string) =>
       groups.size > MAX_CURVES
         ? hues.indexOf(groups.get(name)!) % HUES
@@ -83,8 +93,8 @@ export function computePanelLayout(tables: readonly ComparedGraph[]) {
 }
 
 /**
- * Returns the figure of the share of (item, node) pairs delivered against the time since publishing. Returns null if
- * there are no curves.
+ * Returns a figure that plots the delivered share of (item, node) pairs against the time since the item was published.
+ * Returns null if there are no curves.
  */
 export function deliveryFigure(
   tables: readonly ComparedGraph[],
@@ -179,7 +189,7 @@ export function deliveryFigure(
   return { caption: sentences.filter(Boolean).join(' '), draw };
 }
 
-/** Returns the part of a curve that lies on an axis, with its last value extended to the end of the axis. */
+/** Clips a curve to the range of an axis, and extends the curve's last value to the end of the axis. */
 export function onAxis(spots: readonly Spot[], { ends: [from, to] }: Axis): Spot[] {
   return [
     ...spots.filter((spot) => spot.x >= from),
@@ -202,8 +212,8 @@ export function timeAxis(curves: readonly (readonly Spot[])[]) {
 }
 
 /**
- * Returns the figure of the mean time against the bytes per item, with a labeled point for each row. Returns null if
- * there are fewer than two points.
+ * Returns a scatter plot of the mean delivery time against the bytes sent per item, with a labeled point for each row.
+ * Returns null if there are fewer than two points.
  */
 export function bytesFigure(tables: readonly ComparedGraph[]): Drawing | null {
   const { panels: titled, names, nameOf, hueOf, inGrid } = computePanelLayout(tables);

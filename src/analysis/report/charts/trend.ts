@@ -1,4 +1,4 @@
-/** The figure that answers a study's question: an outcome against a variable. */
+/** Draws the figure that answers a study's question, by plotting an outcome against a variable. */
 import { visibleLine } from '../../../base/errors/index.ts';
 import { rankLines, trendCaption, trendTitle } from '../../compare/answers/trend.ts';
 import { levelText, levelValue, type Variable } from '../../compare/distinguish/variables.ts';
@@ -30,8 +30,8 @@ import {
 import { caveatText, pointLabels, shareSentence } from './point-labels.ts';
 
 /**
- * Checks whether a statistic is a membership outcome that runs often lack, because they had no crash, missed the crash,
- * or never reached agreement.
+ * Checks whether a statistic is a membership outcome for which runs often have no value. That happens if a run had no
+ * crash, ended before its crash, or never reached agreement.
  */
 export function isOftenLacking(statistic: Statistic): boolean {
   return statistic.subject === 'detection' || statistic.outcome === 'agreed_ms';
@@ -46,7 +46,8 @@ export function trendFigure(trend: Trend): Figure | null {
   const points = pointsIn(trend);
   const isKept = ({ value }: TrendPoint) => value !== null || !isOftenLacking(statistic);
   if (!points.some(isKept)) return null;
-  // Without `by`, keep empty panels, because each row explains why it has no dot.
+  // If no variable is on the axis (`by` is null), keep panels without values, because their rows explain why the dots
+  // are missing.
   const panels = trend.panels.filter(
     ({ lines }) => by === null || lines.some((line) => line.points.some(isKept)),
   );
@@ -97,7 +98,7 @@ export function trendFigure(trend: Trend): Figure | null {
   };
 }
 
-/** Draws a line for each combination, against a numeric variable. */
+/** Draws a line chart with the numeric variable `trend.by` on the x axis and one line per parameter combination. */
 function drawLines(canvas: Canvas, trend: Trend, axis: Axis): SVGSVGElement {
   const { by, statistic, ofLines, ofPanels } = trend;
   const { palette, isNarrow } = canvas;
@@ -139,14 +140,18 @@ function drawLines(canvas: Canvas, trend: Trend, axis: Axis): SVGSVGElement {
 /** Returns the axis of a numeric variable, and its label. */
 function createVariableAxis(by: Variable): { axis: Axis; label: string } {
   const axis = levelAxis(by.levels as number[]);
-  // Byte ticks each get their own unit (below), because users write sizes in multiples of either 1,000 or 1,024.
+  // Times share one unit for the whole axis. Sizes in bytes get a unit on each tick instead, because users write them
+  // in multiples of either 1,000 or 1,024.
   if (by.unit === 'ms') return withUnit(axis, by.label, MILLISECONDS);
   if (by.unit !== 'bytes') return { axis, label: `${by.label}${by.unit ? ' (Mbit/s)' : ''}` };
   const ticks = [by.levels as number[], ...axis.ticks];
   return { axis: { ...axis, ticks, text: (tick) => levelValue(tick, by) }, label: by.label };
 }
 
-/** Draws a row for each level of `by`, with a dot for each combination. Without `by`, each combination has a row. */
+/**
+ * Draws a dot plot with one row per value of the variable `by`, and one dot per parameter combination. If `by` is null,
+ * each combination gets its own row.
+ */
 function drawDots(canvas: Canvas, given: Trend, axis: Axis): SVGSVGElement {
   const trend = given.by === null && given.ofLines.length === 0 ? asOnePanel(given) : given;
   const { by, statistic } = trend;
@@ -158,7 +163,8 @@ function drawDots(canvas: Canvas, given: Trend, axis: Axis): SVGSVGElement {
     trend.ofLines,
     false,
   );
-  // Named rows need distinct styles only to help readers match them across panels.
+  // If each row is labeled with its name, different styles only help to match rows across panels. Use one style if
+  // there is a single panel, or if there are too few colors.
   const isPlain = by === null && (trend.panels.length === 1 || styles.size > HUES);
   const [plain] = styles.values();
   const dots = by === null ? 1 : Math.max(...trend.panels.map(({ lines }) => lines.length));

@@ -23,11 +23,14 @@ import type { Figures } from '../figures.ts';
 import { breakable, drawnFigure, type Html, html, renderHtmlTable } from './html.ts';
 import { describeMethods, liveMethods, rankingMethods } from './methods.ts';
 
-/** Beyond these counts, answer paragraphs, limitations and tables are collapsed, and a table's rows scroll. */
+/**
+ * Limits on how much a report shows at first. Paragraphs of the answer, limitations (`problems`) and tables are
+ * collapsed if they exceed their limit. A table with more than `rows` rows scrolls.
+ */
 const DISPLAY_LIMITS = { paragraphs: 4, problems: 3, rows: 24, tables: 6 };
 /**
- * Rankings get figures until the figures have this many rows in total. Each figure counts as 10 extra rows, for its
- * axes and caption.
+ * The size budget for the figures of all ranking tables, in rows. Once it is used up, the remaining tables are shown
+ * without figures. A figure costs its number of rows, plus 10 for its axes and caption.
  */
 const MAX_FIGURE_ROWS = 1000;
 
@@ -38,8 +41,8 @@ interface Part {
 }
 
 /**
- * Renders the content of a report, from the answer to the sources. `command` is the command line that reproduces the
- * report.
+ * Renders the body of a report, which starts with the answer and ends with the data sources. `command` is the command
+ * line that reproduces the report.
  */
 export function renderContent(
   parts: readonly Part[],
@@ -166,7 +169,10 @@ function renderList(texts: readonly string[]): Html {
   return html`<ul>${texts.map((text) => html`<li>${text}</li>`)}</ul>`;
 }
 
-/** Returns a collapsed section. Printouts include its content anyway, except for rankings, which can take many pages. */
+/**
+ * Returns a collapsed section. Its content still appears when the report is printed, unless it is a ranking, which can
+ * take many pages.
+ */
 function fold(summary: string, content: Html, kind: 'ranking' | 'printed' = 'printed'): Html {
   return html`<details class="${kind}"><summary>${breakable(summary)}</summary>\n${content}</details>\n`;
 }
@@ -191,7 +197,10 @@ function listRankings(comparison: Comparison, { rankings }: Figures) {
   });
 }
 
-/** Returns the methods and additional limitations of a ranking that the answer is not based on. */
+/**
+ * If the report's answer is not based on the ranking, returns the ranking's methods and any limitations that are not
+ * already in `reported`. Otherwise returns null.
+ */
 function hiddenRanking(comparison: Comparison, reported: readonly string[]): Html | null {
   if (comparison.isRanked) return null;
   const problems = listNoteTexts(

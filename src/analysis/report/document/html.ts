@@ -28,13 +28,16 @@ export function breakable(text: string): Html {
   return html`${parts.map((part, index) => (index === 0 ? part : html`<wbr>${part}`))}`;
 }
 
-/** A table with more columns may not fit the page, unless its cells can put intervals on a second line. */
+/**
+ * In tables with more columns than this, confidence intervals may wrap onto a second line, so that the table fits the
+ * page.
+ */
 const FEW_COLUMNS = 8;
 
 /** Returns a sortable table. */
 export function renderHtmlTable({ title, columns, rows }: Table): Html {
-  // The CSS class also determines how a column sorts. Treat a column as numeric if any cell is a number, as with ranks,
-  // or numeric levels mixed with "unlimited".
+  // Treat a column as numeric if any of its cells is a number, such as a column of ranks, or one that mixes numbers
+  // with "unlimited". The type becomes the CSS class, which also determines how the column is sorted.
   const kinds = columns.map(({ type }, index): Column['type'] =>
     rows.some((cells) => typeof cells[index].value === 'number') ? 'number' : type,
   );
@@ -51,7 +54,10 @@ ${rows.map((cells) => html`<tr>${cells.map(renderCell)}</tr>\n`)}</tbody>
 </table></div>`;
 }
 
-/** Renders a figure with a wide and a narrow drawing, its title, its caption and its download buttons. */
+/**
+ * Renders a figure with its title, caption and download buttons. The figure is drawn twice: for wide and for narrow
+ * screens.
+ */
 export function drawnFigure({ name, title, caption, draw }: Figure, document: Document): Html {
   const drawn = [false, true].map((isNarrow): Html => {
     const svg = draw({ document, palette: VARIABLES, isNarrow });

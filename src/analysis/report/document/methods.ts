@@ -40,9 +40,9 @@ export function describeMethods(comparison: Comparison): string[] {
 }
 
 /**
- * Describes how live runs were measured and compared with their predictions.
+ * Describes how live runs were measured, and how they were compared with the simulations that predict them.
  *
- * @param hasModel whether to describe the event engine too
+ * @param hasModel whether to also describe the simulation model of the event engine
  */
 export function liveMethods(live: LiveSummary, hasModel: boolean): string[] {
   const { parts } = live;
@@ -157,8 +157,8 @@ const TESTS: Readonly<Record<TestName, string>> = {
 };
 
 /**
- * Checks whether any two ratios of means were tested against each other, which happens if they differ only in compared
- * variables.
+ * Checks whether any two ratios of means were tested against each other. Two ratios are tested if they concern the same
+ * fault and differ only in variables whose role is `compared`.
  */
 function areRatiosTested({ degradations, ofLines, ofPanels }: Trend): boolean {
   const given = [...ofPanels, ...ofLines].filter(({ role }) => role !== 'compared');
@@ -168,7 +168,10 @@ function areRatiosTested({ degradations, ofLines, ofPanels }: Trend): boolean {
   return new Set(keys).size < keys.length;
 }
 
-/** Describes the intervals and tests of the ranking by rounds, or by the mean time. */
+/**
+ * Describes the confidence intervals and statistical tests behind a ranking, which orders rows by their mean rounds or
+ * mean time.
+ */
 export function rankingMethods(comparison: Comparison): string {
   const { graphs, series } = comparison;
   return paragraph([
@@ -179,7 +182,10 @@ export function rankingMethods(comparison: Comparison): string {
   ]);
 }
 
-/** Returns "30 runs of each of 3 algorithm configurations on one graph (90 runs in total, all of which converged)". */
+/**
+ * Summarizes the runs of a comparison, for example "30 runs of each of 3 algorithm configurations on one graph (90 runs
+ * in total, all of which converged)".
+ */
 function runsText({ graphs }: Comparison): string {
   const rows = graphs.flatMap((graph) => graph.rows);
   const all = rows.reduce((sum, { runs }) => sum + runs, 0);

@@ -27,8 +27,8 @@ const LATENCIES: readonly (readonly [form: RegExp, sentence: string])[] = [
 ];
 
 /**
- * Returns a paragraph for each protocol that has a description. Sentences that combined protocols (a+b) share appear
- * only once.
+ * Returns a paragraph for each protocol that has a description. A sentence that applies to several protocols, as
+ * happens with combined protocols (a+b), appears only in the first of their paragraphs.
  */
 function describeProtocols(rows: readonly ModeledRow[]): (string | false)[][] {
   const seen = new Set<string | false>();

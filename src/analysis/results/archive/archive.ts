@@ -17,7 +17,10 @@ export interface ArchivedObject {
 
 /** Maximum size of an object in bytes. Storing an object requires holding all of it in memory. */
 const MAX_OBJECT_BYTES = 2 ** 30;
-/** Maximum tar overhead in bytes: for the header of each entry, and for the zero padding at the end of the archive. */
+/**
+ * Limits on the bytes that the tar format adds. The first is for each entry's header, and the second for the zero
+ * padding at the end of the archive.
+ */
 const MAX_ENTRY_OVERHEAD_BYTES = 4096;
 const MAX_END_PADDING_BYTES = 2 ** 20;
 /** Attributes of every file in an archive. They are constant, so that the same objects always produce the same archive. */

@@ -23,7 +23,7 @@ import {
   runOfObject,
 } from './object-kind.ts';
 
-/** Maximum number of objects, since their keys are kept in memory. */
+/** Maximum number of objects in an archive. There is a limit because all their keys are kept in memory. */
 const MAX_OBJECTS = 2_000_000;
 
 /**
@@ -65,7 +65,7 @@ export async function simulationInArchive(
       );
     }
     checkObjectSize(file, key, size, kind);
-    // Without a manifest, only the summary describes the run.
+    // Without a manifest, a run's summary file is the only record of its settings, so the summary must be present.
     const summary = key.replace('/_gossip/', '/').replace(/_run\.json$/, '_summary.json');
     if (kind === 'run' && manifest === null && !sizes.has(summary)) {
       throw inputError(`${file} has ${JSON.stringify(key)}, but neither ${summary} nor a manifest`);
@@ -127,7 +127,10 @@ type Check = (
   simulation: ArchivedSimulation,
 ) => unknown;
 
-/** Validators for objects that list runs, for traces and for code. Objects of other kinds are only displayed. */
+/**
+ * Validators by kind of object: for run records, traces and custom code. The other kinds are not validated, because
+ * they are only displayed.
+ */
 const CHECKS: Readonly<Partial<Record<ObjectKind, Check>>> = {
   run(bytes, key, place, simulation) {
     rejectForeignRuns([parseRunObject(bytes, place, runOfKey(key)!)], place, simulation);

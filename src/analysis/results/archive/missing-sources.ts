@@ -6,7 +6,10 @@ import { rebuildGraph } from '../rebuilt-graph.ts';
 import type { StoredSimulation } from '../simulations.ts';
 import type { PackedObject } from './pack.ts';
 
-/** Matches a run-time import of a local file. Used for code whose imports an earlier version of Gossip did not record. */
+/**
+ * Matches a run-time import of a local file. It is needed for results from earlier versions of Gossip, which did not
+ * record the imports of custom code.
+ */
 const IMPORT =
   /\b(?:import|export)\b(?!\s*type\b)(?:[\w\s{},*$]{0,1000}\bfrom)?[\s(]{0,9}['"]\.\.?\//;
 
@@ -18,8 +21,9 @@ interface MissingSourcesOptions {
 }
 
 /**
- * Yields the objects that are needed to repeat a simulation but are not stored with its results: large graphs and, in
- * format 1, the custom code. Reads them from the paths in the manifest, and reports missing files to `notice`.
+ * Yields the objects that are needed to repeat a simulation but are not stored with its results. These are large graphs
+ * and, for results in storage format 1, custom code. They are read from the paths in the manifest. Missing files are
+ * reported to `notice`.
  */
 export async function* missingSources(
   storage: Storage,

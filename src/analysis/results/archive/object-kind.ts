@@ -54,13 +54,13 @@ export interface ArchivedSimulation {
 }
 
 /**
- * Matches the graph name, execution number and run number in a key. Graph names are DNS-1123 subdomains, except that
- * some end in the name of an algorithm.
+ * Matches the graph name, execution number and run number in a storage key. A graph name is normally a DNS-1123
+ * subdomain, but it may also end in the name of an algorithm.
  */
 const RUN_FOLDER_PATTERN =
   /^[^/]+\/(?:_gossip\/)?([a-z0-9][a-z0-9.-]*)(?:\/exec-([1-9]\d{0,8}))?(?:\/run-([1-9]\d{0,8}))?\//;
 
-/** Returns the graph, execution and run of the folder that contains an object. */
+/** Extracts the graph name, execution number and run number from an object's key. */
 export function runOfObject(key: string): Pick<RunPlace, 'graph' | 'execution' | 'run'> {
   const [, graph, execution = 1, run = 1] = RUN_FOLDER_PATTERN.exec(key)!;
   return { graph, execution: Number(execution), run: Number(run) };

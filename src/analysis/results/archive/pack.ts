@@ -97,8 +97,8 @@ export function rankOf(folder: string, key: string): (typeof RANKS)[number] {
 }
 
 /**
- * Yields the keys of a simulation's results. The markers of finished runs come first, so that every marked run is
- * complete when its objects are read, even if the simulation is still running.
+ * Yields the keys of a simulation's results. The objects that mark runs as finished come first. As a result, every run
+ * that the archive marks as finished has all its objects, even if the simulation is still running.
  */
 async function* listResultKeys(storage: Storage, folder: string): AsyncGenerator<string> {
   yield runsCsvKey(folder);

@@ -6,8 +6,8 @@ import { checkObjects, simulationInArchive } from './check.ts';
 import { RANKS, rankOf } from './pack.ts';
 
 /**
- * Limits on a batch of concurrent writes: the number of objects, and their approximate total size in bytes. Concurrency
- * helps with remote storage.
+ * Limits on one batch of concurrent writes: the number of objects, and their approximate total size in bytes. Writing
+ * concurrently is faster with remote storage.
  */
 const MAX_BATCH_OBJECTS = 16;
 const MAX_BATCH_BYTES = 16 * 2 ** 20;
@@ -76,7 +76,10 @@ interface BufferedObject {
   readonly pieces: readonly Uint8Array[];
 }
 
-/** Yields the objects of a rank in batches that can be written concurrently. */
+/**
+ * Yields the objects that have the given position (`rank`) in the write order, in batches that can be written
+ * concurrently.
+ */
 async function* batches(
   objects: AsyncIterable<ArchivedObject>,
   folder: string,

@@ -40,13 +40,13 @@ export function addOutputFileOptions(command: Command): Command {
 
 /** The flags that select the output files of a comparison. */
 export interface OutputFileFlags {
-  /** The file of the report. */
+  /** The path to write the HTML report to. */
   readonly report?: string;
-  /** The folder of the figures. */
+  /** The folder to write the figures to. */
   readonly figures?: string;
-  /** Whether to write every figure in both widths. */
+  /** Whether to write all figures instead of only the main figures, each in both one-column and two-column width. */
   readonly allFigures?: boolean;
-  /** The file of the tables. Its extension selects the format. */
+  /** The path to write the tables to. Its extension selects the format. */
   readonly table?: string;
 }
 
@@ -90,7 +90,8 @@ export async function writeOutputFiles(
   const { hasOverviews, readFigureData, writeFigures, writeReport } = await import(
     '../../../analysis/report/index.ts'
   );
-  // Only the figures of rankings and of timed runs need the curves of the runs and the measures of the graphs.
+  // Read the progress curves and graph measures only if needed. Only the figures of rankings and of timed runs use
+  // them.
   const isNeeded = splitByKind(comparison).some((part) => part.isRanked || hasOverviews(part));
   const read =
     comparison !== null && (report !== undefined || allFigures || isNeeded)

@@ -19,7 +19,7 @@ export const COMPARISON_FORMATS = ['table', 'markdown', 'latex', 'csv', 'json'] 
 export type ComparisonFormat = (typeof COMPARISON_FORMATS)[number];
 
 /**
- * Formats a comparison, followed by the live runs next to their predictions.
+ * Formats a comparison. If there are live runs, appends a comparison of those runs with their simulated predictions.
  *
  * @param comparison null if all runs were late (a host fell behind its clock)
  * @param explain whether the `table` format includes all findings, settings and definitions, as the other formats
@@ -57,8 +57,8 @@ function withAnswers({ inTime, ...comparison }: Comparison): object {
 }
 
 /**
- * Checks whether a comparison ranks only a single live row. The ranking would then repeat the table that compares the
- * live runs with their prediction.
+ * Checks whether the comparison consists of just one row of live runs. Its ranking would then only repeat the table
+ * that compares live runs with their simulated predictions.
  */
 function isOneLiveRow({ graphs, inTime, trend, choice, excluded }: Comparison): boolean {
   const [row, ...others] = graphs.flatMap(({ rows }) => rows);

@@ -23,7 +23,7 @@ import type { Storage } from '../../../simulation/storage/index.ts';
 import { listFlag } from '../flags/flags.ts';
 import { notice } from '../terminal/print.ts';
 
-/** Names of the flags in QuestionFlags. Studies have fields of the same names. */
+/** Names of the flags in QuestionFlags. Study files have fields with the same names. */
 export const QUESTION_FLAGS = [
   'outcome',
   'by',
@@ -69,9 +69,10 @@ export function questionOptions(command: Command): Command {
 }
 
 /**
- * Validates the syntax of a question and the names of its outcomes. Throws GossipError `input`.
+ * Validates the syntax of the question flags, and the outcome names in them. Throws GossipError `input` if any is
+ * invalid.
  *
- * @param plans the simulations that the question is about (default: round-based simulations)
+ * @param plans the simulations that the question is about. If omitted, round-based simulations are assumed.
  */
 export function checkQuestion(
   { outcome, ...flags }: QuestionFlags,
@@ -82,8 +83,8 @@ export function checkQuestion(
 }
 
 /**
- * Checks, before any run starts, that the plans produce the requested outcomes and vary the settings that --by and
- * --panels name. Throws GossipError `input`.
+ * Checks, before any run starts, that the plans can answer the question. They must produce the requested outcomes, and
+ * must vary the settings named in --by and --panels. Otherwise, throws GossipError `input`.
  */
 export function checkAnswerable(plans: readonly SimulationPlan[], flags: QuestionFlags): void {
   const { by, panels, outcome, minimize, require = [] } = flags;

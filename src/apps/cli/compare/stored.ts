@@ -69,7 +69,8 @@ export async function readSamples(
     for await (const simulation of chosenSimulations(place, flags, failed)) {
       signal.throwIfAborted();
       const { folder, algorithm, manifest } = simulation;
-      // Include in the key whether runs stop once they are cut off, because the simulation id does not reflect that.
+      // Two simulations can have the same id, and so the same folder name, but differ in whether their runs stop early
+      // when nodes are permanently unreachable. Add that to the key, so that neither is skipped as a duplicate.
       const key = `${folder} ${manifest !== null && endsCutOff(manifest)}`;
       if (seen.has(key)) {
         if (manifest?.spec.live) await rejectNameCollision(seen.get(key)!, place.storage, folder);
@@ -94,8 +95,8 @@ export async function readSamples(
 }
 
 /**
- * Reads the runs of a live simulation on the given graphs. Adds their predictions if the simulation can be rebuilt on
- * this machine.
+ * Reads the runs of a live simulation on the given graphs. If the simulation can be rebuilt on this machine, also adds
+ * the simulated prediction of each run.
  */
 async function liveRuns(
   storage: Storage,

@@ -24,7 +24,10 @@ export function codeFolders({ strategies, protocols }: CodeFlags): CodeFolders {
   };
 }
 
-/** Returns these flags as arguments for another process, which inherits the environment. */
+/**
+ * Returns --strategies and --protocols as command-line arguments for a child process. STRATEGY_DIR and PROTOCOL_DIR are
+ * not included, because the child inherits the environment.
+ */
 export function codeArguments({ strategies, protocols }: CodeFlags): string[] {
   return [
     ...(strategies === undefined ? [] : ['--strategies', strategies]),

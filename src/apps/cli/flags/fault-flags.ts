@@ -1,6 +1,7 @@
 /**
- * Flags for faults that affect a subset of the nodes. A value starts with the affected nodes, followed by the details
- * of the fault after a colon and its time after an @. The schema of the spec validates the numbers and units.
+ * Flags for faults that affect a subset of the nodes. A value starts with the affected nodes. The details of the fault
+ * follow after a colon, and its time after an @, as in 4:2s@10s-40s. Numbers and units are validated later, by the
+ * schema of the Simulation spec.
  */
 import { InvalidArgumentError } from 'commander';
 import { amountText, parseAmount } from '../../../base/schema/units.ts';
@@ -48,7 +49,8 @@ export const FAULT_FLAGS: readonly (readonly [string, string, (text: string) => 
     'freeze nodes without losing their state: 3@5-25 pauses 3 nodes from round 5 to 25; 3@10s-15s pauses them once in a timed simulation; 3:2s/30s pauses them repeatedly, for 2s after a mean of 30s; 3:2s/30s@10s-40s repeats only from 10s to 40s; 0 means no pause',
     faultFlag(
       'nodes@from-until, such as 3@5-25, or 3@10s-15s in a timed simulation; for repeated pauses, nodes:length/every, such as 3:2s/30s or 3:2s/30s@10s-5min',
-      // Try this form first, because the value in a selection may contain a colon.
+      // Try the form for repeated pauses first. A node selection may contain a colon, so the other form could mistake
+      // `:length/every` for part of the selection.
       [
         `:${TIME}/${TIME}(?:${OPEN_SPAN})?`,
         (length, every, from, until) => ({ length, every, ...toSpanFields(from, until, length) }),
@@ -91,8 +93,9 @@ export const FAULT_FLAGS: readonly (readonly [string, string, (text: string) => 
 ];
 
 /**
- * Creates a parser for values that consist of the affected nodes followed by one of `forms`. `usage` describes the
- * forms in error messages.
+ * Creates a parser for a fault flag, whose value is the affected nodes followed by one of `forms`. Each form is a
+ * regular expression with a function that converts its captures to fields. `usage` describes the forms in error
+ * messages.
  */
 function faultFlag(usage: string, ...forms: [string, (...times: Time[]) => object][]) {
   return (text: string): object => {
@@ -122,8 +125,8 @@ const PARTITION_WORDS: ReadonlyMap<string, string> = new Map([
 ]);
 
 /**
- * Parses the options that follow the nodes of a partition, such as :inbound:region=east-us. The value in a selection
- * may itself contain colons.
+ * Parses the options that follow the nodes in a --partition value, such as :inbound:region=east-us. Not every colon
+ * starts an option, because the value in a node selection may contain colons.
  */
 function partitionFields(text: string): object {
   const options = text.split(/:(?=(?:one-way|inbound|datagrams|all)(?::|$)|[^=:]+=)/).slice(1);
@@ -144,7 +147,10 @@ function partitionFields(text: string): object {
   );
 }
 
-/** Builds the `from` and `until` fields. There is no round 0, so a `from` of 0 means 0s if `beside` is a duration. */
+/**
+ * Builds the `from` and `until` fields of a fault. A `from` of 0 without a unit is read as 0s if `beside`, another time
+ * in the same flag value, is a duration. This is unambiguous, because there is no round 0.
+ */
 function toSpanFields(from: Time, until: Time, beside = until): object {
   return {
     ...(from !== undefined && { from: from === 0 && typeof beside === 'string' ? '0s' : from }),

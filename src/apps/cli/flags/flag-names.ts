@@ -1,28 +1,39 @@
-/** The planner names the fields of a Simulation, as in YAML files. Errors on the command line name flags instead. */
+/**
+ * Rewrites the planner's errors for the command line. The planner refers to settings by their field names in a YAML
+ * Simulation, but users who typed flags should see flag names.
+ */
 import { GossipError } from '../../../base/errors/index.ts';
 import { flagForField } from './run-flags.ts';
 import { SETTING_FLAGS } from './setting-flags.ts';
 
-/** The place of a Simulation that flags define, without a file. */
+/** Stands in for the file name in error messages, if a Simulation is defined by flags instead of a file. */
 export const COMMAND_LINE = 'the command line';
 
-/** Matches a fix that the planner gives in both forms, such as "add start: source (--start source)". */
+/**
+ * Matches a suggested fix that the planner words both as a field and as a flag, such as "add start: source (--start
+ * source)".
+ */
 const FIX =
   /(?<=(?:\b(?:add|adding|set|write|raise|lower|remove|or|and)|,) )([\w.]+)(?:: \S+)? \((--[a-z-]+)([^)]*)\)/g;
-/** Matches text in quotes, which is the user's, or else a field that cannot be an ordinary word. */
+/**
+ * Matches field names that cannot be mistaken for ordinary words: faults.* and camelCase names. It also matches quoted
+ * text as a whole, so that user input inside quotes is not rewritten.
+ */
 const FIELD =
   /"(?:[^"\\]|\\.)*"|(?<![^\s(])(?:faults\.(\w+)(?:\.\w+)*|([a-z]+(?:[A-Z][a-z]*)+))(?![\w./=-]*\w)/g;
 
 /**
- * Returns an error of the planner with flags in place of fields, if it is about the command line.
+ * Rewrites a planner error to use flag names instead of field names. An error about a setting that came from a file is
+ * returned unchanged.
  *
- * @param flags the parsed flags; the fields that they set override those of a file
+ * @param flags the parsed flags. A setting that has a flag here counts as coming from the command line, because flags
+ * override files.
  */
 export function withFlagNames(error: GossipError, flags: object): GossipError {
   const [, setting = ''] = /^spec\.(?:faults\.)?(\w+)/.exec(error.field ?? '') ?? [];
   const isFromFile = error.place !== null && error.place.file !== COMMAND_LINE;
   if (isFromFile && !Object.hasOwn(flags, setting)) return error;
-  // A node, an attribute or a parameter can have the name of a field.
+  // Do not rewrite words that the user typed, because a node, attribute or parameter can have the same name as a field.
   const typed = JSON.stringify(Object.values(flags));
   const words = error.words
     .replace(FIX, (text, field, flag, value) =>

@@ -12,8 +12,8 @@ export function integerFlag(minimum: number, maximum: number): (text: string) =>
 }
 
 /**
- * Returns a parser for a flag whose value is one of `words`. The parser exposes the choices as its `words` property,
- * for the listing of the public interface.
+ * Returns a parser for a flag whose value is one of `words`. The parser has the choices in its `words` property, so
+ * that they can be included in the generated listing of Gossip's public interface.
  */
 export function wordFlag(words: readonly string[]): (text: string) => string {
   const parse = (text: string) => {
@@ -89,8 +89,8 @@ export function expandRange(value: unknown): number[] | string | null {
 export const DEFAULT_RESULTS = './results';
 
 /**
- * The flag shared by all commands that write results. The default appears only in the help text, so commander does not
- * set it.
+ * The --results flag, shared by all commands that write results. Its default is only mentioned in the help text, so the
+ * parsed value is undefined if the flag is omitted.
  */
 export const RESULTS_FLAG = [
   '--results <where>',

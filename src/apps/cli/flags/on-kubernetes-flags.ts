@@ -18,7 +18,7 @@ export interface KubernetesFlags {
 /** Flags that require --on kubernetes. */
 const KUBERNETES_ONLY = ['namespace', 'context', 'deployment', 'parallelism'] as const;
 
-/** Flags that --on kubernetes does not support, each with the reason or an alternative. */
+/** Flags that cannot be used with --on kubernetes. Each maps to the reason, or to an alternative, for the error message. */
 const UNSUPPORTED_FLAGS: Readonly<Record<string, string>> = {
   jobs: 'use --deployment memory with --parallelism to set the number of workers',
   processes: 'use --nodes-per-host to set the number of nodes per pod',
@@ -59,7 +59,8 @@ export function kubernetesOptions(command: Command): Command {
 }
 
 /**
- * With --on kubernetes, rejects the flags that it does not support. Without it, rejects the flags that require it.
+ * Rejects flags that do not fit the value of --on. Some flags cannot be used with --on kubernetes, and others can only
+ * be used with it.
  *
  * @param given returns whether a flag was set on the command line, as opposed to having a default value
  * @param more additional flags of this command that require --on kubernetes

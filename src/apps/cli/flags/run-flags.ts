@@ -32,13 +32,19 @@ export interface RunFlags extends SettingFlags, Reading {
   readonly saveLatency?: string;
 }
 
-/** The flag shared by all commands that print an answer. The formats for papers always include the definitions. */
+/**
+ * The --explain flag, shared by all commands that print an answer. It only affects the table format, because the
+ * formats for papers always include the definitions.
+ */
 export const EXPLAIN_FLAG = [
   '--explain',
   'with --format table, also print additional findings, all settings, the definitions of the columns and the methods',
 ] as const;
 
-/** Adds the options of RunFlags: the simulation, its preparation, and its results. */
+/**
+ * Adds the options of RunFlags, which define a simulation, how it is prepared, and how its results are stored and
+ * printed.
+ */
 export function runOptions(
   command: Command,
   formats: readonly string[] = ['table', 'json', 'csv'],
@@ -98,7 +104,10 @@ export function preparingOptions(command: Command): Command {
     .addOption(createJobsOption());
 }
 
-/** Returns the given flags that define a simulation, as written on the command line ("--max-rounds"). */
+/**
+ * Returns the names of the flags that the user set and that define a simulation. They are spelled as on the command
+ * line, such as "--max-rounds".
+ */
 export function simulationFlags(flags: RunFlags): string[] {
   const names = [...SETTING_FLAGS, 'values', 'name', 'sample', 'history'] as (keyof RunFlags)[];
   return names.filter((name) => flags[name] !== undefined).map(flagForField);

@@ -30,8 +30,8 @@ import {
 } from './flags.ts';
 
 /**
- * The setting flags, as commander parses them. A flag with several values is an array. The schema of the spec validates
- * the values later.
+ * The flags for Simulation settings, as commander parses them. A flag that was given several values is parsed as an
+ * array. The values are validated later, by the schema of the Simulation spec.
  */
 export interface SettingFlags
   extends OneOrMore<
@@ -40,7 +40,10 @@ export interface SettingFlags
     LatencyReading {
   readonly algorithm?: readonly string[];
   readonly parameter?: Record<string, (number | string)[]>;
-  /** `communities` and `clock` may name a file or an attribute that contains commas, so they are split into lists later. */
+  /**
+   * `communities` and `clock` are not split at commas here, but later, because they may name a file or an attribute
+   * whose name contains a comma.
+   */
   readonly communities?: string;
   readonly clock?: SimulationSpec['clock'];
 }
@@ -76,7 +79,7 @@ const SYNTAX: Readonly<Partial<Record<SettingName, readonly Flag[]>>> = {
       (text) => ({ rate: text === '1' ? 1 : text }),
     ],
   ],
-  // A Simulation resource can describe more faults than these flags can.
+  // These flags cover only some of the faults that a Simulation resource can describe.
   faults: [
     [
       '--loss <p>',
@@ -108,7 +111,7 @@ const WITH_FLAGS = settingsWhere(({ flag }) => flag !== null);
 /** The attribute names under which commander stores the setting flags. */
 export const SETTING_FLAGS = WITH_FLAGS.flatMap(([name]) => listAttributeNames(name));
 
-/** The settings of each topic of the help. A setting that is not listed belongs to `runs`. */
+/** The settings to show under each help topic. A setting that is not listed here appears under the topic `runs`. */
 const SETTINGS_BY_TOPIC: Readonly<Partial<Record<Topic, readonly SettingName[]>>> = {
   graphs: ['nodes', 'peers', 'nodeTable', 'connect', 'orderNodes', 'communities'],
   algorithms: [
@@ -147,7 +150,10 @@ const SETTINGS_BY_TOPIC: Readonly<Partial<Record<Topic, readonly SettingName[]>>
   output: ['visualize'],
 };
 
-/** Adds the options of SettingFlags that belong to a topic, and makes it the topic of the options that follow. */
+/**
+ * Adds the setting flags that belong to a help topic. Options that the caller adds afterwards appear under the same
+ * topic.
+ */
 export function settingOptions(command: Command, topic: Topic): Command {
   const listed = Object.values(SETTINGS_BY_TOPIC).flat();
   const names =
@@ -163,7 +169,7 @@ export function settingOptions(command: Command, topic: Topic): Command {
 }
 
 /**
- * Returns the spec fields that the flags set, except for the algorithms and their custom parameters. Each fault is a
+ * Converts the flags to fields of a Simulation spec, leaving out --algorithm and --parameter. Each fault becomes a
  * separate field, such as faults.loss.
  */
 export function toSpecFields(flags: object): Record<string, unknown> {
@@ -232,7 +238,7 @@ function listParser(parse: Parse, split: (text: string) => string[] = listFlag) 
   };
 }
 
-/** Returns a parser like `listParser`, whose items may also be ranges. */
+/** Returns a parser like `listParser` that also accepts integer ranges, such as 1..3, as list items. */
 function numberListParser(parse: Parse) {
   return listParser(parse, withRanges);
 }
@@ -253,7 +259,10 @@ function withRanges(text: string): string[] {
   });
 }
 
-/** Matches the start of a latency value. An item that follows a list of regions and does not match is another region. */
+/**
+ * Matches the start of a latency value. It is used to find where regions:A,B,C ends in a comma-separated list: items
+ * that do not match are further region names.
+ */
 const LATENCY = /^-?[\d.]+ ?[a-zµμ]*(\.\.|$)|^(\d+[hms]){2}|^(edges|regions)(:|$)|^distance$|^$/i;
 
 /** Splits a list of latencies, keeping regions:A,B,C together as one item. */
@@ -267,7 +276,7 @@ function splitLatencies(text: string): string[] {
   return values;
 }
 
-/** Parses the values of a strategy's parameter, which are always a list. */
+/** Parses the values of a strategy parameter. The result is always an array, even for a single value. */
 function sweepFlag(text: string, before?: readonly number[]): number[] {
   return numbersFlag(withRanges(text).join(), before);
 }

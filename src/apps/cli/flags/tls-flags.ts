@@ -47,7 +47,7 @@ export async function loadCredentials(flags: TlsFlags): Promise<Required<Credent
   return readCredentials({ tlsCert, tlsKey, tlsCa });
 }
 
-/** A token, and the addresses to which it is sent or at which it is received. */
+/** An authentication token, and the network addresses that it is sent to or received on. */
 interface TokenPath {
   readonly token: string;
   /** The environment variable with the token, for messages. */

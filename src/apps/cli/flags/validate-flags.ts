@@ -2,15 +2,18 @@ import type { EventEmitter } from 'node:events';
 import type { Command, Option } from 'commander';
 import { inputError } from '../../../base/errors/index.ts';
 
-/** Returns whether a flag takes a list, so that it may be given several times. Help shows it as <a,b,…>. */
+/**
+ * Returns whether a flag takes a list of values, in which case it may be given several times. The help shows the value
+ * of such a flag as <a,b,…>.
+ */
 export function isList({ flags, variadic }: Option): boolean {
   return variadic || flags.includes('…');
 }
 
 /**
- * Makes a command reject empty flags and arguments, repeated flags that do not take a list, and flags whose value is
- * missing (commander would use the next flag as the value). Each problem is thrown as a GossipError `input` that names
- * the flag.
+ * Makes a command reject empty values, flags that are repeated but do not take a list, and flags without their value.
+ * Without the last check, commander would take the next flag as the value. Each problem is thrown as a GossipError
+ * `input` that names the flag or argument.
  */
 export function addFlagValidation(command: Command): void {
   const given = new Set<Option>();

@@ -26,7 +26,7 @@ import {
   parseCount,
 } from './parameters.ts';
 
-/** The options for generating graphs that do not depend on the family. */
+/** The options for generating graphs that are the same for every graph family. */
 interface GraphOptions {
   /** The value of --count: N, MxN, K/N or K/MxN (see `parseCount`). Default: 1. */
   readonly count?: string;
@@ -131,14 +131,14 @@ export interface NamingFlags {
   readonly values?: boolean;
 }
 
-/** A generated graph, and the changes that were made to connect it. */
+/** A generated graph, with the number of edges added and nodes removed to make it connected. */
 export interface GeneratedGraphSource {
   readonly source: GraphSource;
   readonly addedEdges: number;
   readonly removedNodes: number;
 }
 
-/** Maximum length of a label and of a pod name on Kubernetes. */
+/** Maximum length of a graph name. Kubernetes limits labels and pod names to this length. */
 const MAX_NAME_LENGTH = 63;
 
 /**
@@ -155,10 +155,10 @@ export function validateGraphName(written: string, name: string | undefined): vo
 }
 
 /**
- * Generates graphs one after the other. Graphs with the same name become name, name-1, name-2 and so on, as in the
- * original Python implementation.
+ * Generates graphs one after the other. If several graphs would have the same name, they are named name, name-1, name-2
+ * and so on, as in the original Python implementation.
  *
- * @param near the criterion that selected the graphs, which is recorded in their origin
+ * @param near the --near criterion by which the graphs were selected. It is recorded in each graph's `origin`.
  */
 export function* makeGraphs(
   requests: readonly GraphRequest[],
@@ -190,8 +190,8 @@ function toOriginFields(near: Near | null): Pick<Origin, 'near'> {
 }
 
 /**
- * Truncates a long name from the left, so that the result starts with a letter or digit. `reserved` is the number of
- * characters to reserve for a suffix.
+ * Shortens a long name by dropping characters from its start, and ensures that the result starts with a letter or
+ * digit. `reserved` is the number of characters to leave free for a suffix.
  */
 function truncateName(name: string, reserved: number): string {
   return name.slice(-(MAX_NAME_LENGTH - reserved)).replace(/^[^a-z0-9]+/, '');

@@ -10,7 +10,7 @@ import {
 } from '../../../graph/generators/index.ts';
 import { RANGE } from '../flags/flags.ts';
 
-/** A parameter of a family and its command-line option. */
+/** A parameter of a graph family, with its command-line option. */
 export interface ParameterFlag {
   readonly name: string;
   /** The name in messages, such as --new-edges. */
@@ -51,7 +51,7 @@ export function terminalStreams(): PromptStreams | null {
 }
 
 /**
- * Prompts for the required parameters of a family that are missing.
+ * Prompts the user for any required parameters of a graph family that were not given.
  *
  * @throws GossipError `input` that names the first missing flag, if there is no terminal to prompt on
  */
@@ -79,7 +79,7 @@ export async function promptForMissing(
   return { ...given, ...answers };
 }
 
-/** The number of graphs to generate: `graphs` for each of `sets` parameter sets. */
+/** The parsed value of --count. It asks for `sets` parameter sets, and `graphs` graphs for each set. */
 export interface Count {
   readonly sets: number | null;
   readonly graphs: number;
@@ -108,9 +108,9 @@ export function parseCount(text: string): Count {
 }
 
 /**
- * Returns the parameters of each graph, in order. A numeric parameter may be a list (1,2,3), a range that is spread
- * evenly over the parameter sets (1..10), or a range to draw from at random (1..10?). If there are ranges but no lists,
- * a plain --count N is the number of sets.
+ * Returns the parameters of each graph, in order. A numeric parameter may be given as a list (1,2,3), as a range whose
+ * values are spread evenly over the parameter sets (1..10), or as a range to draw from at random (1..10?). If there are
+ * ranges but no lists, `--count N` means N parameter sets with one graph each.
  *
  * @throws GossipError `input` that names the flag, if a value is invalid or the length of a list contradicts --count
  */

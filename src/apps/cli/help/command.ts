@@ -1,4 +1,7 @@
-/** Help in two levels: `-h` fits one screen, and `--help` is complete. Both begin with examples. */
+/**
+ * Provides two levels of help: `-h` prints a short help that fits on one screen, and `--help` prints everything. Both
+ * begin with examples.
+ */
 import { Command, type Help, type HelpContext } from 'commander';
 
 /** Maximum number of lines that `-h` prints. */
@@ -16,7 +19,10 @@ export interface ShortHelp {
 
 /** A command with examples and a short help. */
 export class DocumentedCommand extends Command {
-  /** Complete command lines, or comments that begin with `#` and describe the line below. */
+  /**
+   * The lines of the examples. Each is either a complete command line, or a comment that begins with `#` and describes
+   * the next line.
+   */
   exampleLines: readonly string[] = [];
   #shortHelp: ShortHelp | undefined;
 
@@ -26,7 +32,10 @@ export class DocumentedCommand extends Command {
     return this;
   }
 
-  /** Sets the short help. Without one, `-h` cuts each description to one line if the complete help is too long. */
+  /**
+   * Sets what `-h` shows. If this is never called and the complete help is too long, `-h` lists all flags and truncates
+   * each description to one line.
+   */
   shortHelp(help: ShortHelp): this {
     this.#shortHelp = help;
     return this;
@@ -89,7 +98,7 @@ export function formatCommandPath(command: Command): string {
     : `${formatCommandPath(command.parent)} ${command.name()}`;
 }
 
-/** Cuts each description after a word, so that its item fits one line of 80 columns. */
+/** Truncates each description at a word boundary, so that the term and its description fit on one line of 80 columns. */
 function truncate(items: readonly Item[]): Item[] {
   const room = 76 - Math.max(...items.map(([term]) => term.length));
   return items.map(([term, text]) => [

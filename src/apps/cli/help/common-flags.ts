@@ -24,7 +24,7 @@ export const COMPARISON_FLAGS = {
   '--format': 'table, markdown, latex, csv or json',
 };
 
-/** The sections below these flags. */
+/** The text sections that `-h` prints below the list of common flags. */
 export const SIMULATION_SECTIONS = [
   'To compare values, list them: --loss 0,0.1 or --fan-out 1..3.',
   `Protocols (gossip protocols describes them):

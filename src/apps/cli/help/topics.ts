@@ -1,8 +1,11 @@
-/** The topics by which the help groups the flags of simulations. `gossip help TOPIC` prints one of them. */
+/** The help topics, which group the simulation flags. `gossip help TOPIC` prints the flags of one topic. */
 import type { Command } from 'commander';
 import { createHelp, formatList } from './command.ts';
 
-/** The heading of each topic. No topic may have the name of a command, because `gossip help` also takes those. */
+/**
+ * The heading of each topic. A topic must not have the same name as a command, because `gossip help` accepts both topic
+ * names and command names.
+ */
 export const TOPICS = {
   graphs: 'Graphs:',
   files: 'Reading graph files (default: detected from their content):',
@@ -22,7 +25,7 @@ export const TOPICS = {
 /** The name of a topic. */
 export type Topic = keyof typeof TOPICS;
 
-/** The names of the topics, as a section of a help. */
+/** A section of help text that lists the names of the topics. */
 export const TOPICS_SECTION = `Topics, for gossip help TOPIC:\n  ${Object.keys(TOPICS)
   .join(', ')
   .replace(/(.{1,76},) /, '$1\n  ')}`;

@@ -1,11 +1,11 @@
-/** Errors of commander's parser, such as an unknown flag, in the form of all other errors and with hints. */
+/** Formats errors from commander's argument parser, such as an unknown flag, like Gossip's other errors, and adds hints. */
 import type { Command } from 'commander';
 import { nearest } from '../../../base/errors/index.ts';
 import { formatCommandPath } from './command.ts';
 
 /** An invalid command line. */
 export class UsageError extends Error {
-  /** The command or subcommand that rejected it. */
+  /** The command or subcommand that rejected the command line. */
   readonly command: Command;
 
   /** @param text commander's message */
@@ -16,9 +16,10 @@ export class UsageError extends Error {
 }
 
 /**
- * Returns the message of an error with hints: the commands that have an unknown flag, a similar name, and the help.
+ * Returns the message of a usage error, with hints appended. For an unknown flag, the hints list the other commands
+ * that accept it. They also suggest a similarly spelled flag or command, and point to --help.
  *
- * @param loadCommands loads all commands; it is slow, so it is called only for an unknown flag
+ * @param loadCommands loads all commands. It is slow, so it is called only for an unknown flag.
  */
 export async function describeUsageError(
   { command, message }: UsageError,

@@ -28,8 +28,8 @@ export function exportedDocument(exported: Exported, parts: PageParts): string {
 }
 
 /**
- * Returns the playground as one HTML document. Its policy also lets the script start workers from the script's own
- * source text.
+ * Returns the playground as one HTML document. Its Content-Security-Policy also allows workers from blob: URLs, so that
+ * the script can start workers from its own source text.
  */
 export function playgroundDocument(parts: PageParts): string {
   return renderDocument(parts, '', ['worker-src blob:']);

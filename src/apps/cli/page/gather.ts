@@ -50,8 +50,8 @@ interface ExportSource {
 /** Maximum number of nodes per graph, so that a browser can replay a run without noticeable delay. */
 const MAX_NODES = 20_000;
 /**
- * Limits on the total number of runs and weights across all simulations. Larger totals would far exceed the maximum
- * file size.
+ * Limits on the total number of runs, and of neighbor weights, in all exported simulations. With more, the page would
+ * far exceed its maximum file size.
  */
 const MAX_RUNS = 100_000;
 const MAX_WEIGHTS = 4_000_000;
@@ -173,7 +173,10 @@ export async function gatherExportData(
     }
   }
 
-  /** Returns the comparison data for all runs that have the same graph and execution as the given run. */
+  /**
+   * Returns the data that the page needs to compare one execution with others. `graph` and `execution` select the
+   * execution, and all its runs are included.
+   */
   async function describeCandidate(
     simulation: SampledSimulation,
     { graph, execution }: Run,
@@ -215,7 +218,10 @@ function firstRuns(runs: readonly Run[]): Run[] {
   });
 }
 
-/** Opens the simulations of a storage through an in-process instance of the service that the web UI uses. */
+/**
+ * Opens the simulations in a storage for reading. It uses the same service as the web UI, but calls it within this
+ * process.
+ */
 export function openSource(options: Omit<StoredReaderOptions, 'graphs' | 'ended'>) {
   const { handlers, openRun } = openStoredReader({ ...options, graphs: new Map(), ended: () => 0 });
   const transport = createRouterTransport(
@@ -227,7 +233,10 @@ export function openSource(options: Omit<StoredReaderOptions, 'graphs' | 'ended'
   return { client: createClient(SimulationService, transport), openRun };
 }
 
-/** Preserves the messages of GossipErrors, which the service would otherwise replace. */
+/**
+ * Converts GossipErrors to ConnectErrors with the same message. Otherwise the service would replace the message with a
+ * generic one.
+ */
 const asConnectErrors: Interceptor = (next) => async (request) => {
   try {
     return await next(request);

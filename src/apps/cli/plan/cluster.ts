@@ -15,7 +15,10 @@ export interface ClusterCapacity {
   readonly fits: string;
 }
 
-/** Request options for when no flag names a cluster: a single attempt, with a deadline in milliseconds. */
+/**
+ * Request options to use if neither --context nor --namespace was given: no retries, and a timeout of `deadline`
+ * milliseconds.
+ */
 const SINGLE_ATTEMPT = { patience: 0, deadline: 5000 };
 
 /**
@@ -44,8 +47,8 @@ async function queryCapacity(
     const where = namespace ?? cluster.namespace;
     const quotas = await listQuotas(cluster, where, options);
     const machines = await listMachines(cluster, options);
-    // No quotas may also mean that the namespace does not exist. Checking that would require permission to list
-    // namespaces.
+    // An empty list of quotas can also mean that the namespace does not exist. This is not checked, because it would
+    // require permission to list namespaces.
     const inQuotas =
       quotas.length === 0
         ? `The namespace ${where} has no quota.`

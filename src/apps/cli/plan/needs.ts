@@ -55,7 +55,10 @@ export function resolveLocalPlacement(
   return { on: 'processes', cores: availableParallelism(), nodesPerHost, processes, runsAtOnce };
 }
 
-/** Estimates the resources that each simulation needs, from pilot runs in memory. */
+/**
+ * Estimates the resources that each simulation needs. The estimates are based on pilot runs, which are simulated in
+ * memory and not stored.
+ */
 export async function* estimateEach(
   all: readonly Planned[],
   {

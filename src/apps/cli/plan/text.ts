@@ -46,14 +46,14 @@ function heading({ name, graphs }: SimulationSizes, way: ExecutionTarget, { runs
   return `${name}: ${formatCountWithNoun(runs, 'run')} on ${of} of ${size} nodes, ${where[way.on]}`;
 }
 
-/** Returns the rows for the processes or pods that hold the nodes. */
+/** Returns the table rows that describe the threads, processes or pods in which the simulation will run. */
 function holderLines(
   { live }: SimulationSizes,
   way: ExecutionTarget,
   { cluster, processes, threads, memory, events }: Needs,
 ): Line[] {
   if (way.on === 'memory') {
-    // For timed runs, this is not an upper bound, because a protocol may keep any amount of state.
+    // For timed runs, the memory estimate is not an upper bound, because a protocol may keep any amount of state.
     const how = events === undefined ? 'at most' : 'rough guess';
     return [
       [

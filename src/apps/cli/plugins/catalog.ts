@@ -1,4 +1,7 @@
-/** The available strategies and protocols, as `gossip strategies`, `gossip protocols` and the manual list them. */
+/**
+ * Describes the available strategies and protocols, for the commands `gossip strategies` and `gossip protocols` and for
+ * the manual.
+ */
 import { amountText, durationText } from '../../../base/schema/units.ts';
 import type { LoadedProtocol } from '../../../model/protocols/index.ts';
 import type { Protocol } from '../../../model/protocols/protocol.ts';
@@ -18,7 +21,7 @@ import {
 import { resolveProtocolDefaults } from '../../../simulation/plan/model/workload.ts';
 import { openProtocols, openStrategies } from '../../../simulation/plugins/index.ts';
 
-/** Returns the built-in algorithms and those of the custom strategies in these folders. */
+/** Returns the built-in algorithms, and the algorithms that the custom strategies in these folders define. */
 export function listStrategies(
   folders: readonly string[],
 ): Promise<Omit<DescribedStrategy, 'memory'>[]> {
@@ -79,19 +82,20 @@ export function describeFeatures({ aggregates, keepsMean, supports }: ProtocolRo
 }
 
 /**
- * An entry of `gossip protocols`. For a timed protocol, `speakers` is null, `aggregates` is empty, and all fields of
- * `supports` are false, because they only apply to exchange protocols.
+ * One protocol in the output of `gossip protocols`. The fields `speakers`, `aggregates` and `supports` only apply to
+ * exchange protocols. For a timed protocol, they are null, empty and all false, respectively.
  */
 export interface ProtocolRow
   extends Pick<Protocol, 'summary' | 'aggregates' | 'keepsMean' | 'supports'> {
   readonly name: string;
   readonly speakers: Protocol['speakers'] | null;
-  /** Durations are in milliseconds. */
+  /** Present only for a timed protocol. All durations in it are in milliseconds. */
   readonly timed?: Required<
     Pick<TimedProtocol, 'parameters' | 'presets' | 'warmUp' | 'kinds' | 'counters'>
   > & {
     /**
-     * Present only for a membership protocol: its kind of views, its defaults without a preset, and its defaults for
+     * Present only for a membership protocol. `views` says whether each node tracks all other nodes or only some.
+     * `defaults` are the default settings if no preset is chosen, and `presetDefaults` are the default settings for
      * each preset.
      */
     readonly membership?: {
@@ -139,11 +143,14 @@ function describeParameter({ description, aliases = [] }: TimedParameter): strin
   return others.length === 0 ? description : `${description}; also called ${others.join(', ')}`;
 }
 
-/** The configurable settings of a timed protocol, with values in the syntax of `--parameter` and the flags. */
+/**
+ * The configurable settings of a timed protocol, as text. Values are written as the user would type them on the command
+ * line.
+ */
 export interface DescribedSettings {
   readonly parameters: readonly (readonly [setting: string, meaning: string])[];
   readonly presets: readonly (readonly [flag: string, values: string])[];
-  /** The flag defaults that a membership protocol sets. Empty for other protocols. */
+  /** The default values that a membership protocol sets for flags such as --warm-up. Empty for other protocols. */
   readonly flags: string;
 }
 

@@ -63,8 +63,9 @@ export async function runInterruptible(
 }
 
 /**
- * Runs an action that Ctrl-C may kill immediately, because it leaves nothing partially written. Ctrl-C then works even
- * if the reader of the output is blocked or a strategy does not return. Passes the exit code to `done`.
+ * Runs an action without handling Ctrl-C, so that Ctrl-C kills the process immediately. Use it for actions that cannot
+ * leave partially written files. Ctrl-C then works even if the output pipe is blocked or a strategy never returns.
+ * Passes the action's exit code to `done`.
  */
 export async function runStoppable(
   done: (code: number) => void,
@@ -99,7 +100,8 @@ export function createNotFoundError(
   }
   const names = simulation === undefined ? '' : ` ${simulation.join(' or ')}`;
   const algorithms = algorithm === undefined ? '' : ` with ${algorithm.join(' or ')}`;
-  // A bare `export` or `import` would be parsed as a subcommand.
+  // If the folder is named `export` or `import`, prefix it with ./ so that the suggested command does not treat it as a
+  // subcommand.
   const argument = shellPath(['export', 'import'].includes(where) ? `./${where}` : where);
   const graphs = graph === undefined ? '' : ` on the graph ${graph.join(' or ')}`;
   return inputError(
@@ -108,8 +110,8 @@ export function createNotFoundError(
 }
 
 /**
- * Returns the only simulation, or the only simulation with the given name. Throws GossipError `input` unless exactly
- * one matches.
+ * Returns the simulation with the given name or, if no name is given, the only simulation at the location. Throws
+ * GossipError `input` unless exactly one simulation matches.
  */
 export async function findSingleSimulation(
   location: ResultsLocation,
@@ -142,8 +144,8 @@ export async function simulationsNamed(
 }
 
 /**
- * Yields the simulations that the flags select. Afterward, prints a notice for names that had no match, or throws
- * GossipError `input` if nothing matched at all.
+ * Yields the simulations that the flags select. At the end, prints a notice about any flag values that matched nothing.
+ * Throws GossipError `input` if no simulation matched at all.
  */
 export async function* chosenSimulations(
   location: ResultsLocation,

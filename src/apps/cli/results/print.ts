@@ -46,7 +46,7 @@ export async function printSimulations(
     signal.throwIfAborted();
     const fields = new Map(collectFields({ manifest }));
     const measurement = manifest?.spec.live ? (manifest.spec.measurement ?? '') : null;
-    // The table shows these fields in its `live` column instead.
+    // Remove the fields that describe live runs, because the table has a separate `live` column for them.
     if (measurement !== null) for (const name of LIVE_COLUMNS) fields.delete(name);
     simulations.push({ ...simulation, fields, measurement });
   }
@@ -112,7 +112,7 @@ async function* until<T>(signal: AbortSignal, items: AsyncIterable<T>): AsyncGen
 /** A listed simulation with the fields of its manifest. */
 export type ListedSimulation = Omit<StoredSimulation, 'manifest'> & {
   readonly fields: Fields;
-  /** The id of the measurement, or null if the simulation is not live. */
+  /** The id that the live runs of one command share (the measurement id), or null if the simulation is not live. */
   readonly measurement: string | null;
 };
 
@@ -156,8 +156,8 @@ function graphsText(graphs: readonly string[], fields: Fields): string {
  * "favor=inside". Omits fields that the simulation does not have.
  */
 function differences(simulations: readonly ListedSimulation[]): string[] {
-  // Group timed simulations by protocol. Each protocol has different settings and parameters, which would otherwise all
-  // be listed.
+  // Compare timed simulations only with others that use the same protocol. Each protocol has its own settings and
+  // parameters, which would otherwise all be listed as differences.
   const groupKeyOf = ({ name, fields }: ListedSimulation) =>
     fields.has('latency') ? `${name} ${formatFieldValues(fields.get('protocol'))}` : name;
   const fields = new Map<string, string[]>();
@@ -180,7 +180,7 @@ function differences(simulations: readonly ListedSimulation[]): string[] {
   );
 }
 
-/** Maximum number of rows per table. Each further table repeats the header. */
+/** Maximum number of rows per table. Longer output is split into several tables, each with its own header. */
 const MAX_TABLE_ROWS = 1000;
 const TEXT_COLUMNS: readonly string[] = ['simulation', 'graph', 'algorithm'];
 

@@ -30,7 +30,7 @@ export interface AnswerSettings
 }
 
 /**
- * Reads the settings from the flags. Call this before any run starts, so that errors are reported early.
+ * Reads the output settings from the flags. Call this before any run starts, so that errors are reported early.
  *
  * @throws GossipError `input` for an unknown baseline or measure, or for a file that cannot be written
  */
@@ -66,8 +66,8 @@ export function answerSettings(
 }
 
 /**
- * Rejects simulations that use different components of the same graph. Measures are printed per graph name, so they
- * would be ambiguous.
+ * Rejects simulations that run on different connected components of the same graph. Measures are printed once per graph
+ * name, so it would be unclear which component they describe.
  */
 function rejectDifferingComponents(plans: readonly SimulationPlan[]): void {
   const graphs = plans.flatMap((plan) => plan.graphs);
@@ -83,7 +83,8 @@ function rejectDifferingComponents(plans: readonly SimulationPlan[]): void {
 /**
  * Prints the results of simulations and the measures of their graphs.
  *
- * @param storage contains the traces of live runs, from which their predictions are simulated
+ * @param storage the storage with the traces of live runs. The traces are needed to simulate a prediction of each live
+ * run.
  */
 export async function printAnswer(
   simulations: readonly CompletedSimulation[],
@@ -126,8 +127,8 @@ export async function printAnswer(
     console.log(formatResultJson({ simulations: names, baseline, rows: described, ...live?.json }));
     return;
   }
-  // Live runs have separate tables that show everything except speed-ups, so include them here only if a baseline was
-  // given.
+  // Live runs get their own tables, which show everything except speed-ups. Include them in the table of timed runs
+  // only if --baseline was given, since that asks for speed-ups. Late runs are always left out.
   const shown = timed.filter(
     (sample) => (isBaselineNamed || !isLive(sample)) && withoutLate(sample).length > 0,
   );

@@ -30,7 +30,8 @@ export interface Repetition {
  * Reads a manifest and its graphs. Looks for each graph in the given paths, then in the results next to the manifest,
  * then in the file that the manifest names.
  *
- * @throws GossipError `input` that names the input that has changed since the manifest was written
+ * @throws GossipError `input` if a graph or custom code has changed since the manifest was written. The message says
+ * which.
  */
 export async function loadRepetition(
   file: string,
@@ -68,9 +69,10 @@ export async function loadRepetition(
 }
 
 /**
- * Determines where the simulation of a live manifest stores its results, and whether it is a new measurement. The
- * existing measurement continues only in the manifest's folder, which is the default. In any other location a new
- * measurement starts, because two measurements must not share an id.
+ * Decides where to store the results when a live simulation is repeated from its manifest, and whether this starts a
+ * new measurement (a set of live runs with its own id). If the results go to the manifest's own folder, which is the
+ * default, the existing measurement continues. In any other location, a new measurement starts, because two sets of
+ * live runs must not share an id.
  */
 export async function resolveMeasurement(
   file: string,

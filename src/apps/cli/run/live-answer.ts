@@ -16,8 +16,8 @@ import type { RunFlags } from '../flags/run-flags.ts';
 import { notice } from '../terminal/print.ts';
 
 /**
- * Computes predictions for the live simulations and writes their measured latencies. Returns the additional output for
- * `gossip run`.
+ * Simulates a prediction for each live run, and writes the measured latencies if --save-latency is given. Returns the
+ * additional output that `gossip run` prints about live runs.
  */
 export async function predictLive(
   storage: Storage,
@@ -44,13 +44,16 @@ export function liveJson({ parts }: LiveSummary) {
   return parts.length > 0 && { live: parts.map(({ row }) => row) };
 }
 
-/** Reports late runs on standard error. Used with machine-readable output formats. */
+/**
+ * Prints a warning about late runs (live runs in which a host fell behind its clock) to standard error. Used with
+ * machine-readable output formats.
+ */
 export function noticeLate(summary: LiveSummary): void {
   const sentences = lateSentences(summary);
   if (sentences.length > 0) notice(sentences.join('\n'));
 }
 
-/** Writes the file of --save-latency, if the flag is given. */
+/** Writes the measured latencies to the file that --save-latency names. Does nothing if the flag was not given. */
 export async function writeLatency(
   file: string | undefined,
   samples: readonly LiveSample[],

@@ -17,7 +17,10 @@ import {
 } from '../../../simulation/storage/index.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
 
-/** Throws GossipError `input` if live plans cannot run with these flags, regardless of where their hosts are. */
+/**
+ * Throws GossipError `input` if there are live plans that cannot run with these flags. These checks apply both to host
+ * processes and to Kubernetes.
+ */
 export function checkLivePlans(
   plans: readonly SimulationPlan[],
   { trace, overlay }: RunFlags,
@@ -62,8 +65,8 @@ interface Countdown {
   /** Marks one more run as finished. */
   step(): void;
   /**
-   * Formats the remaining time, given the fraction of the current run that has elapsed. Returns undefined unless all
-   * runs are live.
+   * Formats the total remaining time. `share` is the fraction of the current run that has elapsed. Returns undefined if
+   * any plan is not live.
    */
   left(share: number): string | undefined;
 }
@@ -80,7 +83,7 @@ export async function openCountdown(
   const missing = new Map<SimulationPlan, number>();
   for (const plan of live) {
     let runs = sizeOfPart(partOfAllRuns(plan));
-    // In a timed simulation, each block holds exactly one run.
+    // Count the finished runs by counting stored blocks. In a timed simulation, each block holds exactly one run.
     for await (const key of storage.list(`${plan.folder}/`))
       if (parseBlockKey(key) !== null) runs--;
     missing.set(plan, runs);

@@ -16,7 +16,7 @@ import {
 import { withAllEdges } from '../../../simulation/plan/graphs/nodes-graph.ts';
 import type { SimulationPlan } from '../../../simulation/plan/index.ts';
 
-/** The measures of a command's graphs. */
+/** The measures of all graphs that one command simulated. */
 export interface MeasuredGraphs {
   /** The measures in the order of the command line. */
   readonly measures: readonly MeasureName[];
@@ -90,7 +90,10 @@ export function measuresAnswer({ measures, findings }: MeasuredGraphs): Answer {
   return createAnswer([], [createTable('', columns, [...findings.keys()])], []);
 }
 
-/** Returns the errors of a graph's estimates, as in "averagePathLength ± 0.012"; empty if all values are exact. */
+/**
+ * Formats the error margins of a graph's estimated measures, as in "averagePathLength ± 0.012". Returns an empty string
+ * if all values are exact.
+ */
 export function errorsText(found: ReadonlyMap<MeasureName, Finding>): string {
   return [...found]
     .filter(([, { error }]) => error > 0)
@@ -98,7 +101,10 @@ export function errorsText(found: ReadonlyMap<MeasureName, Finding>): string {
     .join(', ');
 }
 
-/** Returns a value with 5 digits and, for an estimate, its error. */
+/**
+ * Returns a table cell with the value rounded to 5 significant digits. For an estimate, the cell also shows the error
+ * margin.
+ */
 function findingCell(finding: Finding | undefined): Cell {
   if (finding === undefined || finding.value === null) return EMPTY_CELL;
   const { value, error } = finding;

@@ -43,7 +43,7 @@ import { exitCodeOf, onSignals } from '../terminal/interruption.ts';
 import { createProgress } from '../terminal/progress.ts';
 import { answerSettings, printAnswer, printResults } from './answer.ts';
 
-/** The field manager of the objects that this command creates in the cluster. */
+/** The name under which Kubernetes records this command's changes to objects (the field manager). */
 const FIELD_MANAGER = 'gossip-run';
 
 /**
@@ -114,7 +114,8 @@ export async function runOnKubernetes(
   } catch (error) {
     progress.stop();
     if (!signal.aborted) throw error;
-    // Cancel the shutdown deadline that the signal started, because the user may be prompted next.
+    // The signal started a timer that forces the process to exit. Cancel that timer, because the user may be prompted
+    // next.
     interruption.stop();
     await handleInterruption(submitted, ended, cluster, namespace, signal.reason === 'SIGINT');
     return exitCodeOf(signal);
@@ -137,7 +138,10 @@ function toStoredInCluster({ name, uid, deployment, status }: EndedSimulation): 
   throw new GossipError('failed', `${name} is complete, but its status does not name its results`);
 }
 
-/** Reads a simulation whose results were downloaded, in the same form as one that ran on this machine. */
+/**
+ * Reads the downloaded results of a simulation that ran in the cluster. Returns them in the same form as the results of
+ * a local simulation.
+ */
 async function readFinished(
   { asked, name, status }: EndedSimulation,
   storage: Storage,

@@ -1,4 +1,7 @@
-/** Writes the final overlay of a run as a graph file, for membership protocols with partial views. */
+/**
+ * Writes the overlay (the graph formed by the nodes' views) at the end of a run to a graph file. This applies to
+ * membership protocols with partial views.
+ */
 import { closeSync, writeFileSync } from 'node:fs';
 import { extname } from 'node:path';
 import { stringify } from 'yaml';
@@ -38,11 +41,12 @@ const FORMATS = new Map(
 const PLAIN_LABEL = /^[\p{L}\p{N}_.@/-]+$/u;
 
 /**
- * Simulates the first run of the first simulation with partial views, and writes its overlay. Reports which run that is
- * and what the file omits. Nothing is stored in the results.
+ * Finds the first simulation whose protocol has partial views, simulates its first run, and writes the final overlay to
+ * `file`. Prints which run was used, and which nodes the file omits. The run is not stored in the results.
  *
- * @throws GossipError `input` if no simulation has partial views, or if the file has an unknown extension, cannot
- * represent the node labels, cannot be written, or exists and is not an overlay. Also throws the errors of the run.
+ * @throws GossipError `input` if no simulation has partial views, or if `file` is unusable. A file is unusable if its
+ * extension is unknown, its format cannot represent the node labels, it cannot be written, or it already exists and is
+ * not an overlay. Errors from the run itself are also thrown.
  */
 export async function writeOverlay(
   file: string,
@@ -150,7 +154,8 @@ function serializeOverlay(graph: Graph, format: string): string {
       .filter((peer) => peer > node);
     return format === 'adjlist' ? [[node, ...later]] : Array.from(later, (peer) => [node, peer]);
   });
-  // Without column names, a first edge between nodes labeled "from" and "to", for example, would be read as a header.
+  // Add a line of column names. Without it, a first edge between nodes with labels such as "from" and "to" would be
+  // mistaken for a header when the file is read.
   const columns = format === 'edgelist' ? '# source target\n' : '';
   const texts = lines.map((line) => `${line.map((node) => labelOf(graph, node)).join(' ')}\n`);
   return columns + texts.join('');

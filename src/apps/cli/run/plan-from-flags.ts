@@ -30,8 +30,9 @@ import { fileContext, notice, printRead } from '../terminal/print.ts';
 import { checkLivePlans } from './live.ts';
 
 /**
- * Plans the Simulations in the given files. If the files contain none, plans a single simulation, defined by the flags,
- * on all graphs. Flags with several values produce one simulation per combination.
+ * Plans the Simulation resources in the given files. If the files contain only graphs, the flags define one simulation,
+ * which runs on all those graphs. If flags have several values, each combination of values becomes a separate
+ * simulation.
  *
  * @throws GossipError `input` if a simulation cannot run
  */
@@ -124,8 +125,8 @@ function parseClocks({ clock }: RunFlags, graphs: readonly GraphSource[]) {
 }
 
 /**
- * Parses the values of --source. A list of selections produces one simulation per selection. Any other list names the
- * source nodes of a single simulation.
+ * Parses the value of --source. If it is a list of node selections, such as class=home,class=office, each selection
+ * gets its own simulation. Any other list is taken as the names of the source nodes of one simulation.
  */
 function parseSources({ source }: RunFlags, graphs: readonly GraphSource[]) {
   const items = typeof source === 'string' ? listFlag(source) : [];
@@ -141,7 +142,8 @@ function createDefaultSimulation(
   { name, nodes, nodeTable }: RunFlags,
 ): SimulationSource {
   if (first === undefined) {
-    // With several values, use a generic base name, because each value later adds its own suffix.
+    // If --nodes or --node-table has several values, use a generic base name. Each simulation later gets a suffix for
+    // its value.
     const [value, ...more] = [nodes ?? nodeTable!].flat();
     const derivedName =
       typeof value === 'number' ? nodesName(value) : nameFromGraphFile(basename(value));
@@ -164,7 +166,8 @@ const CHOICES = {
 /**
  * Reads the files that --communities and --values name.
  *
- * @returns `complete`, a function that adds the data to a graph, and `implied`, the flag values that the data implies
+ * @returns an object with two fields. `complete` is a function that adds the communities and start values to a graph.
+ * `implied` holds the values of --communities and --start that make the simulation use this data.
  * @throws GossipError `input` if a file is invalid, or if --start would not use the values
  */
 async function loadNodeData({ communities: which, values, start = 'values' }: RunFlags) {

@@ -25,8 +25,8 @@ export type SimulationRequest = Pick<PlannedSimulation, 'plan' | 'drawn'> &
   Partial<PlannedSimulation>;
 
 /**
- * The randomly drawn values that a stored simulation was started with. `measurement` is present only if the command
- * draws a measurement id.
+ * The random values with which a stored simulation was started: its seed and, for live runs, its measurement id.
+ * `measurement` is absent unless the command generates that id at random.
  */
 interface Start {
   readonly seed: number;
@@ -41,12 +41,14 @@ export function isNewMeasurement({ plan, simulation }: SimulationRequest): boole
 }
 
 /**
- * Returns the plans with the seed that the simulations were started with. The seed comes from stored manifests with the
- * same name, spec and graphs. A command draws a single seed, so simulations that have not started yet use the same seed
- * as those that have. Live simulations continue the latest measurement. A simulation that an earlier version of Gossip
- * started continues with its recorded rules and defaults.
+ * Adjusts the plans so that they continue the simulations that are already in the storage. The seed is taken from the
+ * stored manifests that have the same name, spec and graphs. A command uses one random seed for all its simulations, so
+ * simulations that have not started yet get that seed too.
  *
- * @throws GossipError `input` if none of the simulations was started, or if there are several seeds
+ * Live simulations continue the latest measurement. A simulation that was started by an earlier version of Gossip
+ * continues with the rules and defaults that its manifest records.
+ *
+ * @throws GossipError `input` if none of the simulations was started, or if they were started with several seeds
  */
 export async function resumePlans(
   requests: readonly SimulationRequest[],
@@ -57,7 +59,8 @@ export async function resumePlans(
   const stored = await Promise.all(
     requests.map((simulation) => findStarts(simulation, storage, hasMembership)),
   );
-  // Simulations start in order, so a measurement that lacks the first simulation belongs to another command.
+  // Look for the latest measurement id only among the stored results of the first live simulation. Simulations start in
+  // order, so a measurement without that simulation must come from a different command.
   const latest = stored[requests.findIndex(isNewMeasurement)]?.starts
     .map(({ measurement }) => measurement)
     .sort()
@@ -130,7 +133,10 @@ function planWith(
   return isNewMeasurement(request) && measurement ? withMeasurement(plan, measurement) : plan;
 }
 
-/** Finds the stored starts of a simulation, and counts the other stored simulations that have the same name. */
+/**
+ * Finds the stored simulations that this request could resume, and returns the seed and measurement id of each as
+ * `starts`. `others` counts the stored simulations that have the same name but do not match the request.
+ */
 async function findStarts(
   request: SimulationRequest,
   storage: Storage,

@@ -46,8 +46,8 @@ export interface RunPlannedRequest {
  * exit code.
  *
  * @param print prints the results; defaults to the output of `gossip run`
- * @param check validates the plans of new simulations before any run starts, and throws if `print` could not handle
- * their results
+ * @param check called with the plans before any run starts, unless --from is given. It should throw if `print` would
+ * not be able to handle the results of these plans.
  */
 export async function runFromFlags(
   paths: readonly string[],
@@ -159,8 +159,8 @@ export async function runPlanned(
 const SAME_COMMAND = 'To continue, run the same command again.';
 
 /**
- * Returns a sentence that explains how to complete an interrupted measurement. If no run has finished yet, it does not
- * suggest --resume, which would find an earlier measurement.
+ * Returns a sentence that tells the user how to continue interrupted live runs. If no run has finished yet, the
+ * sentence does not suggest --resume, because --resume would then continue an older set of live runs.
  */
 function liveResumeHint(
   [{ folder }]: readonly SimulationPlan[],
@@ -176,7 +176,7 @@ function liveResumeHint(
   return `To continue, run the same command with --from ${shellWord(join(results, manifestKey(folder)))}`;
 }
 
-/** Returns a sentence that explains how to execute the missing runs. */
+/** Returns a sentence that tells the user how to finish the remaining runs after an interruption. */
 function defaultResumeHint(plans: readonly SimulationPlan[], { seed }: RunFlags): string {
   if (Array.isArray(seed)) return SAME_COMMAND;
   const seeds = new Set(plans.map(({ seed }) => seed));
@@ -189,7 +189,7 @@ const LARGE_OUTPUT_BYTES = 1e9;
 const BYTES_PER_VALUE = 17;
 const ROUNDS_PER_RUN = 30;
 
-/** Prints the estimated size of histories and GEXF files if it is large. */
+/** Warns if the value histories or the GEXF files are estimated to need a lot of disk space. */
 function warnOfSize(
   plans: readonly SimulationPlan[],
   flags: RunFlags,

@@ -13,7 +13,10 @@ import { executeTimedRun } from '../../../simulation/run/executors/execute-run.t
 import { createInterruptibleSetup } from '../../../simulation/run/interruptible-setup.ts';
 import type { RunOptions } from '../../../simulation/run/run-options.ts';
 
-/** A kind of file that a flag writes for a single run. `beginning` is the text that every such file starts with. */
+/**
+ * Describes a kind of output file for a single run, such as the file of --trace. `noun` names it in messages.
+ * `beginning` is the text that every such file starts with, by which it is recognized.
+ */
 export type Output = Readonly<Record<'flag' | 'noun' | 'beginning', string>>;
 
 const TRACE: Output = { flag: '--trace', noun: 'a trace', beginning: '{"sent_ms":' };
@@ -44,8 +47,8 @@ export async function traceFirstRun(
   let text = '';
   let count = 0;
   /**
-   * Aborts the run on a write error. The error is then thrown between two slices of the run, so it is not mistaken for
-   * an error in the protocol handler that sent the message.
+   * Aborts the run if writing the trace fails. Throwing directly would make the error look like a bug in the protocol
+   * handler that sent the message. With an abort signal, it is thrown the next time that the run yields.
    */
   const failed = new AbortController();
   const flush = () => {
@@ -101,8 +104,8 @@ function replaceTypedArrays(_key: string, value: unknown): unknown {
 }
 
 /**
- * Opens a file for writing. Overwrites an existing file only if it is empty or of the same kind, so that an input file
- * cannot be lost.
+ * Opens a file for writing, and returns its descriptor. An existing file is overwritten only if it is empty or holds
+ * the same kind of output. This protects input files from being overwritten by mistake.
  */
 export function openOutput(output: Output, file: string): number {
   const { flag, noun, beginning } = output;

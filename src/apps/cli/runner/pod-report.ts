@@ -11,8 +11,8 @@ import { exitCodeOf } from '../terminal/interruption.ts';
 const MAX_LOG_BYTES = 2 ** 20;
 
 /**
- * Reports the result of a runner pod in its log and its termination message. `finished`, `interrupted` and `failed`
- * return the exit code.
+ * Reports how a runner pod ended, both in the pod's log and in its Kubernetes termination message. The methods
+ * `finished`, `interrupted` and `failed` each return the exit code for the process.
  */
 export interface PodReport {
   readonly log: Log;
@@ -24,7 +24,7 @@ export interface PodReport {
   storeLog(results: string): Promise<void>;
 }
 
-/** Creates a report that includes the number of finished runs from `progress`. */
+/** Creates the reporter for this pod. Its messages take the number of finished runs from `progress`. */
 export function createPodReport(progress: ProgressTracker): PodReport {
   const { log, text } = createLogTail(MAX_LOG_BYTES);
   return {
@@ -54,7 +54,7 @@ export function createPodReport(progress: ProgressTracker): PodReport {
     async storeLog(results) {
       const { folder } = progress.now();
       if (folder === null) return;
-      // A failed upload is only logged, so that it does not hide why the pod failed.
+      // If the upload fails, only log that failure. Throwing would hide the error that made the pod fail.
       await storeLog(results, folder, text()).catch(({ message }) =>
         log(`cannot store this log beside the results: ${message}`),
       );

@@ -43,8 +43,8 @@ const STRATEGIES = '/etc/gossip-strategies';
 type Cleanups = ((failure?: string) => unknown)[];
 
 /**
- * Runs an operator's assignment in this pod and returns the exit code. Serves the progress over HTTP. Logs the result
- * and writes it as the termination message of the pod.
+ * Runs the work that the operator assigned to this pod, and returns the exit code. Progress is served over HTTP in the
+ * meantime. The result is logged, and is also written as the pod's termination message.
  */
 export async function runAssignmentInPod(file: string, flags: AssignmentFlags): Promise<number> {
   const progress = createProgressTracker();
@@ -115,7 +115,7 @@ async function openAndRun(
   });
 }
 
-/** Returns the token and credentials for the hosts of an assignment, which run in other pods. */
+/** Returns the token and TLS credentials with which this runner authenticates to its hosts, which run in other pods. */
 async function loadIdentity(
   { play }: Assignment,
   flags: AssignmentFlags,

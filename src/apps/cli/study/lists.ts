@@ -30,7 +30,10 @@ function listSchema<T>(
   return withKnownFields(item, schema);
 }
 
-/** Parses a nested value, and adds its issues to the enclosing value's `context`, under `path`. */
+/**
+ * Parses a nested value with `schema`. Any validation issues are added to the enclosing value's `context`, with `path`
+ * prefixed to their paths.
+ */
 export function parseAt<T>(
   schema: z.ZodType<T>,
   input: unknown,
@@ -39,14 +42,18 @@ export function parseAt<T>(
 ): T | undefined {
   const { data, error } = schema.safeParse(input);
   for (const issue of error?.issues ?? []) {
-    // A string that is shorthand for a map has no fields to point to.
+    // If the user wrote a string as shorthand for a map, the map's fields do not appear in the file, so leave them out
+    // of the issue's path.
     const inner = typeof input === 'string' ? [] : issue.path;
     context.issues.push({ ...issue, path: [...path, ...inner], input } as z.core.$ZodRawIssue);
   }
   return data;
 }
 
-/** Makes `schema` unwrap to `known`, so that errors about unknown fields can list the fields of `known`. */
+/**
+ * Gives `schema` an `unwrap()` method that returns `known`. Error messages about unknown fields use it to list the
+ * valid fields.
+ */
 export function withKnownFields<S extends z.ZodType>(known: z.ZodType, schema: S): S {
   return Object.assign(schema, { unwrap: () => known });
 }
@@ -64,8 +71,9 @@ export function oneOrMore<T>(item: z.ZodType<T>, shorthand?: string): Values<T> 
 }
 
 /**
- * Returns the schema of a setting in a study, whose output is the list of the setting's values. Numbers may be ranges.
- * A map expands to every combination of the values of its fields; its defaults are not applied yet.
+ * Returns the schema for a setting in a study, which can have several values. Parsing yields the list of those values.
+ * Numeric settings also accept ranges. For a setting that is a map, each field can have several values, and the list
+ * contains every combination of them. Defaults for the map's fields are not filled in here.
  *
  * @param mayBeZero whether to accept 0 even if `schema` rejects it
  */
@@ -85,8 +93,8 @@ export function sweepSchema<T>(schema: z.ZodType<T>, mayBeZero = false): Values<
       .find((error) => error !== undefined);
     if (typeof range === 'string') context.addIssue(range);
     const isDuration = typeof value === 'string' && /^[\d.]+ ?\p{L}+$/u.test(value);
-    // For a duration or for round 0, keep the message of the full schema, which explains how to write a duration and
-    // the start of a run.
+    // Normally the error describes only how to write a number of rounds. If the user wrote a duration or round 0, use
+    // the full schema's message instead. It explains how to write durations, and how to refer to the start of a run.
     const form = isDuration || (value === 0 && rounds?.isInt) ? schema : (rounds ?? schema);
     if (wrong !== undefined)
       context.addIssue(describeExpectedForm(form, value) ?? wrong.issues[0].message);
@@ -114,8 +122,8 @@ function sweepMapSchema({ shape }: z.ZodObject): Values<unknown> {
 }
 
 /**
- * Returns an error message that explains how to write the values of a schema, or null if the schema's message already
- * does.
+ * Returns an error message that describes the values that a schema accepts. Returns null if the schema's own error
+ * message is already good enough.
  */
 function describeExpectedForm(schema: z.ZodType, value: unknown): string | null {
   const asList =

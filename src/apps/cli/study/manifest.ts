@@ -13,8 +13,8 @@ import { MEASURE_NAMES } from './spec.ts';
 const name = z.string().regex(/^[a-z0-9][a-z0-9.-]{0,252}$/, 'it must be a name');
 
 /**
- * The manifest of a study, stored next to its simulations. It lists the simulations and the decisions that were made
- * when the study started.
+ * The manifest of a study, stored next to its simulations. It lists the simulations, and records what was decided when
+ * the study started, such as the number of repetitions.
  */
 const studyManifest = z.strictObject({
   format: z.literal(1),
@@ -44,7 +44,10 @@ export function studyKey({ study, id }: Pick<StudyManifest, 'study' | 'id'>): st
   return `${study}-${id}${STUDY_SUFFIX}`;
 }
 
-/** Returns the id of a study. `simulations` must be its simulations as planned with the maximum number of repetitions. */
+/**
+ * Computes the id of a study. `simulations` must be planned with the maximum number of repetitions that the study
+ * allows, not with the number that it ends up using.
+ */
 export function studyId({ spec }: Study, simulations: readonly PlannedSimulation[]): string {
   const content = [
     spec.until ?? null,

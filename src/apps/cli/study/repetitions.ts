@@ -29,9 +29,11 @@ interface RepetitionSearchOptions {
 }
 
 /**
- * Finds the number of repetitions, up to `atMost`, at which all ratios to the baseline reach the accuracy that `until`
- * requests. The number depends only on the plans. The trial runs are simulated in memory, which gives the same outcomes
- * as any other deployment, and are not stored. This way, the size of each simulation is known before it starts.
+ * Finds how many repetitions are needed until every ratio to the baseline is as accurate as `until` requests, up to
+ * `until.atMost`. This lets each simulation start with a known number of runs.
+ *
+ * The search uses trial runs, which are simulated in memory and not stored. Runs in memory have the same outcomes as in
+ * any other deployment, so the result depends only on the plans.
  */
 export async function findRepetitionCount(
   plans: readonly SimulationPlan[],
@@ -99,8 +101,8 @@ function tablesIn(comparison: Comparison): Comparison['graphs'] {
 }
 
 /**
- * Returns the outcome that a table is ranked by if that outcome is not a time, in which case the table has no
- * speed-ups. Returns null otherwise.
+ * Returns the outcome by which a table is ranked, but only if that outcome is not a time (such as traffic). Such tables
+ * have no speed-ups. For all other tables, returns null.
  */
 function nonTimeOutcome({ main }: ComparedGraph) {
   return main && OUTCOME[main.ranked].dimension !== 'time' ? main.ranked : null;
@@ -111,10 +113,12 @@ function percent(share: number): string {
 }
 
 /**
- * Returns the accuracy of the ratios to the baseline: the largest half-width of their confidence intervals, as a
- * fraction of the ratio. Like the printed intervals, these hold simultaneously for all comparisons of a table. Returns
- * 0 if no run differs from another. Ignores algorithms whose runs did not converge. For a table without speed-ups, uses
- * the intervals of the outcome values instead.
+ * Returns how accurate the ratios to the baseline are. The result is the largest half-width of any ratio's confidence
+ * interval, as a fraction of that ratio. Like the printed intervals, these intervals are corrected for multiple
+ * comparisons within a table.
+ *
+ * Returns 0 if all runs have the same result. Algorithms whose runs did not converge are ignored. For a table without
+ * speed-ups, the confidence intervals of the outcome itself are used instead.
  */
 export function computeAccuracy(comparison: Comparison, confidence: number): number {
   const halfWidths = tablesIn(comparison).flatMap(({ rows, comparisons }) =>
@@ -151,9 +155,9 @@ function halfWidth(means: TwoMeans, level: number): number {
 }
 
 /**
- * Returns the next number of repetitions to try, or null if `count` is enough or is the maximum. The width of an
- * interval is inversely proportional to the square root of the number of runs. An estimate from few runs can be far
- * off, so the number at most doubles in each step.
+ * Returns the next number of repetitions to try, or null if `count` is already enough or is the maximum. The estimate
+ * assumes that the width of a confidence interval is inversely proportional to the square root of the number of runs.
+ * An estimate from few runs can be far off, so each step at most doubles the number of repetitions.
  */
 export function nextRepetitions(count: number, achieved: number, until: Accuracy): number | null {
   if (achieved <= until.ratioCI || count >= until.atMost) return null;

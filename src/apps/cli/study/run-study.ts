@@ -76,8 +76,8 @@ export async function runStudy(planned: PlannedStudy, flags: StudyFlags): Promis
   checkOutputFiles(settingsWithFlags);
   if (flags.on !== 'kubernetes') checkRunnable(plans, flags);
   const storage = await openResultsStorage(flags);
-  // The operator of a cluster plans Simulations itself, with the current defaults, so it cannot continue an earlier
-  // version's study.
+  // On Kubernetes, a study that an earlier version of Gossip started cannot be continued. The operator plans the
+  // Simulations itself, and always uses the current defaults.
   const earlier = flags.on === 'kubernetes' ? null : await findEarlierStudy(planned, storage);
   if (earlier !== null) {
     notice(
@@ -118,7 +118,10 @@ export async function runStudy(planned: PlannedStudy, flags: StudyFlags): Promis
   );
 }
 
-/** Repeats the study of a manifest, which produces byte-identical results. Returns the exit code. */
+/**
+ * Repeats a study from its manifest file. The results are byte-identical to the original results. Returns the exit
+ * code.
+ */
 export async function repeatStudy(file: string, flags: StudyFlags): Promise<number> {
   checkOutputFiles(flags);
   const { manifest, simulations } = await loadStudyRepetition(file, flags);
@@ -146,7 +149,8 @@ function checkRunnable(plans: readonly SimulationPlan[], flags: StudyFlags): voi
   rejectTooLarge(plans);
   const processes = resolveProcessSettings(plans, flags, notice);
   if (processes === null) return;
-  // Override the default advice, which suggests --live. Studies do not support that flag.
+  // Reject timed simulations here, with advice that suits a study. The default advice suggests --live, which studies do
+  // not support.
   for (const plan of plans) rejectTimedOnHosts(plan, 'remove --on processes and its flags');
   validatePlansForProcesses(plans, processes);
 }

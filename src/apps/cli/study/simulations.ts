@@ -37,17 +37,21 @@ import {
 /** A fixed seed, so that a study file alone determines the results. */
 const DEFAULT_SEED = 1;
 
-/** A study and its simulations. With `until`, the simulations are planned with the maximum number of repetitions. */
+/**
+ * A study and its planned simulations. If the study requests an accuracy with `until`, the simulations are planned with
+ * the maximum number of repetitions (`until.atMost`).
+ */
 export interface PlannedStudy {
   readonly study: Study;
   readonly simulations: readonly PlannedSimulation[];
 }
 
 /**
- * Reads a study and plans its simulations. They get the same ids and folders as with gossip run and the same lists of
- * values.
+ * Reads a study and plans its simulations. The simulations get the same ids and folders as if the same lists of values
+ * had been passed to `gossip run`.
  *
- * One problem may hide another, so after an error the study is planned again without the offending field.
+ * One problem may hide another. To report them all, the study is planned again after each error, without the field that
+ * caused the error.
  *
  * @throws GossipError `input` with all problems
  */
@@ -59,7 +63,8 @@ export async function planStudy(file: string, strategies: Strategies): Promise<P
   let graphs: readonly GraphSource[] | undefined;
   for (;;) {
     const found: GossipError[] = [];
-    // Use a placeholder, so that the other fields can still be checked without graphs.
+    // If there are no usable graphs, fill the `graphs` field with a placeholder, so that the other fields can still be
+    // validated.
     const given =
       graphs?.length === 0 && (fields.nodes ?? fields.nodeTable) === undefined
         ? { ...fields, graphs: 'none' }
@@ -99,7 +104,7 @@ export async function planStudy(file: string, strategies: Strategies): Promise<P
   throw joinErrors(errors.toSorted((a, b) => lineOf(a) - lineOf(b) || 0));
 }
 
-/** Attaches to a planning error the location of the study field that causes it. */
+/** Returns a planning error with its position in the study file, which is the position of the field that caused it. */
 function locateError(error: GossipError, { file, fields, locate }: StudyFile): GossipError {
   const { place, words, message } = error;
   const path = error.field?.replace(/^spec\./, '') ?? '';
@@ -110,11 +115,13 @@ function locateError(error: GossipError, { file, fields, locate }: StudyFile): G
   );
   if (Object.hasOwn(fields, keys[0])) {
     const isListed = Array.isArray(fields[keys[0]]);
-    // A single value is treated as a list of one item, so drop the list index from the path.
+    // The planner treats a single value as a list of one item. If the file has no list here, drop the list index from
+    // the path.
     const known = isListed || typeof keys[1] !== 'number' ? keys : keys.toSpliced(1, 1);
     return inputError(text, { place: locateField(file, known, locate) });
   }
-  // The field is not in the file, so the cause is a default value or a parameter of one algorithm.
+  // The error is about a field that is not in the file, so it was caused by a default value or by an algorithm's
+  // parameter. Point to a related field that is in the file.
   const named = text.match(/\w+/g)?.find((word) => Object.hasOwn(fields, word));
   const other = /^(parameters|factor|favor|prior|weighting)/.test(path) ? 'algorithm' : named;
   if (path === '' || other === undefined) return inputError(text, { place: file });
@@ -147,7 +154,10 @@ async function planStudySimulations(
       await check(`algorithm[${index}]`, algorithmName, (it) => strategies.load(it));
   for (const [index, protocolName] of spec.protocol?.entries() ?? [])
     await check(`protocol[${index}]`, protocolName, (it) => strategies.protocols.load(it));
-  /** Checks each field of the question separately, so that all problems are found. */
+  /**
+   * Runs `test` on each question field (outcome, by, minimize, panels and require) separately, so that an error in one
+   * field does not hide errors in the others.
+   */
   async function checkEach(test: (question: QuestionFlags) => void) {
     for (const field of ['outcome', 'by', 'minimize'] as const)
       if (spec[field] !== undefined) await check(field, spec[field], (it) => test({ [field]: it }));
@@ -156,8 +166,8 @@ async function planStudySimulations(
         await check(`${field}[${index}]`, item, (it) => test({ [field]: [it] }));
     }
   }
-  // In a timed simulation, the available outcomes depend on the protocols, so the question is checked only after
-  // planning.
+  // Validate the question fields now only for round-based studies. In a timed study, the available outcomes depend on
+  // the protocols, so these fields are validated after planning.
   if ((spec.protocol ?? spec.latency ?? spec.period) === undefined) await checkEach(checkQuestion);
   const isProtocol = (name: string) => spec.protocol?.includes(name) ?? name === 'push-pull';
   if (spec.baseline !== undefined && !names.includes(spec.baseline) && !isProtocol(spec.baseline)) {

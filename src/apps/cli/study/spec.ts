@@ -36,13 +36,16 @@ const { shape } = simulationSpec;
 /** The names of all measures of graphs. */
 export const MEASURE_NAMES = Object.keys(MEASURES) as [MeasureName, ...MeasureName[]];
 const text = z.string().min(1).max(1000);
-/** A seed for graphs. The upper limit leaves room for the consecutive seeds of additional graphs. */
+/**
+ * The schema of a seed for generating graphs. Each further graph uses the next seed, so the upper limit leaves room to
+ * count up without exceeding the safe integers.
+ */
 const seed = z
   .int()
   .min(0)
   .max(2 ** 52);
 
-/** A parameter of a graph family: one value, or several in the syntax of gossip generate. */
+/** The schema of a graph family's parameter: a single value, a list, or a range as `gossip generate` accepts it. */
 const swept = z
   .union(
     [z.number(), z.boolean(), text, z.array(z.number()).min(1).max(1000)],
@@ -51,7 +54,7 @@ const swept = z
   .optional();
 const { family, seed: _, connect: __, ...parameters } = generateSpec.shape;
 
-/** Generated graphs. The fields are the flags of gossip generate. */
+/** The schema of a study's `generate` entry. Its fields correspond to the flags of `gossip generate`. */
 const generated = z.strictObject({
   family,
   seed: seed.default(0).describe('seed of the first graph; each later graph uses the next seed'),
@@ -96,7 +99,10 @@ const graphs = z
   });
 export type StudyGraphs = z.output<typeof graphs>;
 
-/** Returns the schema of a setting that is swept within one simulation. */
+/**
+ * Returns the schema of a numeric setting whose values are all tried within one simulation, instead of creating one
+ * simulation per value.
+ */
 const numbers = ({ schema }: Pick<(typeof SETTINGS)['factor'], 'schema'>) =>
   sweepSchema(schema.out.element).optional();
 
@@ -131,12 +137,12 @@ const percent = (example: string) =>
     .refine((share) => share > 0, 'it must be above 0 %');
 
 /**
- * Minimum number of runs. With fewer runs, the confidence intervals miss the true value too often
- * (e2e/statistics/until.ts).
+ * The smallest number of repetitions that `until` accepts. With fewer runs, the confidence intervals miss the true
+ * value too often (see e2e/statistics/until.ts).
  */
 const MIN_RUNS = 20;
 const runs = z.int().min(MIN_RUNS, `it must be at least ${MIN_RUNS}`).max(1_000_000);
-/** The accuracy that determines the number of repetitions. */
+/** The accuracy that a study requests. Runs are repeated until it is reached. */
 const accuracy = z
   .strictObject({
     ratioCI: percent('2 %').describe('maximum half width of the interval of a ratio'),
@@ -151,7 +157,10 @@ const accuracy = z
 export type Accuracy = z.output<typeof accuracy>;
 
 const ends = sweepSchema(untilSpec);
-/** The field `until` has two purposes: it says when a study has enough runs and, as in a Simulation, when each run ends. */
+/**
+ * The schema of a study's `until` field, which has two purposes. It can set the accuracy at which the study has enough
+ * repetitions. It can also set the rule for when each run ends, as it does in a Simulation.
+ */
 const until = withKnownFields(
   z.object({ ...accuracy.shape, ...untilSpec.shape }),
   z.unknown().transform((value, context) => {
@@ -193,7 +202,10 @@ function single<Name extends NamesWith<{ singleValueReason: string }>>(name: Nam
     .optional();
 }
 
-/** The fields of a study file: algorithms, graphs and conditions. They have the names of Simulation fields. */
+/**
+ * The schema of a study file, with its algorithms, graphs and conditions. Fields that also exist in a Simulation have
+ * the same names here.
+ */
 const studySpec = z
   .strictObject({
     name: text.optional(),
@@ -317,8 +329,8 @@ export function parseStudy({ file, fields, locate }: StudyFile): Study {
 }
 
 /**
- * Improves the error for an unknown field that the user may know as a flag. For example, --loss is a field of `faults`
- * in a file.
+ * Adds a hint to an unknown-field error if the field is named after a command-line flag. For example, the flag --loss
+ * corresponds to `faults.loss` in a file, not to `loss`.
  */
 function withHint(error: GossipError): GossipError {
   const { field, place } = error;
@@ -332,7 +344,10 @@ function withHint(error: GossipError): GossipError {
   return inputError(`it is a fault: write faults: {${field}: …}`, { place: place! });
 }
 
-/** Selects planted communities if a graph has a file with communities, as gossip run --communities FILE does. */
+/**
+ * Defaults `communities` to `planted` if any graph entry specifies its own communities, as `gossip run --communities
+ * FILE` does.
+ */
 function withPlanted(spec: StudySpec, place: Place): StudySpec {
   const { graphs, communities = ['planted'] } = spec;
   if (graphs.every((entry) => entry.communities === undefined)) return spec;

@@ -14,7 +14,10 @@ import { fits, plainTable } from './table.ts';
 
 /** How to print answers. */
 export interface TerminalOptions {
-  /** The maximum length of a line in characters (default: none, so that each row is one line). */
+  /**
+   * The maximum length of a line, in characters. By default there is no limit, so each table row is printed on one
+   * line.
+   */
   readonly width?: number;
   /** Whether to also print all findings, settings and definitions. */
   readonly explain?: boolean;
@@ -80,8 +83,8 @@ function fitTable(whole: Table, width: number): { table: Table; text: string } {
 }
 
 /**
- * Lays out a table in the narrow style. If it is still too wide, splits it into several tables that each repeat the row
- * names.
+ * Lays out a table with wrapped cells and headers. If it is still too wide, splits its columns across several tables,
+ * and repeats the row names in each.
  */
 function split(table: Table, width: number): string[] {
   const text = layOut(table, true);

@@ -3,16 +3,18 @@ import { constants } from 'node:os';
 /** Maximum time for a graceful shutdown, in milliseconds. */
 const SHUTDOWN_DEADLINE_MS = 2000;
 /**
- * Signals that arrive within this many milliseconds of the first count as duplicates. The timeout command signals both
- * a process and its group, and under npx a process gets Ctrl-C from both the terminal and npx.
+ * A signal that arrives within this many milliseconds of the first signal is ignored as a duplicate. Duplicates occur
+ * because the `timeout` command signals both a process and its process group. Under npx, a process also receives Ctrl-C
+ * twice: from the terminal and from npx.
  */
 const DUPLICATE_SIGNAL_WINDOW_MS = 300;
 
 /**
- * Returns an AbortSignal that aborts on the first SIGINT or SIGTERM, with the name of the signal as the reason. A
- * second signal or the deadline terminates the process immediately.
+ * Returns an AbortSignal that aborts on the first SIGINT or SIGTERM, with the name of the signal as the reason. The
+ * process then has `SHUTDOWN_DEADLINE_MS` to shut down gracefully. After that time, or on a second signal, it exits
+ * immediately.
  *
- * @param onDeadline called before the deadline terminates the process
+ * @param onDeadline called just before the process exits because the time has run out
  */
 export function onSignals(onDeadline = () => console.error('gossip: interrupted')): {
   readonly signal: AbortSignal;

@@ -1,4 +1,4 @@
-/** The state of a host in a live run, as `gossip inspect` prints it. */
+/** Formats the status of a host during a live run, for `gossip inspect`. */
 import type { LiveStatus, WatchResponse } from '../../../base/gen/gossip/v1/host_pb.ts';
 import { MAX_LATENESS } from '../../../engine/events/measurements.ts';
 import { bytesText, countText } from '../../../simulation/estimate/format.ts';
@@ -7,8 +7,8 @@ const LATE_WARNING = `This host is late: its timer delays exceed ${MAX_LATENESS.
 reflect the load on the host as well as the protocol. Use more cores or machines, or fewer nodes or items.`;
 
 /**
- * Checks whether to print a watch message from a host. Every round is printed. For a live run, one message per second
- * is printed, plus the final message.
+ * Decides whether `gossip inspect --watch` prints an update from a host. In a round-based run, every update is printed.
+ * In a live run, one update per second is printed, plus the final update.
  */
 export function shouldPrint(now: WatchResponse, before: WatchResponse | undefined): boolean {
   const moment = ({ epoch, repetition, live }: WatchResponse) =>

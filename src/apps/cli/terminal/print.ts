@@ -3,7 +3,7 @@ import type { FileContext } from '../../../graph/formats/tables/table-file.ts';
 
 /** Writes to standard output, respecting backpressure from its reader. */
 export interface Printer {
-  /** Aborts when the reader closes the output, as the `head` command does. */
+  /** Aborted when the process that reads standard output closes the pipe, as the `head` command does. */
   readonly gone: AbortSignal;
   /** Resolves when more text can be printed. The output of concurrent calls is not interleaved. */
   print(text: string | Uint8Array): Promise<void>;
@@ -32,8 +32,8 @@ export function createPrinter(): Printer {
 }
 
 /**
- * Prepares data for standard output. For a terminal, returns the string, whose control characters are then made
- * visible. For a pipe or file, returns bytes, which are written unchanged.
+ * Prepares data for standard output. For a terminal, returns the string, so that `makeOutputVisible` escapes its
+ * control characters when it is written. For a pipe or file, returns bytes, which are written unchanged.
  */
 export function forReader(text: string): string | Uint8Array {
   return process.stdout.isTTY ? text : Buffer.from(text);
@@ -71,8 +71,8 @@ export async function* inChunks(texts: AsyncIterable<string>): AsyncGenerator<st
 const INDENT = ' '.repeat('gossip: '.length);
 
 /**
- * Indents the continuation lines of a message, so that text quoted from a file cannot pose as a separate message of
- * this program.
+ * Indents all lines of a message after the first. This prevents text that is quoted from a file from looking like a
+ * separate message from Gossip.
  */
 export function indented(message: string): string {
   return message.replace(/\n */g, `\n${INDENT}`);
@@ -84,14 +84,17 @@ export function notice(message: string): void {
 }
 
 /**
- * Prints, to standard error, lines that describe the input that was read. Unlike warnings, they do not start with the
- * program's name.
+ * Prints a summary of the input files that were read, to standard error. Unlike warnings, these lines have no "gossip:"
+ * prefix.
  */
 export function printRead(lines: readonly string[]): void {
   for (const line of lines) console.error(line);
 }
 
-/** Returns the context for reading the tables that flags refer to. `resolvePath` resolves the value of a flag to a file path. */
+/**
+ * Returns the callbacks for reading table files that flags refer to, such as a latency table. `resolvePath` converts
+ * the value of a flag to a file path.
+ */
 export function fileContext(resolvePath: (text: string) => string): FileContext {
   return { pathOf: resolvePath, onRead: (line) => printRead([line]), warn: notice };
 }

@@ -6,18 +6,21 @@ export interface TerminalProgress {
   /** Counts one more finished run. */
   step(): void;
   /**
-   * Updates the partial progress of the runs that are still in progress. `runs` is the sum of their completed
-   * fractions.
+   * Updates the progress of the unfinished runs. `runs` is the sum of the fractions that they have completed, so two
+   * half-finished runs give 1.
    *
    * @param left the remaining time, if it is known; by default it is estimated from the rate of progress
    */
   move(runs: number, left?: string): void;
-  /** Prints a line without breaking the bar. */
+  /** Prints a line of text without garbling the progress bar. */
   say(line: string): void;
   stop(): void;
 }
 
-/** Creates a progress bar with the remaining time. Without a terminal, it prints only messages. */
+/**
+ * Creates a progress bar that shows the remaining time. If standard error is not a terminal, there is no bar, and only
+ * the lines passed to `say` are printed.
+ */
 export async function createProgress(total: number): Promise<TerminalProgress> {
   if (!process.stderr.isTTY)
     return { step() {}, move() {}, say: (line) => console.error(indented(line)), stop() {} };
@@ -35,8 +38,8 @@ export interface WatchedRuns {
   step(): void;
   readonly move: TerminalProgress['move'];
   /**
-   * Hides the progress bar. Call it after all results are stored. From then on, a signal terminates the process
-   * immediately, even if the reader of the output is blocked.
+   * Hides the progress bar and removes the signal handlers. Call it after all results are stored. Ctrl-C then
+   * terminates the process immediately, even if it is blocked on writing its output.
    */
   end(): void;
 }

@@ -18,7 +18,7 @@ import { yielding } from './yield.ts';
 
 /** An opened run, which is the data source of `runHandlers`. It does not change while it is open. */
 export interface OpenedRun {
-  /** The labels of the nodes in order, as in GetGraph. */
+  /** The labels of the nodes, by node index. They are the same labels that the RPC GetGraph returns. */
   readonly names: readonly string[];
   readonly aggregate: Aggregate;
   /**
@@ -29,9 +29,9 @@ export interface OpenedRun {
   /** The last round, or null if it is unknown and must be found by reading the history. */
   readonly lastRound: number | null;
   /**
-   * Yields the values of all nodes at the start and after each round. Each array is valid until the next one is
-   * requested. The method can be called several times, even concurrently, and callers can stop early. Long computations
-   * yield to other tasks, and throw the signal's reason once it aborts.
+   * Yields the values of all nodes at the start and after each round. Each array is valid only until the next array is
+   * requested. The method can be called several times, even concurrently, and callers can stop iterating early. During
+   * long computations, it lets other tasks run, and throws the signal's reason if the signal has aborted.
    */
   history(signal: AbortSignal): AsyncIterable<Float64Array> | Iterable<Float64Array>;
   /** The replay of the run, or the reason why it cannot be replayed. */
@@ -47,9 +47,9 @@ export interface OpenedRun {
 export type OpenRun = (place: RunPlace) => Promise<OpenedRun>;
 
 /**
- * Opens a run that exists only as a replay.
+ * Opens a run that has no stored history, so that all its data comes from replaying it.
  *
- * @param names the labels of its nodes
+ * @param names the labels of the run's nodes
  */
 export function openReplay(
   replay: Replay,
@@ -180,9 +180,9 @@ async function roundOutOfRangeError(
 }
 
 /**
- * Returns the place with its defaults filled in.
+ * Returns the location of a run, with `execution` and `run` set to 1 where they were not specified.
  *
- * @throws ConnectError InvalidArgument if it is missing
+ * @throws ConnectError InvalidArgument if `place` is undefined
  */
 function withPlaceDefaults(place: RunPlace | undefined): RunPlace {
   if (place === undefined) {

@@ -14,16 +14,16 @@ export interface HistoryDecoder {
    * GossipError `failed` if the part is invalid.
    */
   add(part: HistoryPart): void;
-  /** Null before the first part. */
+  /** The header of the history. Null until the first part has been added. */
   readonly beginning: HistoryBeginning | null;
   /**
-   * The received rounds in ascending order, possibly with gaps. Adding a part either appends to this array or replaces
-   * it.
+   * The statistics of the rounds received so far, in ascending order. Some rounds may be missing. A call of `add` may
+   * append to this array in place, or replace it with a new array.
    */
   readonly rounds: readonly RoundFigures[];
   /**
-   * Returns the value codes of all nodes after the given round or, if that round is missing, after the closest earlier
-   * round. The array is valid until the next call. It is empty if no such round has been received.
+   * Returns the encoded values of all nodes after the given round. If that round is missing, the closest earlier round
+   * is used. If there is no earlier round either, the array is empty. The array is valid until the next call.
    */
   codes(round: number): ValueCodes;
   /** Returns the value that a code represents. If values are quantized into steps, returns the midpoint of the step. */
@@ -140,7 +140,7 @@ export interface RoundFigures {
 
 /** A compact, random-access store for the value codes of many rounds. */
 interface RoundCache {
-  /** Ascending by round. */
+  /** The statistics of the stored rounds, in ascending order of round. */
   readonly figures: readonly RoundFigures[];
   /** Approximate size of all rounds, in bytes. */
   readonly bytes: number;
@@ -153,7 +153,10 @@ interface RoundCache {
   codes(index: number): ValueCodes;
 }
 
-/** A stored round: the codes of the listed `nodes`, or of all nodes if `nodes` is null. */
+/**
+ * A stored round. `codes` contains the encoded values of the nodes that `nodes` lists, or of all nodes if `nodes` is
+ * null.
+ */
 interface CachedRound {
   readonly nodes: Uint32Array | null;
   readonly codes: ValueCodes;
@@ -173,7 +176,7 @@ function createRoundCache(): RoundCache {
   let bytes = 0;
   /** Number of changes since the last full snapshot. */
   let changes = 0;
-  /** The codes after the round with the index `at`. */
+  /** The most recently reconstructed round: the codes of all nodes after the round whose index is `at`. */
   let shown: ValueCodes = new Uint8Array(0);
   let at = -1;
 

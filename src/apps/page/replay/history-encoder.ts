@@ -31,11 +31,14 @@ export interface EncodedRun {
   readonly start: Float64Array;
   /** The last round. Absent if the run is still in progress. */
   readonly lastRound?: number;
-  /** For the aggregate mean, encodes exact values instead of quantized steps. Minimum and maximum are always exact. */
+  /**
+   * Whether to encode the exact values instead of quantizing them. This applies only to the aggregate mean, because the
+   * values of the aggregates minimum and maximum are always encoded exactly.
+   */
   readonly exact?: boolean;
   /**
-   * The configuration that determines the simulated faults of the run at `place`. If absent, rounds do not list
-   * affected nodes.
+   * The configuration from which the encoder recomputes the run's simulated faults. If it is absent, the encoded rounds
+   * do not list the nodes that faults affected.
    */
   readonly simulation?: FaultsConfiguration;
 }
@@ -53,9 +56,9 @@ export interface HistoryEncoder {
 }
 
 /**
- * Approximate size of a part in bytes. A part contains at least one round. Each changed node takes 2 bytes (steps), 3
- * to 5 bytes (levels) or 9 bytes (exact values). The first part also contains the table of levels, at 8 bytes per
- * level.
+ * Approximate size of a HistoryPart message, in bytes. A part contains at least one round. The size of a changed node
+ * depends on how values are encoded: 2 bytes as a quantized step, 3 to 5 bytes as an index into the table of distinct
+ * values (levels), and 9 bytes as an exact value. The first part also contains that table, at 8 bytes per level.
  */
 const PART_BYTES = 65_536;
 
@@ -147,7 +150,10 @@ function createBeginning(run: EncodedRun): HistoryBeginning {
 /** Counts the distinct values. */
 type CountDistinct = (values: ArrayLike<number>) => number;
 
-/** Creates a counter of distinct codes below `range`. It does one lookup per node in a small table. */
+/**
+ * Creates a function that counts the distinct codes in an array. All codes must be less than `range`. The function
+ * needs only one lookup per node in a small table.
+ */
 function distinctCodes(range: number): CountDistinct {
   const seen = new Uint32Array(range);
   let generation = 0;
@@ -164,9 +170,10 @@ function distinctCodes(range: number): CountDistinct {
 }
 
 /**
- * Creates a counter of distinct values among up to `count` arbitrary numbers. It uses an open-addressing hash table
- * that is at most half full. The table is never cleared: entries are stamped with the call that wrote them, and older
- * entries count as free. Unlike a new Set per round, this allocates nothing.
+ * Creates a function that counts the distinct values in an array of at most `count` arbitrary numbers. It uses an
+ * open-addressing hash table that is at most half full. The table is never cleared: each entry stores the number of the
+ * call that wrote it, and entries from earlier calls count as free. Unlike creating a Set in each round, this allocates
+ * no memory.
  */
 function distinctNumbers(count: number): CountDistinct {
   const slotCount = 2 ** Math.ceil(Math.log2(Math.max(1, 2 * count)));

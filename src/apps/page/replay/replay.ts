@@ -16,9 +16,11 @@ export interface ReplaySettings {
 }
 
 /**
- * A run that is simulated again from its seed, so that users can explore it. Seeking forward costs only the rounds in
- * between. Seeking backward, or switching to another node's history, restarts the run. Long computations yield to other
- * tasks, and throw the signal's reason once it aborts. Concurrent calls are serialized, except for calls of `history`.
+ * A run that is simulated again from its seed, so that users can explore it. Seeking forward simulates only the rounds
+ * in between. Seeking backward restarts the run, and so does asking for the history of a different node.
+ *
+ * During long computations, the methods let other tasks run, and throw the signal's reason if the signal has aborted.
+ * Concurrent calls are executed one after another, except for calls of `history`.
  */
 export interface Replay {
   readonly configuration: HostConfiguration;
@@ -40,7 +42,7 @@ export interface Replay {
   ): Promise<NodeHistory | null>;
 }
 
-/** Creates the replay of a repetition, counted from 1. */
+/** Creates the replay of one run. `repetition` is the number of the run, starting at 1. */
 export function createReplay({ host, maxRounds }: ReplaySettings, repetition: number): Replay {
   let steps: Steps | null = null;
   let recorder: NodeRecorder | null = null;
@@ -65,8 +67,8 @@ export function createReplay({ host, maxRounds }: ReplaySettings, repetition: nu
   }
 
   /**
-   * Advances the run to a round, and records the history of `node` if it is not null. Returns null if the run ends
-   * before that round.
+   * Advances the run to the round `target`, and records the history of `node` unless `node` is null. Returns null if
+   * the run ends before that round.
    */
   async function reach(target: number, node: number | null, signal?: AbortSignal) {
     const canContinue =
@@ -82,7 +84,10 @@ export function createReplay({ host, maxRounds }: ReplaySettings, repetition: nu
     return round === target ? activeSteps : null;
   }
 
-  /** Serializes calls, since each call moves the shared run to another round. */
+  /**
+   * Starts `work` only after all earlier calls have finished. The calls share one run, and each may move it to a
+   * different round.
+   */
   function serialize<T>(work: () => Promise<T>): Promise<T> {
     const done = last.then(work);
     last = done.catch(() => {});
@@ -145,7 +150,10 @@ export interface NodeHistory {
 /** The exchanges between a node and one neighbor. */
 interface NeighborExchanges {
   readonly node: number;
-  /** `initiated` counts the exchanges that the node initiated, and `answered` counts those that the neighbor initiated. */
+  /**
+   * `initiated` counts the exchanges that the inspected node initiated with this neighbor. `answered` counts the
+   * exchanges that the neighbor initiated with the inspected node.
+   */
   readonly initiated: number;
   readonly answered: number;
   readonly lastRound: number;
@@ -159,7 +167,10 @@ interface NodeRecorder {
   history(nameOf: (node: number) => string): NodeHistory;
 }
 
-/** Creates the recorder for a run that has just begun. `steps` must record the picks of this node. */
+/**
+ * Creates the recorder for a run that has just begun. `steps` must have been reset to record the partner choices of
+ * `node`.
+ */
 function createNodeRecorder(steps: Steps, node: number): NodeRecorder {
   const values = [steps.values[node]];
   const met = new Map<number, { initiated: number; answered: number; lastRound: number }>();

@@ -1,14 +1,20 @@
 import { inputError } from '../../../base/errors/index.ts';
 import type { HistoryBeginning } from '../../../base/gen/gossip/v1/simulation_pb.ts';
 
-/** The value codes of all nodes. With an exact scale, the codes are the values themselves. */
+/** The encoded values (codes) of all nodes. If a history is encoded exactly, the codes are the values themselves. */
 export type ValueCodes = Uint8Array | Uint16Array | Uint32Array | Float64Array;
 
-/** Maps node values to codes and back. `kind` is the name of the field of a Round that contains the codes. */
+/**
+ * Converts node values to codes and back. `kind` names the field of the protobuf message Round in which the codes are
+ * stored.
+ */
 export interface CodeScale {
   readonly kind: 'levels' | 'steps' | 'values';
   codes(count: number): ValueCodes;
-  /** Returns the code of a value. Throws GossipError `input` if no level has this value. */
+  /**
+   * Returns the code of a value. A scale of the kind `levels` has a fixed table of values, and throws GossipError
+   * `input` for a value that is not in the table.
+   */
   codeOf(value: number): number;
   valueOf(code: number): number;
 }
@@ -16,7 +22,7 @@ export interface CodeScale {
 /** The code of the highest quantization step. */
 const LAST_STEP = 255;
 
-/** Creates the scale of a history from its HistoryBeginning. */
+/** Creates the mapping between values and codes that the header of a history describes. */
 export function createCodeScale(
   beginning: Pick<HistoryBeginning, 'levels' | 'least' | 'greatest' | 'exact'>,
 ): CodeScale {
@@ -42,7 +48,7 @@ function levelScale(levels: readonly number[]): CodeScale {
 }
 
 function stepScale(min: number, max: number): CodeScale {
-  // Halving the values avoids an overflow when they are very large.
+  // Halve the values before subtracting, because `max - min` could overflow for very large values.
   const half = max / 2 - min / 2;
   return {
     kind: 'steps',

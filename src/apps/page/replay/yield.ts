@@ -18,7 +18,10 @@ export function createYield(signal?: AbortSignal): () => Promise<void> {
   };
 }
 
-/** Yields the same items, and lets other tasks run in between. Throws the signal's reason once it has aborted. */
+/**
+ * Passes the items through unchanged, and lets other tasks run between them. Throws the signal's reason if the signal
+ * has aborted.
+ */
 export async function* yielding<T>(
   items: AsyncIterable<T> | Iterable<T>,
   signal?: AbortSignal,

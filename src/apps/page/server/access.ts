@@ -10,7 +10,10 @@ import { TOKEN_HEADER } from '../../../cluster/transport/token.ts';
 /** The addresses of a server, and the token that it requires. */
 export interface AccessSettings extends NameSettings {
   readonly publicUrls: readonly URL[];
-  /** The token that callers need to start and cancel simulations, from any address. Null if the server has no token. */
+  /**
+   * The token that callers must send to start or cancel simulations, regardless of the address that they call from.
+   * Null if the server has no token.
+   */
   readonly token: string | null;
 }
 
@@ -28,8 +31,8 @@ const PRIVILEGED_METHODS = [START, PREVIEW, '/gossip.v1.SimulationService/Cancel
 export const MAX_START_REQUEST_BYTES = 64 * 2 ** 20;
 
 /**
- * Creates the access rules. On the loopback address, all callers may start simulations. On other addresses, the server
- * is read-only unless it has a token.
+ * Creates the access rules. A server with a token lets only callers with that token start simulations. A server without
+ * a token lets all callers start them if it listens on the loopback address, and is read-only otherwise.
  */
 export function createAccess(settings: AccessSettings): Access {
   const { token } = settings;

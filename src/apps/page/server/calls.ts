@@ -5,7 +5,10 @@ import type { Metric } from '../../../cluster/telemetry/metrics.ts';
 
 /** Statistics of calls since the server started. */
 interface CallStats {
-  /** The number of completed calls by method and code, such as "ListRuns ok". Includes closed streams. */
+  /**
+   * The number of completed calls, including streams that have closed. The key is the method and the status code, such
+   * as "ListRuns ok".
+   */
   readonly ended: ReadonlyMap<string, number>;
   /** The number of open streams. */
   readonly streams: number;

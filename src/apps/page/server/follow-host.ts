@@ -10,14 +10,14 @@ import { createInspector } from '../../../cluster/host/client/inspector.ts';
 
 /** The nodes of a host. */
 export interface HostNodes {
-  /** The configuration epoch of the host. It is 0 if no runner has configured the host. */
+  /** The epoch, a number that identifies the host's current configuration. It is 0 if no runner has configured the host. */
   readonly epoch: bigint;
   /** The number of nodes in the whole graph. */
   readonly nodeCount: number;
   readonly aggregate: Aggregate;
-  /** Empty if no round-based run has started. */
+  /** The nodes that the host holds. Empty if no round-based run has started. */
   readonly nodes: readonly InspectedNode[];
-  /** Whether a live run has started in this epoch. */
+  /** Whether a live run has started since the host was last configured. */
   readonly isLive: boolean;
 }
 
@@ -27,21 +27,30 @@ export interface HostEvents {
   onHeld(hostNodes: HostNodes): void;
   /** Called for each round. */
   onRound(round: WatchResponse): void;
-  /** Called with the reason why the host cannot be followed, and with null when it can be followed again. */
+  /** Called with an error message when watching the host fails, and with null when the host responds again. */
   onProblem(text: string | null): void;
 }
 
-/** The environment variable with the hosts' token. GOSSIP_TOKEN is the token for starting simulations. */
+/**
+ * The environment variable that contains the token for connecting to hosts. It is separate from GOSSIP_TOKEN, which
+ * contains the token for starting simulations.
+ */
 const TOKEN_VARIABLE = 'GOSSIP_HOSTS_TOKEN';
 /** Maximum number of nodes in a graph that is drawn. */
 const MAX_NODES = 20_000;
-/** Interval at which the host is polled for its nodes, in milliseconds. Polling also detects lost hosts. */
+/**
+ * Interval at which the host is polled for its nodes, in milliseconds. Polling also detects when the host becomes
+ * unreachable.
+ */
 const POLL_INTERVAL_MS = 2000;
 /** The initial and the maximum backoff between connection attempts, in milliseconds. */
 const INITIAL_BACKOFF_MS = 250;
 const MAX_BACKOFF_MS = 5000;
 
-/** Follows the host at "host:port" over one connection at a time, until the signal aborts. */
+/**
+ * Watches the host at `address` ("host:port") and reports its events until the signal aborts. It uses a single
+ * connection, and reconnects when that connection fails.
+ */
 export async function followHost(
   address: string,
   identity: Identity,
@@ -64,7 +73,7 @@ export async function followHost(
   }
 }
 
-/** Follows a host over one connection, until it fails. */
+/** Watches a host over a single connection. Never returns: it throws when the connection fails. */
 async function connect(
   address: string,
   identity: Identity,
@@ -114,7 +123,8 @@ async function connect(
 
   async function watch(fail: (error: unknown) => void): Promise<never> {
     for await (const round of inspector.watch(ended)) {
-      // Do not await the poll, because unread rounds would block its response.
+      // Do not await the poll. This loop would stop reading rounds, and the unread rounds would block the response to
+      // the poll.
       if (round.epoch !== hostNodes?.epoch || hostNodes.nodes.length === 0) pollOnce().catch(fail);
       onRound(round);
     }

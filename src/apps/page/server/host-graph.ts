@@ -34,7 +34,7 @@ export function buildHostsGraph(
     names[node] = name;
     for (const neighbor of neighbors) {
       if (neighbor.node >= nodeCount) throw inconsistentHostsError();
-      // The neighbor lists this edge too.
+      // Both endpoints list each edge, so add it only from the endpoint with the lower index.
       if (neighbor.node <= node) continue;
       sources.push(node);
       targets.push(neighbor.node);

@@ -10,7 +10,10 @@ export interface WholeRound {
 
 /** Combines the values of all hosts into complete rounds. */
 export interface RoundJoiner {
-  /** Adds a host's part of a round. Returns the round if it is complete and should be shown, else null. */
+  /**
+   * Adds the values that one host reports for a round. Returns the whole round if all hosts have now reported it and it
+   * should be displayed. Otherwise returns null.
+   */
   add(piece: Pick<WatchResponse, 'repetition' | 'round' | 'nodes'>): WholeRound | null;
 }
 
@@ -20,15 +23,15 @@ const MAX_PENDING_VALUES = 1 << 20;
 const IDLE_TIMEOUT_MS = 1000;
 
 /**
- * Creates a joiner for a graph of `nodeCount` nodes. The joiner returns rounds in order, and skips rounds that a host
- * omitted. If several runs are in progress, it follows one run until its values agree or it produces no new rounds, and
- * then switches to another run.
+ * Creates a joiner for a graph of `nodeCount` nodes. The joiner returns rounds in order, and skips any round that one
+ * of the hosts did not report. If several runs are in progress, it returns the rounds of only one run at a time. It
+ * switches to another run once all nodes of the current run agree, or once that run stops producing rounds.
  */
 export function createRoundJoiner(nodeCount: number, now = () => performance.now()): RoundJoiner {
   const waiting = new Map<string, { values: Float64Array; missing: number }>();
   const maxPendingRounds = Math.max(16, Math.floor(MAX_PENDING_VALUES / Math.max(1, nodeCount)));
   let shown = { repetition: 0, round: 0, at: 0, agree: true };
-  /** The latest run that has started. */
+  /** The highest repetition number seen so far. */
   let newest = 0;
   /** Whether several runs are in progress at the same time. */
   let hasConcurrentRuns = false;

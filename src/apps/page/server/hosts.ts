@@ -18,9 +18,12 @@ import { createWatchedHosts, type HostsEvent } from './watched-hosts.ts';
 
 type Message = MessageInitShape<typeof WatchHostsResponseSchema>;
 
-/** Maximum number of rounds buffered for a slow watcher. Older ones are dropped. */
+/** Maximum number of rounds to buffer for a client that reads slowly. Beyond that, the oldest rounds are dropped. */
 const MAX_BUFFERED_ROUNDS = 64;
-/** The default tolerance of simulations. It is used because hosts do not know the tolerance of their simulation. */
+/**
+ * The convergence tolerance that is assumed for watched runs. Hosts do not know the tolerance of their simulation, so
+ * this is the default value of that setting.
+ */
 const TOLERANCE = 0.001;
 
 /** The hosts to watch. */
@@ -33,7 +36,10 @@ export interface HostsOptions {
   readonly signal: AbortSignal;
 }
 
-/** Implements WatchHosts. All watchers share one connection to each host, which is open only while someone watches. */
+/**
+ * Implements the RPC WatchHosts. All clients share one connection to each host. The connections are open only while at
+ * least one client is watching.
+ */
 export function hosts({
   addresses,
   identity,
@@ -55,7 +61,10 @@ export function hosts({
   };
 }
 
-/** Drops the oldest round if too many events are queued. Graphs and problems are never dropped. */
+/**
+ * Drops the oldest round from the queue if too many events are queued. Events that carry a graph or report problems are
+ * never dropped.
+ */
 function dropRound(waiting: HostsEvent[]): void {
   if (waiting.length <= MAX_BUFFERED_ROUNDS) return;
   const oldest = waiting.findIndex((event) => 'round' in event);
@@ -69,8 +78,9 @@ function createWriter(): (event: HostsEvent) => Message {
   let run: { encoder: HistoryEncoder; repetition: number } | null = null;
 
   function begin({ repetition, values }: WholeRound): HistoryEncoder {
-    // Use the first received round as the start values. Except for the aggregate mean, later rounds contain no new
-    // values.
+    // Use the values of the first received round as the start values. This works for the aggregates minimum and
+    // maximum, because their later rounds contain only values that occur in the first. The aggregate mean does produce
+    // new values.
     const encoder = createHistoryEncoder({
       aggregate: findEnumName(AGGREGATE_CODES, aggregate) ?? 'mean',
       tolerance: TOLERANCE,

@@ -4,7 +4,10 @@ import { GossipError } from '../../../base/errors/index.ts';
 import { resolveProgramFile } from '../../../base/runtime/index.ts';
 
 const DIST = 'src/apps/page/web/dist/';
-/** The module name is in a variable so that the bundler leaves Vite out. The bundle already contains the built web UI. */
+/**
+ * The module name is stored in a variable so that the bundler does not include Vite. The bundled program does not need
+ * Vite, because it ships with the web UI already built.
+ */
 const BUILDER = 'vite';
 
 /**

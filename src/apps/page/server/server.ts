@@ -55,8 +55,8 @@ export interface Server {
   /** Whether callers may start and cancel simulations. */
   readonly mayStart: boolean;
   /**
-   * Aborts streams and running simulations, lets other calls finish, and closes all sockets within `deadline`
-   * milliseconds.
+   * Shuts the server down. It aborts streaming calls and running simulations, and lets the other calls finish. All
+   * sockets are closed within `deadline` milliseconds.
    */
   stop(deadline: number): Promise<void>;
 }

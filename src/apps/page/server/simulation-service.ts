@@ -10,7 +10,7 @@ import { hosts } from './hosts.ts';
 import { createJobs, examples, type JobsOptions, jobHandlers } from './jobs/index.ts';
 import { openStoredReader } from './stored/index.ts';
 
-/** The simulations to serve, and the options for starting new ones. */
+/** Specifies which stored simulations to serve, and how to start new simulations. */
 export interface SimulationsOptions extends Omit<JobsOptions, 'graphOf'> {
   /** The opened storage for the `results` folder or bucket. */
   readonly storage: Storage;
@@ -93,7 +93,8 @@ export function simulationService(
   router.service(SimulationService, handlers, options);
   const { startSimulations, previewGraph } = handlers;
   const large = { ...options, readMaxBytes: MAX_START_REQUEST_BYTES };
-  // Register the two methods that accept uploads again, with a higher size limit. The later registration wins.
+  // The two methods that accept file uploads need a higher size limit, so register them a second time with that limit.
+  // The later registration overrides the earlier one.
   if (startSimulations !== undefined)
     router.rpc(SimulationService.method.startSimulations, startSimulations, large);
   if (previewGraph !== undefined)

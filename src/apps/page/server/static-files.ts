@@ -7,8 +7,8 @@ import { brotliCompress, constants, gzip } from 'node:zlib';
 import { GossipError } from '../../../base/errors/index.ts';
 import type { HttpHandler } from '../../../cluster/http/index.ts';
 
-// Existing libraries do not fit: `sirv` leaks open files when clients disconnect and throws on some range requests, and
-// `send` does not compress.
+// This module avoids the existing static file libraries. `sirv` leaks open files when clients disconnect, and throws on
+// some range requests. `send` does not compress responses.
 
 /** Static files, served from memory. */
 export interface StaticFiles {
@@ -96,12 +96,12 @@ type Encoded = (
   encoding: Encoding | null,
 ) => Promise<{ readonly bytes: Buffer; readonly name: Encoding | null }>;
 
-/** Files smaller than this are not compressed, in bytes. */
+/** The minimum size of a file that is compressed, in bytes. */
 const MIN_COMPRESS_BYTES = 1024;
 
 /**
- * The compression function for each encoding. At these quality levels a script compresses in milliseconds; the highest
- * quality would take seconds.
+ * The compression function for each encoding. At these quality levels, compressing a JavaScript file takes
+ * milliseconds. At the highest level, it would take seconds.
  */
 const COMPRESS: Readonly<Record<Encoding, (bytes: Buffer) => Promise<Buffer>>> = {
   br: (bytes) =>

@@ -33,8 +33,8 @@ export interface WatchedHostsOptions {
 }
 
 /**
- * The maximum number of rounds per host that are buffered while the graph's layout is computed. It matches the size of
- * a host's own buffer.
+ * The maximum number of rounds per host to buffer while the graph's layout is being computed. A host buffers the same
+ * number of rounds itself.
  */
 const MAX_EARLY_ROUNDS = 16;
 
@@ -84,8 +84,8 @@ function followAll(
   const early = new Map<string, WatchResponse[]>();
 
   /**
-   * Returns the latest epoch among the reachable hosts. The epoch of an unreachable host may be stale, because all
-   * hosts may have restarted since.
+   * Returns the latest configuration epoch among the reachable hosts. Unreachable hosts are ignored: all hosts may have
+   * restarted since such a host last responded, which would make its epoch stale.
    */
   function newestEpoch(): bigint {
     const present = [...nodesByHost].filter(([address]) => !unreachable.has(address));
@@ -108,7 +108,8 @@ function followAll(
       (address) => nodesByHost.has(address) || unreachable.has(address),
     );
     const now = addresses.map(findHostProblem).filter((problem) => problem !== null);
-    // Report missing nodes only after every host has responded or failed, because a remaining host may hold them.
+    // Report missing nodes only after every host has responded or failed. Until then, a host that has not responded yet
+    // may hold those nodes.
     if (reported && simulation.incomplete !== null) now.push(simulation.incomplete);
     if (now.join('\n') === problems.join('\n')) return;
     problems = now;
@@ -138,7 +139,7 @@ function followAll(
       of.joiner = createRoundJoiner(nodeCount);
       emit(of.drawn);
       const waiting = [...early.values()].flat();
-      // The next simulation may have begun while this graph was drawn.
+      // The next simulation may have begun while this graph was being laid out, so keep its rounds in the buffer.
       const isLater = ({ epoch }: WatchResponse) => epoch > of.epoch;
       for (const [address, rounds] of early) early.set(address, rounds.filter(isLater));
       for (const round of waiting) if (round.epoch === of.epoch) join(round);
@@ -157,7 +158,8 @@ function followAll(
       identity,
       {
         onHeld(hostNodes) {
-          // A host that reconnects after an outage may hold different nodes under the same epoch, so start over.
+          // A host that reconnects after an outage may hold different nodes even though its epoch is the same. In that
+          // case, reset the state of the simulation.
           const hasReconnected = (nodesByHost.get(address)?.nodes.length ?? 0) > 0;
           nodesByHost.set(address, hostNodes);
           const epoch = newestEpoch();

@@ -43,7 +43,10 @@ const TITLES: Readonly<Record<ViewName, string>> = {
 
 interface AppProps {
   readonly client: SimulationClient;
-  /** Loads the Questions view. An exported page omits this view, because it would have to include the event engine. */
+  /**
+   * Loads the Questions view. It is absent in an exported page (a standalone HTML file), because the view needs the
+   * simulation engine, which would then have to be included in the file.
+   */
   readonly loadQuestions?: () => Promise<{ default: PageView }>;
 }
 
@@ -66,7 +69,8 @@ function Page({ questions }: { questions: PageView | undefined }) {
   const view = named === 'ask' && questions === undefined ? 'simulations' : named;
   const server = useCall('getServer', {});
   const [isHelpOpen, setHelpOpen] = useState(false);
-  // A layout effect runs before the view's own effects, which may then set a more specific title.
+  // Set the default title in a layout effect, because it runs before the view's own effects. The view can then override
+  // the title with a more specific one.
   useLayoutEffect(() => showTitle(TITLES[view]), [view]);
   useHeadingFocus(view);
   const Shown = view === 'ask' ? questions! : VIEWS[view];
@@ -142,8 +146,9 @@ function Boundary({ children }: { children: ComponentChildren }) {
 }
 
 /**
- * Moves the focus to the view's heading when the view changes, so that screen readers continue there. Waits until the
- * view is loaded. Does nothing for the first view, where reading starts at the top of the page.
+ * Moves the focus to the view's heading when the view changes, so that screen readers continue reading there. It waits
+ * until the new view has loaded. It does nothing on the initial page load, when screen readers start at the top of the
+ * page anyway.
  */
 function useHeadingFocus(view: string): void {
   const before = useRef(view);

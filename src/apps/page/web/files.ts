@@ -1,7 +1,10 @@
 import { useEffect, useState } from 'preact/hooks';
 import { goTo, parsePlace, placeLink } from './place.ts';
 
-/** The files that the user opened or dropped onto the page. The start view reads them. */
+/**
+ * The files that the user opened or dropped onto the page. They are read by the view `start`, which has the form for a
+ * new simulation.
+ */
 let openedFiles: readonly File[] = [];
 const listeners = new Set<() => void>();
 

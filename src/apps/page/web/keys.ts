@@ -1,6 +1,6 @@
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 
-/** A group of keyboard shortcuts, for the dialog that "?" opens. */
+/** A group of keyboard shortcuts, for the help dialog that the "?" key opens. */
 export interface KeyGroup {
   readonly title: string;
   /** Key names ("Space", "← →") and what each does. */

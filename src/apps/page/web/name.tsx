@@ -1,8 +1,8 @@
 import { type Title, titleText } from './simulation-titles.ts';
 
 /**
- * A name from user input. A long name is truncated, with the full text as tooltip. Right-to-left names do not affect
- * the text around them.
+ * Shows a user-supplied name. A long name is truncated, and its full text is shown as a tooltip. The name is wrapped in
+ * `bdi`, so that right-to-left text does not reorder the text around it.
  */
 export function Name({ text }: { text: string }) {
   return (

@@ -38,8 +38,8 @@ export function placeLink(
 }
 
 /**
- * Navigates to a link created by `placeLink`. With `replace`, it replaces the current browser history entry instead of
- * adding one, which suits frequent changes.
+ * Navigates to a link created by `placeLink`. With `replace`, it replaces the current entry of the browser history
+ * instead of adding a new entry. Use that option for state that changes frequently.
  */
 export function goTo(link: string, { replace = false } = {}): void {
   if (link === location.hash) return;
@@ -92,7 +92,8 @@ export function replaceAfterPause(
   buildLink: (params: URLSearchParams) => string,
 ): () => void {
   const timer = setTimeout(() => {
-    // Preact cleans up effects after the next paint, so the timer of a view can fire after the view is gone.
+    // Check that the view is still the current one. Preact cleans up effects only after the next paint, so this timer
+    // can still fire after the user has left the view.
     const place = parsePlace(location.hash);
     if (place.view === view) goTo(buildLink(place.params), { replace: true });
   }, URL_DELAY_MS);
@@ -101,8 +102,8 @@ export function replaceAfterPause(
 
 /**
  * Keeps a fast-changing value, such as typed text, in sync with the URL. The returned value updates immediately, and
- * the URL updates once the value has been stable for a moment. If something else changes the URL, such as a link, the
- * value follows.
+ * the URL is updated once the value has stopped changing for a moment. If the URL changes for another reason, such as a
+ * click on a link, the value is updated to match.
  *
  * @param inUrl the value that the URL currently contains
  * @param toParams converts a value to URL parameters for `linkWith`. Equal values must yield equal parameters.
@@ -124,7 +125,8 @@ export function useInUrl<T>(
   useEffect(() => {
     const changed = serialize(value);
     if (changed === written.current) return;
-    // Build the link from the latest parameters, because other components may change theirs during the delay.
+    // Build the link from the latest URL parameters, because other components may change other parameters during the
+    // delay.
     return replaceAfterPause(view, (params) => {
       written.current = changed;
       return linkWith(view, params, toParams(value));

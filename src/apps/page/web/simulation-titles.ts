@@ -23,8 +23,8 @@ export interface Title {
 const NONE = '-';
 
 /**
- * The settings that a title mentions whenever they differ from their default, mapped to that default. They appear in
- * titles in this order.
+ * Maps the name of each notable setting to its default value. A title mentions such a setting whenever its value
+ * differs from the default. The settings appear in titles in this order.
  */
 const NOTABLE_SETTINGS = new Map(
   [
@@ -48,16 +48,16 @@ const NOTABLE_SETTINGS = new Map(
 );
 
 /**
- * Matches fields that are mostly derived from other fields. A title mentions them only if it would otherwise be
- * identical to another title.
+ * Matches the names of minor fields, most of which are derived from other fields. A title mentions a minor field only
+ * if the title would otherwise be identical to that of another simulation.
  */
 const MINOR_FIELDS =
   /^(graph .*|redraw|tolerance|max_rounds|measure_decimals|betweenness_sample|warm_up_ms|max_duration_ms|stream_timeout_ms|measurement)$/;
 
 /**
- * Returns a distinct, self-contained title for each simulation. A title mentions faults, other non-default settings,
- * and any field in which the simulations differ. Different graphs also make titles distinct, but the graph's name is
- * added later by `titleText`.
+ * Returns a distinct title for each simulation, which can be understood without seeing the other titles. A title
+ * mentions faults, other non-default settings, and any field in which the simulations differ. Simulations that differ
+ * only in their graph can get the same title here, because `titleText` adds the graph's name later.
  */
 export function createTitles(all: readonly Titled[]): Title[] {
   return buildTitles(all, (name, value) =>
@@ -66,8 +66,8 @@ export function createTitles(all: readonly Titled[]): Title[] {
 }
 
 /**
- * Like `createTitles`, but for the rows of one comparison. These titles omit settings that all rows share, and spell out
- * default values where the rows differ, such as "no faults".
+ * Like `createTitles`, but for the rows of one comparison. These titles omit the settings that all rows share. If the
+ * rows differ in a setting, each title mentions it even if it has the default value, as in "no faults".
  */
 export function createContrastingTitles(all: readonly Titled[]): Title[] {
   return buildTitles(all, () => undefined);
@@ -81,8 +81,8 @@ export function titleText({ subject, details }: Title, graph = ''): string {
 /**
  * Builds a distinct title for each simulation.
  *
- * @param shouldMention returns whether a title mentions a field's value, or undefined to mention it only if the simulations
- * differ in that field
+ * @param shouldMention decides whether a title mentions a field with the given value. If it returns undefined, the
+ * field is mentioned only if the simulations differ in it.
  */
 function buildTitles(
   all: readonly Titled[],
@@ -133,8 +133,8 @@ function buildTitles(
 }
 
 /**
- * Checks whether the simulations have different values for a field. A parameter that only some strategies have does not
- * count as a difference for that reason alone.
+ * Checks whether the simulations have different values for a field. If the field is a parameter that only some
+ * strategies have, the simulations without that parameter are ignored.
  */
 function differs(all: readonly Titled[], name: string): boolean {
   const values = new Set(all.map((simulation) => valueIn(simulation, name)));
@@ -143,9 +143,9 @@ function differs(all: readonly Titled[], name: string): boolean {
 }
 
 /**
- * Returns the fields in which simulations with the same subject differ, each mapped to whether titles should mention
- * it. Titles omit a field that is determined by another field: for example, `dLow` follows from `d`, and all parameters
- * follow from a preset.
+ * Finds the fields in which simulations with the same strategy or protocol (siblings) differ. Returns a map from each
+ * such field to whether titles should mention it. Titles omit a field whose value is determined by another field. For
+ * example, `dLow` follows from `d`, and all parameters follow from a preset.
  */
 function findDifferingFields(
   siblings: readonly Titled[],
@@ -174,8 +174,8 @@ function valueIn({ fields }: Titled, name: string): string {
 }
 
 /**
- * Checks whether a simulation uses a timed protocol. Such protocols have no turns, so they are recognized by the
- * missing `schedule` field.
+ * Checks whether a simulation uses a timed protocol. In such a protocol, nodes do not take turns, so its simulation can
+ * be recognized by having no `schedule` field.
  */
 function isTimedProtocol({ fields }: Titled): boolean {
   return 'protocol' in fields && 'latency' in fields && !('schedule' in fields);
@@ -201,8 +201,8 @@ export function nameText(name: string): string {
 }
 
 /**
- * Rewrites command-line output for display: formats snake_case names as words, and shortens long seeds. Flag values are
- * left unchanged, because users must type them exactly.
+ * Adapts a text that was written for the command line to the web UI. It formats snake_case names as words, and shortens
+ * long seeds. The values of command-line flags are left unchanged, because users must type them exactly.
  */
 export function humanizeText(text: string): string {
   return text
@@ -211,8 +211,9 @@ export function humanizeText(text: string): string {
 }
 
 /**
- * Returns a copy of a simulation whose fields hold the parameters of one execution, such as "factor=2 favor=inside",
- * rather than the values of all executions.
+ * Returns a copy of a simulation that describes just one of its executions. The fields of a simulation normally list
+ * the parameter values of all executions. In the copy, they are replaced by `parameters`, a string such as "factor=2
+ * favor=inside".
  */
 export function withParameters<T extends Titled>(simulation: T, parameters = ''): T {
   const overrides = [...parameters.matchAll(/([^\s=]+)=(.*?)(?= [^\s=]+=|$)/g)].map(

@@ -13,7 +13,8 @@ function storedTheme(): Theme {
     const stored = localStorage.getItem(KEY);
     return THEMES.find((theme) => theme === stored) ?? 'system';
   } catch {
-    // If storage is disabled, the selection lasts until the page is closed.
+    // Local storage is disabled, so there is no stored theme. A theme that the user selects then lasts only until the
+    // page is closed.
     return 'system';
   }
 }
@@ -25,14 +26,14 @@ function chooseTheme(theme: Theme): void {
     if (theme === 'system') localStorage.removeItem(KEY);
     else localStorage.setItem(KEY, theme);
   } catch {
-    // Storage is disabled.
+    // Local storage is disabled, so the theme is applied but not saved.
   }
 }
 
 /** Applies the stored theme. Called before the first render, to avoid a flash of another theme. */
 export function showStoredTheme(): void {
   show(storedTheme());
-  // The theme was changed in another tab.
+  // Apply the theme again when the user changes it in another tab.
   addEventListener('storage', ({ key }) => {
     if (key === KEY) show(storedTheme());
   });

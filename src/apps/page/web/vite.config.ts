@@ -1,14 +1,14 @@
 import { defineConfig } from 'vite';
 
 /**
- * The backend of the web UI during development (scripts/dev.ts). It accepts only same-origin requests, so the proxy
- * rewrites their origin.
+ * The URL of the backend during development (see scripts/dev.ts). The backend accepts only same-origin requests, so the
+ * proxy rewrites the Origin header.
  */
 const server = 'http://localhost:8080';
 
 /**
- * Builds the web UI into src/apps/page/web/dist (`npm run page`), from which `gossip serve` serves it. `npm run dev`
- * serves the web UI with live reload.
+ * The Vite configuration of the web UI. `npm run page` builds the web UI into src/apps/page/web/dist, and the `gossip
+ * serve` command serves that folder. `npm run dev` serves the web UI with live reload.
  */
 export default defineConfig({
   plugins: [
@@ -35,7 +35,8 @@ export default defineConfig({
     outDir: 'dist',
     emptyOutDir: true,
     target: 'es2022',
-    // These browsers support light-dark(), which must not be transpiled: charts read its colors.
+    // Target browsers that support light-dark() natively. It must not be transpiled, because the charts read the colors
+    // that it defines.
     cssTarget: ['chrome123', 'firefox120', 'safari17.5'],
     // Do not inline assets: the Content-Security-Policy allows them only as separate files.
     assetsInlineLimit: 0,

@@ -29,7 +29,7 @@ const MAX_MESSAGE_BYTES = 256 * 2 ** 20;
  * Calls a unary method of a service. The request is a message or its encoded bytes. `deadline` is a timeout in
  * milliseconds.
  *
- * @throws GossipError `failed`, which names the called host
+ * @throws GossipError `failed` if the call fails. The error message names the host that was called
  */
 export type Unary<M extends DescMethod> = (
   request: MessageInitShape<M['input']> | Uint8Array,
@@ -46,7 +46,7 @@ export interface Stream<M extends DescMethod> {
 /** Listeners for a stream. */
 export interface StreamEvents<M extends DescMethod> {
   onAnswer(answer: MessageShape<M['output']>): void;
-  /** Called with the reason when the stream ends. */
+  /** Called when the stream ends, with an error that says why it ended. */
   onEnd(error: GossipError): void;
 }
 
@@ -76,7 +76,8 @@ export function createCaller(address: string, settings: CallerSettings): Caller 
     'grpc.max_send_message_length': MAX_MESSAGE_BYTES,
     // Ignore proxy environment variables: they are meant for remote servers, not for simulation hosts.
     'grpc.enable_http_proxy': 0,
-    // With a shared pool, a new caller would inherit the backoff of an earlier caller whose connection was refused.
+    // Give each client its own subchannel pool. With the shared pool, a new client would inherit the reconnect backoff
+    // of an earlier client whose connection was refused.
     'grpc.use_local_subchannel_pool': 1,
     ...(settings.credentials && { 'grpc.ssl_target_name_override': ROLE_NAMES.host }),
   });

@@ -25,11 +25,11 @@ export interface HostClient {
   readonly describe: Unary<Methods['describe']>;
   readonly configure: Unary<Methods['configure']>;
   /**
-   * Runs rounds. Each concurrent run (`lane`) may have only one pending request. `deadline` is a timeout in
-   * milliseconds.
+   * Asks the host to simulate a batch of rounds. `request.lane` identifies one of the host's concurrent runs, and each
+   * lane may have only one pending request. `deadline` is a timeout in milliseconds.
    */
   play(request: MessageInitShape<Methods['play']['input']>, deadline?: number): Promise<PlayResult>;
-  /** Opens the stream of one live run. */
+  /** Opens the bidirectional stream that controls one live run. */
   playLive(events: StreamEvents<Methods['playLive']>): Stream<Methods['playLive']>;
   readonly stop: Unary<Methods['stop']>;
   /** Cancels pending calls and closes the connection. */
@@ -56,7 +56,7 @@ export function createHostClient(
     credentials,
   });
   const { describe, configure, playEach, playLive, stop } = HostService.method;
-  /** The pending request of each concurrent run. */
+  /** The pending request of each concurrent run, keyed by the run's index (its lane). */
   const waiting = new Map<number, PendingRequest>();
   let playStream: Stream<Methods['playEach']> | null = null;
 

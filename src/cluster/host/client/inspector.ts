@@ -34,8 +34,11 @@ export interface Inspector {
 const TIMEOUT_MS = 20_000;
 
 /**
- * Creates an inspector for the host at "host:port". It uses connect-node, which delivers streams completely on both
- * Node and Deno. connect-node has more overhead per call, which does not matter for interactive use.
+ * Creates an inspector for the host at "host:port".
+ *
+ * The inspector uses the connect-node library, because that library delivers all messages of a stream on both Node and
+ * Deno. It has more overhead per call than the gRPC client that the runner uses, but this does not matter for
+ * interactive use.
  *
  * @param variable the name of the environment variable that holds the token, for messages
  */
@@ -90,8 +93,9 @@ export function createInspector(
 }
 
 /**
- * Checks that the certificate is issued for the name of the host role. Setting `servername` would perform the same
- * check, but HTTP/2 would then also request that name from the server.
+ * Checks that the server's certificate was issued for `ROLE_NAMES.host`, the name that all host certificates carry.
+ * Setting the TLS option `servername` would perform the same check, but HTTP/2 would then also use that name in its
+ * requests.
  */
 function checkHost(_: string, certificate: PeerCertificate): Error | undefined {
   return checkServerIdentity(ROLE_NAMES.host, certificate);

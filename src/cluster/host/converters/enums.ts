@@ -36,7 +36,7 @@ export const MEMORY_CODES = {
   complex: Memory.COMPLEX,
 } as const satisfies Record<MemoryKind, Memory>;
 
-/** Maps the fates of an exchange (delivered or lost) to their protobuf enum values. */
+/** Maps the possible results of an exchange (delivered, request lost or reply lost) to their protobuf enum values. */
 export const FATE_CODES = {
   delivered: Fate.UNSPECIFIED,
   'request lost': Fate.REQUEST_LOST,
@@ -51,7 +51,10 @@ export const DURATION_CODES = {
   pareto: DurationKind.PARETO,
 } as const satisfies Record<Duration['kind'], DurationKind>;
 
-/** Returns the name that `codes` maps to an enum value, or undefined if there is none, as for `UNSPECIFIED`. */
+/**
+ * Looks up an enum value in `codes` and returns its name. Returns undefined if the value has no name, as is usually the
+ * case for `UNSPECIFIED`.
+ */
 export function findEnumName<Word extends string>(
   codes: Readonly<Record<Word, number>>,
   code: number,

@@ -12,8 +12,8 @@ const HEADER_BYTES = 22;
 let scratch = Buffer.alloc(4096);
 
 /**
- * Encodes a message of the run `id`. The returned bytes are valid only until the next call. Throws if the message is
- * too large.
+ * Encodes a message between two nodes as an envelope, tagged with the id of its run. The returned bytes are valid only
+ * until the next call, because the buffer is reused. Throws if the message is too large.
  */
 export function encodeEnvelope(id: number, { from, to, left, message }: Envelope): Uint8Array {
   const text = stringifyPlainData(message);
@@ -38,9 +38,9 @@ export function encodeEnvelope(id: number, { from, to, left, message }: Envelope
 }
 
 /**
- * Decodes a message. Returns null if it does not belong to the run `id`.
+ * Decodes an envelope. Returns null if the message belongs to a run other than `id`.
  *
- * @throws TransportError `garbage`
+ * @throws TransportError `garbage` if the bytes are not a valid envelope
  */
 export function decodeEnvelope(id: number | undefined, bytes: Uint8Array): Envelope | null {
   const buffer = Buffer.isBuffer(bytes)

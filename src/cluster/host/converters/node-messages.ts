@@ -34,9 +34,9 @@ export function toNeighborMessages(
 }
 
 /**
- * Converts an exchange of a node to its protobuf message.
+ * Converts an exchange that a node took part in to its protobuf message.
  *
- * @param initiated the last exchange that the node initiated
+ * @param initiated the last exchange that the node initiated, used to tell whether the node initiated this exchange
  */
 export function toExchangeMessage(
   named: NamedGraph,

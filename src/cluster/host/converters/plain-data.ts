@@ -1,6 +1,7 @@
 /**
- * Plain data is encoded as JSON, because that is what the runtime parses fastest. A value that JSON cannot represent is
- * encoded as a string: this marker (U+0000), the type, a colon, and the value as text.
+ * The prefix that marks a specially encoded value. Plain data is encoded as JSON, because the runtime parses JSON
+ * fastest. A value that JSON cannot represent becomes a string that consists of this prefix (U+0000), the type's name,
+ * a colon, and the value as text.
  */
 
 const MARK = '\0';
@@ -37,8 +38,8 @@ export function parsePlainData(text: string): unknown {
 }
 
 /**
- * Throws if the JSON is nested too deeply. This runs before parsing, because parsing a long run of opening brackets
- * would take hundreds of megabytes.
+ * Throws if the JSON is nested too deeply. The check runs before parsing, because parsing a long sequence of opening
+ * brackets would use hundreds of megabytes of memory.
  */
 function checkDepth(text: string): void {
   for (let at = 0, depth = 0, isQuoted = false; at < text.length; at++) {
@@ -63,8 +64,8 @@ function isJson(value: unknown): boolean {
 }
 
 function replace(this: Record<string, unknown>, field: string): unknown {
-  // Read the original value from the holder. The replacer's second argument has already been through toJSON, which
-  // Buffer defines.
+  // Read the original value from the containing object. The replacer's second argument cannot be used, because `toJSON`
+  // has already been applied to it, which would turn a Buffer into a plain object.
   const value = this[field];
   if (ArrayBuffer.isView(value)) {
     const bytes = Buffer.from(value.buffer, value.byteOffset, value.byteLength);
@@ -78,8 +79,8 @@ function replace(this: Record<string, unknown>, field: string): unknown {
 }
 
 /**
- * Restores the marked values in parsed JSON. This is a separate pass, because JSON.parse deletes any field for which a
- * reviver returns undefined.
+ * Decodes the strings in parsed JSON that start with `MARK` back into their original values. This is a separate pass
+ * rather than a reviver, because JSON.parse deletes any field for which a reviver returns undefined.
  */
 function revive(value: unknown): unknown {
   if (typeof value === 'object' && value !== null) {

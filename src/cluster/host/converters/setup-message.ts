@@ -1,4 +1,7 @@
-/** Converts a setup to and from the fields of a Configure request. The setup schema validates what a host receives. */
+/**
+ * Converts a simulation's `Setup` to and from the fields of a Configure request. When a host receives a request, it
+ * validates the converted fields with the `Setup` schema.
+ */
 
 import { inputError, splitCamelCase } from '../../../base/errors/index.ts';
 import type * as proto from '../../../base/gen/gossip/v1/host_pb.ts';
@@ -50,7 +53,8 @@ export function configureRequest(configuration: HostConfiguration, epoch: number
   unsent satisfies Record<string, never>;
   if (time !== undefined && !time.isLive)
     throw inputError('hosts support only round-based and live runs: run this simulation in memory');
-  // A host's copy of the graph has no node ids, so start values that derive from them are sent explicitly.
+  // A host's copy of the graph does not include the node numbers. If nodes start with their own numbers as values, send
+  // those values explicitly.
   const numbers = () =>
     Float64Array.from({ length: graph.nodeCount }, (_, at) => numberOf(graph, at));
   const listed = () => (start.kind === 'numbers' ? { kind: 'values', values: numbers() } : start);
@@ -95,7 +99,8 @@ export function parseSetupFromRequest(request: proto.ConfigureRequest): Setup {
     priorPartnerFactor,
     aggregate: findEnumName(AGGREGATE_CODES, request.aggregate),
     schedule: findEnumName(SCHEDULE_CODES, request.schedule),
-    // Placeholders: shards do not read these three fields.
+    // The schema requires these three fields, but hosts do not use them in round-based runs, so they get placeholder
+    // values.
     start: { kind: 'numbers' },
     redraw: 'graph',
     tolerance: 0,
@@ -122,8 +127,8 @@ function parseLiveSettings(text: string): object {
 function toRequestField(path: readonly PropertyKey[]): string {
   const field = path.filter((name) => typeof name === 'string').join('.');
   if (path[0] === 'faults') return field.replace(/\.(rounds|mean|minimum)$/, '.scale');
-  // Paths under `learning` contain user-defined names of measures and attributes, so they are not converted to snake
-  // case.
+  // Do not convert paths under `learning` to snake case, because they contain user-defined names of measures and
+  // attributes.
   return path[1] === 'learning'
     ? field.replace('strategy.name', 'strategy').replace('.edgeAttributes', '.edge_attributes')
     : splitCamelCase(field.replace('protocol.name', 'protocol'), '_');
@@ -315,8 +320,9 @@ function parseGraph(graph: proto.Graph | undefined): Graph {
       }
     }
   }
-  // Check that every edge is listed in both directions. Adjacency lists are sorted, so this loop reaches the reverse
-  // edges of each node in the order of that node's list, and one cursor per node suffices.
+  // Check that every edge is listed in both directions. `next` holds one cursor into each node's neighbor list. The
+  // lists are sorted and the nodes are visited in ascending order, so the reverse of each edge must be at the
+  // neighbor's cursor.
   const next = offsets.slice();
   for (let node = 0; node < nodeCount; node++) {
     for (let slot = offsets[node]; slot < offsets[node + 1]; slot++) {

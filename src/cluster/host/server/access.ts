@@ -5,7 +5,7 @@ import { TOKEN_HEADER } from '../../transport/token.ts';
 const SERVICE = '/gossip.v1.HostService/';
 /** The upper limit of a request in bytes: large enough for a weighted graph with a million edges. */
 const MAX_REQUEST_BYTES = 256 * 2 ** 20;
-/** How many times larger a graph can be in memory than in a message. */
+/** The factor by which a decoded graph in memory can be larger than its encoded message. */
 const EXPANSION_FACTOR = 8;
 
 /** The maximum size of a Configure request in bytes, limited so that the decoded request fits in the heap. */
@@ -25,7 +25,7 @@ export interface HostOwner extends NameSettings {
   readonly certified: boolean;
 }
 
-/** Returns the access rules of a host: only its owner may control it, others may only check its health. */
+/** Returns the access rules of a host. Only the host's owner may control it. Other callers may only check its health. */
 export function hostRules(owner: HostOwner): GateRules {
   const { token, certified } = owner;
   const findNameProblem = createNameCheck(owner);

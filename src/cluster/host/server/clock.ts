@@ -10,11 +10,14 @@ export function clock(): number {
   return (ORIGIN + performance.now()) * 1000;
 }
 
-/** The number of round trips to measure. An extra warm-up trip comes first, since it may have to open the connection. */
+/**
+ * The number of round trips to measure. They are preceded by one unmeasured warm-up trip, because the first trip may
+ * have to open the connection.
+ */
 const TRIPS = 11;
 /**
- * The pause between round trips, in milliseconds. It lets both hosts go idle, as they usually are when a message
- * arrives.
+ * The pause between round trips, in milliseconds. The pause lets both hosts go idle. This makes the measurement
+ * realistic, because a host is usually idle when a message arrives.
  */
 const PAUSE_MS = 3;
 /** The timeout of a probe, in milliseconds. It is long because a probe may be queued behind the last messages of a run. */

@@ -1,4 +1,7 @@
-/** Executes one live run on a host, by connecting the nodes of a hosted run to the host's clock, timers and sockets. */
+/**
+ * Executes one live run on a host. It connects the simulated nodes (see `createHostedRun`) to the host's real clock,
+ * timers and sockets.
+ */
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import { GossipError, inputError } from '../../../base/errors/index.ts';
 import type * as proto from '../../../base/gen/gossip/v1/host_pb.ts';
@@ -12,14 +15,14 @@ import { decodeEnvelope, encodeEnvelope } from '../converters/envelope.ts';
 import { clock } from './clock.ts';
 import type { Configured } from './configuration.ts';
 
-/** See LiveStatus in host.proto. */
+/** The progress and message counts of a live run on this host. The fields are documented at `LiveStatus` in host.proto. */
 export interface LiveStatus
   extends Readonly<HostedCounts>,
     Omit<proto.LiveStatus, '$typeName' | '$unknown' | 'lateness' | keyof HostedCounts> {
   readonly lateness: Lateness;
 }
 
-/** A run that has been prepared. */
+/** A live run on this host that has been prepared and can be started. */
 export interface ClockedRun {
   /**
    * Schedules the nodes to start at `time`, as measured by `clock`. Returns false if the run was already started, or if
@@ -32,13 +35,19 @@ export interface ClockedRun {
   wait(milliseconds: number): Promise<boolean>;
   /** Returns the facts (events) recorded since the previous call, as one or more messages. */
   take(isLast: boolean): MessageInitShape<typeof proto.LiveFactsSchema>[];
-  /** Returns the status of the run, or undefined for a rehearsal (repetition 0). */
+  /**
+   * Returns the status of the run. Returns undefined for repetition 0, which is a short rehearsal before the measured
+   * runs.
+   */
   status(): LiveStatus | undefined;
   /** Stops the run if it is not already over. If `error` is given, the run fails with it. */
   stop(error?: unknown): void;
 }
 
-/** The maximum wall-clock duration of a rehearsal, in microseconds. Longer runs are sped up to fit. */
+/**
+ * The maximum wall-clock duration of the rehearsal run (repetition 0), in microseconds. If the run would take longer,
+ * its clock is sped up to fit.
+ */
 const MAX_REHEARSAL_US = 200_000;
 
 /**
@@ -63,8 +72,8 @@ export function listHostProcesses({
 }
 
 /**
- * Creates a run that accepts messages immediately and executes once it is started. Throws GossipError `input` if
- * `preparation` is invalid.
+ * Creates a live run. The run accepts messages from peers immediately, but its nodes do not act until `start` is
+ * called. Throws GossipError `input` if `preparation` is invalid.
  */
 export function createClockedRun(
   tcp: TcpTransport,
@@ -117,7 +126,7 @@ export function createClockedRun(
     if (endedAt < Infinity) return;
     [endedAt, failure] = [Math.max(0, now()), error];
     clearTimeout(timer);
-    // Discard the recorded facts to free their memory, since the runner may never read them.
+    // If the run has failed, discard its recorded events to free their memory, since the runner may never read them.
     if (error !== undefined) hosted.take();
     onStop();
     onEnd();

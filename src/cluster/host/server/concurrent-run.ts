@@ -24,8 +24,8 @@ export interface RoundsWithTraffic {
 }
 
 /**
- * One of the runs that a process executes concurrently. The object is reused for later repetitions. Messages identify
- * it by its index, `lane`.
+ * A slot for one of the runs that a process executes concurrently. When the run ends, the same object is reused for a
+ * later repetition. Requests identify the slot by its index, in the field `lane`.
  */
 export interface ConcurrentRun {
   /** The repetition of the current run, or 0 before the first run. */
@@ -38,7 +38,7 @@ export interface ConcurrentRun {
   begin(request: Pick<ResetRequest, 'repetition' | 'start'>): void;
   /** Runs the requested rounds. If the request has start values, begins the run first. Rejects if an exchange fails. */
   play(request: PlayRequest): Promise<RoundsWithTraffic>;
-  /** Like SimulationHost.history, for a node of this process. */
+  /** Returns the values of a node after each round. The node must belong to this process. See `SimulationHost.history`. */
   history(node: number): Float64Array;
   /** Answers an exchange request from a peer. */
   answer(request: ExchangeRequest): ExchangeResult | Promise<ExchangeResult>;
@@ -70,12 +70,15 @@ export function createConcurrentRun(index: number, settings: ConcurrentRunSettin
   const filter = createDuplicateFilter();
   filter.begin(Number(configured.epoch), graph.nodeCount);
   let repetition = 0;
-  /** The number of runs so far, used to ignore late replies that belong to an earlier run. */
+  /** A counter that increases whenever a run ends. It is used to ignore late replies that belong to an earlier run. */
   let run = 0;
-  /** The first round that is in progress or has failed, or 0 if there is none. */
+  /** The first round of the batch that is in progress or has failed. It is 0 if there is no such batch. */
   let unfinished = 0;
   let fail: (error: unknown) => void = () => {};
-  /** Callbacks for the exchange requests of a run that has begun on other hosts but not yet on this one. */
+  /**
+   * Callbacks for exchange requests that arrived early: their run has begun on the sending host, but not yet on this
+   * host.
+   */
   let early: ((refusal?: TransportError) => void)[] = [];
   /** Exchanges that are waiting for their turn. */
   const waiting = new Set<(result: ExchangeResult) => void>();
@@ -201,14 +204,16 @@ export function createConcurrentRun(index: number, settings: ConcurrentRunSettin
 }
 
 /**
- * Returns the reply to a request, either immediately or, as a promise, once the exchange's turn comes. A pending reply
- * is registered in `waiting`, so that it can be rejected if the run is aborted.
+ * Returns the reply to an exchange request. If the node must first wait for the exchange's turn in the schedule,
+ * returns a promise of the reply instead. The promise's resolver is added to `waiting`, so that the request can be
+ * refused if the run is aborted.
  */
 function answerInTurn(
   waiting: Set<(result: ExchangeResult) => void>,
   receive: (reply: (reply: Message) => void) => void,
 ): ExchangeResult | Promise<ExchangeResult> {
-  // Most exchanges are answered immediately, and a promise for each would cost more than the exchange.
+  // Create a promise only if necessary. Most exchanges are answered immediately, and a promise would cost more than the
+  // exchange itself.
   let answered: ExchangeReply | null = null;
   let resolve: ((result: ExchangeResult) => void) | null = null;
   receive((reply) => {

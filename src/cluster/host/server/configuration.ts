@@ -16,7 +16,7 @@ interface Placement {
   readonly runsAtOnce: number;
   /** The labels of the nodes, or null if nodes are named by their indices. */
   readonly names: readonly string[] | null;
-  /** All hosts, ordered by their nodes. Every node belongs to exactly one host. */
+  /** All hosts of the simulation, ordered by their node ranges. Every node belongs to exactly one host. */
   readonly peers: readonly (NodeRange & { readonly address: string })[];
 }
 
@@ -25,8 +25,9 @@ export interface Configured extends HostConfiguration, Placement {}
 
 const MAX_RUNS_AT_ONCE = 64;
 /**
- * How far an epoch may be ahead of this host's clock, in milliseconds. An epoch further in the future would lock out
- * runners that use the current time as their epoch.
+ * How far an epoch (the timestamp that identifies a configuration) may be ahead of this host's clock, in milliseconds.
+ * Each new epoch must be greater than the last, so an epoch far in the future would lock out runners that use the
+ * current time.
  */
 const MAX_EPOCH_LEAD_MS = 86_400_000;
 

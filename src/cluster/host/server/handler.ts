@@ -14,7 +14,10 @@ import { createLiveHost } from './live-host.ts';
 import { hostMetrics } from './metrics.ts';
 import { createSimulationHost } from './simulation-host.ts';
 
-/** A host that serves both of its ports: the runner's and the peers'. */
+/**
+ * A host that is serving both of its ports: the port that the runner calls, and the port that other hosts (peers)
+ * connect to.
+ */
 export interface OpenedHost {
   /** Handles requests from the runner. */
   readonly answer: AdmittedHandler;
@@ -26,10 +29,10 @@ export interface OpenedHost {
 }
 
 /**
- * Creates a host that has no nodes yet and accepts peer connections on the server `peers`. This module is loaded
- * lazily, on the first connection.
+ * Creates a host that has no nodes yet. It accepts connections from other hosts on the TCP server `peers`. This module
+ * is loaded lazily, on the first connection.
  *
- * @param code the strategies and protocols that the runner may select; by default only the built-in ones
+ * @param code the strategies and protocols that the runner may select. By default, only built-in code is available
  * @param credentials the host's certificate, and the certificate authority of its peers
  */
 export async function openHost(

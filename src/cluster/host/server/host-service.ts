@@ -20,7 +20,7 @@ import type { LiveHost } from './live-host.ts';
 import type { HostRound } from './rounds.ts';
 import type { SimulationHost } from './simulation-host.ts';
 
-/** What the service needs from the surrounding process, apart from the nodes. */
+/** The information and callbacks that the host service needs from the process that it runs in. */
 export interface HostProcess {
   readonly version: string;
   readonly peerPort: number;
@@ -36,7 +36,10 @@ const STOP_TIMEOUT_MS = 5000;
 /** The maximum number of updates that are buffered for a slow watcher. Older updates are dropped. */
 const MAX_BUFFERED_UPDATES = 16;
 
-/** Registers gossip.v1.HostService for the nodes of this process. Access control is done earlier, by the gate. */
+/**
+ * Registers gossip.v1.HostService for the nodes of this process. The service does no access control, because the gate
+ * (see `createGate`) checks each request before it gets here.
+ */
 export function hostService(
   router: ConnectRouter,
   host: SimulationHost,
@@ -68,8 +71,8 @@ export function hostService(
           : AGGREGATE_CODES[host.configured.aggregate],
     })),
     configure: withConnectErrors(async (request) => {
-      // Reset the live run before the new configuration applies, so that watchers see the run end with its original
-      // epoch.
+      // End any live run before the new configuration takes effect. The run's final update to watchers then still
+      // carries the epoch of the old configuration.
       await host.configure(request, () => live.reset('the host was reconfigured'));
       process.useToken(request.token);
       return {};
@@ -180,12 +183,15 @@ function toNodeMessages({
   }));
 }
 
-/** Builds an update for watchers lazily, so that dropped updates are never built. */
+/**
+ * A function that builds an update for watchers. Updates are queued in this form, so that no work is spent on updates
+ * that are later dropped.
+ */
 type LazyUpdate = () => MessageInitShape<typeof WatchResponseSchema>;
 
 /**
- * Yields the latest round or live status, and then each new one until the signal is aborted. If the reader is slow,
- * older updates are dropped.
+ * Yields the latest round or live status, followed by an update for each later round or status, until the signal is
+ * aborted. If the reader is slow, older updates are dropped.
  */
 function watchUpdates(
   host: SimulationHost,
@@ -224,8 +230,9 @@ function asConnectError(error: unknown): ConnectError {
 }
 
 /**
- * Answers the requests of a stream in parallel and yields each answer as soon as it is ready. Ends after the last
- * answer once the requests have ended. Throws the first error of a request or an answer.
+ * Answers the requests of a stream concurrently, and yields each answer as soon as it is ready. The generator ends when
+ * the request stream has ended and all requests are answered. If reading or answering a request fails, it throws the
+ * first such error.
  */
 export async function* answerEach<Request, Response>(
   requests: AsyncIterable<Request>,

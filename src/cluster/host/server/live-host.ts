@@ -1,6 +1,6 @@
 /**
- * The part of a host that executes live runs. It handles the runner's steps (probe, prepare, start) and the link probes
- * of peers.
+ * The part of a host that executes live runs. It handles the runner's commands (probe, prepare and start). It also
+ * answers the probes with which other hosts measure their latency to this host.
  */
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import { GossipError, inputError } from '../../../base/errors/index.ts';
@@ -34,11 +34,17 @@ export interface LiveHost {
   play(requests: AsyncIterable<proto.PlayLiveRequest>): AsyncGenerator<Answer>;
   /** Handles a message from a peer. Messages that belong to other runs are dropped. */
   readonly receive: MessageHandler;
-  /** Answers a peer's link probe. Returns undefined if the host is not configured for live runs. */
+  /**
+   * Answers a latency probe from another host with this host's current time. Returns undefined if the host is not
+   * configured for live runs.
+   */
   answer(request: ExchangeRequest): ExchangeResult | undefined;
   /** Returns the status of the latest run, or undefined if there is none. */
   status(): LiveStatus | undefined;
-  /** Returns the number of runs since the process started, and the sums of their counts. */
+  /**
+   * Returns the number of live runs since the process started, and their total counts of messages, bytes and
+   * deliveries.
+   */
   totals(): Readonly<HostedCounts & { runs: number }>;
   /** Calls `onStatus` about ten times a second during a run, and when a run ends. Returns a function that unsubscribes. */
   watch(onStatus: () => void): () => void;
@@ -54,7 +60,7 @@ const INVALID_STEP_MESSAGE =
 /**
  * Creates the part of a host that executes live runs.
  *
- * @param timeoutMs how long the runner may leave recorded facts unread before the run fails, in milliseconds
+ * @param timeoutMs a run fails if the runner does not read its recorded events for this many milliseconds
  */
 export function createLiveHost(
   tcp: TcpTransport,

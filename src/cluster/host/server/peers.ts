@@ -16,10 +16,13 @@ import type { TrafficMeter } from './run-traffic.ts';
 export interface CurrentRun {
   /** The index of this run among the concurrent runs. */
   readonly lane: number;
-  /** Returns the number of runs so far. Replies to an earlier run are ignored. */
+  /**
+   * Returns a counter that identifies the current run. A reply is ignored if the counter has changed since its request
+   * was sent.
+   */
   run(): number;
   repetition(): number;
-  /** Creates an empty message of the length that this simulation's nodes exchange. */
+  /** Creates an empty message with room for as many numbers as this simulation's nodes send in an exchange. */
   createMessage(): Message;
   /** Returns the traffic meter for the rounds in progress. */
   meter(): TrafficMeter;
@@ -109,9 +112,11 @@ function createAddressLookup({ peers, graph }: Configured): (node: number) => st
 }
 
 /**
- * Returns the addresses of the hosts that must be notified of a pick: the hosts of all the initiator's neighbors. The
- * partner's host is omitted if the exchange request itself informs it, which is the case unless the request is lost or
- * both nodes are on the same host.
+ * Returns the addresses of the hosts that must be told which partner an initiator has picked. These are the hosts of
+ * all the initiator's neighbors.
+ *
+ * The partner's host is normally left out, because it learns of the pick from the exchange request. It is included if
+ * the request is lost, or if the initiator and the partner are on the same host.
  */
 function findPeersToNotify(
   { peers, graph }: Configured,

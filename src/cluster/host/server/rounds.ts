@@ -2,7 +2,7 @@ import type { NodeRange, ShardRound } from '../../../engine/index.ts';
 import { mergeRoundActivity, type PartialRoundActivity } from '../../../model/index.ts';
 import type { Configured } from './configuration.ts';
 
-/** A round of a run, combined over all hosts of one process. */
+/** The result of one round of a run, combined over all node ranges that this process holds. */
 export interface HostRound extends PartialRoundActivity {
   readonly epoch: bigint;
   readonly ranges: readonly NodeRange[];
@@ -11,7 +11,10 @@ export interface HostRound extends PartialRoundActivity {
   /** The value of each node, in the order of `ranges`. */
   readonly values: Float64Array;
   readonly participations: Uint32Array;
-  /** See ShardRound. */
+  /**
+   * For each node, `held` is its share of the sum of all values, and `missing` is the amount by which faults have
+   * lowered that sum at the node. Both are empty if the sum is not tracked. See `ShardRound`.
+   */
   readonly held: Float64Array;
   readonly missing: Float64Array;
 }
@@ -66,7 +69,7 @@ const MAX_VALUES = 200 * MAX_HISTORY_ROUNDS;
 interface RoundHistory {
   /** The last round; null before the first. */
   readonly last: HostRound | null;
-  /** Discards all rounds and begins a run with these start values of all nodes of the graph. */
+  /** Discards all rounds and begins a new run. `start` holds the start value of every node in the graph. */
   begin(start: Float64Array): void;
   /** Adds the next rounds. */
   add(rounds: readonly HostRound[]): void;

@@ -24,7 +24,7 @@ export interface HostOptions {
   readonly token: string;
   /** If present, both ports use TLS and require a certificate from callers. Otherwise nothing is encrypted. */
   readonly credentials?: Required<Credentials>;
-  /** The strategies and protocols that the runner may select; by default only the built-in ones. */
+  /** The strategies and protocols that the runner may select. By default, only built-in code is available. */
   readonly code?: NodeCode;
   readonly version: string;
   /** The origins that may call the host from a browser (CORS). */
@@ -69,9 +69,12 @@ export async function serveHost(options: HostOptions): Promise<ServedHost> {
     return openHost(peers, process, code, credentials);
   }
 
-  /** Holds the connection of a peer that connects before the handlers are loaded, and passes it on once they are. */
+  /**
+   * Holds a peer's connection that arrives before the request handlers are loaded. Once they are loaded, hands the
+   * connection over to them.
+   */
   async function wait(socket: Socket): Promise<void> {
-    socket.on('error', () => {}); // the peer has disconnected
+    socket.on('error', () => {}); // ignore errors, which only mean that the peer has disconnected
     opened ??= open();
     await opened;
     peers.emit('connection', socket);
@@ -101,7 +104,7 @@ export async function serveHost(options: HostOptions): Promise<ServedHost> {
       allowOrigins,
       certified: credentials !== undefined,
     });
-    // Loaded only if needed, because it imports Connect.
+    // Load the CORS module only if needed, because it imports the Connect RPC library.
     const cors =
       allowOrigins.length > 0
         ? (await import('../../http/connect/cors.ts')).createCors(allowOrigins)

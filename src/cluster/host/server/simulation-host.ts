@@ -32,7 +32,10 @@ import {
 import { type Configured, parseConfiguration } from './configuration.ts';
 import { findValueIndex, type HostRound } from './rounds.ts';
 
-/** The nodes in one process, which acts as one or more hosts of a simulation and is controlled by the runner. */
+/**
+ * Simulates the nodes that are assigned to this process, under the control of the runner. One process can act as
+ * several hosts, each with its own range of nodes.
+ */
 export interface SimulationHost {
   /** The current configuration; null before the first Configure. */
   readonly configured: Configured | null;
@@ -70,7 +73,7 @@ export interface SimulationHost {
  * Creates a host that has no nodes until it is configured.
  *
  * @param transport must retry failed exchanges (see `createReliable`)
- * @param code the strategies and protocols that requests may select; by default only the built-in ones
+ * @param code the strategies and protocols that requests may select. By default, only built-in code is available
  */
 export function createSimulationHost(
   transport: Transport,
@@ -152,7 +155,8 @@ export function createSimulationHost(
       return () => watchers.delete(onRound);
     },
     answer(request) {
-      // Pass requests for unknown lanes to the first run, which rejects them after its other checks.
+      // `lane` is the index of a concurrent run. If no such run exists, pass the request to the first run, which
+      // performs its usual checks and then rejects the unknown lane.
       const run = runs[request.lane] ?? runs[0];
       return run?.answer(request) ?? refused('not-configured', 'this host is not configured');
     },

@@ -25,8 +25,8 @@ export function createRpcHandlers(
 }
 
 /**
- * Removes a timeout header that exceeds the maximum timer delay. Clients send such values to mean "no deadline", and
- * enforce the deadline on their side anyway.
+ * Removes the timeout header from a request if its value exceeds the maximum timer delay. Clients send such large
+ * values to mean "no deadline". Removing the header is safe, because clients also enforce their deadlines themselves.
  */
 function withoutLongDeadline(request: UniversalServerRequest): UniversalServerRequest {
   // gRPC-web uses the same header as gRPC.

@@ -1,7 +1,9 @@
 /**
- * Decompresses requests in bounded memory. The gate's limits are not enough for this: it counts only compressed bytes,
- * which can expand a thousandfold, and its queue covers neither streams nor work that continues after a caller has
- * disconnected.
+ * Decompresses requests with a bound on memory use.
+ *
+ * The server's admission control (the gate) cannot provide this bound, for two reasons. It counts only compressed
+ * bytes, which can expand a thousandfold. And its queue for large messages covers neither streams nor work that
+ * continues after a caller has disconnected.
  */
 import { promisify } from 'node:util';
 import { brotliDecompress, gunzip } from 'node:zlib';
@@ -11,18 +13,18 @@ import { compressionBrotli, compressionGzip } from '@connectrpc/connect-node';
 import { MAX_SMALL_MESSAGE_BYTES, TOO_MANY_LARGE_MESSAGES } from '../gate/message.ts';
 
 /**
- * The compression ratio that is always allowed. Without a limit, tiny requests could create garbage faster than it is
- * collected.
+ * A message may always expand by up to this factor when it is decompressed. Without a limit on the ratio, tiny requests
+ * could allocate memory faster than the garbage collector frees it.
  */
 const MAX_RATIO = 100;
 /**
- * Up to this decompressed size, any ratio is allowed. It is enough for two million nodes with identical start values,
- * which compress extremely well.
+ * Up to this decompressed size, any compression ratio is allowed. The size is enough for the start values of two
+ * million nodes, which compress extremely well if they are all equal.
  */
 const MAX_BYTES_AT_ANY_RATIO = 16 * 2 ** 20;
 /**
- * One message per interval (in milliseconds) may exceed both limits above, because a valid message can consist of
- * identical numbers.
+ * Once per this many milliseconds, a single message may exceed both `MAX_RATIO` and `MAX_BYTES_AT_ANY_RATIO`. This
+ * exception exists because a valid message can consist of identical numbers, and then compresses extremely well.
  */
 const EXCESS_INTERVAL_MS = 10_000;
 
@@ -77,8 +79,8 @@ export function createCompressions(): Compression[] {
 
 async function decompressLarge(codec: typeof gunzip, bytes: Uint8Array, limit: number) {
   try {
-    // Use a single output chunk, whose memory is committed only as it is written. Small chunks would have to be
-    // concatenated into a second copy.
+    // Decompress into a single chunk of the maximum size. The operating system commits its memory only as it is
+    // written. With small chunks, the output would have to be concatenated into a second copy.
     return await promisify(codec)(bytes, { chunkSize: limit + 1, maxOutputLength: limit });
   } catch (error) {
     throw (error as NodeJS.ErrnoException).code === 'ERR_BUFFER_TOO_LARGE'

@@ -7,7 +7,10 @@ import { createRpcHandlers } from './calls.ts';
 import { createCors } from './cors.ts';
 import { NOT_FOUND } from './node-handler.ts';
 
-/** A site that is served as a fetch handler, without a gate in front of it. */
+/**
+ * A set of RPC services and monitoring endpoints that is served as a fetch handler, without the admission control of
+ * `createGate`.
+ */
 export interface FetchSite extends Site {
   /** The origins that may call the services from a browser (CORS). */
   readonly allowOrigins: readonly string[];
@@ -30,7 +33,10 @@ export function fetchHandler(
 
   let waiting = 0;
 
-  /** Answers a call, unless its message does not arrive before the timeout or too many calls are waiting. */
+  /**
+   * Answers an RPC call. Responds with 503 if the request body does not arrive before the timeout, or if too many calls
+   * are already waiting for their bodies.
+   */
   async function answerCall(call: (request: Request) => Promise<Response>, request: Request) {
     if (request.body === null) return call(request);
     if (waiting >= GATE_LIMITS.unauthenticated)
@@ -75,8 +81,8 @@ export function fetchHandler(
 }
 
 /**
- * Reads a message. Stops reading once the message is clearly too large; the truncated body still exceeds the limit, so
- * the call is rejected.
+ * Reads a request body, but stops early once it has read twice the size limit. The truncated body still exceeds the
+ * limit, so the RPC handler then rejects the call.
  */
 async function readMessage(reader: ReadableStreamDefaultReader<Uint8Array>): Promise<Blob> {
   const pieces: Uint8Array<ArrayBuffer>[] = [];

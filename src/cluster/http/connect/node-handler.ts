@@ -17,7 +17,10 @@ import { page, type Site, textPage } from '../pages.ts';
 import { createRpcHandlers } from './calls.ts';
 import { createCompressions } from './compression.ts';
 
-/** Returns the site as a handler for Node's HTTP servers, for use behind a gate. It supports gRPC, gRPC-web and Connect. */
+/**
+ * Returns a handler for Node's HTTP servers that serves a site's RPC services and monitoring endpoints. It supports
+ * gRPC, gRPC-web and Connect. Wrap it with `createGate`, which provides admission control.
+ */
 export function nodeHandler(
   { routes, pages }: Site,
   options?: Pick<ConnectRouterOptions, 'compressMinBytes'>,
@@ -31,8 +34,8 @@ export function nodeHandler(
   return async (request, response, message) => {
     const { method, url = '', headers } = request;
     const [path] = url.split('?', 1);
-    // The gate has already answered preflights from allowed origins, so any other OPTIONS request gets an empty
-    // response.
+    // CORS preflights from allowed origins are answered earlier, by the gate. Any OPTIONS request that gets here
+    // receives an empty response.
     if (method === 'OPTIONS') {
       response.writeHead(204);
       return response.end();
@@ -69,7 +72,7 @@ export const NOT_FOUND = textPage('not found\n', 404);
 
 /** The content types in which protobuf messages are framed with a five-byte prefix. */
 const FRAMED = /^application\/(grpc|grpc-web|connect)(\+proto)?$/;
-/** The flag of an uncompressed frame. */
+/** The value of a frame's first byte if the frame is not compressed. */
 const UNCOMPRESSED_FLAG = 0;
 
 /**

@@ -39,11 +39,13 @@ export function healthService(
 }
 
 /**
- * Registers the service grpc.reflection.v1.ServerReflection, so that clients need no proto files. It serves the given
- * files and their imports. It is also registered as v1alpha, which has the same messages and is the only version that
- * Python's client supports.
+ * Registers the service grpc.reflection.v1.ServerReflection, so that clients need no proto files. The service provides
+ * the given files and their imports.
  *
- * @param files the files that declare the served services
+ * The same service is also registered under the older version v1alpha, because Python's client supports only that
+ * version. Both versions use the same messages.
+ *
+ * @param files the proto files that declare the server's services
  */
 export function reflectionService(router: ConnectRouter, files: readonly DescFile[]): void {
   const all = withImports(files);
@@ -114,7 +116,7 @@ function fileAnswer(file: DescFile | undefined) {
   };
 }
 
-/** Returns the files and their imports, without duplicates. The files are first. */
+/** Returns the given files, followed by all files that they import directly or transitively, without duplicates. */
 function withImports(files: readonly DescFile[]): DescFile[] {
   const all = new Set(files);
   for (const file of all) for (const imported of file.dependencies) all.add(imported);

@@ -12,7 +12,10 @@ import {
   waitForFirstBytes,
 } from './message.ts';
 
-/** Handles a request that the gate has admitted. See `CallMessage` for `message`. */
+/**
+ * Handles a request that has passed admission control (see `createGate`). `message` is the complete request body, or
+ * null for a streaming call.
+ */
 export type AdmittedHandler = (
   ...call: [...Parameters<HttpHandler>, message: CallMessage]
 ) => unknown;
@@ -44,7 +47,10 @@ export interface GateRules {
    * KiB.
    */
   readonly methods?: Methods;
-  /** The maximum size of one large message, and of all large messages in progress together, in bytes. */
+  /**
+   * The size limit for large messages, in bytes. It applies both to each message and to the total of all large messages
+   * in progress.
+   */
   readonly largest?: number;
 }
 
@@ -52,7 +58,7 @@ export interface GateRules {
 interface GateLimits {
   /** Maximum number of open calls from unauthenticated callers. */
   readonly unauthenticated: number;
-  /** The read timeout in milliseconds: how long the next 64 KiB of a message, or its remainder, may take to arrive. */
+  /** The read timeout, in milliseconds. It restarts each time another 64 KiB of a message has arrived. */
   readonly patience: number;
 }
 
@@ -66,9 +72,12 @@ const REFLECTION: Methods = {
 };
 
 /**
- * Creates the gate: the admission control in front of a server's handler. Before any part of a message is decoded, it
- * checks the caller's identity and permissions, the size of the message, how long the message takes to arrive, and the
- * number of open calls.
+ * Creates the gate, which is the admission control in front of a server's handler. Before any part of a message is
+ * decoded, the gate checks:
+ * - the caller's identity and permissions,
+ * - the size of the message,
+ * - how long the message takes to arrive,
+ * - the number of open calls.
  */
 export function createGate(
   rules: GateRules,
@@ -176,9 +185,12 @@ interface Call {
 }
 
 /**
- * Limits the open calls to `maxCalls`. At the limit, a call is evicted from an address that has at least its fair share:
- * that address's oldest call that is still waiting for its message, or else its oldest call. A call that sends its
- * message promptly is therefore answered, no matter how many other calls are silent.
+ * Limits the number of open calls to `maxCalls`. When the limit is reached, each new call evicts an existing call.
+ *
+ * The evicted call comes from a remote address that has at least the average number of open calls per address. Of that
+ * address's calls, the oldest call that is still waiting for its message is evicted. If none is waiting, the oldest
+ * call is evicted. A call that sends its message promptly is therefore answered, no matter how many other calls send
+ * nothing.
  */
 function limitUnauthenticatedCalls(maxCalls: number): UnauthenticatedCalls {
   const byAddress = new Map<string, Set<Call>>();

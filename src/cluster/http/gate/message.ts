@@ -4,8 +4,8 @@ import type { HttpHandler, HttpRequest } from '../handler.ts';
 export type CallMessage = Buffer | null;
 
 /**
- * The maximum size of a small message, in bytes. A large message must arrive at a rate of this many bytes per read
- * timeout.
+ * The maximum size of a small message, in bytes. This is also the minimum progress for a large message: at least this
+ * many bytes must arrive within each read timeout.
  */
 export const MAX_SMALL_MESSAGE_BYTES = 1 << 16;
 /** Length of the prefix of a message in gRPC and gRPC-web, in bytes. */
@@ -15,7 +15,7 @@ export const FRAME_PREFIX_BYTES = 5;
 interface MessageLimits {
   /** Maximum size of the message, in bytes. */
   readonly largest: number;
-  /** The read timeout in milliseconds: how long the next 64 KiB of the message, or its remainder, may take to arrive. */
+  /** The read timeout, in milliseconds. It restarts each time another 64 KiB of the message has arrived. */
   readonly patience: number;
 }
 
@@ -23,7 +23,10 @@ const READ_TIMED_OUT: Rejection = {
   code: 'deadline_exceeded',
   message: 'the message took too long to arrive',
 };
-/** The rejection of a large message that would exceed the total limit for the large messages in progress. */
+/**
+ * The rejection that is sent if accepting a message would exceed the limit on the total size of all large messages in
+ * progress.
+ */
 export const TOO_MANY_LARGE_MESSAGES: Rejection = {
   code: 'resource_exhausted',
   message: 'the server is processing too many large messages: try again later',
@@ -70,9 +73,11 @@ export function readMessage(
 }
 
 /**
- * Returns a function that reads large messages. `maxBytes` is the limit in bytes both for each message and for all messages
- * in progress together. A message is passed on only after the previous call has ended, because decompression can expand
- * it a thousandfold.
+ * Returns a function that reads large messages. `maxBytes` limits both the size of each message and the total size of
+ * all messages in progress.
+ *
+ * Large messages are handled one at a time, because decompression can expand a message a thousandfold. The function
+ * therefore resolves only after the previous call with a large message has ended.
  */
 export function createLargeMessageReader(maxBytes: number, timeoutMs: number) {
   let totalReserved = 0;
@@ -132,12 +137,12 @@ const CODES = {
   unauthenticated: [16, 401],
 } as const;
 
-/** The flag of the last frame in a Connect stream. */
+/** The flags byte that marks the last frame of a stream in the Connect protocol. */
 const END_OF_STREAM = 2;
 
 /**
- * Sends a rejection in the protocol of the request. Connect could do this too, but loading and running it for
- * unauthenticated callers would be too expensive.
+ * Sends an error response in the protocol that the request uses (gRPC, Connect or plain HTTP). The Connect library
+ * could also do this, but loading and running that library for unauthenticated callers would be too expensive.
  */
 export function rejectRequest(
   ...[request, response, { code, message }]: [...Parameters<HttpHandler>, Rejection]

@@ -30,13 +30,16 @@ export function isLocal({
 }
 
 /**
- * Returns a function that checks the Host and Origin headers of a request. It returns the reason for rejecting the
- * request, or null to admit it.
+ * Returns a function that checks the Host and Origin headers of a request. The function returns the reason for
+ * rejecting the request, or null to admit it.
  *
- * Through a browser on this machine, other websites can reach even a server on the loopback address. They either call
- * its address directly, which the Origin header reveals, or call one of their own names that resolves to it (DNS
- * rebinding), which the Host header reveals. For a server that is not local, the Host header is checked only if its
- * public URLs are known.
+ * Even a server on the loopback address needs this check, because any website can reach it through a browser on the
+ * same machine. There are two ways to do so:
+ * - The website calls the server's address directly. The Origin header reveals this.
+ * - The website makes its own domain resolve to the server's address (DNS rebinding). The Host header reveals this.
+ *
+ * If the server is reachable from other machines, the Host header is checked only if the server's public URLs are
+ * known.
  */
 export function createNameCheck(
   settings: NameSettings,
@@ -55,7 +58,7 @@ export function createNameCheck(
     if (isLoopback(host))
       names.unshift(host.includes(':') ? `[${host.replace(/[[\]]/g, '')}]` : host);
     const here = [...new Set(names)].map((name) => `${name}:${port}`);
-    // Browsers omit the default ports.
+    // For ports 80 and 443, also allow names without a port, because browsers omit default ports from the Host header.
     return [...publicHosts, ...here, ...(port === 80 || port === 443 ? names : [])];
   }
 
@@ -86,7 +89,8 @@ export function createNameCheck(
     const schemes = 'encrypted' in socket ? ['https'] : local ? ['http'] : ['http', 'https'];
     if (requestedHosts.some((name) => schemes.some((scheme) => origin === `${scheme}://${name}`)))
       return null;
-    // Only hosts have the flag --allow-origin, and they do not serve a web UI.
+    // Only simulation hosts have the flag --allow-origin. The other kind of server is the web UI's, which accepts calls
+    // only from its own pages.
     const allowed = settings.allowOrigins
       ? '--allow-origin adds an origin'
       : 'only its own web UI is allowed';

@@ -18,7 +18,7 @@ export interface ExactKey extends ObjectKey {
 
 /** Options of a single request. */
 export interface RequestOptions {
-  /** Aborts the request and its retries. The signal's reason is thrown. */
+  /** Aborts the request and its retries, in which case the call throws the signal's reason. */
   readonly signal?: AbortSignal;
   /** The timeout of one attempt, in milliseconds. Time spent logging in does not count. */
   readonly deadline?: number;
@@ -49,7 +49,7 @@ interface DeleteOptions extends RequestOptions {
   readonly gracePeriodSeconds?: number;
 }
 
-/** The number of requests by verb, kind and status. */
+/** A counter of the requests that share one verb, kind and HTTP status. */
 export interface RequestCount {
   /** The verb in RBAC: get, list, watch, create, update, patch or delete. */
   readonly verb: string;
@@ -61,9 +61,11 @@ export interface RequestCount {
 }
 
 /**
- * A client for the Kubernetes API server. If the server is busy, fails or is unreachable, requests are retried for a
- * limited time (`patience`), with exponential backoff or after the delay that the server requests. All methods throw
- * KubernetesError, or the signal's reason.
+ * A client for the Kubernetes API server.
+ *
+ * If the server is busy, fails or is unreachable, requests are retried for a limited time (the option `patience`).
+ * Retries use exponential backoff, or the delay that the server requests. All methods throw a KubernetesError on
+ * failure, or the signal's reason if they are aborted.
  */
 export interface Cluster {
   /** The address of the server, for messages. */
@@ -80,7 +82,7 @@ export interface Cluster {
     key: ObjectKey,
     options?: RequestOptions,
   ): Promise<T | null>;
-  /** Lists the objects of a namespace, or of all namespaces (null), page by page. */
+  /** Lists the objects in a namespace, or in all namespaces if `namespace` is null. Fetches all pages of the result. */
   list<T extends KubernetesObject>(
     kind: Kind<T>,
     namespace: string | null,
@@ -92,7 +94,10 @@ export interface Cluster {
     namespace: string | null,
     selection?: ListOptions,
   ): Promise<Listed<{ readonly metadata: Metadata }>>;
-  /** Creates an object. Returns null if an object with that name already exists, possibly created by an earlier attempt. */
+  /**
+   * Creates an object. Returns null if an object with that name already exists. This can also happen on a retry, if an
+   * earlier attempt of the same call created the object.
+   */
   create<T extends KubernetesObject>(
     kind: Kind<T>,
     object: T,
@@ -114,9 +119,12 @@ export interface Cluster {
     options?: RequestOptions,
   ): Promise<T | null>;
   /**
-   * Applies the whole status (server-side apply): fields that an earlier call set but this call omits are removed.
-   * Returns null if the object no longer exists or has a different resourceVersion, so a status is never written to an
-   * object that has since been changed or recreated. The API server does not check the uid for this request.
+   * Replaces the object's status, using server-side apply. Fields that an earlier call set but this call omits are
+   * removed.
+   *
+   * Returns null if the object no longer exists or has a different resourceVersion. A status is therefore never written
+   * to an object that has since been changed or recreated. The resourceVersion is required because the API server does
+   * not check the uid for this request.
    */
   patchStatus<T extends KubernetesObject>(
     kind: Kind<T>,
@@ -124,13 +132,19 @@ export interface Cluster {
     status: object,
     options?: RequestOptions,
   ): Promise<T | null>;
-  /** Replaces the whole object. Returns null if its `metadata.resourceVersion` is outdated. */
+  /**
+   * Replaces the whole object. Returns null if the object no longer exists, or if its `metadata.resourceVersion` is
+   * outdated.
+   */
   update<T extends KubernetesObject>(
     kind: Kind<T>,
     object: T,
     options?: RequestOptions,
   ): Promise<T | null>;
-  /** Deletes an object. Returns whether it existed and matched the key. */
+  /**
+   * Deletes an object. Returns false if the object does not exist, or if its uid or resourceVersion does not match the
+   * key.
+   */
   delete(kind: Kind, key: ExactKey, options?: DeleteOptions): Promise<boolean>;
   /** Yields the events of a single watch request. Prefer `watchAll`, which restarts the watch when it ends. */
   watch(kind: Kind, namespace: string | null, options: WatchOptions): AsyncGenerator<WatchEvent>;

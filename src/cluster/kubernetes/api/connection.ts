@@ -16,7 +16,10 @@ export interface ApiRequest {
   readonly body?: string;
 }
 
-/** The authentication headers and the agent with which a request or a WebSocket reaches the API server as the user. */
+/**
+ * The authentication headers and the HTTP agent that a request or WebSocket needs to connect to the API server with the
+ * user's credentials.
+ */
 export interface ApiAccess {
   readonly headers: ApiCredentials['headers'];
   readonly agent: Agent;
@@ -33,7 +36,7 @@ export interface ApiConnection {
    * Calls `use` with the current credentials, logging in first if necessary. If `use` throws a KubernetesError with
    * status 401 and a credential plugin can issue new credentials, `use` is retried once.
    *
-   * @throws GossipError `input` if there are no credentials; or the signal's reason
+   * @throws GossipError `input` if there are no credentials. If the signal is aborted, throws the signal's reason
    */
   withAccess<T>(use: (access: ApiAccess) => Promise<T>, signal?: AbortSignal): Promise<T>;
   /**
@@ -46,10 +49,11 @@ export interface ApiConnection {
 }
 
 /**
- * Creates a connection to the cluster configured in KUBECONFIG (which can name several files, as for kubectl) or in
- * ~/.kube/config, or to the cluster that this pod runs in. Does not send any request yet.
+ * Creates a connection to a cluster, without sending any request yet. The cluster is taken from the first of these
+ * sources that exists: the files listed in KUBECONFIG (as for kubectl), ~/.kube/config, or the cluster that this pod
+ * runs in.
  *
- * @param context the kubeconfig context; by default the current one
+ * @param context the kubeconfig context to use. Defaults to the current context
  * @throws GossipError `input` if no cluster is configured, or its configuration is invalid
  */
 export async function connectKubernetes(
@@ -63,7 +67,10 @@ export async function connectKubernetes(
   let closing = new AbortController();
   let pool: { readonly key: string; readonly agent: Promise<Agent> } | null = null;
 
-  /** Reuses connections as long as the certificates stay the same. */
+  /**
+   * Returns the headers and HTTP agent for the given credentials. The agent, with its open connections, is reused as
+   * long as the certificates stay the same.
+   */
   async function accessWith({ headers, tls }: ApiCredentials): Promise<ApiAccess> {
     const key = Object.values(tls).map(String).join('\n');
     if (pool?.key !== key) {
@@ -93,10 +100,12 @@ export async function connectKubernetes(
       signal.throwIfAborted();
       const url = new URL(server + path);
       const bytes = Buffer.from(body);
-      // Without Content-Length, Node would not frame the body of a DELETE request.
+      // Always set Content-Length. Without it, Node would send the body of a DELETE request with no indication of its
+      // length.
       const headers = { ...request.headers, ...access.headers, 'Content-Length': bytes.length };
       const isSecure = url.protocol === 'https:';
-      // Send plain HTTP to the proxy as an ordinary request, because most proxies allow tunnels only to HTTPS ports.
+      // If the server uses plain HTTP, send the request to the proxy directly instead of through a CONNECT tunnel. Most
+      // proxies allow tunnels only to HTTPS ports.
       const started =
         isSecure || proxy === null || proxy.isSocks
           ? (isSecure ? https : http).request(url, { method, headers, agent })

@@ -25,7 +25,7 @@ interface CredentialSource {
    * Returns the current credentials. Files are read on every call, because a pod's tokens and certificates are rotated
    * while it runs.
    *
-   * @throws GossipError `input` if there are no credentials; or the signal's reason
+   * @throws GossipError `input` if there are no credentials. If the signal is aborted, throws the signal's reason
    */
   get(signal?: AbortSignal): Promise<ApiCredentials>;
   /** Stops any running credential plugin. */
@@ -33,8 +33,8 @@ interface CredentialSource {
 }
 
 /**
- * Creates the credential source for a kubeconfig context, using the same precedence as kubectl. No file is read and no
- * plugin is run until `get` is called.
+ * Creates the credential source for a kubeconfig context. If the context has several kinds of credentials, they take
+ * precedence in the same order as in kubectl. No file is read and no plugin is run until `get` is called.
  */
 export function createCredentialSource(
   { cluster, user }: KubeContext,
@@ -58,8 +58,8 @@ export function createCredentialSource(
       `the auth-provider ${user['auth-provider']?.name} has no valid token; log in again, let a kubectl command refresh it, or use an exec plugin`,
     );
   });
-  // kubectl never runs a plugin for a user that has a client certificate. Here, the plugin is run once the server has
-  // rejected that certificate.
+  // If the user has a client certificate, kubectl never runs the exec plugin. This client also tries the certificate
+  // first, but falls back to the plugin if the server rejects the certificate.
   let usesIssuer = exec ? !hasCertificate : Boolean(user['auth-provider']);
 
   const tokenFile = user.tokenFile ?? (user.token ? undefined : user['token-file']);
@@ -177,7 +177,8 @@ function createIssuer(issue: (signal: AbortSignal) => Promise<IssuedCredential>)
       joined.waiting++;
       const { promise: left, reject } = Promise.withResolvers<never>();
       const leave = () => {
-        // If the request merely timed out, let the login continue, so that the next request can use its result.
+        // Cancel the login when its last waiting request is aborted. If that request merely timed out, let the login
+        // continue, so that the next request can use the resulting credential.
         const isCanceled = signal?.reason?.name !== 'TimeoutError';
         if (--joined.waiting === 0 && isCanceled) joined.stop.abort(signal?.reason);
         reject(signal?.reason);
@@ -205,8 +206,8 @@ async function openProvider({
   // Loaded lazily, because the library is large.
   const { KubeConfig } = await import('@kubernetes/client-node');
   const kubeConfig = new KubeConfig();
-  // Withhold the refresh token, so that the library never contacts the issuer. A refresh could invalidate the refresh
-  // token in the kubeconfig, which kubectl needs.
+  // Withhold the refresh token, so that the library never contacts the token issuer. Refreshing could invalidate the
+  // refresh token that is stored in the kubeconfig, and kubectl still needs that token.
   const authProvider = { name, config: { ...(config as object), 'refresh-token': undefined } };
   kubeConfig.loadFromClusterAndUser(
     { name: 'cluster', server: 'https://unused', skipTLSVerify: false },

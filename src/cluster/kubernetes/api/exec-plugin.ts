@@ -1,5 +1,5 @@
 // Runs exec credential plugins. The implementation in @kubernetes/client-node is not used, because it hides a plugin's
-// prompts, passes it no information, and cannot stop it.
+// prompts, does not pass KUBERNETES_EXEC_INFO to the plugin, and cannot stop a running plugin.
 // The protocol: https://kubernetes.io/docs/reference/access-authn-authz/authentication/#client-go-credential-plugins
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -52,12 +52,12 @@ const outputSchema = z.object({
 });
 
 /**
- * Runs a user's exec plugin once. The plugin's standard error is forwarded to this process's, and the plugin gets
- * access to the terminal if its interactiveMode allows that. The plugin has always exited by the time the promise
- * settles.
+ * Runs a user's exec plugin once. The plugin's standard error is forwarded to the standard error of this process. The
+ * plugin gets access to the terminal if its interactiveMode allows that. When the promise settles, the plugin has
+ * always exited.
  *
  * @param timeoutMs how long the plugin may run, in milliseconds
- * @throws GossipError `input` if the plugin issues no credential; or the signal's reason
+ * @throws GossipError `input` if the plugin issues no credential. If the signal is aborted, throws the signal's reason
  */
 export async function runPlugin(
   plugin: ExecPlugin,
@@ -84,7 +84,8 @@ export async function runPlugin(
   };
   let child: ChildProcess;
   try {
-    // Some plugins prompt only if their standard error is a terminal, too.
+    // In interactive mode, let the plugin inherit standard error as well. Some plugins prompt only if their standard
+    // error is a terminal.
     const stderr = interactive && isatty(2) ? 'inherit' : 'pipe';
     const stdin = interactive ? 'inherit' : 'ignore';
     child = spawn(command, args ?? [], { env, stdio: [stdin, 'pipe', stderr] });
@@ -153,8 +154,8 @@ async function supervise(child: ChildProcess, signal: AbortSignal): Promise<void
     child.stdout!.destroy();
     timer ??= setTimeout(kill, KILL_GRACE_MS);
   };
-  // Intercept SIGINT and SIGTERM if nothing else handles them. They would otherwise terminate this process immediately
-  // and orphan the child.
+  // If nothing else handles SIGINT and SIGTERM, intercept them to stop the child first. These signals would otherwise
+  // terminate this process immediately and leave the child running.
   let fatal: NodeJS.Signals | undefined;
   const listeners = SIGNALS.map((name) => () => {
     if (process.listenerCount(name) > 1) return;

@@ -21,10 +21,11 @@ const HANDSHAKE_TIMEOUT_MS = 30_000;
 const MAX_STDERR_LENGTH = 4000;
 
 /**
- * Runs a command in a container, like `kubectl exec`, and writes its output to `stdout`, which is closed at the end.
- * Resolves if the exit code is 0.
+ * Runs a command in a container, like `kubectl exec`. Writes the command's output to `stdout`, and closes that stream
+ * at the end. Resolves if the exit code is 0. If the signal is aborted, throws the signal's reason.
  *
- * @throws GossipError with the command's standard error if it fails, or if the connection is lost; or the signal's reason
+ * @throws GossipError if the command fails or the connection is lost. If the command fails, the message includes its
+ * standard error
  */
 export async function execute(
   connection: ApiConnection,
@@ -56,8 +57,8 @@ export async function execute(
 
   function open(access: ApiAccess) {
     const refused = Promise.withResolvers<never>();
-    // The library is used only to multiplex the streams. It gets its WebSocket options from `applyToHTTPSOptions`, so
-    // that method is overridden to supply the credentials.
+    // @kubernetes/client-node is used only to multiplex the command's streams over a WebSocket. The library gets its
+    // WebSocket options from `applyToHTTPSOptions`, so override that method to supply our credentials.
     const kubeConfig = new KubeConfig();
     kubeConfig.loadFromClusterAndUser(
       { name: 'cluster', server, skipTLSVerify: false },

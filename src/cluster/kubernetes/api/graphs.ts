@@ -6,15 +6,20 @@ import { openCluster } from './open-cluster.ts';
 /** Reads Graphs from a cluster. */
 export interface Graphs {
   /**
-   * Reads a Graph resource without parsing it. Throws GossipError `input` if the Graph does not exist or reading it is
-   * forbidden, GossipError `failed` if the server is unavailable for too long, or the signal's reason.
+   * Reads a Graph resource without parsing it. If the signal is aborted, throws the signal's reason.
+   *
+   * @throws GossipError `input` if the Graph does not exist or reading it is forbidden
+   * @throws GossipError `failed` if the server is unavailable for too long
    */
   read(namespace: string, name: string, signal: AbortSignal): Promise<unknown>;
   /** Aborts the reads in progress, and closes the connections. */
   close(): void;
 }
 
-/** How long to keep retrying while the API server is unavailable, in milliseconds. An upgrade can take this long. */
+/**
+ * How long to keep retrying while the API server is unavailable, in milliseconds. An upgrade of the API server can take
+ * this long.
+ */
 const RETRY_TIMEOUT_MS = 120_000;
 
 /**

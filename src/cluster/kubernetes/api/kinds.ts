@@ -35,7 +35,10 @@ export interface KubernetesObject {
 
 export type Metadata = Json<V1ObjectMeta>;
 
-/** A kind of object. It holds everything needed to build the kind's URLs, so no discovery requests are necessary. */
+/**
+ * Describes a kind of Kubernetes object, such as Job. It holds everything needed to build the kind's URLs, so no API
+ * discovery requests are necessary.
+ */
 export interface Kind<T extends KubernetesObject = KubernetesObject> {
   /** The API version, such as `v1` or `batch/v1`. */
   readonly apiVersion: string;

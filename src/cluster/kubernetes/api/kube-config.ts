@@ -1,5 +1,5 @@
-// Reads kubeconfig files. The reader in @kubernetes/client-node is not used, because it drops fields and rejects names
-// that occur in several files.
+// Reads kubeconfig files. The reader in @kubernetes/client-node is not used, because it drops some fields, and because
+// it fails if several files define entries with the same name.
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { isIPv6 } from 'node:net';
 import { homedir } from 'node:os';
@@ -45,7 +45,8 @@ const userSchema = (folder: string) =>
   mapping({
     token: text,
     tokenFile: pathIn(folder),
-    // The spelling that @kubernetes/client-node uses. This path is relative to the working directory.
+    // @kubernetes/client-node spells `tokenFile` this way. Unlike `tokenFile`, this path is relative to the working
+    // directory.
     'token-file': text,
     username: text,
     password: text,
@@ -84,11 +85,12 @@ interface ConfigFile {
 }
 
 /**
- * Loads a context from the files in KUBECONFIG, from ~/.kube/config, or from this pod's service account. Files are
- * merged as in kubectl: the first file that sets current-context wins, and the first entry with a given name completely
- * overrides later ones.
+ * Loads a context from the files in KUBECONFIG, from ~/.kube/config, or from this pod's service account.
  *
- * @param context the context to use; by default the files' current-context
+ * Several files are merged as in kubectl. The first file that sets current-context determines the current context. If
+ * several entries have the same name, the first entry is used and the later entries are ignored entirely.
+ *
+ * @param context the context to use. Defaults to the current-context of the files
  * @param account the folder of a pod's service account
  * @throws GossipError `input` if no cluster is configured, or its configuration is invalid
  */
@@ -140,8 +142,8 @@ export function loadKubeConfig(
 const inQuotes = (name: string) => `"${visibleLine(name)}"`;
 
 /**
- * Returns the kubeconfig files to read: those in KUBECONFIG, or else ~/.kube/config. Like kubectl, it skips missing
- * files in KUBECONFIG as long as at least one exists.
+ * Returns the kubeconfig files to read: the files listed in KUBECONFIG, or ~/.kube/config if KUBECONFIG is not set.
+ * Like kubectl, it skips missing files in KUBECONFIG as long as at least one of the files exists.
  */
 function findConfigPaths(environment: Environment): { paths: string[]; source: string } {
   const source = 'KUBECONFIG';

@@ -2,13 +2,19 @@ import { type ErrorCode, GossipError } from '../../../base/errors/index.ts';
 
 /** HTTP statuses of temporary problems. */
 const TEMPORARY = [408, 429, 500, 502, 503, 504];
-/** The server's message for an invalid manifest, which it sends with status 500. */
+/**
+ * Matches the API server's error message for an invalid manifest. The server sends this error with status 500, although
+ * it is not temporary.
+ */
 const INVALID_MANIFEST = /failed to create typed patch object/;
 const MAX_MESSAGE_LENGTH = 2000;
 
 /** Describes a request, for use in error messages. */
 export interface RequestSubject {
-  /** The attempted action, if the verb and the resource do not describe it well. */
+  /**
+   * A description of the attempted action, such as "run a command in the pod …". If set, error messages use it instead
+   * of the verb and the resource.
+   */
   readonly task?: string;
   /** The RBAC verb, or several verbs, such as `get and create`. */
   readonly verb: string;
@@ -92,7 +98,8 @@ export function createResponseError(
         `${server} does not accept the credentials (401 Unauthorized${/^(Unauthorized|status 401)$/.test(serverMessage) ? '' : `: ${serverMessage}`}); they may have expired, or belong to another cluster`,
       );
     case 403: {
-      // Quotas, Pod Security and other admission checks also use this status, with an explanation.
+      // Status 403 does not always mean a missing RBAC permission. Quotas, Pod Security and other admission checks also
+      // use it, and then the server's message explains the problem.
       const who = /User "([^"]*)" cannot /.exec(serverMessage)?.[1];
       if (who === undefined || serverMessage.includes('cannot impersonate'))
         return createError('input', `${server} forbids it: ${serverMessage}`);

@@ -142,13 +142,13 @@ export function openCluster(connection: ApiConnection, options: OpenOptions): Cl
 
 interface Page<T> {
   readonly metadata?: { readonly continue?: string; readonly resourceVersion?: string };
-  /** Null if a metadata-only list is empty. */
+  /** The objects on this page. For an empty metadata-only list, the server sends null instead of an empty array. */
   readonly items?: readonly T[] | null;
 }
 
 /**
- * Adds apiVersion and kind, which list items lack, and removes managedFields, which make up half the size of a small
- * object.
+ * Adds apiVersion and kind to an object, because the items of a list response lack these fields. Also removes
+ * `metadata.managedFields`, which makes up half the size of a small object.
  */
 function slim<T extends KubernetesObject>(object: T, { apiVersion, kind }: Kind): T {
   delete object.metadata?.managedFields;

@@ -1,5 +1,5 @@
 // Proxy support for API requests. Node's built-in support for HTTPS_PROXY is not used, because it is missing before
-// 22.21 and follows different rules than kubectl.
+// Node 22.21, and because it follows different rules than kubectl.
 import http, { type Agent, type ClientRequest, type OutgoingHttpHeaders } from 'node:http';
 import https from 'node:https';
 import { BlockList, isIP } from 'node:net';
@@ -20,8 +20,8 @@ export interface ApiProxy {
 const LOOPBACK = ['127.0.0.0/8', '::1'];
 
 /**
- * Returns the proxy for a cluster: the cluster's proxy-url, or else HTTPS_PROXY or HTTP_PROXY, following the same rules
- * as Go.
+ * Returns the proxy for a cluster, or null if there is none. The cluster's proxy-url takes precedence. Otherwise,
+ * HTTPS_PROXY, HTTP_PROXY and NO_PROXY apply, with the same rules as in Go programs such as kubectl.
  *
  * @throws GossipError `input` if the proxy's address is invalid
  */
@@ -81,7 +81,7 @@ function matchesNoProxyEntry(entry: string, server: URL): boolean {
 }
 
 /**
- * Creates an agent for the connections to a server, which go through a tunnel if there is a proxy.
+ * Creates an HTTP agent for the connections to a server. If there is a proxy, the connections are tunneled through it.
  *
  * @param closed aborts the tunnel requests that the proxy has not answered yet
  */
@@ -134,7 +134,8 @@ export function startProxyRequest(
     ...options,
     host,
     port: portOf(url),
-    // Without this, the proxy's certificate would be checked against the Host header, which names the API server.
+    // Set `servername` explicitly. Otherwise, the proxy's certificate would be checked against the Host header, which
+    // names the API server.
     servername: isIP(host) === 0 ? host : '',
     agent: false,
     headers: { ...headers, ...(user !== ':' && { 'Proxy-Authorization': basic }) },

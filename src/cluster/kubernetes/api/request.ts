@@ -37,8 +37,8 @@ const METHODS = {
 export interface ApiAction {
   readonly verb: keyof typeof METHODS;
   /**
-   * The target object. Without a name, the action applies to all objects in the namespace, and without a namespace, to
-   * all namespaces.
+   * The target object. If the key has no name, the action applies to all objects in the namespace. If it has no
+   * namespace either, the action applies to all namespaces.
    */
   readonly key: Partial<ExactKey>;
   readonly subresource?: string;
@@ -49,7 +49,7 @@ export interface ApiAction {
 
 /** A request with the metadata for error messages and metrics. */
 export interface DescribedRequest extends ApiRequest {
-  /** The subject of the request, for messages. */
+  /** Describes what the request does and which object it targets, for error messages. */
   readonly subject: Omit<RequestSubject, 'server'>;
   /** The kind under which the request is counted in metrics, such as `Simulation/status`. */
   readonly counted: string;
@@ -92,7 +92,10 @@ const ATTEMPT_TIMEOUT_MS = 30_000;
 const INITIAL_BACKOFF_MS = 100;
 /** The maximum backoff between attempts, in milliseconds. It also caps the delays that the server requests. */
 const MAX_BACKOFF_MS = 10_000;
-/** How much longer than requested a stream may last, in milliseconds. */
+/**
+ * The grace period, in milliseconds, for which a watch stream may outlast its requested duration before the client
+ * aborts it.
+ */
 const STREAM_GRACE_MS = 10_000;
 
 /** Sends requests with timeouts and retries, and counts them. Failures are thrown as KubernetesError. */

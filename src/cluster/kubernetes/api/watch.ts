@@ -22,11 +22,14 @@ export interface WatchAllOptions<T> {
   readonly namespaces: readonly string[] | null;
   readonly labels?: ListOptions['labels'];
   /**
-   * Called for each object that was created, changed, recreated under the same name, or deleted (in which case `object`
-   * is null). A resync calls it for all existing objects. Must not throw.
+   * Called for each object that was created, changed, recreated under the same name, or deleted. For a deleted object,
+   * `object` is null. The periodic resync also calls this function for every existing object. It must not throw.
    */
   readonly onChange: (key: string, object: T | null) => void;
-  /** Called once with the reason when the watch starts failing, and once when it recovers. */
+  /**
+   * Receives status messages. It is called once when the watch starts failing, with the reason, and once when the watch
+   * recovers.
+   */
   readonly notice?: (text: string) => void;
   readonly signal: AbortSignal;
   readonly timing?: Partial<WatchTiming>;
@@ -95,7 +98,10 @@ export function watchAll<T extends KubernetesObject>(
     return resourceVersion;
   }
 
-  /** Follows the changes since a version. Returns true when a resync is due, and false if a stream ends early. */
+  /**
+   * Applies the watch events after the resource version `since` to the cache. Returns true when it is time for the
+   * periodic resync, or false if a watch stream ends earlier than requested.
+   */
   async function follow(namespace: string | null, since: string): Promise<boolean> {
     const due = performance.now() + jittered(timing.resync);
     for (let resourceVersion = since; ; ) {
@@ -151,7 +157,7 @@ export function watchAll<T extends KubernetesObject>(
   return { objects, synced, ended: Promise.all(first.map(({ ended }) => ended)).then(() => {}) };
 }
 
-/** Varies a duration between 75 % and 125 %, so that clients that start together do not retry together. */
+/** Scales a duration by a random factor from 0.75 to 1.25, so that clients that start together do not retry together. */
 function jittered(milliseconds: number): number {
   return milliseconds * (0.75 + Math.random() / 2);
 }

@@ -36,19 +36,21 @@ const ADDRESS_LIFETIME_MS = 5000;
 /** The timeout for calls to an idle host, in milliseconds. */
 const IDLE_CALL_TIMEOUT_MS = 10_000;
 /**
- * The timeout for other calls, in milliseconds. It is long enough for a batch of rounds from many runs on a busy
- * machine.
+ * The timeout for calls to a host that may be busy, in milliseconds. It is long enough for a host on a busy machine to
+ * execute a batch of rounds for many runs.
  */
 const CALL_TIMEOUT_MS = 600_000;
 /** The maximum number of hosts that an error message lists. */
 const MAX_NAMED = 5;
 
 /**
- * Waits until all hosts answer. Each name is looked up until it resolves, and is looked up again only if its address
- * does not answer. Hosts are given each other's IP addresses, so they need no DNS lookups themselves.
+ * Waits until all hosts answer. Each host's DNS name is looked up repeatedly until it resolves. After that, it is
+ * looked up again only if nothing answers at the resolved address. Hosts are given each other's IP addresses, so they
+ * need no DNS lookups themselves.
  *
- * @throws GossipError `failed`, naming the hosts that did not answer before the deadline, or a host that runs a
- * different version; the signal's reason if the signal is aborted
+ * @throws GossipError `failed` if some hosts do not answer before the deadline, or if a host runs a different version.
+ * The message names these hosts.
+ * @throws the signal's reason if the signal is aborted
  */
 export async function openClusterHosts(
   hosts: ClusterHosts,
@@ -80,8 +82,8 @@ export async function openClusterHosts(
       await pMap(pending, reach, { concurrency: CONCURRENCY });
       throwIfUnreachable(unreachable, names.length);
       const silent = new Set<number>();
-      // Call Describe only once all hosts are running, because loading the code for that call takes a host longer than
-      // starting up.
+      // Call the Describe RPC only after all hosts are running. A host takes longer to load the code that handles this
+      // RPC than it takes to start.
       const ask = async (index: number) => {
         const reason = await describe(found[index]!);
         if (reason === null) return;

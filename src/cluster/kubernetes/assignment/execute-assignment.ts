@@ -35,24 +35,27 @@ import { createFinishedRunCounter } from './progress.ts';
 export interface AssignmentResult {
   /** The simulation's folder in the results storage. */
   readonly folder: string;
-  /** Number of finished runs in this runner's share, including runs that other workers executed. */
+  /** Number of finished runs among those assigned to this runner or worker, including any that other workers took over. */
   readonly runs: number;
   /**
-   * Number of runs that were cut off in the whole simulation. Absent if there are none, or if the simulation is not
-   * complete yet.
+   * Number of runs in the whole simulation that were cut off, meaning that permanently unreachable nodes kept them from
+   * converging. Absent if there are no such runs, or if the simulation is not complete yet.
    */
   readonly cutOff?: number;
-  /** Number of late runs in a live simulation. Absent until the simulation is complete. */
+  /** Number of live runs in which a host fell behind its clock. Absent until the simulation is complete. */
   readonly late?: number;
 }
 
 const DEFAULT_LEASE_TIMEOUT_MS = 5000;
 
 /**
- * Executes an assignment. A runner executes the runs of one graph on hosts, which start up while the graphs are being
- * measured. A worker executes the runs of all graphs in memory, sharing them with other workers, and returns once every
- * run has been finished by some worker. Runs that are already finished are skipped. If this function throws, finished
- * runs remain in the storage.
+ * Executes an assignment, either as a runner or as a worker.
+ *
+ * A runner executes the runs of one graph on hosts. The hosts start up while the runner computes the graph measures. A
+ * worker executes runs in memory, and divides the runs of all graphs with the other workers. It returns when all runs
+ * are finished, no matter by which worker.
+ *
+ * Runs that are already finished are skipped. If this function throws, finished runs remain in the storage.
  *
  * @throws GossipError, or the signal's reason if the signal aborts
  */
@@ -79,8 +82,8 @@ export async function executeAssignment(
   try {
     await runSimulations([plan], {
       storage,
-      // Set `exact`, because the Simulation explicitly requested this algorithm and there is no user here to confirm a
-      // long computation.
+      // Compute the graph measures exactly, even if that takes long. The Simulation explicitly requested the algorithm
+      // that needs them, and there is no user here to ask for confirmation.
       measurer: createMeasurer({ jobs, exact: true, sample: null, signal, notice }),
       jobs,
       processes: hosts && onProcesses(hosts.settings),
@@ -119,8 +122,8 @@ function describeLateRun(row: RunRow, { executions }: SimulationPlan): string {
 }
 
 /**
- * Counts the runs of all runners and workers in which `outcome` is greater than 0. Returns undefined until the
- * simulation is complete.
+ * Counts the rows of the simulation's runs.csv in which the column named `outcome` is greater than 0. Returns undefined
+ * until the simulation is complete.
  */
 async function countRunsWith(outcome: string, storage: Storage, folder: string) {
   const table = await storage.get(runsCsvKey(folder));

@@ -35,8 +35,9 @@ export async function readAssignedGraphs(
   readGraph: ReadGraph,
   storage: Storage,
 ): Promise<GraphSource[]> {
-  // Compute the hash as the operator does. Its hash covers the attributes that the Simulation uses, except those that
-  // only a custom strategy declares, because the operator never loads custom code.
+  // Compute the graph's hash in the same way as the operator. The operator's hash includes the graph attributes that
+  // the Simulation uses. It leaves out attributes that only a custom strategy declares, because the operator never
+  // loads custom code.
   const strategy = BUILTIN_STRATEGIES[parseAlgorithmName(spec.algorithm).base] ?? {};
   const used = {
     usedAttributes: namedAttributes(spec, strategy).map(({ name }) => name),
@@ -55,8 +56,8 @@ export async function readAssignedGraphs(
         : graphFromObject(unlisted, await readObject(unlisted.object, unlisted, storage));
     const matchesHash = (connect: typeof spec.connect) =>
       computeHash(prepareSimulatedGraph(source, { ...spec, connect }).source) === sha256;
-    // `sha256` is null for graphs that the operator has not read. Also try `connect: none`, because a membership
-    // protocol runs on all connected components.
+    // `sha256` is null for graphs that the operator has not read. The hash may also match the graph as prepared with
+    // `connect: none`, because a membership protocol runs on all connected components.
     if (sha256 !== null && !matchesHash('none') && !matchesHash(spec.connect)) {
       throw inputError(
         `${place} was edited after the Simulation was accepted: its SHA-256 differs. Undo the edit or create a new Simulation, so that runs on two graphs are not mixed`,
@@ -76,7 +77,7 @@ async function readObject(
   const place = `${storage.describe()}/${object}`;
   const bytes = await storage.get(object);
   if (bytes === null) throw inputError(`${file}: spec.source.object: ${place} does not exist`);
-  // Only the extension of this name matters, because the graph's name comes from the Graph resource.
+  // This file name is made up. Only its extension matters, because the graph's name comes from the Graph resource.
   const name = `${place}/graph${/\.[^./]+(\.gz)?$/i.exec(object)?.[0] ?? ''}`;
   const named = (text: string) => text.replaceAll(name, place);
   try {

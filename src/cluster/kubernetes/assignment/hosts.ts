@@ -8,7 +8,10 @@ import type { Processes } from '../../processes/processes.ts';
 import type { AssignmentDependencies } from './dependencies.ts';
 import { hostNames } from './dns.ts';
 
-/** Maximum number of retries. It is high because pods are often replaced, and each lost pod fails all runs in progress. */
+/**
+ * Maximum number of retries after a host is lost. It is high because pods are often replaced, and losing one pod makes
+ * all runs in progress fail.
+ */
 const RETRIES = 10;
 /**
  * How long a host may go without responding, in milliseconds. The timeout is long because many hosts may share a busy
@@ -17,8 +20,8 @@ const RETRIES = 10;
 const LIVENESS_TIMEOUT_MS = 120_000;
 
 /**
- * Starts waiting for an assignment's hosts to become ready. Returns null if the assignment has no hosts. After a host
- * is lost, the next start waits for all hosts again.
+ * Starts waiting for an assignment's hosts to become ready. Returns null if the assignment has no hosts. When the
+ * executor calls `settings.start` again after losing a host, that call waits for all hosts again.
  *
  * @param fail called if the hosts are not ready before the start deadline
  */
@@ -43,7 +46,7 @@ export function waitForHosts(
     const opened = import('./cluster-hosts.ts').then(({ openClusterHosts }) =>
       openClusterHosts({ ...identity, names, port, deadline, lookup, onReady }, combinedSignal),
     );
-    // Handle the outcome here, because the executor may not be awaiting `opened` yet.
+    // Attach handlers for success and failure here, because the executor may not be awaiting `opened` yet.
     opened.then(
       () => {
         const seconds = (performance.now() - begin) / 1000;

@@ -57,8 +57,9 @@ export interface LeaseOptions {
 /** The leases of one worker. */
 export interface Leases {
   /**
-   * Yields the ranges of runs that this worker should execute. A range may include runs that are already finished.
-   * After the last range, the simulation is complete. Throws the signal's reason if the signal aborts.
+   * Yields the ranges of runs that this worker should execute. A range may include runs that are already finished. Once
+   * the caller has executed the last range, the simulation is complete. Throws the signal's reason if the signal
+   * aborts.
    *
    * @param size number of runs per storage object, or null if each run has its own object
    */
@@ -70,15 +71,18 @@ export interface Leases {
   end(isOver: boolean): Promise<void>;
 }
 
-/** Minimum number of stretches, in total and per worker. Short stretches let all workers finish at about the same time. */
+/**
+ * Minimum number of stretches (contiguous ranges of runs), in total and per worker. With many short stretches, all
+ * workers finish at about the same time.
+ */
 const MIN_STRETCHES = 128;
 const MIN_STRETCHES_PER_WORKER = 8;
 /**
- * Another worker's lease expires after this fraction of the time that this worker has been running. A stretch normally
- * takes far less time.
+ * The timeout for another worker's lease, as a fraction of the time that this worker has been running. Executing the
+ * leased runs normally takes far less time than that.
  */
 const LEASE_TIMEOUT_FRACTION = 1 / 8;
-/** The interval between checks for finished stretches, as a fraction of `patience`. */
+/** How long to wait between checks for runs that other workers have finished, as a fraction of the `patience` option. */
 const CHECK_INTERVAL_FRACTION = 1 / 20;
 const STORAGE_CONCURRENCY = 16;
 
@@ -87,7 +91,10 @@ export function createLeases(options: LeaseOptions): Leases {
   const { plan, storage, worker, workers, signal, onFound } = options;
   const { folder } = plan;
   const stretchesPerWorker = Math.max(MIN_STRETCHES_PER_WORKER, Math.ceil(MIN_STRETCHES / workers));
-  /** The index of an extra, final stretch, which represents reading all rows and writing the objects derived from them. */
+  /**
+   * The index of an extra stretch that follows all others and contains no runs. The worker that leases it reads all
+   * result rows and writes the storage objects derived from them.
+   */
   const last = stretchesPerWorker * workers;
   const holder = randomUUID().slice(0, 8);
   const begin = performance.now();
@@ -109,8 +116,8 @@ export function createLeases(options: LeaseOptions): Leases {
   }
 
   /**
-   * Maps each stretch that another worker has leased to the time when its newest lease was first seen. Returns null if
-   * the simulation is complete.
+   * Lists the stretches (ranges of runs) that other workers have leased. Maps each stretch to the time when this worker
+   * first saw the newest lease on it. Returns null if the simulation is complete.
    */
   async function listHeldStretches(): Promise<Map<number, number> | null> {
     const since = new Map<number, number>();
@@ -139,8 +146,8 @@ export function createLeases(options: LeaseOptions): Leases {
 
   return {
     async *parts(size) {
-      // A complete simulation has no runs left to execute. It may still have leases if all workers were stopped; `end`
-      // deletes those leases.
+      // A complete simulation has no runs left to execute. Leases may remain in the storage if all workers were stopped
+      // before they could clean up. `end()` deletes such leases.
       if (await isComplete()) return yield partOfAllRuns(plan);
       const rangeOf = (stretch: number) => alignPart(plan, partOfWorker(plan, stretch, last), size);
       const isAssignedHere = (stretch: number) =>
@@ -199,7 +206,8 @@ export function createLeases(options: LeaseOptions): Leases {
           if (!mine.has(key)) others.push(key);
         }
       }
-      // Delete this worker's leases last: as long as they exist, no other worker starts to check all stretches.
+      // Delete this worker's own leases last. As long as they exist, no other worker starts the final step of reading
+      // the results of all stretches.
       for (const keys of [others, mine]) {
         await pMap(keys, (key) => storage.remove(key), { concurrency: STORAGE_CONCURRENCY });
       }

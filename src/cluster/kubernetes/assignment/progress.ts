@@ -22,11 +22,14 @@ export interface RunnerProgress {
   readonly hosts: number;
   readonly runsDone: number;
   readonly runs: number;
-  /** Number of runs in the whole simulation that are known to be finished, by any worker. This is a lower bound. */
+  /**
+   * Number of runs in the whole simulation that this process knows to be finished, whichever worker executed them. The
+   * true number may be higher.
+   */
   readonly runsKnown: number;
   /** The simulation's folder in the results storage, or null until it is known. */
   readonly folder: string | null;
-  /** Absent if the storage works or has not been used yet. */
+  /** The current problem with the storage. Absent if the storage works or has not been used yet. */
   readonly trouble?: StorageProblem | undefined;
 }
 
@@ -78,7 +81,7 @@ export function createProgressTracker(): ProgressTracker {
 /** Counts finished runs. A run that is reported repeatedly counts only once. */
 export interface FinishedRuns {
   add(part: Part): void;
-  /** Returns the number of finished runs, in total and in this worker's share. */
+  /** Returns the number of finished runs, both in total (`all`) and among the runs assigned to this worker (`ofShare`). */
   now(): { readonly all: number; readonly ofShare: number };
 }
 

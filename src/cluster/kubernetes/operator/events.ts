@@ -49,7 +49,10 @@ interface Recorded {
  */
 const MAX_MESSAGE_BYTES = 1000;
 const MAX_NAME_LENGTH = 200;
-/** Maximum number of queued Events, and maximum number of Events that are remembered in order to count repeats. */
+/**
+ * `MAX_WAITING` limits the number of Events that are queued for writing. `MAX_REMEMBERED` limits the number of past
+ * Events that are kept in order to count repeats.
+ */
 const MAX_WAITING = 200;
 const MAX_REMEMBERED = 1000;
 /** How long to retry the request for one Event, in milliseconds. */
@@ -59,8 +62,8 @@ const RETRY_TIMEOUT_MS = 10_000;
 export function createRecorder(options: EventRecorderOptions): EventRecorder {
   const { cluster, component, instance, notice = () => {} } = options;
   const { pause = 100, repeatPause = 10_000 } = options;
-  // Hashed into Event names to make them unique to this process, which does not know the counts that an earlier process
-  // wrote.
+  // This id is hashed into the name of each Event, so that different processes never write the same Event. A process
+  // does not know the repeat counts that an earlier process wrote, and would overwrite them.
   const processId = `${instance} ${Date.now()} ${Math.random()}`;
   const remembered = new Map<string, Recorded>();
   const waiting = new Set<string>();
@@ -105,8 +108,8 @@ export function createRecorder(options: EventRecorderOptions): EventRecorder {
   }
 
   /**
-   * Writes queued Events one at a time until the queue is empty. An Event that was written recently is held back, so
-   * that its repeats are batched.
+   * Writes queued Events one at a time until the queue is empty. If the same Event was written recently, the next write
+   * is delayed, so that several repeats are combined into one request.
    */
   async function write(): Promise<void> {
     // Yield first, so that repeats recorded in the same tick are counted before the write.

@@ -9,7 +9,7 @@ import {
 import { hasHosts, type ParsedSimulation } from './simulation.ts';
 import type { SimulationStatus } from './status.ts';
 
-/** Whether a Job is being deleted. It exists until its pods are gone. */
+/** Whether a Job is being deleted. Such a Job continues to exist until its pods are gone. */
 export function isDeleting({ metadata }: Job): boolean {
   return metadata?.deletionTimestamp !== undefined;
 }
@@ -39,7 +39,10 @@ export function isFailing(job: Job): boolean {
   return isFailed(job) || hasCondition(job, 'FailureTarget');
 }
 
-/** Whether a Job was ever suspended: it is in a Kueue queue, or it has a Suspended condition, true or false. */
+/**
+ * Whether a Job was ever suspended. That is the case if it is in a Kueue queue, or if it has a Suspended condition,
+ * whatever that condition's status.
+ */
 export function wasSuspended({ metadata, status }: Job): boolean {
   const hasSuspendedCondition =
     status?.conditions?.some(({ type }) => type === 'Suspended') === true;
@@ -47,8 +50,8 @@ export function wasSuspended({ metadata, status }: Job): boolean {
 }
 
 /**
- * Returns the time from which a Job could have pods, in ISO 8601: when it was created or last resumed. Returns
- * undefined if the Job is suspended or has only just been resumed.
+ * Returns when a Job was created or last resumed, in ISO 8601. This is the earliest time at which its current pods
+ * could have been created. Returns undefined if the Job is suspended or has only just been resumed.
  */
 export function startTimeOf(job: Job | undefined): string | undefined {
   if (job === undefined || hasCondition(job, 'Suspended')) return undefined;
@@ -112,7 +115,7 @@ export function findOwnerKey({ metadata = {} }: Job): string | undefined {
   return owner && getObjectKey({ metadata: { namespace: metadata.namespace, name: owner.name } });
 }
 
-/** Whether a Simulation owns a Job. An earlier Simulation of the same name does not count. */
+/** Whether the given Simulation owns the Job. Returns false if the owner is an earlier Simulation with the same name. */
 export function isOwner({ uid, namespace }: ParsedSimulation, { metadata = {} }: Job): boolean {
   const { ownerReferences = [] } = metadata;
   return metadata.namespace === namespace && ownerReferences.some((owner) => owner.uid === uid);

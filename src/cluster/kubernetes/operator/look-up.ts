@@ -52,8 +52,8 @@ async function acceptance(
       ? { graphs: [], unlisted: [] }
       : await readGraphs(cluster, namespace, matchLabels, signal);
     const quotas = await listQuotas(cluster, namespace, { signal });
-    // Skip the capacity check for a Simulation that already has pods, so that it is not rejected because machines were
-    // removed.
+    // Skip the capacity check if the Simulation already has pods. Otherwise, a running Simulation could be rejected
+    // just because machines have since been removed from the cluster.
     const checksMachines = !settings.autoscaled && jobs.length === 0;
     const machines = checksMachines ? await listMachines(cluster, { signal }) : null;
     const limits = { hosts: settings.maxHosts, quotas, cluster: machines ?? undefined };
@@ -61,7 +61,7 @@ async function acceptance(
     return await accept({ name, namespace, ...requested, spec, selected, limits });
   } catch (error) {
     if (error instanceof KubernetesError || !(error instanceof GossipError)) throw error;
-    // An error that has no reason of its own is about a Graph.
+    // An error without a `reason` field comes from reading a Graph, so the default reason is InvalidGraph.
     return toRejection(error, 'InvalidGraph');
   }
 }

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 
 /** Maximum length of a label value, a Service name, and a pod's hostname (`<job name>-<index>`). */
 const MAX_LABEL_LENGTH = 63;
-/** Length of "-" and an index up to 99999. */
+/** Maximum length of the suffix `-<index>` in a pod's hostname, for indexes up to 99999. */
 const INDEX_SUFFIX_LENGTH = 6;
 const HASH_LENGTH = 8;
 
@@ -50,9 +50,9 @@ interface ObjectNames {
 }
 
 /**
- * Returns the names of the objects for the graph at the given index. The names combine the Simulation's name, truncated
- * if necessary, with a hash of its UID, so the objects of a new Simulation never collide with those of a deleted
- * Simulation.
+ * Returns the names of the Kubernetes objects for the graph at the given index. The Job names combine the Simulation's
+ * name, truncated if necessary, with a hash of its UID. The hash keeps the names from colliding with those of a deleted
+ * Simulation that had the same name.
  */
 export function createObjectNames(
   { name, uid }: { readonly name: string; readonly uid: string },
@@ -83,14 +83,20 @@ export function findQueueName(labels: Labels = {}): string | null {
   return labels[QUEUE] || null;
 }
 
-/** The ports of a host: for calls from the runner, and for exchanges between hosts. */
+/**
+ * The ports on which a host listens: `HOST_PORT` for calls from the runner, and `PEER_PORT` for messages from other
+ * hosts.
+ */
 export const HOST_PORT = 50051;
 export const PEER_PORT = 50052;
 
 /** The port where a runner or worker reports its progress. */
 export const PROGRESS_PORT = 8080;
 
-/** Annotations of Jobs from which an operator restores the lost status of a Simulation. */
+/**
+ * Job annotations that hold a Simulation's seed and start time. The operator uses them to restore the Simulation's
+ * status if it is lost.
+ */
 export const SEED_ANNOTATION = 'gossip.io/seed';
 export const START_ANNOTATION = 'gossip.io/start-time';
 

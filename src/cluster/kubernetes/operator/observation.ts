@@ -45,24 +45,27 @@ export interface Observation
 /** The kinds of information that a decision can request from the cluster. */
 export type Lookup = 'acceptance' | 'missing' | 'obstacle' | 'unscheduled' | 'ending' | 'crash';
 
-/** The objects of a graph to remove, if they exist. */
+/** Specifies which of the Kubernetes objects for a graph to remove. Objects that do not exist are ignored. */
 export interface Removal {
   readonly graph: number;
-  /** The Job of hosts or workers, and the Service of the hosts. */
+  /** Whether to remove the Job of hosts or workers, and the hosts' Service. */
   readonly hosts: boolean;
   readonly runner: boolean;
-  /** The NetworkPolicy, and the Secret that it owns. */
+  /** Whether to remove the NetworkPolicy, and with it the Secret that it owns. */
   readonly policy: boolean;
 }
 
-/** The actions to take for a Simulation, in this order: removals, the status, new objects. */
+/**
+ * The actions to take for a Simulation. The operator first removes objects, then writes the status, and then creates
+ * new objects.
+ */
 export interface Decision {
   /** The complete new status, or null if it is unchanged. */
   readonly status: SimulationStatus | null;
   /** What to look up before deciding again. If this is set, all other fields are empty. */
   readonly lookup?: Lookup;
   readonly removals: readonly Removal[];
-  /** The index of the graph whose missing objects should be created. */
+  /** If set, the operator creates any missing Kubernetes objects for the graph with this index. */
   readonly make?: number;
   /** A Job whose parallelism should be updated so that it can run more pods. */
   readonly widen?: { readonly job: Job; readonly parallelism: number };

@@ -19,7 +19,10 @@ export interface OperatorOptions {
   readonly installation: Installation;
   /** The namespaces whose Simulations the operator runs. */
   readonly namespaces: readonly string[];
-  /** A label selector. Simulations in matching namespaces are also run. */
+  /**
+   * A label selector for namespaces. The operator runs the Simulations in all matching namespaces, in addition to those
+   * in `namespaces`.
+   */
   readonly namespaceSelector?: string;
   readonly settings: Omit<OperatorSettings, InstalledSetting>;
   /** Port of /metrics, /healthz and /readyz. */

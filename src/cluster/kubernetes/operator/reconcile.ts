@@ -19,7 +19,10 @@ export interface Reconciled {
   readonly decision: Decision;
 }
 
-/** The decision to reconcile again soon, because the Simulation has changed meanwhile. */
+/**
+ * The decision that is returned if the Simulation has changed since it was observed: do nothing now, and reconcile
+ * again soon.
+ */
 const STALE: Decision = { status: null, removals: [], again: 500 };
 /** Status codes with which the API server permanently rejects an object. */
 const REJECTION_STATUS_CODES = [400, 403, 422];

@@ -26,7 +26,10 @@ export interface RunnerProblem {
 /** The progress of a runner, or the combined progress of several workers. */
 export interface JobProgress {
   readonly phase: 'measuring' | 'waiting' | 'playing';
-  /** Number of finished runs and total number of runs assigned to the reporting pods. */
+  /**
+   * `runs` is the number of runs assigned to the pods that reported progress, and `runsDone` is how many of these runs
+   * are finished.
+   */
   readonly runsDone: number;
   readonly runs: number;
   /** Number of runs in the whole Job that the reporting pod knows to be finished. */

@@ -7,7 +7,7 @@ export interface OperatorSettings {
   /** The image of all pods. */
   readonly image: string;
   readonly pullPolicy: string | undefined;
-  /** Secrets to pull the image with, if a Simulation names none. */
+  /** The image pull Secrets to use if a Simulation does not specify its own. */
   readonly pullSecrets?: Json<V1PodSpec>['imagePullSecrets'];
   /**
    * When the operator was installed. Simulations created before this time are not run. If null, all Simulations are
@@ -39,7 +39,10 @@ export interface OperatorContext {
 /** The settings that are read from the operator's Deployment. */
 export type InstalledSetting = 'image' | 'pullPolicy' | 'pullSecrets' | 'installedAt';
 
-/** The namespace and name of the operator's own Deployment, and an image to use instead of the Deployment's. */
+/**
+ * Identifies the operator's own Deployment by namespace and name. If `image` is set, pods use it instead of the
+ * Deployment's image.
+ */
 export interface Installation {
   readonly namespace: string;
   readonly deployment: string;

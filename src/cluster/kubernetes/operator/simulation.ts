@@ -84,15 +84,15 @@ export function asInFile({ apiVersion, kind }: Kind, { metadata, spec }: RawGrap
 /** The fields of a spec that may be changed. All others are immutable. */
 export const MUTABLE = ['suspend', 'ttlSecondsAfterFinished'];
 
-/** Whether a Simulation is valid and live. */
+/** Whether a Simulation has a valid spec that asks for live runs (`live: true`). */
 export function isLive({ requested }: Pick<ParsedSimulation, 'requested'>): boolean {
   return typeof requested !== 'string' && requested.spec.live === true;
 }
 
 /**
- * Returns the `measurement` field for a live Simulation, or an empty object for any other Simulation. The default
- * measurement name is derived from the resource's creation time and UID, so every operator and runner computes the same
- * name, and a recreated resource gets a new name.
+ * Returns an object with the `measurement` field, which names a set of live runs. The object is empty if the Simulation
+ * is not live. The default name is derived from the resource's creation time and UID, so every operator and runner
+ * computes the same name, and a recreated resource gets a new name.
  */
 export function resolveMeasurement(
   simulation: ParsedSimulation,

@@ -16,8 +16,9 @@ const part = {
 };
 
 /**
- * The `observedGeneration` of a Simulation that no operator has seen. The API server sets this value as a default,
- * because kstatus considers a resource without a status to be ready.
+ * The `observedGeneration` of a Simulation that no operator has seen yet. The CRD declares this value as a default so
+ * that a new Simulation always has a status. Otherwise, tools that use the kstatus library, such as Flux, would
+ * consider it ready.
  */
 export const UNSEEN = -1;
 
@@ -157,7 +158,7 @@ export function isFinal({ state }: SimulationStatus): boolean {
 }
 
 /**
- * The status reason of a Simulation that has finished one graph and is queued for the next. No Event is recorded for
- * this reason, because it occurs for every graph.
+ * The status reason of a Simulation that has finished one graph and is queued for the next. No Kubernetes Event is
+ * recorded in this case, because there would be one for every graph.
  */
 export const NEXT_GRAPH = 'NextGraph';

@@ -5,7 +5,10 @@ import { inputError } from '../../../base/errors/index.ts';
 import type { Plugin } from '../../../base/plugins/registry.ts';
 import type { ConfigMap } from '../api/index.ts';
 
-/** The kinds of custom code. Each value is also the Simulation field that names the ConfigMap with that code. */
+/**
+ * The kinds of custom code. Each value is also the name of the Simulation field that refers to the ConfigMap with that
+ * kind of code.
+ */
 export type CodeField = 'strategies' | 'protocols';
 
 /** Extensions of files with custom code and of the modules that they import. */

@@ -53,8 +53,8 @@ const NO_LIMIT = Number.POSITIVE_INFINITY;
 
 /**
  * Downloads the results of simulations. A temporary pod in the cluster, which can reach the storage, packs the results
- * and streams them through the API server. Existing files are not overwritten. The pod is deleted afterward or, failing
- * that, together with the Simulations.
+ * and streams them through the API server. Existing files are not overwritten. The pod is deleted afterward. If that
+ * fails, Kubernetes deletes the pod when the Simulations are deleted.
  */
 export async function fetchResults(
   sources: readonly StoredInCluster[],
@@ -123,8 +123,8 @@ async function download(
 /** The ENTRYPOINT of the image. */
 const PROGRAM: readonly string[] = ['node', '/gossip/bin/gossip.js'];
 /**
- * The pod's command, which idles while downloads run through exec requests. It exits after an hour in case the pod is
- * never deleted.
+ * The pod's main command. It only sleeps, because the downloads are separate commands that are run through the
+ * Kubernetes exec API. It exits after an hour in case the pod is never deleted.
  */
 const SLEEP = ['node', '-e', 'setTimeout(() => {}, 3_600_000)'];
 const MAX_LIFETIME_SECONDS = 3600;
@@ -145,7 +145,7 @@ type Template = Pick<
  * Returns the template for the download pod, copied from a Job of one of these simulations. If the Jobs are gone, the
  * template is assembled from the first Simulation and the operator's Deployment.
  *
- * @throws GossipError `input` if none of these sources names an image
+ * @throws GossipError `input` if no image can be found in the Jobs, the Simulation or the Deployment
  */
 export async function resolvePodTemplate(
   simulations: readonly Pick<StoredInCluster, 'uid' | 'pod' | 'runner'>[],
@@ -227,8 +227,8 @@ function pickTemplateFields(
 }
 
 /**
- * Returns the download pod, which idles until exec requests make it pack results. The Simulations own the pod, so it is
- * deleted with them.
+ * Returns the spec of the download pod. The pod stays idle, and results are packed by commands that are run in it
+ * through the Kubernetes exec API. The Simulations own the pod, so it is deleted with them.
  */
 export function fetchPod(
   name: string,

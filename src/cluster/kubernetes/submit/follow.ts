@@ -8,9 +8,9 @@ import { deleteCommand } from './kubectl.ts';
 import type { Submitted } from './submit.ts';
 
 /**
- * How long to wait for an operator to process a Simulation, in milliseconds: `told` until a warning is printed, and
- * `longest` until the command fails. A running operator reacts within a second, and a replacement operator takes 15
- * seconds to start.
+ * How long to wait for an operator to process a Simulation, in milliseconds. A warning is printed after `told`, and the
+ * command fails after `longest`. A running operator reacts within a second, and a replacement operator takes 15 seconds
+ * to start.
  */
 const OPERATOR_TIMEOUTS = { told: 5000, longest: 30_000 };
 
@@ -110,7 +110,8 @@ export async function follow(
   signal.addEventListener('abort', aborted);
   try {
     signal.throwIfAborted();
-    // The watch reports no change for objects that were deleted before it started.
+    // The watch reports no change for Simulations that were deleted before the watch started, so check for them once it
+    // has synced.
     const gone = () => {
       for (const name of [...states.keys()])
         if (!watch.objects.has(`${namespace}/${name}`)) change(name, null);
@@ -220,8 +221,8 @@ function findCondition({ conditions = [] }: SimulationStatus, type: string) {
 }
 
 /**
- * Asks on the terminal whether to leave the simulations running in the cluster. Returns true unless the user answers
- * no, and always if there is no terminal.
+ * Asks on the terminal whether to leave the simulations running in the cluster. Returns false only if the user answers
+ * no. If there is no terminal, returns true without asking.
  *
  * @param question the prompt, to which "[Y/n]" is appended
  */

@@ -18,7 +18,10 @@ interface Destination {
 
 /** Maximum number of attempts to update an object that other clients modify concurrently. */
 const ATTEMPTS = 5;
-/** Memory limit for generating an existing Graph locally in order to compare it, in bytes. */
+/**
+ * Memory limit for generating a graph on this machine, in bytes. A Graph in the cluster that contains only generator
+ * parameters must be generated locally before it can be compared with the user's graph.
+ */
 const MAX_GENERATED_BYTES = 2 ** 30;
 
 /** A graph to create in the cluster. */
@@ -29,7 +32,8 @@ export interface GraphToSubmit {
 }
 
 /**
- * Returns each graph once, with the labels of all Simulations that select it.
+ * Deduplicates the graphs that the Simulations use. Each returned graph has the selector labels of all Simulations that
+ * use it.
  *
  * @throws GossipError `input` if two Simulations need different communities of the same graph
  */
@@ -58,8 +62,8 @@ export function labeledGraphs(
 }
 
 /**
- * Finds the cluster's Graph with the same name as this graph. Returns null if none exists, after checking that the
- * graph can be created.
+ * Looks up the Graph resource in the cluster that has the same name as the given graph. If there is none, checks that
+ * the graph can be created, and returns null.
  *
  * @throws GossipError `input` if an existing Graph differs, or if the graph is too large for a cluster
  */

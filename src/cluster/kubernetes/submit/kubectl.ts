@@ -2,8 +2,8 @@ import { shellWord } from '../../../base/errors/index.ts';
 import type { Cluster } from '../api/index.ts';
 
 /**
- * Returns the kubectl command that deletes the given objects. If the user chose a context, the command includes it,
- * because it would otherwise delete objects in a different cluster.
+ * Returns the kubectl command that deletes the given objects. If the user chose a kubeconfig context, the command
+ * includes `--context`. Without that flag, the command could delete objects in a different cluster.
  */
 export function deleteCommand(
   { context }: Pick<Cluster, 'context'>,

@@ -42,8 +42,8 @@ export function toClusterGraph(source: GraphSource): GraphResource {
 }
 
 /**
- * Whether `resource` generates exactly the graph in `source`. This must be checked because the origin recorded in a
- * file may be wrong.
+ * Whether `resource` generates exactly the graph in `source`. This must be checked because a graph file may record
+ * generator parameters that do not match its content.
  */
 function reproducesGraph(source: GraphSource, resource: GraphResource): boolean {
   const read = parseGraphResource(resource, source.file, () => undefined);
@@ -57,8 +57,8 @@ function tooLargeError({ name, file, graph }: GraphSource): Error {
 }
 
 /**
- * Returns the label through which a Simulation selects several graphs that have no label in common. Each set of graph
- * names gets a distinct label.
+ * Returns a label key that identifies a set of graphs, derived from their names. A Simulation uses it to select several
+ * graphs that have no other label in common.
  */
 export function setLabel(names: readonly string[]): string {
   const hash = createHash('sha256')
@@ -69,8 +69,8 @@ export function setLabel(names: readonly string[]): string {
 }
 
 /**
- * Returns the labels by which a Simulation selects its graphs: its own selector if it has one, otherwise the name of
- * its only graph, or the `setLabel` of its graphs.
+ * Returns the labels by which a Simulation selects its graphs. If the Simulation has its own selector, that selector is
+ * used. Otherwise, a single graph is selected by its name, and several graphs by the label from `setLabel`.
  */
 export function resolveGraphSelector(
   { spec }: SimulationSource,
@@ -105,7 +105,8 @@ export function buildSimulationResource(
   }
   const graphSelector = { matchLabels: { ...matchLabels } };
   const defaults: Record<string, unknown> = simulationSpec.parse({ graphSelector });
-  // Always keep `repetitions` for a live Simulation, where its default differs from the one computed here.
+  // Never omit `repetitions` from a live Simulation. Live Simulations have a different default for it than the value in
+  // `defaults`.
   if (spec.live) delete defaults.repetitions;
   const fields = Object.entries({ ...spec, graphSelector, ...(seed !== null && { seed }) }).filter(
     ([field, value]) =>

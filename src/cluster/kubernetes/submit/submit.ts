@@ -84,8 +84,8 @@ export async function submit(
   const seed = commonSeed(all, existing);
   const wanted = all.map((planned) => {
     const { simulation, plan, drawn } = planned;
-    // Submit the graphs as they were read, because the cluster orders their nodes itself. With `spec.nodes` there is no
-    // graph to submit, because the cluster generates it.
+    // Submit the graphs with their nodes in the original order, because the code in the cluster reorders the nodes
+    // itself. With `spec.nodes` there is no graph to submit, because the graph is generated in the cluster.
     const graphs = plan.spec.nodes ? [] : plan.graphs.map(({ given }) => given);
     const matchLabels = resolveGraphSelector(simulation, graphs);
     const deployment = resolveSubmittedDeployment(planned, options);
@@ -128,8 +128,9 @@ export async function submit(
 }
 
 /**
- * Rejects simulations with the same name. A study can list the same algorithm twice with different parameters. The
- * results folders are then distinguished by their ids, but a cluster needs unique names.
+ * Rejects simulations with the same name. Names can repeat if a study lists the same algorithm twice with different
+ * parameters. Their results folders would still differ, because folder names include an id, but Simulation resources in
+ * a cluster need unique names.
  */
 function rejectDuplicateNames(all: readonly PlannedSimulation[]): void {
   const names = all.map(({ plan }) => plan.name);
@@ -196,9 +197,10 @@ async function listSimulations({ cluster, namespace, signal }: SubmitOptions) {
 }
 
 /**
- * Returns one seed for all simulations that do not specify a seed, so that their results can be compared. If any of
- * them already exists in the cluster, its seed is reused; otherwise the seed drawn for this command is used. Returns
- * null if fewer than two simulations need a seed, in which case the operator draws it.
+ * Returns a shared seed for all simulations that do not specify a seed, so that their results can be compared. If one
+ * of these simulations already exists in the cluster, its seed is reused. Otherwise, the random seed drawn for this
+ * command is used. Returns null if fewer than two simulations need a seed, in which case the operator picks a random
+ * seed.
  */
 function commonSeed(
   all: readonly PlannedSimulation[],
@@ -237,8 +239,8 @@ function resolveSubmittedDeployment(
 }
 
 /**
- * Returns the kinds of custom code that a simulation uses and that must be uploaded, because it names no existing
- * ConfigMap for them.
+ * Returns the kinds of custom code (strategies, protocols) that must be uploaded for a simulation. Code must be
+ * uploaded if the simulation uses it and does not refer to an existing ConfigMap that contains it.
  */
 function neededCode({ simulation, plan }: PlannedSimulation): CodeField[] {
   const used = { strategies: plan.algorithm, protocols: plan.protocol };
@@ -284,17 +286,18 @@ function findGraphDifference(accepted: SimulationStatus['accepted'], { graphs }:
   return null;
 }
 
-/** The parts of a spec, including defaults. */
+/** A Simulation's spec, split into simulation settings and deployment settings, with defaults filled in. */
 type Parts = { readonly spec: SimulationSpec; readonly deployment: DeploymentSpec };
 
 /**
- * Fills in the defaults implied by `spec.nodes`. A Simulation submitted by this command has them, but a Simulation
- * applied with kubectl does not.
+ * Fills in the default settings that `spec.nodes` implies, so that specs can be compared. A Simulation submitted by
+ * this command already contains these settings, but a Simulation applied with kubectl does not.
  */
 function asPlanned(parts: Parts): Promise<Parts> {
   return withNodes({ name: '', place: '', spec: parts.spec }, openStrategies()).then(
     ({ simulation: { spec } }) => ({ ...parts, spec }),
-    // Planning fails if the Simulation uses custom code or its spec is invalid. Compare the spec as it is.
+    // Filling in the defaults fails if the Simulation uses custom code or its spec is invalid. In that case, compare
+    // the unchanged spec.
     () => parts,
   );
 }

@@ -1,6 +1,7 @@
 /*
- * `deno serve --port 50051 src/cluster/published/node/deno-serve.ts` serves the node that the environment variables
- * describe, as a fetch handler. As with `gossip node`, StopApplication exits the process.
+ * Exposes a node as a fetch handler for Deno. The node is configured through environment variables. Start it with `deno
+ * serve --port 50051 src/cluster/published/node/deno-serve.ts`. As with `gossip node`, the StopApplication RPC exits
+ * the process.
  */
 import process from 'node:process';
 import { fetchHandler } from '../../http/connect/index.ts';
@@ -10,8 +11,8 @@ import { hostWithPeers } from './serve-node.ts';
 import { publishedSite } from './site.ts';
 
 /**
- * How long to wait before exiting, so that the response to StopApplication can be sent, in milliseconds. No event
- * signals that it has been sent.
+ * How long to wait before exiting, in milliseconds, so that the response to StopApplication can be sent. A fixed delay
+ * is needed because no event signals that the response has been sent.
  */
 const EXIT_DELAY_MS = 200;
 

@@ -24,9 +24,9 @@ const port = (what: string) =>
   z.string().transform(integerText(0, 65535)).optional().describe(what);
 
 /**
- * The environment variables of a node in the original Python implementation, plus optional additions (`SEED` and
- * later). Each per-neighbor list has one item for each item of `NEIGHBORS`, except `COMMUNITY_NEIGHBORS`. Which lists
- * are required depends on the algorithm.
+ * The environment variables of a node in the original Python implementation. The variables from `SEED` onward are
+ * optional additions. Each per-neighbor list must have as many items as `NEIGHBORS`, except for `COMMUNITY_NEIGHBORS`.
+ * The algorithm determines which lists are required.
  */
 const publishedNodeVariables = z.object({
   HOSTNAME: required('the name of this node, as its neighbors know it')
@@ -100,8 +100,8 @@ const publishedNodeVariables = z.object({
 type PublishedNodeVariables = z.output<typeof publishedNodeVariables>;
 
 /**
- * Converts a graph's hash to the integers that feed into every random draw: the hash's first 16 bytes, read as
- * little-endian words.
+ * Converts a graph's hash to the integers that are mixed into every random draw. They are the first 16 bytes of the
+ * hash, read as little-endian 32-bit words.
  */
 function graphWords(text: string, context: z.RefinementCtx): number[] {
   if (!/^[0-9a-f]{64}$/i.test(text)) return rejectText(context, text, '64 hexadecimal digits');

@@ -25,16 +25,16 @@ export interface PublishedHost {
   stop(): Promise<void>;
 }
 
-/** Maximum number of queued calls. No runner sends this many at once. */
+/** Maximum number of queued calls. A working runner never sends this many calls at once. */
 const MAX_CALLS = 1000;
 
 /**
  * Creates a host for a node.
  *
  * The node finishes one exchange before it initiates the next. While it waits for a reply, it still responds to other
- * nodes; otherwise, two nodes that contact each other at the same time would deadlock. Such overlapping exchanges do
- * not affect the final values, because the minimum of several values does not depend on their order. They never occur
- * if the runner drives one node at a time.
+ * nodes; otherwise, two nodes that contact each other at the same time would deadlock. Exchanges can therefore overlap,
+ * unless the runner drives one node at a time. Overlapping exchanges do not affect the final values, because the
+ * minimum of several values does not depend on their order.
  *
  * @param addressOf returns the address at which a node listens for its peers
  * @param deadline the deadline for one exchange, in milliseconds

@@ -30,7 +30,8 @@ export interface PublishedNode {
   pick(): string;
   /**
    * Applies an exchange with a partner that has the given value, and returns this node's new value. A partner that is
-   * not a neighbor can change the value too, but it has no weight for the algorithm's memory to lower.
+   * not a neighbor can also change the value. However, only neighbors have selection weights, so the algorithm's memory
+   * has no weight to lower for such a partner.
    */
   meet(partner: string, value: number): number;
   /**
@@ -54,8 +55,9 @@ export interface PublishedNode {
  * - each node has one turn per round.
  *
  * There is one exception. If all nodes of a graph have uniform weights, an in-memory simulation uses fewer random bits
- * per draw, but a single node cannot detect that case. A strategy that uses measures but no memory may then pick a
- * different partner, with a probability of degree / 2^32 per draw.
+ * per draw. A single node cannot detect that case, because it knows only its own weights. With a strategy that uses
+ * graph measures and has no memory, the node may then pick a different partner than the in-memory simulation does. The
+ * probability of that is degree / 2^32 per draw.
  *
  * @param warn logs warnings about the settings
  * @throws GossipError that names the invalid variable, if the algorithm does not match the neighbors and parameters
@@ -98,7 +100,8 @@ export async function createPublishedNode(
     const weights = weigh(execution);
     const factor = executions[execution].priorPartnerFactor;
     const priorPartnerFactor = typeof factor === 'number' ? factor : 1;
-    // Pass placeholder reverse edges, because only other nodes would need them.
+    // Pass a placeholder for the table of reverse edges. That table is needed only to update other nodes, and this
+    // graph has just one node.
     return createChoice(
       row,
       { weights, memory, priorPartnerFactor },

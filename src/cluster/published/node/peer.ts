@@ -154,13 +154,13 @@ export function parsePublishedMessage(bytes: Uint8Array): PublishedMessage | nul
 
 /** The number of exchanges since the host started, by outcome. */
 export interface Counters {
-  /** Initiated by this node, and complete. */
+  /** Exchanges that this node initiated and completed. */
   initiated: number;
-  /** Answered as the partner of another node. */
+  /** Exchanges that another node initiated and this node answered. */
   answered: number;
-  /** Initiated, but the partner did not read the message, so nothing changed. */
+  /** Exchanges that this node initiated, but whose partner did not read the message, so nothing changed. */
   unreachable: number;
-  /** Initiated, but it is unknown whether the partner took part. */
+  /** Exchanges that this node initiated without learning whether the partner took part. */
   lost: number;
   /** Invalid messages from peers. */
   refused: number;

@@ -15,8 +15,8 @@ const EXCHANGE_DEADLINE = 5000;
 /** How long shutdown may take, in milliseconds. This is longer than `EXCHANGE_DEADLINE`. */
 const STOP_DEADLINE = 8000;
 /**
- * Minimum time allowed for sending the last responses during shutdown, in milliseconds, even if the deadline has
- * passed.
+ * Minimum time allowed for sending the last responses during shutdown, in milliseconds. This time is granted even if
+ * the shutdown deadline has already passed.
  */
 const MIN_DRAIN_MS = 200;
 
@@ -53,10 +53,10 @@ export interface ServedNode {
 }
 
 /**
- * Serves the node that the environment variables describe: the gossip.Gossip service for its runner, and the original
- * Python implementation's exchange protocol for its peers.
+ * Serves the node that the environment variables describe. The runner calls the node through the gossip.Gossip gRPC
+ * service, and other nodes use the exchange protocol of the original Python implementation.
  *
- * @throws GossipError if the algorithm does not match the variables, or if it cannot listen on a port or address
+ * @throws GossipError if the algorithm does not match the variables, or if the node cannot listen on a port or address
  */
 export async function serveNode(
   environment: NodeEnvironment,

@@ -12,14 +12,14 @@ import {
 import { openStrategies } from '../../../simulation/plugins/index.ts';
 import { type NodeEnvironment, VARIABLE_OF_MEASURE } from './environment.ts';
 
-/** An algorithm, applied to the neighbors of a node. */
+/** The partner selection weights that an algorithm gives to the neighbors of one node. */
 export interface NodeWeights {
   readonly memory: MemoryKind;
   /** The parameter combinations to sweep, in the order in which they are run. */
   readonly executions: readonly Parameters[];
   /**
-   * Returns the neighbors' weights for one parameter combination. Null means that the weights are uniform at every
-   * node.
+   * Returns the neighbors' weights for one parameter combination. Returns null if the algorithm weights all neighbors
+   * equally, not only for this node but for every node in the graph.
    */
   weigh(execution: number): Float64Array | null;
 }
@@ -32,7 +32,7 @@ const SWEPT = [
 ] as const;
 
 /**
- * Loads a node's algorithm, and validates it by weighing the node's neighbors with every parameter combination.
+ * Loads a node's algorithm, and validates it by computing the neighbors' weights for every parameter combination.
  *
  * @throws GossipError that names the invalid variable
  */

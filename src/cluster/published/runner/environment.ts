@@ -19,7 +19,7 @@ import {
 } from '../../../simulation/storage/index.ts';
 import { formatAddress, parseAddress } from '../../transport/address.ts';
 
-/** A node in NODES. */
+/** One entry of the NODES environment variable. */
 interface PublishedNodeName {
   readonly name: string;
   /** The node id, which is the number at the end of the name. */
@@ -29,8 +29,8 @@ interface PublishedNodeName {
 }
 
 /**
- * Maximum length of a simulation's name. Together with an id of up to 100 characters, the folder name then stays within
- * 255 characters.
+ * Maximum length of a simulation's name. The results folder's name consists of this name and an id of up to 100
+ * characters, and must not exceed 255 characters.
  */
 const MAX_NAME_LENGTH = 150;
 
@@ -282,8 +282,8 @@ function* contradictions(
 }
 
 /**
- * Returns all combinations of the given parameters. Only the nodes know which parameters the algorithm uses, so every
- * given parameter is included.
+ * Returns all combinations of the parameter values in the environment. Every parameter that is set is included, because
+ * the runner does not know which parameters the nodes' algorithm uses.
  */
 function listExecutions(variables: PublishedRunnerVariables): Parameters[] {
   const { FACTOR, PRIOR_PARTNER_FACTOR, WEIGHTING_PARAM_A } = variables;

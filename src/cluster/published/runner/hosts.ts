@@ -6,8 +6,8 @@ import { ZERO_COUNTS } from '../../../model/node/counters.ts';
 import { createCaller, type Unary } from '../../host/client/index.ts';
 
 /**
- * All nodes of a graph that use the original Python implementation's protocol. Each node is a separate host, but
- * together they are driven as a single `Host`.
+ * Controls the nodes of a graph through the original Python implementation's protocol. Each node runs as a separate
+ * server, but this interface presents all of them as a single `Host`.
  */
 export interface PublishedHosts extends Host {
   /** Number of exchanges in the run that changed a value. Valid only after `participations` has been called. */
@@ -17,12 +17,15 @@ export interface PublishedHosts extends Host {
 }
 
 /**
- * Combines the nodes of a graph, given in turn order, into one host. These nodes always keep the smaller of two values.
- * They read their neighbors, weights and parameters from their own environment, and each reset starts their next run.
- * `configure` therefore does nothing, and the first `reset` only reads the values.
+ * Combines the nodes of a graph into one `Host`. The nodes must be given in the order in which they take turns.
  *
- * `participations` throws unless the nodes report exactly two participations per turn. Any other count means that an
- * exchange was lost, or that another runner is using the same nodes.
+ * These nodes always keep the smaller of two values. They read their neighbors, weights and parameters from their own
+ * environment, so `configure` does nothing. A node is ready for its first run when it starts, and each Reset call moves
+ * it to the next run. The first `reset` therefore only reads the values.
+ *
+ * Each turn is one exchange with two participants, so `participations` throws unless the nodes report exactly two
+ * participations per turn. Any other count means that an exchange was lost, or that another runner is using the same
+ * nodes.
  */
 export function createPublishedHosts(nodes: readonly PublishedClient[]): PublishedHosts {
   let begun = false;
@@ -88,7 +91,8 @@ export function createPublishedHosts(nodes: readonly PublishedClient[]): Publish
       for (const { valueEntries } of histories) {
         sum += valueEntries.length - 1;
         for (let i = 1; i < valueEntries.length; i++) {
-          // If two values differ, the exchange changes exactly one of them.
+          // Count each change in a node's history. No exchange is counted twice, because an exchange changes the value
+          // of at most one of its two nodes.
           if (valueEntries[i].value !== valueEntries[i - 1].value) useful++;
         }
       }

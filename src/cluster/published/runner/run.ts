@@ -26,11 +26,11 @@ import { createPublishedClient, createPublishedHosts } from './hosts.ts';
 /** Options for running a simulation on nodes that use the original Python implementation's protocol. */
 export interface PublishedRunOptions {
   readonly storage: Storage;
-  /** The port of nodes without a port in NODES. */
+  /** The default port, for nodes whose entry in NODES does not give a port. */
   readonly port: number;
   /**
-   * The number of rounds after which a run stops even if it has not converged. Null means 10,000, and also rejects
-   * disconnected graphs.
+   * The number of rounds after which a run stops even if it has not converged. If null, the limit is 10,000 rounds, and
+   * disconnected graphs are rejected.
    */
   readonly maxRounds: number | null;
   /** The timestamp for summaries: YYYY-MM-DD-HH-MM-SS. */
@@ -38,7 +38,10 @@ export interface PublishedRunOptions {
   readonly signal: AbortSignal;
   readonly notice: (text: string) => void;
   readonly onRun: (row: RunRow) => void;
-  /** The deadline for one call, in milliseconds. The default, 30 s, is longer than a node waits for its neighbor. */
+  /**
+   * The deadline for one call to a node, in milliseconds. The default of 30 s is longer than the time for which a node
+   * waits for a neighbor's reply.
+   */
   readonly callDeadline?: number;
 }
 
@@ -46,14 +49,16 @@ const DEFAULT_MAX_ROUNDS = 10_000;
 const CALL_DEADLINE = 30_000;
 
 /**
- * Runs all executions and repetitions of an environment on its nodes, and writes the same result objects as the
- * original Python implementation. Calls Reset between runs, and StopApplication at the end. Returns the rows of
- * runs.csv.
+ * Runs every parameter combination and repetition that the environment variables describe on the nodes, and writes the
+ * same result objects as the original Python implementation. Calls Reset between runs, and StopApplication at the end.
+ * Returns the rows of runs.csv.
  *
- * Failed runs and calls are not retried, because only the nodes know which run they are in.
+ * Failed runs and calls are not retried, because each node counts the runs itself and the runner cannot tell it to
+ * repeat a run. If this function throws, the nodes keep running.
  *
- * @throws GossipError `input` if a name does not resolve; `failed`, naming the node and round, if a call fails; or the
- * signal's reason. In these cases, the nodes keep running.
+ * @throws GossipError `input` if a name does not resolve
+ * @throws GossipError `failed` if a call fails. The message names the node and the round.
+ * @throws the signal's reason if the signal aborts
  */
 export async function runPublishedNodes(
   environment: PublishedEnvironment,
@@ -144,7 +149,7 @@ async function createPublishedDrawer(
   });
 }
 
-/** Reorders values from turn order to the graph's node order, which can differ. */
+/** Reorders values from the order in which the nodes take turns to the order of the nodes in the graph. */
 function toNodeOrder({ graph, nodes }: PublishedEnvironment, values: Float64Array): Float64Array {
   const known = new Map(nodes.map(({ number }, index) => [number, values[index]]));
   return Float64Array.from({ length: graph.nodeCount }, (_, i) => known.get(numberOf(graph, i))!);

@@ -12,7 +12,10 @@ export interface CodedStart {
   readonly holding: number;
 }
 
-/** An encoding of a simulation's start values as integer codes. In each exchange, the greater code wins. */
+/**
+ * Maps a simulation's start values to integer codes. The codes are ordered so that both nodes of an exchange keep the
+ * greater code, whether the aggregate is the minimum or the maximum.
+ */
 export interface Codes {
   /** The value that each code stands for. */
   readonly values: Float64Array;
@@ -23,19 +26,23 @@ export interface Codes {
   begin(repetition: number): CodedStart;
 }
 
-/** Ranking more distinct values than this takes more time than the kernel saves. */
+/**
+ * The maximum number of distinct start values that are encoded by their rank in sorted order. With more values,
+ * computing the ranks takes more time than the WebAssembly kernel saves.
+ */
 const MAX_RANKS = 2 ** 16;
 
 /**
- * Creates the codes for a minimum or maximum aggregate. Returns null if the start values include -0 or are too many to
- * rank.
+ * Creates the integer codes for the start values of a minimum or maximum aggregate. Returns null if the start values
+ * include -0, or if they must be encoded by rank and have more than `MAX_RANKS` distinct values.
  */
 export function createCodes(configuration: HostConfiguration): Codes | null {
   const { start, aggregate, redraw } = configuration;
   const isDrawn = start.kind === 'random' || start.kind === 'source';
   const getStartValues = (repetition: number) => computeRunStart(configuration, repetition).values;
   const first = getStartValues(1);
-  // Random start values are integers from 0 up, and may differ between repetitions.
+  // Random start values may differ between repetitions, but are always integers from 0 to a known maximum, so give a
+  // code to every integer in that range.
   const range = isDrawn
     ? listIntegers(0, start.kind === 'source' ? 1 : RANDOM_START_MAXIMUM)
     : findRange(first);
@@ -71,7 +78,10 @@ function findRange(start: Float64Array): Float64Array | null {
   return max - min < start.length ? listIntegers(min, max) : null;
 }
 
-/** Lists the distinct start values in ascending order. Returns null if they include -0 or are too many to rank. */
+/**
+ * Lists the distinct start values in ascending order. Returns null if they include -0, or if there are more than
+ * `MAX_RANKS` of them.
+ */
 function listValues(start: Float64Array): Float64Array | null {
   if (start.some((value) => Object.is(value, -0))) return null;
   const distinct = new Set<number>();
@@ -80,8 +90,8 @@ function listValues(start: Float64Array): Float64Array | null {
 }
 
 /**
- * Encodes start values. The code of a value is its rank if `ranks` is given, and otherwise its distance from `origin`,
- * the value of code 0.
+ * Encodes start values. If `ranks` is given, a value's code is looked up there. Otherwise, the code is the value's
+ * distance from `origin`, which is the value that has code 0.
  */
 function encode(
   values: Float64Array,

@@ -26,8 +26,8 @@ export interface Lanes {
   /** Exchanges per round, in every lane. */
   readonly exchanges: number;
   /**
-   * Switches to a configuration that differs only in its weights. No run may be in progress. Returns false, and changes
-   * nothing, if the configuration also differs in another field.
+   * Switches to another configuration that has different neighbor weights but is otherwise the same. No run may be in
+   * progress. Returns false, and changes nothing, if any other field of the configuration differs.
    */
   reweigh(configuration: HostConfiguration): boolean;
   /** Begins a repetition (1-based) in a lane. Returns the number of nodes that start with the final value. */
@@ -45,18 +45,20 @@ export interface Lanes {
 }
 
 /**
- * Above this degree, the JavaScript loops round a product that the kernel computes exactly, so their results could
- * differ.
+ * The largest node degree for which lanes are used. Picking a neighbor multiplies a random 32-bit word by the degree.
+ * Above this degree, JavaScript rounds that product while the kernel computes it exactly, so they could pick different
+ * neighbors.
  */
 const MAX_DEGREE = 2 ** 21;
 
 /**
- * Creates the lanes for a simulation that `chooseLoop` assigns to the `lanes` loop. They use the kernel's memory, so
- * lanes created earlier on the same kernel become invalid. Returns null if the kernel cannot hold the graph or its
- * start values.
+ * Creates the lanes for a simulation that `chooseLoop` assigns to the `lanes` loop. The lanes use the kernel's memory,
+ * so any lanes created earlier on the same kernel become invalid. Returns null if the kernel cannot hold the graph or
+ * its start values.
  *
- * @param wanted the requested number of lanes. The result has at most 16 lanes if there are more than 256 possible
- * start values, and one lane if there are more than 65,536 or if nodes have memory.
+ * @param wanted the requested number of lanes. The result may have fewer. It has at most 16 lanes if there are more
+ * than 256 possible start values. It has a single lane if there are more than 65,536 possible start values, or if nodes
+ * remember earlier partners.
  */
 export function createLanes(
   kernel: RoundsKernel,
@@ -82,8 +84,9 @@ export function createLanes(
   const choices = deriveStreamKey(configuration, Purpose.choice);
   const values = new Float64Array(nodeCount);
   let start: CodedStart | null = null;
-  // Bit masks with one bit per lane. Runs with the same start values are initialized together, in one pass over the
-  // records.
+  // Bit masks with one bit per lane. `running` marks the lanes that have a run, and `beginning` marks the lanes whose
+  // start values have not been written yet. Lanes with the same start values are initialized together, in one pass over
+  // the node records.
   let running = 0;
   let beginning = 0;
   let exchanges = 0;
@@ -152,7 +155,8 @@ export function createLanes(
     },
     busiest(lanes) {
       findBusiest(lanes.reduce((bits, lane) => bits | (1 << lane), 0));
-      // Every node with a neighbor initiates an exchange in each round.
+      // The kernel counts only the exchanges that a node received. Add one per round, because every node with a
+      // neighbor also initiates an exchange in each round.
       return lanes.map((lane) => (exchanges === 0 ? 0 : areas.busiest[lane] + runs[lane].round));
     },
     end(lane) {

@@ -14,25 +14,34 @@ interface KernelFunctions {
   draw(from: number, to: number, bits: number): void;
   pick(from: number, to: number, bits: number): void;
   exchange(from: number, to: number, bits: number): void;
-  /** Replaces `pick` and `exchange` if nodes have memory. */
+  /**
+   * Picks partners and performs the exchanges for a block of nodes. It is called instead of `pick` and `exchange` if
+   * nodes remember earlier partners.
+   */
   remember(from: number, to: number): void;
-  /** Adds the number of nodes with the final code to the `holding` area. */
+  /** Counts, for each lane, the nodes that hold the final value, and adds the counts to the `holding` memory area. */
   countHolding(): void;
-  /** Writes the largest number of exchanges that a node received to the `busiest` area. */
+  /**
+   * Finds, for each lane, the largest number of exchanges that any node received, and writes it to the `busiest` memory
+   * area.
+   */
   findBusiest(bits: number): void;
 }
 
 /** The kernel that simulates rounds in lanes. */
 export type RoundsKernel = Kernel<KernelFunctions>;
 
-/** Loads the kernel that simulates rounds in lanes. Returns null if `loadKernel` does. */
+/** Loads the WebAssembly kernel that simulates rounds in lanes. Returns null if the kernel cannot be loaded. */
 export function loadRoundsKernel(): RoundsKernel | null {
   return loadKernel(ROUNDS);
 }
 
 /** Size of a vector in bytes. */
 const VECTOR = 16;
-/** With this many lanes and one-byte codes, a node's record fills one cache line. */
+/**
+ * The maximum number of lanes. With this many lanes and one byte per value, a node's record fills exactly one cache
+ * line.
+ */
 export const MAX_LANES = 2 * VECTOR;
 /** Number of random draws prepared per block. A block fills a quarter of an L1 cache. */
 export const BLOCK = 2048;
@@ -47,8 +56,8 @@ export interface Shape {
 }
 
 /**
- * Returns the size of a node's record in bytes. Each lane has a code and a one-byte counter. With a single lane, the
- * counter is as wide as the code.
+ * Returns the size of a node's record in bytes. For each lane, the record holds the code of the node's value and a
+ * one-byte exchange counter. If there is only one lane, the counter has as many bytes as the code.
  */
 export function measureRecord({ lanes, codeBytes }: Shape): number {
   return lanes === 1 ? 2 * codeBytes : lanes * (codeBytes + 1);
@@ -67,8 +76,8 @@ function measureAreas({ offsets, neighbors, tables, memory }: Choice, shape: Sha
     /** Per lane: the code that all nodes hold once the run has converged. */
     finals: MAX_LANES,
     /**
-     * Per lane: the number of exchanges that changed a code, the number of nodes with the final code, and the largest
-     * number of exchanges that a node received.
+     * One count per lane in each area. `useful` counts the exchanges that changed a node's value. `holding` counts the
+     * nodes that have the final value. `busiest` is the largest number of exchanges that any node received.
      */
     useful: 4 * lanes,
     holding: 4 * lanes,
@@ -79,7 +88,10 @@ function measureAreas({ offsets, neighbors, tables, memory }: Choice, shape: Sha
     words: 4 * BLOCK,
     lowWords: memory === null ? 0 : 4 * BLOCK,
     picks: BLOCK,
-    /** Per node: its code in each lane, then its count of received exchanges in each lane. */
+    /**
+     * One record per node. A record holds the code of the node's value in each lane, followed by the number of
+     * exchanges that the node has received in each lane.
+     */
     records,
     /** The records at the start of a synchronous round. */
     before: isSynchronous ? records : 0,
@@ -89,14 +101,18 @@ function measureAreas({ offsets, neighbors, tables, memory }: Choice, shape: Sha
     offsets: 4 * (nodeCount + 1),
     neighbors: 4 * neighbors.length,
     /**
-     * The alias tables, and one-byte copies of them: probabilities in units of 1/256, and aliases as positions among
-     * the node's neighbors.
+     * The alias tables for weighted sampling, and compact copies with one byte per entry. `keepBytes` holds the
+     * probabilities in units of 1/256. `aliasBytes` holds each alias as a position in the node's neighbor list.
      */
     keep: 8 * aliased,
     alias: 4 * aliased,
     keepBytes: aliased,
     aliasBytes: aliased,
-    /** The arrays of a `Memory`, and the running sums of one node's weights. A scan reads up to 3 weights past the end. */
+    /**
+     * The arrays of the nodes' partner memory (see `Memory`). `sums` is scratch space for the running sums of one
+     * node's weights. `weights` and `sums` are padded, because the scan that picks a partner reads up to 3 weights past
+     * the end.
+     */
     weights: memory === null ? 0 : 8 * (remembered + 3),
     startWeights: 8 * remembered,
     reverse: 4 * remembered,
@@ -104,8 +120,8 @@ function measureAreas({ offsets, neighbors, tables, memory }: Choice, shape: Sha
     /** Per node: the address of its entry in `spills`, or 0 if it has none. */
     spillOf: 4 * nodeCount,
     /**
-     * For each node whose counters overflowed: the address of its record, then 32-bit counters. Most of this area is
-     * never touched.
+     * Wider counters for nodes whose small exchange counters have overflowed. Each entry holds the address of the
+     * node's record, followed by a 32-bit counter for each lane. Most of this area is never touched.
      */
     spills: 4 * nodeCount * (1 + lanes),
   };
@@ -138,8 +154,8 @@ export function layOut(kernel: RoundsKernel, choice: Choice, shape: Shape) {
   }
 
   /**
-   * Copies the weights of a `Choice` into the kernel's memory. It may differ from the original `choice` only in its
-   * weights.
+   * Copies the weights of a `Choice` into the kernel's memory. The argument must be the same as the `choice` that was
+   * passed to `layOut`, except for its weights.
    */
   function writeWeights({ tables, memory }: Choice): void {
     if (memory !== null) new Float64Array(buffer, at.startWeights).set(memory.start);

@@ -158,16 +158,16 @@ export function createShard(
 interface WakeQueue {
   add(node: number): void;
   /**
-   * Calls `handleMessage` to handle a message, then advances all nodes that were woken. An error thrown by a strategy or
-   * protocol fails the rounds in progress instead of propagating, because the caller may be a socket handler that knows
-   * nothing about them.
+   * Calls `handleMessage`, then advances all queued nodes. If a strategy or protocol throws, the error goes to the
+   * callback that was passed to `begin`. It is not rethrown, because the caller may be a socket handler that knows
+   * nothing about the rounds in progress.
    */
   run(handleMessage: () => void): void;
-  /** Sets the callback that receives errors from the upcoming rounds. */
+  /** Sets the callback that receives any error thrown while the next rounds are simulated. */
   begin(fail: (error: unknown) => void): void;
 }
 
-/** Creates the queue. `advance` advances a node as far as possible. */
+/** Creates the queue. It calls `advance` on each queued node, to let the node proceed until it has to wait. */
 function createWakeQueue(advance: (node: number) => void): WakeQueue {
   const nodes: number[] = [];
   let isRunning = false;

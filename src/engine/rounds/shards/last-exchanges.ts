@@ -7,7 +7,10 @@ export interface LastExchange {
   /** The position of the exchange within the round, starting at 0. */
   readonly turn: number;
   readonly other: number;
-  /** The node's value before and after the exchange or, in a synchronous round, at the start and end of the round. */
+  /**
+   * The node's value before and after the exchange. In a synchronous round, these are its values at the start and end
+   * of the round.
+   */
   readonly before: number;
   readonly after: number;
   readonly fate: DeliveryResult;
@@ -28,7 +31,7 @@ export interface LastExchanges {
   of(node: number): LastExchange | null;
 }
 
-/** Creates the store for nodes 0 to `count` - 1. */
+/** Creates a store for the most recent exchange of each node from 0 to `count` - 1. */
 export function createLastExchanges(count: number): LastExchanges {
   const rounds = new Uint32Array(count);
   const turns = new Uint32Array(count);

@@ -6,13 +6,16 @@ import type { ShardNodes, ShardSettings } from './shard-nodes.ts';
 export interface Picks extends Pick<ShardNodes, 'slotOf' | 'partnerOf'> {
   /** Whether all partners are known in advance, and so are already in the round's plan. */
   readonly areFixed: boolean;
-  /** Must be called when a node has completed an exchange with a partner that it picked. */
+  /**
+   * Keeps the weights of the node's current pick for `pickedBy`. Call it when the node has completed an exchange that
+   * it initiated.
+   */
   confirm(node: number): void;
   /** Returns the weights that a node used to pick its last partner, or null if the weights never change. */
   pickedBy(node: number): Float64Array | null;
 }
 
-/** Creates the picks of a shard. */
+/** Creates the object that picks partners for the nodes of a shard. */
 export function createPicks({
   choice: { offsets, neighbors },
   behavior: { partners, values, picksAreFixed },

@@ -8,17 +8,20 @@ import type { Order } from '../../../model/schedule/turns.ts';
 export const UNDECIDED = 0xffffffff;
 
 /**
- * The exchanges of one round. A turn has one exchange per partner. If no weight depends on earlier exchanges, the plan
- * depends only on the seed and the round. Every host can then compute it, so hosts need no coordinator to perform their
- * exchanges in order. Otherwise, all partners start as `UNDECIDED`, and the plan lists for each node all exchanges in
- * which it may have to take part.
+ * The exchanges of one round. A turn has one exchange per partner.
+ *
+ * If the weights for picking partners do not depend on earlier exchanges, the plan depends only on the seed and the
+ * round. Every host can then compute the plan itself, so no coordinator is needed to keep the exchanges in order.
+ *
+ * Otherwise, all partners start as `UNDECIDED`, and the plan lists for each node every exchange that might involve the
+ * node.
  */
 export interface RoundPlan {
-  /** The random key for the round's partner picks. */
+  /** The key of the random number generator for this round's partner picks. */
   readonly key: Key;
   /** The initiator of each exchange. `partners` holds the picked partner. */
   readonly initiators: Uint32Array;
-  /** Per exchange: the counter that identifies the random draws of its turn. */
+  /** Per exchange: the counter value that the counter-based random number generator uses for the exchange's turn. */
   readonly counters: Uint32Array;
   /** Per exchange: its position among the exchanges of its turn, starting at 0. */
   readonly ordinals: Uint32Array;
@@ -44,7 +47,10 @@ export function planRound(
   const nodeCount = offsets.length - 1;
   const { key } = order.turnsOf(round);
   const nodes = order.draw(round);
-  /** The number of exchanges in each turn. Each turn is evaluated only once, so that the model can count it. */
+  /**
+   * The number of exchanges in each turn: one per partner, or 0 if the node is down. It is computed in a single pass,
+   * so that the fault model is queried exactly once per turn.
+   */
   const sizes = nodes.map((node) => {
     if (faults?.isDown(node)) return 0;
     return Math.min(fanOut, offsets[node + 1] - offsets[node]);

@@ -7,24 +7,27 @@ interface LeavingNode {
   readonly participations: number;
   readonly isSpreading: boolean;
   readonly isStuck: boolean;
-  /** The node's `Balance.heldBy` and `Balance.missingAt`; 0 if no balance is tracked. */
+  /** The results of `Balance.heldBy` and `Balance.missingAt` for this node. Both are 0 if the run has no `Balance`. */
   readonly held: number;
   readonly missing: number;
 }
 
 /** Collects the results of rounds in progress. */
 export interface Rounds {
-  /** Must be called when a node reaches the awaited value. `place` is the position of the turn within the round. */
+  /**
+   * Records that a node has reached the run's final value. `place` is the position, within the round, of the turn in
+   * which this happened.
+   */
   arrive(round: number, place: number): void;
   /** Must be called when a local node has finished a round. `node` is relative to the shard's first node. */
   leave(node: number, round: number, state: LeavingNode): void;
 }
 
 /**
- * Creates the result collector for rounds `from` to `to` of a shard with `nodeCount` nodes. `onEnd` is called when every node
- * has finished every round.
+ * Creates the result collector for rounds `from` to `to` of a shard with `nodeCount` nodes. `onEnd` is called when
+ * every node has finished every round.
  *
- * @param hasBalance whether nodes report their share of the sum (see `Balance`)
+ * @param hasBalance whether each node reports its contribution to the sum of all values (see `Balance`)
  */
 export function createRounds(
   nodeCount: number,

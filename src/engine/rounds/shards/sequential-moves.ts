@@ -5,9 +5,11 @@ import type { Moves, ShardNodes } from './shard-nodes.ts';
 
 /**
  * Creates the `Moves` for schedules in which exchanges happen in turn order. There is no global signal for whose turn
- * it is. Instead, each node knows from the plan its own exchanges and the earlier exchanges of its neighbors, and
- * performs its exchanges in that order. This makes the run deterministic, regardless of the order in which messages
- * arrive. Nodes that do not exchange with each other can proceed in parallel, even into later rounds.
+ * it is. Instead, each node looks up its own exchanges in the round's plan and performs them in order. For each
+ * exchange, it waits until the other node has finished its earlier exchanges.
+ *
+ * This makes the run deterministic, regardless of the order in which messages arrive. Nodes that do not exchange with
+ * each other can proceed in parallel, even into later rounds.
  */
 export function createSequentialMoves(nodes: ShardNodes): Moves {
   const { first, last, behavior, plan, roundOf, telling, holds, slotOf } = nodes;
@@ -31,7 +33,7 @@ export function createSequentialMoves(nodes: ShardNodes): Moves {
     return request;
   }
 
-  /** Completes an exchange for its partner and returns the reply. */
+  /** Performs the partner's side of an exchange and returns the reply. */
   function answer({ round, turn, initiator, partner }: Meeting, request: Message): Message {
     const reply = behavior.createMessage();
     passed[partner - first]++;
@@ -49,7 +51,7 @@ export function createSequentialMoves(nodes: ShardNodes): Moves {
     return fate === 'delivered' ? reply : behavior.acknowledge(reply);
   }
 
-  /** Completes an exchange for its initiator. The reply is null if the request was lost. */
+  /** Completes the initiator's side of an exchange. `reply` is null if the request was lost. */
   function settle(meeting: Meeting, request: Message, reply: Message | null): void {
     const { round, turn, initiator, partner } = meeting;
     passed[initiator - first]++;
@@ -76,7 +78,8 @@ export function createSequentialMoves(nodes: ShardNodes): Moves {
         const turn = exchanges[begin[node] + passed[index]];
         const initiator = initiators[turn];
         if (partners[turn] === UNDECIDED) {
-          // A pick must be announced before the next one is made, so that picks arrive in order.
+          // A node picks its next partner only after its previous pick has been announced, so that announcements arrive
+          // in order.
           if (initiator !== node || telling[index] === 1) return false;
           nodes.announce(node, round, turn);
         }

@@ -8,7 +8,7 @@ import type { Link, Meeting } from './shard.ts';
 /** The settings of a shard. */
 export interface ShardSettings {
   readonly choice: Choice;
-  /** The behavior shared by all nodes in this process. Its run must already have begun. */
+  /** The protocol behavior shared by all nodes in this process. `behavior.begin` must already have been called. */
   readonly behavior: Behavior;
   /** The shard holds the nodes first..last - 1. */
   readonly first: number;
@@ -16,7 +16,10 @@ export interface ShardSettings {
   readonly link: Link;
   /** Returns the plan of a round. Partners that have not been picked yet are `UNDECIDED`. */
   readonly plan: (round: number) => RoundPlan;
-  /** When a node reaches this value, the shard reports the position of that turn within the round. Null turns this off. */
+  /**
+   * The value to watch for, or null to watch for none. When a node reaches this value, the shard reports in which turn
+   * of the round that happened.
+   */
   readonly awaited: number | null;
 }
 
@@ -52,7 +55,7 @@ export interface Arrival {
 export interface ShardNodes extends ShardSettings {
   /** The current round of each node of the shard. */
   readonly roundOf: Uint32Array;
-  /** Per node: 1 while its last pick is still being announced to its neighbors' hosts. */
+  /** Per node: 1 while the node's latest choice of partner is still being announced to the hosts of its neighbors. */
   readonly telling: Uint8Array;
   /**
    * Begins a local node's current round, unless it has already begun. A node that restarts in this round loses its
@@ -67,9 +70,12 @@ export interface ShardNodes extends ShardSettings {
   drawFate(round: number, turn: number): DeliveryResult;
   /** Returns the partner for an exchange that a local node initiates, even if the pick has not been announced yet. */
   partnerOf(node: number, round: number, turn: number): number;
-  /** Announces the partner that a node picked to its neighbors' hosts, even if the request will be lost. */
+  /** Tells the hosts of a node's neighbors which partner the node picked. This happens even if the request will be lost. */
   announce(node: number, round: number, turn: number): void;
-  /** Sends the initiator's request to another host. `onReply` receives the reply, and then the initiator continues. */
+  /**
+   * Sends the initiator's request to another host. When the reply arrives, calls `onReply` and then wakes the
+   * initiator.
+   */
   send(meeting: Meeting, request: Message, onReply: (reply: Message) => void): void;
   /** Removes and returns the received request of an exchange; undefined if it has not arrived. */
   takeArrival(round: number, turn: number): Arrival | undefined;
@@ -77,7 +83,8 @@ export interface ShardNodes extends ShardSettings {
    * Records exchanges of a node in its current round, after it has processed the other nodes' messages.
    *
    * @param before the node's value before these exchanges
-   * @param useful how many of these exchanges the node initiated and gave either side new information
+   * @param useful the number of exchanges that gave either side new information, counting only exchanges that this node
+   * initiated
    */
   record(node: number, before: number, sides: readonly Side[], useful: number): void;
   /** Queues a node that may be able to advance. */

@@ -2,7 +2,7 @@ import type { Message } from '../../../model/node/message.ts';
 import type { PartialRoundActivity } from '../../../model/node/progress.ts';
 import type { LastExchange } from './last-exchanges.ts';
 
-/** Identifies an exchange, or the announcement of one, in messages between hosts. */
+/** Identifies an exchange. Hosts include it in their requests and in their announcements of picked partners. */
 export interface Meeting {
   readonly round: number;
   readonly turn: number;
@@ -15,11 +15,11 @@ export interface Link {
   /** Sends the initiator's request. `onReply` is called once, with the partner's reply. */
   exchange(meeting: Meeting, request: Message, onReply: (reply: Message) => void): void;
   /**
-   * Announces a pick to the other hosts that hold neighbors of the initiator, for picks that they cannot compute
-   * themselves. `onAnnounced` is called once, when the announcement is complete.
+   * Announces the initiator's choice of partner to the other hosts that hold its neighbors. This is needed only if
+   * those hosts cannot compute the choice themselves. `onAnnounced` is called once, when the announcement is complete.
    *
-   * @param isRequestDelivered whether the partner also receives the request, which already informs its host; false if a simulated
-   * fault drops the request
+   * @param isRequestDelivered false if a simulated fault drops the request. If true, the partner's host already learns
+   * of the choice from the request.
    */
   announce(meeting: Meeting, isRequestDelivered: boolean, onAnnounced: () => void): void;
 }
@@ -31,8 +31,8 @@ export interface ShardRound extends PartialRoundActivity {
   readonly values: Float64Array;
   readonly participations: Uint32Array;
   /**
-   * Per local node: its share of the sum, and the amount by which faults have lowered the sum there (see `Balance`).
-   * Empty if no balance is tracked.
+   * Per local node: `held` is its contribution to the sum of all values, and `missing` is the amount that faults at
+   * this node have removed from that sum (see `Balance`). Both arrays are empty if the run has no `Balance`.
    */
   readonly held: Float64Array;
   readonly missing: Float64Array;
@@ -45,17 +45,23 @@ export interface NodeState {
   /** The node's last exchange in this run, and the last exchange that it initiated; null if there has been none. */
   readonly last: LastExchange | null;
   readonly initiated: LastExchange | null;
-  /** The weights used to pick the partner of `initiated`; null unless exchanges change the weights. */
+  /**
+   * The weights with which the node picked its partner for the exchange in `initiated`. Null if exchanges do not change
+   * the weights.
+   */
   readonly pickedBy: Float64Array | null;
 }
 
-/** A range of a graph's nodes, which perform their exchanges of each round in the order of the plan. */
+/** A range of a graph's nodes. In each round, they perform their exchanges in the order given by the `RoundPlan`. */
 export interface Shard {
   /** Simulates rounds `from` to `to`, and resolves when this shard's nodes have finished them. Calls must not overlap. */
   play(from: number, to: number): Promise<ShardRound[]>;
-  /** Receives a request from a node on another host. `reply` is called when the exchange's turn comes. */
+  /**
+   * Receives a request from a node on another host. `reply` is called once the local partner is ready for this
+   * exchange.
+   */
   receive(meeting: Meeting, request: Message, reply: (reply: Message) => void): void;
-  /** Receives the announcement of a pick by a node on another host. */
+  /** Receives the announcement that a node on another host has picked a partner. */
   hear(meeting: Meeting): void;
   /** Returns the current state of a node. While rounds are in progress, nodes may be in different rounds. */
   look(node: number): NodeState;

@@ -37,22 +37,25 @@ export interface Shards {
    * yet.
    */
   shardOf(node: number): Shard | undefined;
-  /** Informs all shards of a pick by a node of another host. */
+  /** Tells all shards which partner a node on another host has picked. */
   hear(meeting: Meeting): void;
-  /** Checks whether a turn belongs to this initiator and, if the plan determines it, to this partner. */
+  /**
+   * Checks whether an exchange matches the round's plan. If partners are not known in advance, any neighbor of the
+   * initiator is accepted as the partner.
+   */
   isPlanned(round: number, turn: number, initiator: number, partner: number): boolean;
-  /** Creates an empty message of the length that these nodes exchange. */
+  /** Creates an empty message with the length that the protocol uses. */
   createMessage(): Message;
-  /** Returns the weights for the next pick of a node, one per neighbor. */
+  /** Returns the weights that a node will use to pick its next partner, one per neighbor. */
   weightsOf(node: number): Float64Array;
-  /** Explains a node's last pick. Returns null if the node has not picked a partner yet. */
+  /** Explains how a node picked its most recent partner. Returns null if the node has not picked a partner yet. */
   explain(node: number, nameOf: (node: number) => string): ExplainedPick | null;
 }
 
 /** Number of earlier rounds whose plans are kept, because messages can arrive late. */
 const EARLIER_PLANS = 2;
 
-/** Creates the shards for these ranges. `link` reaches all nodes, including those of the same process. */
+/** Creates one shard per node range. `link` must be able to reach every node, including the nodes in this process. */
 export function createShards(configuration: ShardsConfiguration, link: Link): Shards {
   const { graph, aggregate, schedule, ranges } = configuration;
   const { fanOut } = configuration.behavior ?? PLAIN;

@@ -15,8 +15,8 @@ interface NodeRoundState {
   /** Whether a request of this node is in flight. The next request must wait, or it could overtake that request. */
   isSending: boolean;
   /**
-   * The node's requests, written from its state at the start of the round; undefined for exchanges that other nodes
-   * initiate.
+   * The node's requests, built from its state at the start of the round. The entry is undefined for an exchange that
+   * another node initiates.
    */
   readonly requests: readonly (Message | undefined)[];
   /**
@@ -27,13 +27,13 @@ interface NodeRoundState {
 }
 
 /**
- * Creates the `Moves` for synchronous rounds. All messages are written from the nodes' state at the start of the round,
- * so exchanges can happen in any order, and a node finishes the round once all its exchanges are complete. It then
+ * Creates the `Moves` for synchronous rounds. All messages are built from the nodes' state at the start of the round,
+ * so exchanges can happen in any order. A node finishes the round once all its exchanges are complete. It then
  * processes the received messages in turn order, as an in-memory run does.
  *
- * If picks depend on earlier exchanges, a node announces its picks to its neighbors' hosts, and finishes only when it
- * knows all its neighbors' picks. A mean cannot be simulated in that case, because it needs the other node's number of
- * exchanges.
+ * If the choice of partners depends on earlier exchanges, each node announces its choices to its neighbors' hosts, and
+ * finishes only when it knows the choices of all its neighbors. The mean aggregate is not supported in that case,
+ * because averaging needs to know how many exchanges the other node has in the round.
  */
 export function createSynchronousMoves(nodes: ShardNodes): Moves {
   const { first, last, behavior, plan, roundOf, telling, holds, slotOf } = nodes;
@@ -138,8 +138,8 @@ export function createSynchronousMoves(nodes: ShardNodes): Moves {
       if (partners[turn] === UNDECIDED) nodes.announce(node, round, turn);
       const partner = partners[turn];
       const fate = nodes.drawFate(round, turn);
-      // The partner was unknown when the node entered the round, and no message will arrive to complete this exchange,
-      // so complete it here.
+      // If the request is lost, no reply will arrive to complete the exchange, so complete it here. `enter` could not
+      // do so if the partner was still unknown then.
       if (fate === 'request lost') handleExchange(node, round, turn);
       if (holds(partner) || fate === 'request lost') continue;
       state.isSending = true;

@@ -10,8 +10,9 @@ import { createComments } from './comments.ts';
 const AS_EDGES = 'If each line is an edge, use --input-format edgelist';
 
 /**
- * Reads lines that begin with a node and list its neighbors, starting at cell index `first`.
+ * Reads lines that each begin with a node, followed by its neighbors.
  *
+ * @param first the index of the cell that holds the first neighbor
  * @param prepare validates or trims each non-empty row; `cells` is its number of cells
  */
 async function readNeighbors(
@@ -46,8 +47,8 @@ export async function readAdjacencyList(sample: Sample, into: Collector): Promis
   // networkx writes labels without quoting, so any quote characters are part of the label.
   const hasQuotes = !/\.adj(list)?(\.gz)?$/i.test(file);
   const separator = sample.givenSeparator ?? findSeparator(sample, hasQuotes);
-  // networkx writes its command on line 1, such as "#write.py". Similar lines further down are passed to the comment
-  // handler, which counts them.
+  // networkx writes the command that created the file as a comment on line 1, such as "#write.py". If a later line
+  // begins the same way, start reading there, so that the comment handler sees and counts it.
   const marked = sample.comments.find(({ text, line }) => line > 1 && /^[#%][^\s#%]/.test(text));
   const dialect = { separator, hasQuotes, firstLine: marked?.line ?? sample.firstLine };
   const hasColons = lines.every((line) => /^[^\s:]+:(\s|$)/.test(line));
@@ -57,7 +58,8 @@ export async function readAdjacencyList(sample: Sample, into: Collector): Promis
   let count = 0;
   let isRepeated = false;
   await readNeighbors(sample, dialect, 1, into, (row, length) => {
-    // Lines of Graph resources end in a comma, "4 2 6,". People write "4: 2 6".
+    // Strip punctuation. Lines copied from a Graph resource end in a comma ("4 2 6,"), and handwritten lines may have a
+    // colon after the node ("4: 2 6").
     const { text, cells } = row;
     const last = 3 * length - 2;
     if (/^\d,$/.test(text.slice(cells[last] - 2, cells[last]))) cells[last]--;
@@ -69,7 +71,8 @@ export async function readAdjacencyList(sample: Sample, into: Collector): Promis
     format: 'adjacency list',
     mayBeArcs: true,
     review({ labels, nodeCount }) {
-      // networkx writes one line per node, so a neighbor without a line may be a fragment of a label that was split.
+      // networkx writes one line per node. A neighbor without its own line may therefore be a fragment of a label that
+      // contains the separator.
       const fragment = labels?.find((label) => !isInteger(label) && !withLine.has(label));
       if (reading.inputFormat !== undefined) return;
       if (fragment !== undefined)
@@ -85,8 +88,8 @@ export async function readAdjacencyList(sample: Sample, into: Collector): Promis
 }
 
 /**
- * Guesses the separator. Prefers separators with which every neighbor also has its own line, and among those the
- * separator that yields the most cells.
+ * Guesses the separator. A separator is preferred if, after splitting on it, every neighbor also has its own line. If
+ * several separators qualify, a tab wins, and otherwise the separator that yields the most cells.
  */
 function findSeparator(sample: Sample, hasQuotes: boolean): string {
   const present = ['\t', ';', ',', ' ', '|', ':']
@@ -112,7 +115,7 @@ function findSeparator(sample: Sample, hasQuotes: boolean): string {
   if (found === undefined) return ' ';
   const { separator, rows, cells } = found;
   rejectBadSplit(sample, rows, separator);
-  // Detect inconsistent use: in "Doe, Ann,Bob", only some of the commas are separators.
+  // Detect a separator that may also occur inside labels. In "Doe, Ann,Bob", only the second comma separates labels.
   const follows = (next: string) =>
     sample.lines.some((line) => line.match(`[${separator}]${next}`));
   const isInconsistent =

@@ -1,4 +1,4 @@
-/** Checks for lines of an edge list that may not be edges. */
+/** Detects lines of an edge list that may not be edges, such as a title, a header, or the node and edge counts. */
 import { quoted } from '../../../base/errors/index.ts';
 import type { Graph } from '../../graph.ts';
 import { readingFlags } from '../reading.ts';
@@ -52,8 +52,11 @@ export function mayBeCounts({ rows, above, ends, reading }: Layout): boolean {
 }
 
 /**
- * Decides whether a first row that passed `mayBeCounts` really holds the counts, given the number of other edges and
- * their largest node id. Warns whenever the counts match, because the row is then ambiguous.
+ * Decides whether the first row really holds the node and edge counts, after `mayBeCounts` found this possible. If the
+ * row matches the actual counts, it could be either the counts or an edge, so a warning is issued.
+ *
+ * @param count the number of edges in the other rows
+ * @param largest the largest node id in the other rows
  */
 export function areCounts(
   { rows, firstLine, warn }: Layout,
@@ -75,7 +78,10 @@ export function areCounts(
   return isSure;
 }
 
-/** Warns about guesses that nothing in the file confirms, and about node labels that stand out from the rest. */
+/**
+ * Warns if the reader had to guess the separator, the header or the meaning of the columns. Also warns about unusual
+ * node labels, such as "NA" among integers.
+ */
 export function reviewEdges(
   layout: Layout,
   { labels, offsets, neighbors, nodeCount }: Graph,

@@ -27,11 +27,11 @@ type Named = Omit<Layout, 'ends'>;
 const ARROW = /^(<?[-=]+>?|→|↔|–|—|:)$/;
 
 /**
- * Finds the columns that contain nodes: the columns that the user specifies, otherwise the columns identified by their
- * names, otherwise the first two.
+ * Finds the columns that contain nodes. Columns that the user specifies take precedence. Otherwise the columns are
+ * recognized by their names, and failing that, the first two columns are used.
  *
- * @throws GossipError `input` if the values in the columns contradict that choice; the message gives the flags for each
- * interpretation
+ * @throws GossipError `input` if the cell values suggest that other columns contain the nodes. The message gives the
+ * flags for each possible interpretation.
  */
 export function findLayout(table: Table): Layout {
   const { rows, reading, comments, separator } = table;
@@ -98,8 +98,8 @@ function inferEndsFromNames(table: Named, names: readonly string[]): readonly nu
       `${called}, which does not identify the endpoints of edges. ${ifNodes(likely)}, or specify other columns`,
     );
   }
-  // In "ego, alter1, alter2", the two numbered columns are not the endpoints of an edge. In "id, node1, node2", they
-  // are.
+  // In a header such as "ego, alter1, alter2", the numbered columns list the contacts of the node in the first column.
+  // In "id, node1, node2", the numbered columns are the two endpoints of an edge.
   const stem = /^(.+)1$/.exec(names[ends[0]])?.[1] ?? '\n';
   const chosen = all.filter((column) => names[column].replace(/\d+$/, '') === stem);
   const hasEarlierNodeColumn = overlapping.includes(ends[0]) && overlapping[0] < ends[0];
@@ -120,11 +120,11 @@ function inferEndsFromValues({ edges, width, separator, error, warn }: Named): r
   if (width === 2) return [0, 1];
   const [a, b, c] = [0, 1, 2].map((column) => edges.map(({ cells }) => cells[column]));
   if (separator === ' ' && b.every((cell) => ARROW.test(cell))) return [0, 2];
-  // Python writes weights with a decimal point.
+  // If the third column has only decimals or networkx edge data, as Python writes them, it holds weights and not nodes.
   if (c.every((cell) => /^(-?\d+[.,]\d+(e-?\d+)?|\{.*\}|)$/.test(cell))) return [0, 1];
   const isText = !c.every((cell) => cell === '' || isNumber(cell));
-  // In a weighted path such as 0–1–2, the first column looks like row numbers. Only the second column distinguishes the
-  // two cases.
+  // The first column may hold row numbers. However, the edge list of a weighted path 0–1–2 also has 0, 1, 2 … in its
+  // first column. The path is recognized by its second column, which counts 1, 2, 3 …
   const start = isText && a[0] === '1' ? 1 : 0;
   const isIndex = (isText || separator !== ' ') && a.every((cell, at) => cell === `${start + at}`);
   const steps = b.filter((cell, at) => cell === `${start + at + 1}`).length;
@@ -150,9 +150,9 @@ function inferEndsFromValues({ edges, width, separator, error, warn }: Named): r
 }
 
 /**
- * Returns the columns that appear to contain nodes, or an empty list. Node columns share many values, but almost never
- * within the same row, whereas weights and categories do match within a row by chance. Only the first 20 columns are
- * checked.
+ * Returns the columns that appear to contain nodes, or an empty list. Two node columns have many values in common, but
+ * almost never the same value in the same row. Columns of weights or categories, in contrast, sometimes have equal
+ * values in a row by chance. Only the first 20 columns are checked.
  */
 function findOverlappingColumns(edges: readonly SampleRow[], columns: readonly number[]): number[] {
   const candidates = columns.slice(0, 20).map((column) => {

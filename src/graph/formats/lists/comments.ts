@@ -16,12 +16,12 @@ interface RowForm {
 const MARK = /(?<=^|\s)[#%]/;
 
 /**
- * Creates the comment handler for a file. A comment is a line that begins with # or %, or the text after such a marker
- * following an edge. With text labels, however, "#ann,bob" also looks like an edge. Such a line is read as an edge if
- * both endpoints have a marker, and is otherwise rejected as ambiguous.
+ * Creates the comment handler for a file. A comment begins with # or %, either at the start of a line or after an edge.
+ * If nodes have text labels, however, a line such as "#ann,bob" could also be an edge. Such a line is read as an edge
+ * if both endpoints have a # or %, and is otherwise rejected as ambiguous.
  *
- * @returns `strip`, which removes a row's comment and may leave it without cells, and `finish`, which warns if any
- * comments were skipped
+ * @returns two functions. `strip` removes a row's comment, which may leave the row without cells. `finish` warns if any
+ * comments were skipped.
  */
 export function createComments(
   { reading, warn, error }: Sample,
@@ -33,8 +33,8 @@ export function createComments(
   let first = '';
 
   /**
-   * Checks whether the marker at offset `at` of a cell begins a comment. Returns undefined if it could also be part of
-   * a label.
+   * Checks whether the # or % at offset `at` of a cell begins a comment. Returns undefined if this is ambiguous,
+   * because the character could also be part of a label.
    */
   function isComment(row: Row, cell: number, at: number): boolean | undefined {
     const isSure = SURE_COMMENT.test(textAt(row, cell).slice(at));

@@ -17,15 +17,15 @@ import { areCounts, checkAbove, mayBeCounts, reviewEdges } from './ambiguities.t
 import { columnFlags, findLayout, type Layout, resolveColumn } from './columns.ts';
 import { createComments } from './comments.ts';
 
-/** Matches a key in networkx's edge data, and its value if the value is a number. */
+/** Matches one key of a networkx edge data dictionary such as {'weight': 3}. Also captures the value if it is a number. */
 const DATA_ENTRY = /['"]([^'"]*)['"]\s*:\s*(?:np\.\w+\()?(-?[\d.]+(?:e[-+]?\d+)?)?/g;
 
 /**
  * Reads an edge list: a table with one edge per row. Other numeric columns, and numbers in networkx edge data such as
  * {'weight': 3}, become edge attributes.
  *
- * @param isBipartite whether the two endpoints are different kinds of nodes. Their labels then get the prefixes "a" and
- * "b"
+ * @param isBipartite whether the two columns hold different kinds of nodes. If so, labels get the prefix "a" in the
+ * first column and "b" in the second.
  */
 export async function readEdgeList(
   table: Table,
@@ -75,19 +75,21 @@ export async function readEdgeList(
         continue;
       }
       if (source !== null || target !== null) into.node(source ?? target!);
-      // Empty trailing columns are not reported: in a survey, a person may name fewer people than there are columns.
+      // If a row lists a node and several contacts, as in a survey, missing contacts are normal and are not reported.
       if (index === 1 && (source === null || ends.length === 2) && lacking++ === 0)
         firstLacking = row.line;
     }
   }
 
-  // A line such as "#ann,bob" before the first edge may also be an edge.
+  // A line such as "#ann,bob" before the first edge looks like a comment, but may be an edge whose first label begins
+  // with #.
   const isMarked = ({ text }: { text: string }) =>
     /^[#%][^\s#%]/.test(text) && table.split(text.slice(1), separator).length === width;
   const marked = names === null && !areIntegers ? table.comments.find(isMarked) : undefined;
   const firstLine = marked?.line ?? table.firstLine;
   const rejectsTabs = separator === ' ' && !areIntegers && table.givenSeparator === undefined;
-  // Hold back the first row: whether it contains the node and edge counts is known only at the end of the file.
+  // The first row may hold the node and edge counts instead of an edge. That can be decided only at the end of the
+  // file, so postpone the row until then.
   const isHeld = mayBeCounts(layout);
   let held: Row | undefined;
   await table.forEachRow({ ...table, firstLine }, (row) => {
@@ -139,8 +141,8 @@ function unevenError(
 }
 
 /**
- * Returns the unquoted values that mean "no node". The list is empty unless all other labels are integers or are
- * quoted.
+ * Returns the unquoted cell values, such as NA, that mean "no node". This applies only if all other labels are integers
+ * or are quoted. Otherwise NA could be a real label, and the list is empty.
  */
 function missingTexts({ rows, ends, edges }: Layout): readonly string[] {
   const bare = edges.flatMap(({ cells, quoted }) =>
@@ -155,8 +157,10 @@ function missingTexts({ rows, ends, edges }: Layout): readonly string[] {
 }
 
 /**
- * Returns `addNumbers`, which adds a row's numeric cells to its edge as attributes, and `weight`, the name of the
- * weight column if that column was selected by position.
+ * Finds the numeric columns of an edge list, and returns:
+ *
+ * - `addNumbers`, which adds a row's numeric cells to its edge as attributes
+ * - `weight`, the name of the weight column if that column was selected by position, otherwise undefined
  */
 function findNumbers(layout: Layout, into: Collector) {
   const { names, ends, edges, width, konect, hasQuotes, reading } = layout;

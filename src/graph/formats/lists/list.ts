@@ -50,8 +50,8 @@ function detectFormatFromLines(
   if (/^[cp]\b/.test(lines[0]) && lines.some((line) => /^p\s+[a-z]+\s+\d+\s+\d+\s*$/.test(line)))
     return 'dimacs';
   if (isMetis(sample, named === 'metis')) return 'metis';
-  // networkx's multiline format has a node and its neighbor count, "a 2", then one line per neighbor with its data, "b
-  // {}".
+  // In networkx's multiline format, a line with a node and its neighbor count ("a 2") is followed by one line per
+  // neighbor, with the edge data ("b {}").
   const plain = lines.filter((line) => line.search(EDGE_DATA) <= 0);
   if (
     plain[0] === lines[0] &&
@@ -63,8 +63,8 @@ function detectFormatFromLines(
     );
   if (lines.every((line) => /^[^\s,;:]+:(\s|$)/.test(line))) return 'adjlist';
   if (named !== 'adjlist') return named === 'sif' ? named : undefined;
-  // Ignore the adjacency-list extension if the lines are edges with weights or arrows, or the rows of a square matrix,
-  // several of which begin with the same number.
+  // The extension says "adjacency list", but ignore it in two cases: the lines are edges with weights or arrows, or
+  // they form a square matrix in which several rows begin with the same number.
   const rows = lines.map((line) => line.trim().split(/[\s,;]+/));
   const isTable = rows.every((cells) => cells.length === rows[0].length && cells.length > 2);
   const isSquare =

@@ -11,8 +11,8 @@ const NO_ENTRY = /^(NA|NaN|-|)$/i;
 const isEntry = (cell: string): boolean => isNumber(cell) || NO_ENTRY.test(cell);
 
 /**
- * Splits the sampled rows of a table into column names, row names and entries. A list of names is empty if the matrix
- * has no such names.
+ * Splits the sampled rows of a table into column names, row names and entries. `columns` is empty if the matrix has no
+ * column names, and `rows` is empty if it has no row names.
  */
 function splitMatrix({ rows, reading }: Table) {
   const isPadded = rows.every(({ cells }) => cells.at(-1) === '' && cells.length > rows.length);

@@ -17,8 +17,8 @@ const KNOWN_ENDS: readonly (readonly [RegExp, RegExp])[] = [
 ];
 
 /**
- * Matches the suffix that marks the first of two otherwise equal column names, such as the "1" in "protein1" or the "A"
- * in "Gene A".
+ * Matches the suffix that marks the first column of a pair, such as the "1" in "protein1" and "protein2", or the "A" in
+ * "Gene A" and "Gene B".
  */
 const FIRST_OF_TWO = /(?<=[a-z][ _-]?)1(?=\D*$)|(?<=[a-z][ _-]|node|id)a$/i;
 const SECOND: Readonly<Record<string, string>> = { 1: '2', a: 'b', A: 'B' };
@@ -45,15 +45,16 @@ export function findNamedEndpoints([{ cells: names }, ...rows]: Rows): number[] 
   });
   const ids = pairs.filter(([a]) => /node|id/i.test(names[a]));
   const [found, ...more] = ids.length > 0 ? ids : pairs;
-  // Exports of the STRING database begin with node1 and node2, and have the nodes' ids in later columns.
+  // If several column pairs qualify, accept only a pair in the first two columns. For example, exports of the STRING
+  // protein database begin with node1 and node2, and have a second pair with the nodes' ids later.
   return found === undefined || (more.length > 0 && !(ids.length > 0 && found[1] === 1))
     ? null
     : found;
 }
 
 /**
- * Checks whether the first row is a header: it names the endpoints, has words above numbers, or has a known attribute
- * name above other values.
+ * Checks whether the first row is a header. That is the case if its cells are known names for edge endpoints, if it has
+ * a word above a column of numbers, or if it has a known attribute name that does not recur in its column.
  */
 export function isHeader(all: Rows): boolean {
   if (findNamedEndpoints(all) !== null) return true;

@@ -4,9 +4,9 @@ import type { Sample } from '../tables/sample.ts';
 import { addNodes, integerAt, throwCountMismatch } from './nodes.ts';
 
 /**
- * Reads the format of the DIMACS and PACE challenges: "p edge NODES EDGES", then edges ("e 1 2" or "1 2") or arcs ("a 1
- * 2"), each with an optional weight. Lines that begin with "c" are comments, and lines that begin with "n" describe
- * nodes.
+ * Reads the format of the DIMACS and PACE challenges. The header line is "p edge NODES EDGES". It is followed by edges
+ * ("e 1 2" or "1 2") or arcs ("a 1 2"), each with an optional weight. Lines that begin with "c" are comments, and lines
+ * that begin with "n" describe nodes.
  */
 export async function readDimacs(sample: Sample, into: Collector): Promise<FileMetadata> {
   let nodes = 0;

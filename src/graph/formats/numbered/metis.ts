@@ -26,7 +26,8 @@ function parseHeader(line: string): Header | null {
  * Checks whether a file is in METIS format: the sampled nodes list each other as neighbors, and the size matches the
  * header.
  *
- * @param isNamed whether the file extension indicates METIS. If so, lines of different lengths are sufficient evidence
+ * @param isNamed whether the file extension indicates METIS. If so, a valid header followed by lines with different
+ * numbers of cells is enough to accept the file.
  */
 export function isMetis(sample: Sample, isNamed: boolean): boolean {
   const header = parseHeader(sample.lines[0]);
@@ -57,7 +58,10 @@ export function isMetis(sample: Sample, isNamed: boolean): boolean {
   return isRagged || isNamed || 2 * edges * rows.length === count * nodes;
 }
 
-/** Reads the format of METIS and of the 10th DIMACS challenge: "nodes edges", then the neighbors of each node. */
+/**
+ * Reads the format of METIS and of the 10th DIMACS challenge. The first line has the node and edge counts, and each
+ * further line lists the neighbors of one node.
+ */
 export async function readMetis(sample: Sample, into: Collector): Promise<FileMetadata> {
   const header = parseHeader(sample.lines[0]);
   if (header === null)
@@ -88,7 +92,8 @@ export async function readMetis(sample: Sample, into: Collector): Promise<FileMe
     },
   );
   if (count !== 2 * edges) throwCountMismatch(into, 'edges', edges, count / 2);
-  // Editors remove trailing blank lines, so allow up to 1,000 nodes without a line.
+  // Nodes without neighbors have blank lines, which text editors may remove from the end of a file. Allow up to 1,000
+  // such lines to be missing.
   if (nodes - node > 1000) throwCountMismatch(into, 'nodes', nodes, node);
   while (node < nodes) into.node(++node);
   return { format: 'METIS', mayBeArcs: true };

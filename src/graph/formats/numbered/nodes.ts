@@ -26,8 +26,8 @@ export function integerAt(
  * Adds the nodes 1 to `nodes`, since some may have no edges.
  *
  * @param edges number of edges listed in the file
- * @throws GossipError `input` if there are far more nodes than edges, so that a small file cannot allocate unbounded
- * memory
+ * @throws GossipError `input` if there are far more nodes than edges. This keeps a small file from using unbounded
+ * memory.
  */
 export function addNodes(into: Collector, nodes: number, edges: number, prefix?: string): void {
   if (nodes > 1_000_000 && nodes > 10 * edges)

@@ -139,8 +139,8 @@ export interface UnlistedGraph
 }
 
 /**
- * Converts a Graph resource to a source, generating the graph if the resource has `spec.generate`. Does not check the
- * length of `valueList` against the graph.
+ * Converts a Graph resource to a `GraphSource`, generating the graph if the resource has `spec.generate`. Does not
+ * check that `valueList` has one value per node.
  *
  * @param value the parsed YAML document
  * @throws GossipError with the file, line and field if the resource is invalid, or if its graph is in object storage
@@ -180,9 +180,10 @@ export function parseGraphResource(
 }
 
 /**
- * Describes the graph of a resource that has no adjacency list. Returns null if the resource has one.
+ * Returns the size and metadata of a resource's graph without loading or generating the graph. Returns null if the
+ * resource has an adjacency list.
  *
- * @throws GossipError as `parseGraphResource` does
+ * @throws GossipError in the same cases as `parseGraphResource`
  */
 export function unlistedGraph(value: unknown, file: string, locate: Locate): UnlistedGraph | null {
   const { described, spec } = parse(value, file, locate);
@@ -228,7 +229,10 @@ export function graphFromObject(resource: UnlistedGraph, read: GraphSource): Gra
   );
 }
 
-/** Returns whether an adjacency list has each edge once, from its smaller node, in ascending order. */
+/**
+ * Returns whether an adjacency list has each edge exactly once, on the line of its smaller node, with lines and
+ * neighbors in ascending order.
+ */
 function isAscending(adjacencyList: readonly string[]): boolean {
   const lines = adjacencyList
     .flatMap((line) => line.split(','))

@@ -73,7 +73,7 @@ function checkRequest(generateFields: GenerateSpec, file: string, locate: Locate
   return request;
 }
 
-/** Makes the memory budget limit time as well: this many generator steps count as one byte. */
+/** The memory budget also limits generation time. This many generator steps are charged as one byte. */
 const STEPS_PER_BYTE = 8;
 
 /** Subtracts the cost of a graph from the budget, and throws if the budget is exceeded. */

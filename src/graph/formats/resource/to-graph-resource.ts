@@ -8,8 +8,8 @@ import type { graphResource } from './graph-resource.ts';
 export type GraphResource = z.output<typeof graphResource>;
 
 /**
- * Converts a source to a Graph resource. Reading the resource gives a source with the same hash, so the simulation is
- * the same.
+ * Converts a `GraphSource` to a Graph resource. Reading the resource back gives a source with the same hash, and
+ * therefore the same simulation.
  */
 export function toGraphResource(source: GraphSource): GraphResource {
   const { name, labels, graph, adjacencyText } = source;
@@ -25,7 +25,7 @@ export function toGraphResource(source: GraphSource): GraphResource {
 }
 
 /**
- * Creates a Graph resource that regenerates this source when it is read. Returns null if the source was read from a
+ * Creates a Graph resource with a `spec.generate` that reproduces this graph. Returns null if the graph was read from a
  * list of edges, or if no `spec.generate` can reproduce it.
  */
 export function toGeneratedResource(source: GraphSource): GraphResource | null {

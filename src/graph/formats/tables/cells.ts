@@ -16,7 +16,7 @@ export const isInteger = (cell: string): boolean => /^\d+$/.test(cell);
 /** Checks for a number, with either a decimal point or a decimal comma. */
 export const isNumber = (cell: string): boolean =>
   /^[-+]?(\d+([.,]\d*)?|\.\d+)(e[-+]?\d+)?$/i.test(cell);
-/** Checks for a number with a nonzero fractional part, which cannot be a node id (1.0 can). */
+/** Checks for a number with a nonzero fractional part. Such a number cannot be a node id, whereas 1.0 can. */
 export const isFraction = (cell: string): boolean =>
   /^-?\d*[.,]\d+$/.test(cell) && !/[.,]0+$/.test(cell);
 
@@ -35,7 +35,10 @@ export const MISSING = [
   '\\N',
 ];
 
-/** Matches a number whose point or comma may separate thousands instead of decimals. */
+/**
+ * Matches a number such as 1,234 or 1.234, in which the point or comma could be either a thousands separator or a
+ * decimal mark.
+ */
 export const THOUSANDS = /^[-+]?[1-9]\d{0,2}[.,]\d{3}(?!\d)/;
 
 /** Matches the names of summary rows and columns, such as totals and averages, that spreadsheets add to a table. */

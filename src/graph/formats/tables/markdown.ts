@@ -7,8 +7,8 @@ import { inputError } from '../../../base/errors/index.ts';
 const LINE_END = /\r\n|\r|\n/;
 
 /**
- * Checks for the delimiter row below a header, such as "| --- | :-: |". A row of single hyphens does not count, because
- * those are missing values.
+ * Checks for the delimiter row below a header, such as "| --- | :-: |". A row such as "| - | - |" does not count,
+ * because a single hyphen stands for a missing value.
  */
 function isDelimiterRow(line: string): boolean {
   return /^[-+|:\s]+$/.test(line) && /[|+]/.test(line) && /--|:-|-:/.test(line);
@@ -30,7 +30,8 @@ export function fromMarkdown(
   const first = start.includes('|') ? start.split(LINE_END) : [];
   const isBelowHeader = (text: string, index: number) =>
     isDelimiterRow(text) && first[index - 1]?.includes('|');
-  // Line numbers are 1-based, so the 0-based index of the delimiter row is the line number of the header.
+  // `findIndex` returns the 0-based index of the delimiter row, which equals the 1-based line number of the header
+  // above it.
   const headerLine = first.findIndex(isBelowHeader);
   if (headerLine < 0) return null;
   let line = 0;
@@ -60,7 +61,10 @@ export function fromMarkdown(
   })();
 }
 
-/** Returns the cells of a row without Markdown markup, quoted where the scanner requires it. */
+/**
+ * Returns the cells of a row without Markdown markup. A cell is put in quotes if it contains a tab, or begins with a
+ * quote, # or %.
+ */
 function splitRow(text: string): string[] {
   const inner = text.trim().replace(/^\||(?<!\\)\|$/g, '');
   return inner.split(/(?<!\\)\|/).map((cell) => {

@@ -37,7 +37,10 @@ export interface Dialect {
 
 /** Matches networkx edge data at the end of a line, such as {'weight': 3}, which is treated as a single cell. */
 export const EDGE_DATA = /(?<=^|[ \t,;])\{(?:['"(\d].*)?\}\s*$/;
-/** Matches text such as "# 2019" or "#", which begins a comment and almost never a label. */
+/**
+ * Matches a # or % that is followed by whitespace, another # or %, or nothing, as in "# 2019". Such text is almost
+ * certainly a comment and not a label.
+ */
 export const SURE_COMMENT = /^[#%](?:[\s#%]|$)/;
 
 /** The message for an unclosed quote, or for text directly after a closing quote. */
@@ -55,12 +58,15 @@ const ZERO = 48;
 const BRACE = 123;
 const OTHER = -1;
 const QUOTED = -2;
-/** Maximum number of characters in a row whose quote is still open at the end of a block. */
+/**
+ * A quoted cell can continue into the next block of text. This is the maximum length, in characters, of such an
+ * unfinished row.
+ */
 const MAX_OPEN_ROW_LENGTH = 1 << 20;
 
 /**
- * Creates a function that splits blocks of whole lines into rows, trimming whitespace around cells. This one scanner
- * handles all separators, with and without quotes, because a CSV library takes ten times as long.
+ * Creates a function that splits blocks of whole lines into rows, trimming whitespace around cells. It handles all
+ * separators, with and without quotes. A CSV library is not used, because it takes ten times as long.
  *
  * @returns a function to call with each block, and with null at the end. It throws GossipError `input` for a misplaced
  * quote
@@ -122,8 +128,8 @@ function toCharCodes(text: string, used: Uint8Array): Uint8Array {
 function scanRow(row: Row, at: number, separatorCode: number, hasQuotes: boolean): number {
   const { codes } = row;
   for (; ; at++) {
-    // Most cells are small integers, so parse them while scanning. Up to 9 digits fit in 32 bits, and "007" stays a
-    // string.
+    // Most cells are small integers, so parse them while scanning. This covers up to 9 digits, which fit in 32 bits. A
+    // number with leading zeros, such as "007", is kept as a string.
     const start = at;
     let code = codes[at];
     let value = 0;
@@ -151,7 +157,7 @@ function scanCell(row: Row, at: number, separatorCode: number, hasQuotes: boolea
   const begin = at;
   while (isPadding(codes[at], separatorCode)) at++;
   if (isLineEnd(codes[at]) && (byBlanks || row.count === 0)) return at;
-  // The cell may be simple once its leading whitespace is skipped, so let `scanRow` try again.
+  // After its leading whitespace, the cell may qualify for the fast path, so let `scanRow` try again from there.
   if (at > begin) return at - 1;
   const start = at;
   if (codes[at] === QUOTE && hasQuotes) {

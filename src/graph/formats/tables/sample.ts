@@ -19,7 +19,7 @@ export interface SampleRow {
   readonly line: number;
 }
 
-/** Rows reduced to their cells, which is all that content checks need. */
+/** Rows with only their `cells` field, which is all that the checks of a table's content need. */
 export type Rows = readonly Pick<SampleRow, 'cells'>[];
 
 /** An open tabular file, with a sample of its first lines from which the layout is inferred. */
@@ -34,18 +34,21 @@ export interface Sample extends Pick<Collector, 'file' | 'reading' | 'warn'> {
   readonly lines: readonly string[];
   /** Whether the sample has all lines of the file. */
   readonly isWhole: boolean;
-  /** The separator, if it need not be guessed: from the user, from Excel's "sep=;" line, or a tab for a Markdown table. */
+  /**
+   * The separator, if it is known without guessing. It comes from the user or from Excel's "sep=;" line, and is a tab
+   * for a Markdown table.
+   */
   readonly givenSeparator: string | undefined;
   /**
-   * Splits the sampled lines into rows, skipping empty rows and comments. A row with a misplaced quote has no cells and
-   * ends the list.
+   * Splits the sampled lines into rows, skipping empty rows and comments. If a row has a misplaced quote, it is
+   * returned without cells, and no further rows follow.
    */
   rowsBy(separator: string, hasQuotes?: boolean): SampleRow[];
   /** Splits an arbitrary string as a single row. */
   split(text: string, separator: string): readonly string[];
   /** Splits the whole file and calls `onRow` for each row. May be called only once. */
   forEachRow(dialect: Dialect, onRow: (row: Row) => void): Promise<void>;
-  /** Creates the error for a line, by default `firstLine`. */
+  /** Creates an input error that points to a line of the file. `line` defaults to `firstLine`. */
   error(words: string, line?: number): GossipError;
 }
 
@@ -79,7 +82,7 @@ export async function openSample(
     all.findIndex(
       (line, index) => index >= skipped && !isBlank(line) && !comment.test(line.trimStart()),
     );
-  // If every line looks like "#ann,#bob", the lines are edges instead of comments.
+  // If every line begins with # or %, as in "#ann,#bob", treat such lines as edges instead of comments.
   const comment = reading.comments === false || firstWithout(/^[#%]/) < 0 ? SURE_COMMENT : /^[#%]/;
   const start = firstWithout(comment);
   if (start < 0) {

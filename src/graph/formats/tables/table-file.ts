@@ -1,6 +1,6 @@
 /**
- * Reads the tables that accompany a graph: latencies, node tables, communities and start values. They are parsed the
- * same way as edge lists, so each kind of table only has to interpret its columns.
+ * Reads the tables that accompany a graph: latencies, node tables, communities and start values. They are split into
+ * rows and cells in the same way as edge lists, so the reader for each kind of table only has to interpret the columns.
  */
 import { readChunks, readChunksFromBytes } from '../read-chunks.ts';
 import { joinBytes } from '../read-text.ts';
@@ -10,7 +10,7 @@ import { filledCount, getCellTexts, isQuoted, type Row, SURE_COMMENT, textAt } f
 import { openSample } from './sample.ts';
 import { findTable, type HeaderTest, separatorName, type Table } from './table.ts';
 
-/** Describes a kind of table to the reader. */
+/** Tells `withTableFile` how to recognize a kind of table, and how to describe it in error messages. */
 export interface TableKind {
   /** A hint about the expected format, for error messages, such as "write rows of from,to,ms". */
   readonly form: string;

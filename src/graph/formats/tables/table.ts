@@ -9,12 +9,12 @@ export interface Table extends Sample, Dialect {
   readonly rows: readonly SampleRow[];
   /** The rows above the table: a title, or the node and edge counts. */
   readonly above: readonly SampleRow[];
-  /** An alternative separator that would also fit. */
+  /** Another separator that would also split the rows consistently, if there is one. */
   readonly alternativeSeparator?: string;
 }
 
 /**
- * Checks whether the first of the given rows is clearly the header of a certain kind of table. Any rows above that
+ * Checks whether the first of the given rows is clearly the header of the expected kind of table. Any rows above that
  * header are then treated as a title.
  */
 export type HeaderTest = (rows: Rows) => boolean;
@@ -30,8 +30,8 @@ export function separatorName(separator: string): string {
 
 /**
  * Finds the separator and the first row of a table. Prefers a separator that gives all rows the same number of cells,
- * in the order of `SEPARATORS`. Otherwise uses a separator that occurs in the first row, in which case a later row is
- * rejected when it is read.
+ * trying them in the order of `SEPARATORS`. If none does, uses a separator that occurs in the first row. A row with a
+ * different number of cells then causes an error when it is read.
  */
 export function findTable(sample: Sample, isHeader: HeaderTest): Table {
   const { lines, reading } = sample;
@@ -48,7 +48,8 @@ export function findTable(sample: Sample, isHeader: HeaderTest): Table {
     return { ...sample, separator, hasQuotes, above: all, rows, firstLine: rows[0].line, error };
   };
   if (sample.givenSeparator !== undefined) return buildTable(sample.givenSeparator);
-  // networkx also writes the separator before the edge data. In "a; b {}", the semicolon is therefore part of a label.
+  // networkx puts the separator between the labels and also before the edge data. In "a; b {}", the separator is
+  // therefore the space, and the semicolon is part of a label.
   if (!hasQuotes) return buildTable(/([,;]).*\1 $/.exec(beforeData)?.[1] ?? beforeData.at(-1)!);
   // KONECT mixes tabs and spaces.
   if (sample.konect !== undefined && !lines[0].includes(',')) return buildTable(' ');
@@ -82,7 +83,10 @@ function isEven(rows: readonly SampleRow[]): boolean {
   return rows.every(({ cells }) => cells.length === rows[0].cells.length);
 }
 
-/** Counts the rows above a table. Such rows have a different length or empty cells, so they cannot belong to the table. */
+/**
+ * Counts the rows, such as a title, that come before the table itself. They are recognized by having empty cells, or a
+ * different number of cells than the table.
+ */
 function countAbove(rows: readonly SampleRow[], isHeader: HeaderTest, hasHeader = false): number {
   const filled = ({ cells }: SampleRow) => cells.filter((cell) => cell !== '').length;
   const width = rows[rows.length >> 1].cells.length;
@@ -111,7 +115,7 @@ export function hasRowNames([header, ...rows]: readonly SampleRow[]): boolean {
   return rows.length > 0 && !header.cells.some(isInteger) && rows.every(hasName);
 }
 
-/** Checks whether a label in brackets, such as a Python tuple, is split among cells. */
+/** Checks whether the separator has split a bracketed label, such as the Python tuple (0, 1), across several cells. */
 function cutsBrackets({ cells, quoted }: SampleRow): boolean {
   const open = cells.findIndex((cell, at) => !quoted[at] && /^[([][^)\]]*$/.test(cell));
   return open >= 0 && cells.slice(open + 1).some((cell) => /^[^([]*[)\]]/.test(cell));

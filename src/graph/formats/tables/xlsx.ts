@@ -4,7 +4,10 @@ import { joinBytes } from '../read-text.ts';
 
 /** The size limit for the file, for the unpacked XML in it, and for the resulting CSV. */
 const MAX_BYTES = 64 << 20;
-/** Limits the cell count, because read-excel-file fills the whole rectangle from A1 to the last row and column. */
+/**
+ * Limits the cell count, because read-excel-file allocates every cell from A1 to the last used row and column,
+ * including empty cells.
+ */
 const MAX_CELLS = 1 << 23;
 const MAX_ROWS = 1 << 20;
 /** The archive is inflated in small pieces, because Deflate can expand data by a factor of up to 1,032. */
@@ -34,7 +37,7 @@ export async function sheetAsCsv(
       );
     }
     for (const bytes of parts.values()) checkExtent(file, new TextDecoder().decode(bytes));
-    // read-excel-file enforces no limits, so give it a new archive with only the checked parts.
+    // read-excel-file enforces no size limits, so give it a new archive that contains only the XML files checked above.
     rows = await readSheet(zipSync(Object.fromEntries(parts), { level: 0 }).buffer as ArrayBuffer);
   } catch (cause) {
     if (cause instanceof GossipError) throw cause;
@@ -96,7 +99,10 @@ async function unpack(
   return parts;
 }
 
-/** Rejects a sheet whose values extend too far from A1. Cells that only have a style do not count. */
+/**
+ * Rejects a sheet if the rectangle from A1 to its last value has too many rows or cells. Cells that have a style but no
+ * value do not count.
+ */
 function checkExtent(file: string, xml: string): void {
   if (!xml.includes('sheetData')) return;
   const parser = new SaxesParser();

@@ -25,8 +25,9 @@ interface GraphElementListener {
   /** Called for each element in a position that the format allows, with the name of its parent. */
   open(element: XmlElement, parent: string): void;
   /**
-   * Called at the end of an element with its name and text. The name is empty for a misplaced element, and `NodeLabel`
-   * for a yEd label.
+   * Called at the end of an element with its name and text. For an element in a position that the format does not
+   * allow, the name is empty. The exception is a node label written by the yEd editor, which keeps the name
+   * `NodeLabel`.
    */
   close(local: string, text: string): void;
 }
@@ -43,7 +44,7 @@ export async function readGraphElements(
   format: XmlFormat,
   listener: GraphElementListener,
 ): Promise<void> {
-  // The name of each open element; empty for a misplaced element.
+  // The name of each open element. The name is empty for an element in a position that the format does not allow.
   const openElements: string[] = [];
   const misplaced = new Map<string, number>();
   let namespace = '';

@@ -12,7 +12,7 @@ const format: XmlFormat = {
     attributes: ['attribute'],
     attribute: ['default'],
     nodes: ['node'],
-    // In a hierarchy, nodes contain nodes and edges.
+    // In a hierarchical graph, a <node> can contain nested nodes and edges.
     node: ['attvalues', 'nodes', 'edges'],
     edges: ['edge'],
     edge: ['attvalues'],

@@ -9,7 +9,7 @@ interface WithValues {
   readonly values: Map<string, unknown>;
 }
 
-/** An attribute declaration (<key> or <attribute>) for the class `node`, `edge` or `all`. */
+/** An attribute declaration (<key> or <attribute>). `of` says which elements it applies to: `node`, `edge` or `all`. */
 interface Column {
   readonly of: string;
   readonly title: string;
@@ -32,12 +32,12 @@ export async function readXmlGraph(
   const { file } = into;
   const nodes: (ListedNode & WithValues)[] = [];
   const edges: (ListedEdge & WithValues)[] = [];
-  // The attribute declarations, keyed by class and id.
+  // The attribute declarations, keyed by the kind of element that they apply to and by their id.
   const columns = new Map<string, Column>();
   let column: Column | undefined;
   let attributeClass = 'all';
-  // The open <node> and <edge> elements. `own` is the label or weight given on the element itself, which a declared
-  // attribute may override.
+  // The open <node> and <edge> elements. `own` is the value of the element's XML attribute `label` or `weight`. A child
+  // <data> or <attvalue> with the same name overrides it.
   const open: (WithValues & { local: string; own: string | undefined })[] = [];
   // The name of the attribute whose value is the text of the current element.
   let pendingAttribute: string | undefined;

@@ -54,9 +54,9 @@ function createDecoder(file: string, name: string): TextDecoder {
 }
 
 /**
- * Checks whether the bytes are plausible text in the encoding that the file declares as `name`. TextDecoder is less
- * strict: it treats ASCII and ISO-8859 as their Windows supersets, and decodes UTF-8 in any of these encodings without
- * an error, producing "Ã©" for "é".
+ * Checks whether the bytes are plausible text in the encoding that the file declares as `name`. TextDecoder cannot be
+ * relied on for this. It treats ASCII and ISO-8859 as their Windows supersets, and it reports no error if the text is
+ * really UTF-8, so "é" silently becomes "Ã©".
  */
 function isPlausibleEncoding(encoding: string, name: string, bytes: Uint8Array): boolean {
   if (isAscii(bytes)) return true;

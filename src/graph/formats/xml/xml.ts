@@ -12,7 +12,7 @@ export interface XmlElement {
   readonly name: string;
   /** The name without its prefix. */
   readonly local: string;
-  /** The URI of the prefix; empty if there is none. */
+  /** The namespace URI of the element; empty if it has none. */
   readonly namespace: string;
   /** Attributes by name as written. The object has no prototype. */
   readonly attributes: Readonly<Record<string, string>>;
@@ -32,8 +32,8 @@ export interface XmlListener {
 /**
  * Reads an XML file of at most 32 MiB (uncompressed). External DOCTYPEs are never fetched.
  *
- * @throws GossipError `input` with the line if the XML is not well-formed, or if a DOCTYPE has declarations, because
- * entities could exhaust the memory
+ * @throws GossipError `input` with the line if the XML is not well-formed, or if its DOCTYPE contains declarations.
+ * Declarations are rejected because expanding entities could exhaust the memory.
  */
 export async function readXml(
   file: string,

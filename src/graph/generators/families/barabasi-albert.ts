@@ -6,8 +6,8 @@ import { formatReal, nodeCount } from '../parameters.ts';
 
 /**
  * Preferential attachment (A.-L. Barabási, R. Albert: Emergence of scaling in random networks, Science 286, 1999). The
- * graph begins as a star. Each new node is connected to distinct nodes drawn in proportion to their degrees, by picking
- * an endpoint of a random edge.
+ * graph begins as a star. Each new node is connected to several distinct existing nodes. Each of these is an endpoint
+ * of a random edge, so nodes are drawn in proportion to their degrees.
  */
 export default createFamily({
   summary: 'adds nodes one by one; new nodes prefer neighbors of high degree',

@@ -6,9 +6,11 @@ import { powerLaw, powerLawDegrees } from '../power-law.ts';
 
 /**
  * The random graphs of F. Chung and L. Lu (2002). The probability of an edge is proportional to the product of the
- * expected degrees of its nodes. The probability is capped at 1, so nodes with an expected degree above sqrt(nodeCount
- * * averageDegree) get fewer neighbors than expected. Runs in time linear in the number of nodes and edges (J. C.
- * Miller, A. Hagberg: Efficient generation of networks with given expected degrees, WAW 2011).
+ * expected degrees of its nodes. Because probabilities are capped at 1, a node gets fewer neighbors than expected if
+ * its expected degree exceeds the square root of nodeCount times averageDegree.
+ *
+ * Runs in time linear in the number of nodes and edges (J. C. Miller, A. Hagberg: Efficient generation of networks with
+ * given expected degrees, WAW 2011).
  */
 export default createFamily({
   summary: 'random edges; the expected degrees follow a power law',
@@ -23,9 +25,9 @@ export default createFamily({
     const edges = expectEdges(sum / 2);
     const draw = sequence(key);
     for (let node = 0; node < nodeCount - 1; node++) {
-      // Edge probabilities decrease from each node to the next. The number of nodes to skip is therefore drawn with the
-      // previous probability, and the node reached is accepted with the ratio of its actual probability to the previous
-      // one.
+      // This is rejection sampling. The edge probability decreases as `other` grows, so the last computed probability,
+      // `assumed`, is an upper bound. Use it to draw how many nodes to skip, then accept the node reached with a chance
+      // of `probability / assumed`.
       let assumed = Math.min(1, (degrees[node] * degrees[node + 1]) / sum);
       for (let other = node + 1; other < nodeCount; other++) {
         if (assumed < 1)

@@ -6,7 +6,8 @@ import { nodeCount } from '../parameters.ts';
 /**
  * Creates the complete graph, in which every node is a neighbor of every other node.
  *
- * @throws GossipError if nodeCount is not an integer from 1 to 65,536 (more edges could not be indexed)
+ * @throws GossipError if nodeCount is not an integer from 1 to 65,536. A larger graph would have too many edges for
+ * 32-bit indices.
  */
 export function complete(nodeCount: number): Graph {
   requireNodeCount(nodeCount, 1, 65536);

@@ -67,8 +67,8 @@ function drawDegrees(nodeCount: number, law: PowerLaw, draw: () => number): Uint
 function isGraphical(degrees: Uint32Array): boolean {
   const ascending = degrees.toSorted();
   const nodeCount = ascending.length;
-  // For each k, the sum of the k highest degrees must not exceed the edges available among those k nodes and to the
-  // remaining nodes.
+  // For each k, the k highest degrees must sum to no more than those k nodes can supply: k * (k - 1) among themselves,
+  // plus min(degree, k) for each remaining node.
   let needed = 0;
   let rest = ascending.reduce((sum, degree) => sum + degree, 0);
   if (rest % 2 === 1) return false;

@@ -68,11 +68,12 @@ export function joinWithEach(
 }
 
 /**
- * Returns the scale for the number of pairs to skip until the next edge: floor(log(1 - u) * scale), where u is uniform
- * in [0, 1).
+ * Returns the factor `scale` for drawing how many node pairs to skip until the next edge. That number follows a
+ * geometric distribution, and is drawn as floor(log(1 - u) * scale), where u is uniform in [0, 1).
  */
 export function computeSkipScale(probability: number): number {
-  // For small probabilities, 1 - probability would lose digits; below 1e-16 it would lose all of them.
+  // For small probabilities, use a Taylor series for log(1 - probability). The subtraction would lose precision, and
+  // below 1e-16 it would give exactly 1.
   return 1 / (probability < 1e-5 ? -probability * (1 + probability / 2) : log(1 - probability));
 }
 

@@ -10,8 +10,8 @@ import { formatReal, nodeCount, probability } from '../parameters.ts';
  * given probability, each further edge closes a triangle: it leads to a neighbor of the last node that was drawn by
  * degree. Otherwise, or if all those neighbors are already connected to the new node, another node is drawn by degree.
  *
- * The graph begins with `newEdges` isolated nodes, rounded at random. When drawing by degree, these initial nodes count
- * as having one extra edge.
+ * The graph begins with `newEdges` isolated nodes (a fractional number is rounded up or down at random). So that these
+ * initial nodes can be drawn by degree, each counts as having one extra edge.
  */
 export default createFamily({
   summary: 'like barabasi-albert, but new edges also close triangles: hubs and high clustering',

@@ -34,7 +34,7 @@ export default createFamily({
 /** Returns the largest radius, in steps of 1/256, that gives at least the requested average degree. */
 function diskRadius(nodeCount: number, averageDegree: number, growth: number): number {
   const factor = (2 / Math.PI) * nodeCount * (growth / (growth - 0.5)) ** 2;
-  // The paper's approximation for large disks.
+  // The expected average degree for a given radius, using the approximation for large disks from Krioukov et al.
   const slope = Math.PI / 4 / growth ** 2 - (Math.PI - 1) / growth + Math.PI - 2;
   const expected = (radius: number) =>
     factor * (exp(-radius / 2) + exp(-growth * radius) * ((growth * radius * slope) / 2 - 1));
@@ -52,7 +52,7 @@ function diskRadius(nodeCount: number, averageDegree: number, growth: number): n
 
 /** Points in a disk of the hyperbolic plane. */
 interface Disk {
-  /** For each point, e raised to its distance from the center. */
+  /** For each point, exp(r), where r is its distance from the center. */
   readonly powers: Float64Array;
   /** The direction of each point from the center, as unit vectors [x, y, x, y, …]. */
   readonly directions: Float64Array;
@@ -83,9 +83,9 @@ export function drawDisk(nodeCount: number, radius: number, growth: number, { k0
 
 /**
  * Connects points whose distance is at most the radius. The disk is divided into rings, and the rings into cells of
- * about one point each. A point is compared only with the cells, in its own and outer rings, that can be close enough,
- * so there are only slightly more comparisons than edges (M. von Looz, H. Meyerhenke, R. Prutkin: Generating random
- * hyperbolic graphs in subquadratic time, 2015).
+ * about one point each. Each point searches only its own ring and the rings outside it, and within those rings only the
+ * cells that are close enough to hold a neighbor. There are thus only slightly more comparisons than edges (M. von
+ * Looz, H. Meyerhenke, R. Prutkin: Generating random hyperbolic graphs in subquadratic time, 2015).
  */
 export function joinDisk(disk: Disk, radius: number, averageDegree: number): EdgeList {
   const { powers, directions } = disk;
@@ -95,15 +95,16 @@ export function joinDisk(disk: Disk, radius: number, averageDegree: number): Edg
   for (let node = 0; node < powers.length; node++) {
     const power = powers[node];
     /**
-     * Returns the largest squared distance between direction vectors at which a point is still this node's neighbor.
-     * `other` is that point's entry in `powers`.
+     * Returns how much another point's direction may differ from this node's direction for the two to be neighbors. The
+     * result is a squared distance between unit vectors. `other` is the other point's entry in `powers`.
      */
     const reach = (other: number) =>
       (4 * (limit - power / other - other / power)) / ((power - 1 / power) * (other - 1 / other));
     for (let ring = ringOf[node]; ring + 1 < ringStarts.length; ring++) {
       const cells = ringStarts[ring + 1] - ringStarts[ring];
-      // The farther out a point is, the smaller the angle at which it can be a neighbor. An arc is at most pi / 2 times
-      // as long as its chord.
+      // Bound the pseudo-angle within which this ring can hold neighbors. The bound is computed for the innermost
+      // candidate, because the angle shrinks for points farther out. `reach` gives a squared chord length, and an arc
+      // is at most pi / 2 times as long as its chord.
       const widest = (Math.PI / 8) * Math.sqrt(reach(Math.max(power, exp(ring))));
       let first = Math.floor((angleOf[node] - widest) * cells);
       let last = Math.floor((angleOf[node] + widest) * cells);
@@ -141,8 +142,8 @@ function cutDisk({ powers, directions }: Disk, radius: number) {
 }
 
 /**
- * Maps a direction to a pseudo-angle from 0 to 1, without an arc tangent. Two pseudo-angles differ by less than a
- * quarter of the arc between their directions.
+ * Maps a direction to a pseudo-angle from 0 to 1, which increases with the true angle but needs no arc tangent. The
+ * difference between two pseudo-angles is less than a quarter of the true angle between them, in radians.
  */
 function toPseudoAngle(x: number, y: number): number {
   if (y >= 0) return (x >= 0 ? y / (x + y) : 1 - x / (y - x)) / 4;

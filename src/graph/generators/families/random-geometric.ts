@@ -7,7 +7,8 @@ import { nodeCount, real } from '../parameters.ts';
 
 /**
  * Random points in the unit square, joined if they are near each other (E. N. Gilbert: Random plane networks, 1961).
- * Only points in the same cell or in neighboring cells are compared, so the time is proportional to nodes and edges.
+ * The square is divided into a grid, and only points in the same or adjacent cells are compared. The running time is
+ * therefore linear in the number of nodes and edges.
  */
 export default createFamily({
   summary: 'random points in a square; nearby points are joined',

@@ -9,8 +9,9 @@ const DELTA_IN = 0.2;
 
 /**
  * The directed scale-free graphs of B. Bollobás, C. Borgs, J. Chayes, O. Riordan (SODA 2003), with edge directions
- * dropped. Like the original Python implementation, this merges `edgeMultiplier` such graphs on the same nodes. If
- * `edgeMultiplier` has a fractional part, each edge of the last graph is kept with that probability.
+ * dropped. Like the original Python implementation, this generates `edgeMultiplier` such graphs on the same nodes and
+ * merges their edges. A value of 2.3, for example, merges two whole graphs, and each edge of a third graph with
+ * probability 0.3.
  */
 export default createFamily({
   summary: 'adds edges that prefer nodes of high degree: a few large hubs',

@@ -13,8 +13,8 @@ export function estimateBetweennessSeconds(graph: Graph, jobs: number, skipCache
   const { nodeCount } = graph;
   if (nodeCount < 3 || cachedMeasures(graph, { anew: skipCache }).knowsBetweenness()) return 0;
   const sumSources = createFastBrandes(graph.offsets, graph.neighbors);
-  // The JavaScript engine compiles the loops during their first run, so the time of the first source is used only if it
-  // is at least a second.
+  // The first call includes JIT compilation, which distorts its time. Use that time only if it is at least a second,
+  // and otherwise time a few more source nodes.
   let seconds = measureSeconds(() => sumSources([0]));
   if (seconds < 1) {
     const probes = Math.min(nodeCount, 8);

@@ -21,13 +21,13 @@ export function isLarge(
   return sources * (graph.offsets.length + graph.neighbors.length) >= LARGE_BETWEENNESS_WORK;
 }
 
-/** Brandes' dependencies (see `SumSources`), summed over all source nodes. */
+/** The dependency values of Brandes' betweenness algorithm (see `SumSources`), summed over all source nodes. */
 export interface DependencySums {
   /** The sum for each node. */
   readonly total: Float64Array;
   /** Number of chunks of sources. */
   readonly chunks: number;
-  /** The sum of the squares of each chunk's per-node sums, over all nodes and chunks. */
+  /** The sum of s², over all chunks and nodes, where s is the sum that one chunk contributes to one node. */
   readonly squares: number;
 }
 
@@ -76,8 +76,8 @@ export async function sumDependencies(
 }
 
 /**
- * Creates a function that accepts the chunks' sums in any order and adds them up in ascending order. It returns true
- * after the last chunk.
+ * Creates a function that accepts the chunks' sums in any order, and adds them up in order of chunk index. That
+ * function returns true once all chunks have been added.
  */
 function createOrderedAdder(
   addUp: (sums: Float64Array) => void,
@@ -125,7 +125,7 @@ export function chunkCount(work: BetweennessWork): number {
   return Math.ceil(work.sources.length / SOURCES_PER_CHUNK);
 }
 
-/** Sums the dependencies of one chunk's sources for each node. */
+/** Returns, for each node, the sum of its dependency values over the source nodes of one chunk. */
 export function sumChunk(
   sumSources: SumSources,
   work: BetweennessWork,

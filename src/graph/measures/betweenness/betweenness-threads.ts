@@ -4,7 +4,10 @@ import { inSharedMemory } from '../../graph.ts';
 import type { SumInThreads } from './betweenness-sum.ts';
 import { type BetweennessWork, chunkCount } from './betweenness-sum.ts';
 
-/** Sums the chunks in worker threads. Throws the signal's reason if the signal is aborted. */
+/**
+ * Computes the betweenness sums for all chunks of source nodes in worker threads. Throws the signal's reason if the
+ * signal is aborted.
+ */
 export const sumInThreads: SumInThreads = async (given, threads, add, signal) => {
   const work = shared(given);
   const { promise, resolve, reject } = Promise.withResolvers<void>();

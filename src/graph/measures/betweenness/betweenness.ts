@@ -12,17 +12,17 @@ import {
 /** How to compute betweenness. */
 export interface BetweennessOptions extends SumOptions {
   /**
-   * Estimates from `count` randomly sampled source nodes (pivots) instead of all nodes. `draw` returns numbers in [0,
-   * 1).
+   * If set, betweenness is estimated from `count` randomly sampled source nodes (pivots) instead of being computed from
+   * all nodes. `draw` returns random numbers in [0, 1).
    */
   readonly sample?: { readonly count: number; readonly draw: () => number };
 }
 
-/** The betweenness of all nodes, with its error. */
+/** The betweenness of all nodes, with bounds on the sampling error. */
 export interface Betweenness {
   /**
-   * The betweenness of each node: the share of shortest paths between two other nodes that pass through it, summed over
-   * all pairs, times 2/((n-1)(n-2)).
+   * The betweenness of each node. For each pair of other nodes, take the share of their shortest paths that pass
+   * through this node. The score is the sum of these shares times 2/((n-1)(n-2)).
    */
   readonly scores: Float64Array;
   /** With 95 % probability, no node's error exceeds this bound; 0 if the result is exact. */
@@ -35,11 +35,14 @@ export interface Betweenness {
 }
 
 /**
- * Computes betweenness centrality, normalized as in networkx for undirected graphs. The result is exact (Brandes 2001),
- * or estimated from pivots drawn uniformly without replacement (U. Brandes, C. Pich: Centrality estimation in large
- * networks, 2007). The error bound of an estimate is the Hoeffding bound for all nodes simultaneously, as in D.
- * Eppstein, J. Wang: Fast approximation of centrality, 2004: n/(n-1) * sqrt(ln(2n / 0.05) / (2 * pivots)). If there are
- * fewer than 3 nodes, all scores are 0.
+ * Computes betweenness centrality, normalized as in networkx for undirected graphs. If there are fewer than 3 nodes,
+ * all scores are 0.
+ *
+ * Without `options.sample`, the result is exact (Brandes 2001). Otherwise it is estimated from source nodes (pivots)
+ * that are drawn uniformly without replacement (U. Brandes, C. Pich: Centrality estimation in large networks, 2007).
+ *
+ * The error bound of an estimate is n/(n-1) * sqrt(ln(2n / 0.05) / (2 * pivots)). This Hoeffding bound holds for all
+ * nodes simultaneously (D. Eppstein, J. Wang: Fast approximation of centrality, 2004).
  *
  * @param sumInThreads see `sumDependencies`
  * @throws GossipError if the sample size is not a positive integer, or if the number of shortest paths between two
@@ -79,9 +82,9 @@ export async function betweenness(
 }
 
 /**
- * Returns an upper bound, valid with 95 % probability, for the Euclidean norm of the error in `total`, based on the
- * variance between chunks. The Student's t quantile is exact if the error lies along a single direction, and
- * conservative if it is spread over many.
+ * Returns a 95 % upper confidence bound on the Euclidean norm of the sampling error in `total`. The bound is based on
+ * the variance between chunks of source nodes, and uses a Student's t quantile. It is exact if the error vector varies
+ * along only one direction, and conservative if it varies along many.
  */
 function estimateTotalError({ total, chunks, squares }: DependencySums): number {
   if (chunks < 2) return Number.POSITIVE_INFINITY;

@@ -2,9 +2,11 @@ import { BRANDES } from '../../../base/gen/kernel.ts';
 import { loadKernel, writeAddresses } from '../../../base/runtime/kernel.ts';
 
 /**
- * Returns, for every node v, the sum of the sources' dependencies on v. A dependency is the sum, over all targets, of
- * the share of shortest paths from the source to the target that pass through v (U. Brandes: A faster algorithm for
- * betweenness centrality, J. Math. Sociology 25, 2001). If a path count overflows a double, all sums become NaN.
+ * Returns, for every node v, the sum of the dependencies of the given source nodes on v (U. Brandes: A faster algorithm
+ * for betweenness centrality, J. Math. Sociology 25, 2001). For each target, take the share of shortest paths from the
+ * source to that target that pass through v. The source's dependency on v is the sum of these shares.
+ *
+ * If a path count overflows a double, all sums become NaN.
  */
 export type SumSources = (sources: Iterable<number>) => Float64Array<ArrayBuffer>;
 
@@ -63,7 +65,7 @@ export function createBrandes(offsets: Uint32Array, neighbors: Uint32Array): Sum
   };
 }
 
-/** On smaller graphs, loading the kernel takes more time than it saves. */
+/** On graphs with fewer nodes, loading the WebAssembly kernel takes more time than it saves. */
 const MIN_KERNEL_NODES = 100;
 /** The value of a node's entry in `marks` before a search. kernel/brandes.ts restores it after each search. */
 const UNREACHED = 4 << 16;
@@ -89,7 +91,10 @@ export function createKernelBrandes(
   const kernel = loadKernel<{ addDependencies(source: number): 0 | 1 }>(BRANDES);
   const memory = kernel?.divide({
     offsets: offsets.byteLength,
-    /** In this area and the following ones, a node is stored as the address of its entry in `marks`. */
+    /**
+     * In this memory region and the regions below, a node is identified by the address of its entry in `marks`, not by
+     * its index.
+     */
     neighbors: neighbors.byteLength,
     /** Per node: its search state. */
     marks: 4 * nodeCount,
@@ -99,8 +104,8 @@ export function createKernelBrandes(
     /** The nodes in order of depth, plus one spare entry because the search writes past the end. */
     order: 4 * (nodeCount + 1),
     /**
-     * The two endpoints of each edge that lies on a shortest path, followed by the endpoints of all edges at the
-     * current depth.
+     * Pairs of edge endpoints. The edges found so far on shortest paths come first, followed by all edges at the
+     * current search depth.
      */
     steps: 8 * (neighbors.length + 8),
   });

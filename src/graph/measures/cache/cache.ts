@@ -23,8 +23,8 @@ export interface MeasureCacheOptions {
   /** Ignore the cache: compute everything, and store nothing. */
   readonly anew?: boolean;
   /**
-   * Graphs in which nodes + 2 * edges is at most this size are not cached, because computing takes no longer than
-   * reading a file.
+   * The size up to which graphs are not cached, measured as nodes + 2 * edges. For such graphs, computing a result is
+   * as fast as reading it from a file.
    */
   readonly small?: number;
   /** A result is stored only if computing it took at least this many milliseconds. */
@@ -51,14 +51,15 @@ export function cachedMeasures(
   let edges: string | undefined;
 
   /**
-   * Looks up a result by name. The returned `store` caches a new result if at least `notable` ms have passed since the
-   * lookup.
+   * Looks up a result by name. `known` is the cached result, if any. `store` caches a newly computed result, but only
+   * if at least `notable` ms have passed since the lookup.
    */
   function lookUp<T>(name: string): { known: T | undefined; store: (computed: T) => T } {
     if (cache === null) return { known: undefined, store: (computed) => computed };
     // Results are stored by node index, so labels do not matter.
     edges ??= Buffer.from(contentHash({ ...graph, numbers: null, labels: null })).toString('hex');
-    // Arrays are stored in this machine's byte order, and machines with other processors may share the folder.
+    // The key includes the CPU architecture, because arrays are stored in native byte order and different machines may
+    // share the cache folder.
     const key = `${ALGORITHMS} ${process.arch} ${edges} ${name}`;
     const known = cache.read(key) as T | undefined;
     const begin = performance.now();

@@ -9,14 +9,15 @@ const MAX_SEARCHES = 3e5;
 /** Computes the node connectivity, if that is fast or exact results were requested. */
 export function findNodeConnectivity(of: Computations): Finding {
   const { nodeCount } = of.graph;
-  // Up to `degree` path searches for each node, and for each pair of neighbors of the minimum-degree node.
+  // Estimate the number of path searches. Each checked pair of nodes needs up to `degree` searches. The pairs are the
+  // minimum-degree node with every other node, and all pairs of its neighbors.
   return find(of, nodeConnectivity, (degree) => degree * (nodeCount + degree ** 2 / 2));
 }
 
 /** Computes the edge connectivity, if that is fast or exact results were requested. */
 export function findEdgeConnectivity(of: Computations): Finding {
-  // One search per path to each node of a dominating set. Higher degrees mean more paths but a smaller set, so the
-  // total is about the node count.
+  // Each node of a dominating set needs one search per disjoint path. A higher degree means more paths per node but a
+  // smaller dominating set, so the total number of searches is about the node count.
   return find(of, edgeConnectivity, () => of.graph.nodeCount);
 }
 
@@ -41,10 +42,11 @@ function find(
 }
 
 /**
- * Returns the minimum number of nodes whose removal disconnects a connected graph, or leaves a single node. Let v be a
- * node of minimum degree. Either the removed nodes include v and separate two of its neighbors, or they separate v from
- * a node that is not its neighbor (A. H. Esfahanian, S. L. Hakimi: On computing the connectivities of graphs and
- * digraphs, 1984).
+ * Returns the minimum number of nodes whose removal disconnects a connected graph, or leaves a single node.
+ *
+ * Let v be a node of minimum degree. A minimum cut that contains v separates two of v's neighbors. A minimum cut
+ * without v separates v from a node that is not its neighbor. Only these pairs of nodes need to be checked (A. H.
+ * Esfahanian, S. L. Hakimi: On computing the connectivities of graphs and digraphs, 1984).
  */
 export function nodeConnectivity(graph: Graph): number {
   const { nodeCount, offsets, neighbors } = graph;
@@ -108,10 +110,11 @@ function splitNodes(graph: Graph): Network {
 }
 
 /**
- * Returns the minimum number of edges whose removal disconnects a connected graph. If that number is below the minimum
- * degree, each side of the cut has a node whose neighbors are all on the same side. Every dominating set then has a
- * node on each side, so it suffices to compute flows from one node of the set to the others (A. H. Esfahanian:
- * Connectivity algorithms, 2013).
+ * Returns the minimum number of edges whose removal disconnects a connected graph.
+ *
+ * If that number is below the minimum degree, each side of the cut has a node whose neighbors are all on the same side.
+ * Every dominating set must then have a node on each side. It is therefore enough to compute the maximum flow from one
+ * node of such a set to each of its other nodes (A. H. Esfahanian: Connectivity algorithms, 2013).
  */
 export function edgeConnectivity(graph: Graph): number {
   const { offsets, neighbors } = graph;

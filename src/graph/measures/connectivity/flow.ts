@@ -10,9 +10,9 @@ export interface Network {
 }
 
 /**
- * Counts how many paths between two nodes fit within the arc capacities at the same time, stopping at `maxPaths`. Paths are
- * added one by one, and a new path may reroute earlier flow (L. R. Ford, D. R. Fulkerson: Maximal flow through a
- * network, 1956).
+ * Counts the paths from `source` to `target` that can be used together without exceeding the arc capacities, stopping
+ * at `maxPaths`. This is a maximum flow: augmenting paths are added one by one, and each may reroute earlier flow (L.
+ * R. Ford, D. R. Fulkerson: Maximal flow through a network, 1956).
  */
 export type CountPaths = (source: number, target: number, maxPaths: number) => number;
 
@@ -66,8 +66,8 @@ function createPathSearch({ offsets, targets, twins, capacities }: Network) {
   let searches = 0;
 
   /**
-   * Returns the arc where the two searches meet; arcOf then holds the rest of the path. Returns null if there is no
-   * path.
+   * Searches from the source and from the target at once, and returns the arc where the two searches meet. `arcOf` then
+   * holds the rest of the path. Returns null if there is no path.
    */
   function findPath(source: number, target: number): number | null {
     const fromSource = ++searches;

@@ -3,8 +3,8 @@ import type { Graph } from '../../graph.ts';
 export type { Graph } from '../../graph.ts';
 
 /**
- * A custom measure of a whole graph. Each file in a measures folder has one as its default export. The measure is named
- * after the file: `leafShare.ts` becomes `leafShare`.
+ * A user-defined measure of a whole graph. Each file in a measures folder must have a `CustomMeasure` as its default
+ * export. The measure is named after the file: `leafShare.ts` becomes `leafShare`.
  */
 export interface CustomMeasure {
   /** A description in one line. */

@@ -26,7 +26,8 @@ export default {
   hear(node, heard) {
     const { said, isInitiator } = node;
     const [initiator, partner] = isInitiator ? [said, heard] : [heard, said];
-    // The partner adopts the initiator's flow. The two flows only disagree after a lost message.
+    // Compute the partner's estimate after it has replaced its flow with the negative of the initiator's flow. This
+    // only changes the estimate if an earlier message was lost.
     const repaired = partner[1] + partner[0] + initiator[0];
     const mean = initiator[1] + (repaired - initiator[1]) / 2;
     const flow = initiator[0] + initiator[1] - mean;

@@ -38,8 +38,8 @@ export const SUBSCRIBE_BYTES = frame(field(2 + TOPIC));
 const MAX_BODY_BYTES = 2 ** 20;
 
 /**
- * The default limits of go-libp2p-pubsub. The stream timeout matches both the library's write deadline and the idle
- * timeout of quic-go.
+ * The default limits of go-libp2p-pubsub. `streamTimeout` is 30 seconds, which is both the library's write deadline and
+ * the idle timeout of quic-go.
  */
 export const GO_LIMITS: LibraryLimits = {
   library: 'go-libp2p-pubsub',

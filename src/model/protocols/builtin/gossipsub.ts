@@ -28,8 +28,8 @@ const BACKOFF_MS = 60_000;
 const BACKOFF_SWEEP_HEARTBEATS = 15;
 const BACKOFF_SLACK_MS = 2000;
 /**
- * IHAVE lists the items of the last `GOSSIP_WINDOWS` windows, and is sent to at least the fraction `GOSSIP_FACTOR` of
- * the peers outside the mesh.
+ * An IHAVE lists the items received during the last `GOSSIP_WINDOWS` heartbeat intervals. `GOSSIP_FACTOR` is the
+ * minimum fraction of a node's non-mesh peers that receive the IHAVE.
  */
 const GOSSIP_WINDOWS = 3;
 const GOSSIP_FACTOR = 0.25;
@@ -64,17 +64,26 @@ interface State {
   readonly mesh: Set<number>;
   /** The time at which each peer's backoff expires. */
   readonly backoff: Map<number, number>;
-  /** The message cache: recent items, each with its window and one `pulledBy` entry for every time a peer pulled it. */
+  /**
+   * The message cache of recent items. `window` is the heartbeat interval in which the item was cached. `pulledBy`
+   * lists the peers that pulled the item with IWANT, with one entry per pull.
+   */
   readonly cache: Map<Item, { readonly window: number; readonly pulledBy: number[] }>;
   /** For each item that is being validated, the peers that have sent a copy. */
   readonly validating: Map<Item, number[]>;
-  /** For each item, the peers that sent IDONTWANT, and the window in which it arrived. */
+  /**
+   * For each item, maps every peer that sent IDONTWANT to the window (heartbeat interval) in which the IDONTWANT
+   * arrived.
+   */
   readonly unwanted: Map<Item, Map<number, number>>;
   /** The index of the current window. Each heartbeat starts a new window. */
   window: number;
 }
 
-/** A message that is just an item number counts as the first of the protocol's `kinds`, `message`. */
+/**
+ * A message that carries an item is represented by just the item's number. Statistics count it under `message`, the
+ * first entry of the protocol's `kinds`.
+ */
 type Message =
   | Item
   | { readonly kind: 'ihave' | 'iwant' | 'answer'; readonly items: readonly Item[] }
@@ -184,7 +193,8 @@ export default {
   start(node) {
     node.setTimer(node.random() * node.parameters.heartbeat, 'heartbeat');
     const peers = new Set(node.neighbors());
-    // The initial connections already exist at time 0. After a restart they are new, so the node subscribes again.
+    // At time 0, the connections count as already established. A node that starts later has restarted and opens new
+    // connections, so it must subscribe again.
     if (node.now > 0) for (const peer of peers) node.send(peer, SUBSCRIBE, SUBSCRIBE_BYTES);
     return {
       peers,
@@ -218,14 +228,15 @@ export default {
       case 'prune':
         return backOff(node, from);
       case 'subscribe':
-        // The sender has closed the old connection, so its mesh link is gone on this side too.
+        // SUBSCRIBE means that the sender has opened a new connection. Any mesh link to the sender ended with the old
+        // connection, so remove it.
         node.state.mesh.delete(from);
     }
   },
 
   timeout: (node, timer) => (timer === 'heartbeat' ? heartbeat(node) : onValidated(node, timer)),
 
-  // As in Go, a backoff outlasts the connection.
+  // As in go-libp2p-pubsub, a peer's backoff is kept when the connection to the peer is lost.
   unreachable({ state }, peer) {
     state.peers.delete(peer);
     state.mesh.delete(peer);
@@ -243,9 +254,11 @@ export default {
 const SUBSCRIBE: Message = { kind: 'subscribe' };
 
 /**
- * Derives the bounds that the user did not set from d, in the proportions of the presets. Rejects values that the
- * specification forbids, except for dOut=0, which is allowed so that d can be 1. The Go library also rejects a dOut
- * equal to half of d, so a derived dOut stays below that.
+ * Fills in `dLow`, `dHigh` and `dOut` if the user did not set them. They are computed from `d`, with the same ratios as
+ * in the presets. A computed `dOut` stays below half of `d`, because the Go library rejects exactly half.
+ *
+ * Returns an error message for values that the specification forbids. As an exception, dOut=0 is always allowed, so
+ * that `d` can be 1.
  */
 function settle(values: Values, given: ReadonlySet<keyof Values>): Values | string {
   const { d } = values;
@@ -304,8 +317,8 @@ function onItem(node: Node, from: number, item: Item): void {
 }
 
 /**
- * Delivers and forwards a validated item. As in the Go library, it is also forwarded to peers whose duplicates arrived
- * during validation.
+ * Delivers and forwards a validated item. As in the Go library, the item is even forwarded to peers that sent a
+ * duplicate of it while it was being validated.
  */
 function onValidated(node: Node, item: Item): void {
   const { mesh, validating } = node.state;

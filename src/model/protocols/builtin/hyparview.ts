@@ -34,17 +34,20 @@ interface State {
   /** The neighbors, in the order in which they will receive shuffles. */
   readonly active: number[];
   readonly passive: number[];
-  /** The passive peers that the current repair has not asked yet. */
+  /**
+   * The peers in the passive view that the current repair (an attempt to refill the active view) has not yet asked to
+   * become neighbors.
+   */
   candidates: number[];
-  /** The number of repairs since the node's latest shuffle. */
+  /** How many times the node has tried to refill its active view since its latest shuffle. */
   repairs: number;
   /**
-   * `asked` is the peer whose reply to NEIGHBOR is pending. `requests` counts the NEIGHBOR requests sent during
-   * repairs, and identifies their timers.
+   * `asked` is the peer whose reply to a NEIGHBOR request the node is waiting for. `requests` counts the NEIGHBOR
+   * requests sent to refill the active view. The count also serves as the id of each request's timeout timer.
    */
   asked: number | undefined;
   requests: number;
-  /** The contact node of a pending join. */
+  /** The node through which this node is currently trying to join; undefined if no join is in progress. */
   contact: number | undefined;
   /** The peers that the node offered in its latest shuffle. */
   offered: readonly number[];
@@ -99,9 +102,9 @@ const NEIGHBOR_BYTES = 3 + ADDRESS_BYTES;
 const DISCONNECT_BYTES = 4;
 
 /**
- * The maximum number of repairs that a node starts between two shuffles. Without a limit, three nodes with one free
- * slot each can livelock: each gives its slot to the node that asks for it, and must then reject the node that accepted
- * its own request.
+ * The maximum number of times that a node tries to refill its active view between two shuffles. Without a limit, three
+ * nodes that each have room for one more neighbor can livelock: A asks B, B asks C, and C asks A. Each node accepts the
+ * incoming request, which fills its view. It must then reject the node that it asked, and the cycle starts again.
  */
 const MAX_REPAIRS = 100;
 
@@ -260,9 +263,10 @@ export default {
 // Joining
 
 /**
- * Returns when an initial node joins. The initial nodes join in id order during the first half of the warm-up.
- * Overlapping joins create triangles in the overlay, so joins are paced to double the cluster size at regular
- * intervals. This keeps the fraction of nodes that are joining at any moment small.
+ * Returns the time at which one of the initial nodes joins. These nodes join in order of their ids, during the first
+ * half of the warm-up. The joins are paced so that the cluster size doubles at regular intervals, and only a small
+ * fraction of the nodes is joining at any moment. This matters because concurrent joins create triangles in the
+ * overlay.
  */
 function joinTime({
   id,
@@ -344,7 +348,10 @@ function addActive(node: Node, peer: number): void {
   node.state.contact = undefined;
 }
 
-/** Disconnects a peer. As in iroh, the node first sends it some other peers to try, because a newcomer may not know any. */
+/**
+ * Disconnects a peer. As in iroh, the node first sends the peer a list of other nodes to connect to, because a peer
+ * that has just joined may not know any other node.
+ */
 function turnAway(node: Node, peer: number): void {
   const { shuffleActive, shufflePassive } = node.parameters;
   shuffleReply(node, 'send', peer, shuffleActive + shufflePassive);
@@ -356,9 +363,12 @@ function disconnect(node: Node, peer: number, isReply = false): void {
 }
 
 /**
- * Handles DISCONNECT. If it is a reply and comes from a current neighbor, this node's earlier DISCONNECT crossed a
- * NEIGHBOR message in flight. The link now exists only on this side, so the node offers it again. Dropping the link
- * would need another DISCONNECT, which could cross the next NEIGHBOR, and so on forever.
+ * Handles a DISCONNECT message.
+ *
+ * There is one special case: the message is a reply to this node's own DISCONNECT, but the sender is a neighbor again.
+ * This happens when the two nodes sent DISCONNECT and NEIGHBOR to each other at the same time. Only this node still has
+ * the link, so it sends NEIGHBOR to restore the link on the other side. Dropping the link instead would need another
+ * DISCONNECT, which could cause the same race again, indefinitely.
  */
 function onDisconnect(node: Node, peer: number, isReply: boolean): void {
   if (isReply && node.state.active.includes(peer)) sendNeighbor(node, peer, false, true);
@@ -445,8 +455,8 @@ function onShuffle(node: Node, from: number, { origin, peers, ttl }: Shuffle): v
 }
 
 /**
- * Sends a sample of passive peers and returns the sample. As in iroh, active peers fill it up if there are too few
- * passive peers.
+ * Sends `peer` a random sample of `size` peers from the passive view, and returns the sample. As in iroh, if the
+ * passive view is too small, the rest of the sample comes from the active view.
  */
 function shuffleReply(node: Node, how: 'send' | 'dial', peer: number, size: number): number[] {
   const peers = node.sample(node.state.passive, size);

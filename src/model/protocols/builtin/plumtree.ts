@@ -3,8 +3,9 @@
  * the given graph.
  *
  * A node pushes items to its eager peers, and only announces them to its lazy peers. All peers start out eager, so the
- * first item is flooded. Each duplicate turns its link lazy, which leaves a spanning tree that all sources share. If an
- * announced item does not arrive in time, the node grafts the announcer, which fetches the item and repairs the tree.
+ * first item is flooded. A node that receives a duplicate makes the sender a lazy peer. The remaining eager links form
+ * a spanning tree that all sources share. If an announced item does not arrive before a timeout, the node sends GRAFT
+ * to the peer that announced it. This fetches the item and makes the link eager, which repairs the tree.
  *
  * Not modeled: the expiry of ids and payloads. A node can serve every item that it has received.
  */
@@ -45,7 +46,7 @@ interface State {
   readonly missing: Map<Item, Announcement[]>;
   /** The items for which `graftTimeout` is running. */
   readonly awaited: Set<Item>;
-  /** The announcements queued for the next dispatch, by peer. */
+  /** The announcements (IHAVE) that are waiting to be sent in the next batch, by peer. */
   readonly unsent: Map<number, Copy[]>;
 }
 
@@ -153,7 +154,10 @@ export default {
 
 // Spreading
 
-/** Unlike in the paper, iroh does not make a peer eager when it sends the first copy of an item. */
+/**
+ * Handles a received item. In the paper, the peer that sends the first copy of an item becomes an eager peer. iroh
+ * omits that step, and so does this model.
+ */
 function onGossip(node: Node, from: number, { item, hop }: Copy): void {
   if (!node.deliver(item, from)) {
     prune(node, from);
@@ -200,8 +204,9 @@ function onIHave(node: Node, from: number, copies: readonly Copy[]): void {
 }
 
 /**
- * Grafts the oldest announcer of an overdue item. As in iroh, the retry timer does not mark the item as `awaited`, so
- * an announcement that arrives in the meantime starts a second timer.
+ * Handles an announced item that has not arrived before the timeout, by sending GRAFT to the earliest announcer that
+ * has not been tried yet. As in iroh, the item is not marked as `awaited` while the retry timer runs. An announcement
+ * that arrives during that time therefore starts a second timer.
  */
 function onOverdue(node: Node, item: Item): void {
   const { missing, awaited } = node.state;
@@ -218,8 +223,9 @@ function onGraft(node: Node, from: number, wanted: Copy | null): void {
 }
 
 /**
- * Replaces the link that delivered an item with the link to the announcer with the fewest hops, if that saves at least
- * `threshold` hops.
+ * Shortens the tree after an item has arrived from `from`. Finds the announcement of that item with the lowest hop
+ * count. If it is at least `threshold` hops below the hop count of the received copy, the announcer becomes an eager
+ * peer and `from` becomes a lazy peer.
  */
 function optimize(
   node: Node,

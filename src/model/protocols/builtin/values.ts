@@ -1,8 +1,8 @@
 import type { Participant, Protocol } from '../protocol.ts';
 
 /**
- * Creates a protocol in which the `speakers` send their current value, and each receiver combines that value with its
- * own.
+ * Creates a protocol in which nodes send their current value, and each receiver combines the received value with its
+ * own value. `speakers` says which side of an exchange sends: the initiator, the partner, or both.
  */
 export function createValueProtocol(summary: string, speakers: Protocol['speakers']): Protocol {
   return {
@@ -36,9 +36,11 @@ function halfway(value: number, received: number): number {
 }
 
 /**
- * Returns a node's new value such that the sum of the two nodes' values is conserved. In a synchronous round, each
- * exchange moves both values by their difference / (1 + the number of exchanges of the busier node) (Metropolis
- * weights; Xiao, Boyd 2004).
+ * Returns a node's new value after averaging with another node, in a way that conserves the sum of the two values.
+ *
+ * In a synchronous round, a node can take part in several exchanges at once. Each exchange then moves the two values
+ * toward each other by difference / (1 + n), where n is the larger of the two nodes' exchange counts in this round
+ * (Metropolis weights; Xiao, Boyd 2004).
  */
 function keepSum({ value, said, isInitiator, exchanges }: Participant, received: number): number {
   const sent = said[0];
@@ -49,6 +51,6 @@ function keepSum({ value, said, isInitiator, exchanges }: Participant, received:
   }
   if (sent === received) return sent;
   if (isInitiator) return halfway(sent, received);
-  // The partner gets the remainder, so that rounding does not change the sum.
+  // The partner gets the sum of both values minus the initiator's new value, so that rounding does not change the sum.
   return received + sent - halfway(received, sent);
 }

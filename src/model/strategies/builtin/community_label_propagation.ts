@@ -1,14 +1,20 @@
 import type { Strategy } from '../strategy.ts';
 
-/** The number of values that a node stores per neighbor: the neighbor's label, and how many neighbors have that label. */
+/**
+ * The number of values that a node stores per neighbor. They are the neighbor's community label, and the number of the
+ * node's neighbors that have that same label.
+ */
 const PER_NEIGHBOR = 2;
 
 /**
- * Chooses one of the neighbors' communities uniformly, then a neighbor in it uniformly. Nodes learn the communities by
- * label propagation while they gossip. Each node starts with its id as its label, and assumes the same of its
- * neighbors. In an exchange, each node learns the other's label and then adopts the most frequent label among its
- * neighbors. In a tie, a node keeps its current label if that is among the most frequent, and otherwise takes the
- * largest tied label. Sirocchi and Bogliolo, "Community-based gossip algorithm for distributed averaging", DAIS 2023.
+ * Chooses one of the neighbors' communities uniformly, then a neighbor in that community uniformly.
+ *
+ * Nodes learn the communities by label propagation while they gossip. At the start, each node's label is its id, and
+ * each node assumes that its neighbors' labels are their ids. In an exchange, each node learns the other node's label,
+ * and then adopts the most frequent label among its neighbors. In a tie, a node keeps its current label if it is one of
+ * the tied labels, and otherwise takes the largest tied label.
+ *
+ * Sirocchi and Bogliolo, "Community-based gossip algorithm for distributed averaging", DAIS 2023.
  */
 export default {
   summary:
@@ -16,7 +22,8 @@ export default {
   parameters: {},
   measures: [],
   learning: {
-    // Per node: kept[0] is its label, and kept[1] is 1 once it has chosen a label from among its neighbors' labels.
+    // The state per node: `kept[0]` is the node's label. `kept[1]` is a flag that changes from 0 to 1 when the node
+    // first chooses a label from its neighbors' labels.
     numbers: { told: 1, node: 2, neighbor: PER_NEIGHBOR },
     begin({ degree, node: { number, neighbors, kept, keptForNeighbors } }) {
       kept[0] = number;
@@ -31,7 +38,8 @@ export default {
     hear({ degree, node: { kept, keptForNeighbors: known } }, _parameters, neighbor, told) {
       const after = told[0];
       const before = known[PER_NEIGHBOR * neighbor];
-      // If the neighbor's label is unchanged, so is the most frequent label.
+      // If the neighbor's label has not changed, the most frequent label has not changed either, so there is nothing to
+      // update.
       if (after === before && kept[1] === 1) return;
       kept[1] = 1;
       if (after !== before) {

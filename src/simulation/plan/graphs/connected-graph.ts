@@ -30,13 +30,17 @@ export interface SimulatedGraph {
 
 const knownComponents = new WeakMap<Graph, Components>();
 
-/** Returns the connected components of a graph. They are cached per graph, because several sources may share one. */
+/**
+ * Returns the connected components of a graph. They are cached per `Graph` object, because several `GraphSource`
+ * objects may share the same graph.
+ */
 export function getComponents(graph: Graph): Components {
   if (!knownComponents.has(graph)) knownComponents.set(graph, components(graph));
   return knownComponents.get(graph)!;
 }
 
-// Cached so that all simulations get the same graph object, which is the cache key for its measures.
+// The reordered graph is cached so that all simulations get the same graph object. That object is the key under which
+// the graph's measures are cached.
 const orderByName = oncePerSource((source) => orderNodes(source, 'name'));
 const getSourceComponents = oncePerSource((source) => ({
   ...getComponents(source.graph),
@@ -45,9 +49,9 @@ const getSourceComponents = oncePerSource((source) => ({
 }));
 
 /**
- * Returns the graph that a Simulation runs on, with its nodes ordered and its components connected as the spec
- * requires. The result does not depend on the seed. The function is idempotent: applying it to its own result changes
- * nothing.
+ * Returns the graph that a Simulation runs on. As the spec requires, the nodes are reordered, and a disconnected graph
+ * is either reduced to one connected component or joined with extra edges. The result does not depend on the seed. The
+ * function is idempotent: applying it to its own result changes nothing.
  *
  * @throws GossipError `input` if the named sources are in different components, or if the chosen component has no edges
  */
@@ -62,8 +66,9 @@ export function prepareSimulatedGraph(given: GraphSource, spec: SimulationSpec):
   if (!made.has(part))
     made.set(part, part === 'joined' ? joinComponents(whole) : extractComponent(whole, part));
   const simulated = made.get(part)!;
-  // A list that does not have one entry per node was not trimmed to the component. Reject it now, because its length
-  // could match the component's size by chance.
+  // When a component is extracted, `valueList` and `communities` are only trimmed if they have one entry per node of
+  // the whole graph. An untrimmed list is therefore invalid. Validate it against the whole graph now, because its
+  // length could happen to match the size of the component and pass later checks.
   const isUnchanged = (list: 'valueList' | 'communities') =>
     part !== 'joined' && whole[list] && whole[list] === simulated.source[list];
   if (isUnchanged('valueList') && spec.start !== 'source') resolveStart(whole, spec, []);
@@ -71,7 +76,10 @@ export function prepareSimulatedGraph(given: GraphSource, spec: SimulationSpec):
   return simulated;
 }
 
-/** Returns the component that contains the named sources, or the largest component if there are none. */
+/**
+ * Returns the index of the connected component that contains the source nodes named in the spec. If the spec names no
+ * source nodes, returns the index of the largest component.
+ */
 function chooseComponent(whole: GraphSource, spec: SimulationSpec): number {
   const { name, file, graph } = whole;
   const { sizes, partOf } = getSourceComponents(whole);
@@ -97,7 +105,8 @@ function extractComponent(whole: GraphSource, part: number): SimulatedGraph {
   const { count, partOf } = getSourceComponents(whole);
   const nodes = partOf.map((_, node) => node).filter((node) => partOf[node] === part);
   const leftOutNodes = partOf.length - nodes.length;
-  // Drop the origin, which would regenerate the whole graph instead of this component.
+  // Drop `origin`, which records how the graph was generated. Generating it again would give the whole graph instead of
+  // this component.
   const { origin: _, ...source } = pickNodes(whole, nodes);
   const selection = part === 0 ? 'largest' : 'source';
   return { source, connection: { played: selection, parts: count, leftOutNodes, addedEdges: 0 } };
@@ -135,8 +144,9 @@ export function listComponentWarnings(
 }
 
 /**
- * Calls `make`. If that fails because nodes that the Simulation names or counts are missing, extends the error to
- * explain that part of the graph was left out.
+ * Calls `make`, and adds a hint to errors that may be caused by simulating only one connected component. These are
+ * errors in settings that select nodes by name or by count. The hint explains that other nodes of the graph were left
+ * out.
  */
 export function withComponentHint<T>({ source, connection }: SimulatedGraph, make: () => T): T {
   try {

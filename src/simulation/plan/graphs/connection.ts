@@ -43,8 +43,8 @@ export function connectionNote(getCell: (column: string) => unknown): string {
 const MAX_DESCRIBED = 3;
 
 /**
- * Returns the caption sentences about the graphs that were disconnected. `graphs` may contain the same graph several
- * times.
+ * Returns sentences for a caption, which say what was simulated for each graph that was disconnected. `graphs` may
+ * contain the same graph several times.
  */
 export function connectionSentences(
   graphs: readonly {

@@ -59,7 +59,10 @@ export function loadEdgeAttributes(
   return attributes;
 }
 
-/** Describes which numeric attributes the edges have instead of the wanted attribute, and how to provide that attribute. */
+/**
+ * Returns the end of the error message for a missing edge attribute. It lists the numeric attributes that the edges do
+ * have, and explains how to provide the attribute `wanted`.
+ */
 function describeAvailableAttributes(source: GraphSource, wanted: string): string {
   const { name, listedEdges } = source;
   const known = [...(listedEdges?.attributes.keys() ?? [])].slice(0, 10);
@@ -71,14 +74,17 @@ function describeAvailableAttributes(source: GraphSource, wanted: string): strin
   return `${has}: ${named}--weight count uses the number of times an edge is listed, as for repeated contacts`;
 }
 
-/** Whether reading flags such as --weight apply to a graph. They do not apply to Graph resources or generated graphs. */
+/**
+ * Whether the flags that control how a graph file is parsed, such as --weight, apply to a graph. They do not apply to
+ * Graph resources or generated graphs.
+ */
 function takesFlags({ read }: GraphSource): boolean {
   return read !== undefined && read.format !== RESOURCE_FORMAT;
 }
 
 /**
- * Rejects weights that are negative, or that could keep a run from ever ending. Returns warnings for the remaining
- * problems.
+ * Validates the edge weights. Throws if a weight is negative, or if edges of weight 0 disconnect the graph so that a
+ * run may never end. If runs have a round or time limit, the second case returns a warning instead.
  */
 function checkWeights(source: GraphSource, weights: Float64Array, spec: SimulationSpec): string[] {
   const { name, file, graph } = source;
@@ -96,8 +102,9 @@ function checkWeights(source: GraphSource, weights: Float64Array, spec: Simulati
   weights.forEach((weight, slot) => {
     if (weight > 0) hasWeight[graph.neighbors[slot]] = 1;
   });
-  // A node whose weights are all 0 picks uniformly. That alone connects it to its neighbors only if values flow in both
-  // directions.
+  // A node whose weights are all 0 picks its partners uniformly, so it still uses its edges. With push-pull, values
+  // flow in both directions, so an edge of weight 0 is usable if either endpoint is such a node. With other protocols,
+  // both endpoints must be such nodes.
   const isBothWays = (spec.protocol ?? 'push-pull') === 'push-pull';
   const isUsed = (_: number, edge: number) =>
     weights[entries[edge]] > 0 ||
@@ -118,7 +125,10 @@ function checkWeights(source: GraphSource, weights: Float64Array, spec: Simulati
   );
 }
 
-/** Describes the edge at a slot, for error messages. */
+/**
+ * Describes an edge by its two nodes, for error messages. `slot` is the edge's position in the graph's `neighbors`
+ * array.
+ */
 export function edgeText({ name, graph }: GraphSource, slot: number): string {
   const from = firstAbove(graph.offsets, slot, 0, graph.nodeCount) - 1;
   const [first, other] = [from, graph.neighbors[slot]].map((node) => quoted(labelOf(graph, node)));

@@ -50,8 +50,8 @@ export function namedSources(source: GraphSource, spec: SimulationSpec): number[
 }
 
 /**
- * Returns a Simulation's `source` if it is a selection such as class=home. If the string is also the name of a node, it
- * is treated as a name instead.
+ * Returns a Simulation's `source` setting if it is a node selection such as class=home, and undefined otherwise. A
+ * string that is also the name of a node does not count as a selection.
  */
 export function sourceSelection(source: GraphSource, spec: SimulationSpec): string | undefined {
   const text = String(spec.source);
@@ -96,9 +96,11 @@ function parseJsonList(text: string): string[] | null {
 }
 
 /**
- * Rewrites a spec to refer to nodes by their labels, and returns a notice for each field that used other names. This is
- * necessary because stored graphs and Graph resources only have labels, and because a simulation's id must not depend
- * on which names the user chose.
+ * Rewrites a spec so that it refers to nodes by their labels (their ids in the graph) instead of by alternative names.
+ * Returns the new spec, and a notice for each field in which names were replaced.
+ *
+ * Stored graphs and Graph resources have only labels. Also, a simulation's id must not depend on which names the user
+ * chose.
  *
  * @throws GossipError `input` if a name matches no node or more than one, or resolves to different labels in different
  * graphs
@@ -161,15 +163,15 @@ export function withNodeLabels({ spec, place }: SimulationSource, graphs: readon
     const [contact] = resolveLabels('faults.join.contact', () => [join.contact!]);
     labeled.faults = { ...labeled.faults, join: { ...join, contact } };
   }
-  // With the `nodes` setting, the graph's node names are regenerated from the spec, so selections by name can stay as
-  // they are.
+  // With the `nodes` setting, the graph and its node names can be regenerated from the spec. Selections such as
+  // name=ann+bob therefore need not be rewritten.
   return {
     spec: spec.nodes === undefined ? withSelectionLabels(labeled, graphs, place) : labeled,
     notices,
   };
 }
 
-/** Rewrites the selections by name in a spec to use the labels of their nodes. */
+/** Rewrites each selection of the form name=ann+bob in a spec so that it lists node labels instead of names. */
 function withSelectionLabels(
   spec: SimulationSpec,
   graphs: readonly GraphSource[],

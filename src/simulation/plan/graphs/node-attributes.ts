@@ -12,8 +12,8 @@ interface NamedAttribute {
 }
 
 /**
- * Returns the numeric node attributes that a Simulation uses: those that its strategy reads, and the one that sets its
- * clock rates.
+ * Returns the numeric node attributes that a Simulation uses: the attributes that its strategy reads, and the attribute
+ * that holds each node's clock rate.
  */
 export function namedAttributes(
   { clock }: Pick<SimulationSpec, 'clock'>,

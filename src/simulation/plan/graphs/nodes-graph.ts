@@ -19,13 +19,16 @@ export interface NodesShape {
   readonly nodes: number;
   /** The degree of a random regular graph. If absent, the graph is complete. */
   readonly peers?: number;
-  /** Whether the graph stores its edges explicitly. If not, it is implicitly complete. */
+  /** Whether the graph stores its edges explicitly. If false, the graph is complete and no edges are stored. */
   readonly isListed: boolean;
   /** The CSV content of a node table, which may provide the node names. */
   readonly nodeTable?: string;
 }
 
-/** The maximum of nodes * neighbors in a graph that stores its edges. Each entry takes 4 bytes. */
+/**
+ * The limit on the number of nodes times the neighbors per node, for a graph that stores its edges. Each stored
+ * neighbor takes 4 bytes.
+ */
 const MAX_NEIGHBORS = 100_000_000;
 const MAX_COMPLETE_NODES = Math.sqrt(MAX_NEIGHBORS);
 
@@ -35,8 +38,8 @@ export function nodesName(nodes: number): string {
 }
 
 /**
- * Applies the defaults that the `nodes` setting implies, and returns the Simulation with the shape of its graph. The
- * shape is null if the Simulation does not set `nodes`.
+ * Applies the defaults that the `nodes` setting implies. Returns the updated Simulation and the `NodesShape` from which
+ * its graph is generated. The shape is null if the Simulation does not set `nodes`.
  *
  * @param isRedrawGiven whether the user set `redraw` explicitly, even if to its default value
  * @throws GossipError `input` if the requested graph is impossible or too large
@@ -128,7 +131,7 @@ function resolvePeers(nodes: number, peers = Math.min(SETTINGS.peers.assumed, no
   throw createError(`nodes times peers must be at most ${MAX_NEIGHBORS}; use fewer of either`);
 }
 
-/** Returns the number of edges that the graph of a shape stores in memory. */
+/** Returns how many edges the generated graph stores in memory. A complete graph with implicit edges stores none. */
 export function listedEdges({ nodes, peers = nodes - 1, isListed }: NodesShape): number {
   return isListed ? (nodes * peers) / 2 : 0;
 }

@@ -14,8 +14,10 @@ const readPlanted = oncePerSource(
 );
 
 /**
- * Reads communities from the node attributes, if a Simulation uses planted communities and the graph does not already
- * have any. Throws GossipError `input` if the attributes are ambiguous.
+ * Reads communities from the node attributes if the Simulation sets `communities: planted` and the graph has no
+ * communities yet.
+ *
+ * @throws GossipError `input` if the attributes are ambiguous
  */
 export function withPlanted(source: GraphSource, spec: SimulationSpec): CompletedGraph {
   const isRead = spec.communities === 'planted' && source.communities === undefined;
@@ -23,8 +25,8 @@ export function withPlanted(source: GraphSource, spec: SimulationSpec): Complete
 }
 
 /**
- * Returns each node's planted community, if a Simulation uses planted communities. Returns null if they are detected
- * with Louvain instead.
+ * Returns each node's community as given with the graph, if the Simulation sets `communities: planted`. Otherwise
+ * returns null, because communities are then detected with the Louvain method.
  *
  * @throws GossipError `input` if the graph has no communities, or not exactly one per node
  */

@@ -7,7 +7,7 @@ import type { PlannedGraph, SimulationPlan } from '../plan.ts';
 import { getComponents } from './connected-graph.ts';
 import type { Connection } from './connection.ts';
 
-/** With more files than this, a single line summarizes them all. */
+/** If more files than this were read, a single summary line replaces the lines for the individual files. */
 const MAX_LINES = 10;
 /** The maximum number of formats listed in one line. */
 const MAX_FORMATS = 5;
@@ -44,7 +44,10 @@ export function summarizeReadGraphs(
 }
 
 function formatSummaryLine(subject: string, all: readonly LoadedGraph[]): string {
-  /** Returns the distinct phrases for the graphs. With several graphs, each phrase states how many graphs it applies to. */
+  /**
+   * Collects the distinct phrases that `getPhrases` returns for the graphs. If there are several graphs, each phrase is
+   * followed by the number of graphs that it applies to.
+   */
   const tally = (
     getPhrases: (loaded: LoadedGraph) => readonly string[],
     general = (text: string) => text,
@@ -110,7 +113,10 @@ function withoutNumber(detail: string): string {
     .replace(/ \d+ (?=[a-z])/, ' some ');
 }
 
-/** Removes the latency range, which differs even between graphs that are read in the same way. */
+/**
+ * Removes the latency range from a summary. The range differs from graph to graph, so it would keep otherwise equal
+ * summaries from being grouped.
+ */
 function withoutRange(summary: string): string {
   return summary.replace(/; [^;]* ms one way$/, '');
 }

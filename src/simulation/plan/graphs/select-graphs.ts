@@ -10,7 +10,10 @@ const MAX_NAMED = 20;
 
 /**
  * Returns the graphs that match the spec's label selector, sorted by name. With an empty selector, returns all graphs
- * in the given order. Throws GossipError `input` if the selector matches none of `graphs` and none of `unread`.
+ * in the given order.
+ *
+ * @param unread further graphs that were not loaded; they are never returned
+ * @throws GossipError `input` if the selector matches no graph in `graphs` or `unread`
  */
 export function selectGraphs(
   { spec, place }: SimulationSource,

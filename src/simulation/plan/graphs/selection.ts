@@ -19,8 +19,8 @@ import { oncePerSource } from './per-source.ts';
 /** A graph, plus the node information that its latency model adds. */
 export interface Selectable extends GraphSource {
   /**
-   * Set if the latency is based on regions: the region names, and the region of every node, including nodes without a
-   * region attribute.
+   * The region names and each node's region index. Present only if latencies come from a table of regions. It also
+   * covers nodes that have no region attribute.
    */
   readonly placement?: { readonly names: readonly string[]; readonly regionOf: Uint32Array };
 }
@@ -44,7 +44,8 @@ export function selectedAttribute(source: GraphSource, selection: string): strin
  * Returns the selected nodes in ascending order.
  *
  * @param field the path of the selection in the spec, such as faults.crash.where
- * @throws GossipError `input` if no node has the attribute or one of the values, or if the selection is empty
+ * @throws GossipError `input` if no node has the attribute, if a listed value matches no node, or if no node is
+ * selected
  */
 export function selectNodes(source: Selectable, selection: string, field: string): number[] {
   const createError = (problem: string) =>
@@ -66,8 +67,8 @@ export function selectNodes(source: Selectable, selection: string, field: string
 }
 
 /**
- * Rewrites a selection by name to use node labels, because stored graphs have no other names. Any other selection is
- * returned unchanged.
+ * Rewrites a selection such as name=ann+bob so that it lists node labels, because a stored graph identifies its nodes
+ * only by label. A selection by attribute is returned unchanged.
  */
 export function withSelectedLabels(source: GraphSource, selection: string, field: string): string {
   const { attribute, values, isNegated } = parseSelection(selection)!;
@@ -121,8 +122,8 @@ function attributeSearch(
     nodes(value) {
       const candidates = byKey.get(toKey(value)) ?? [];
       if (isRegion || candidates.length < 2) return candidates.flatMap((text) => byText.get(text)!);
-      // Values such as the versions 1.1 and 1.10 become the same number in a stored graph, but a node table preserves
-      // the original strings.
+      // Several values match. For example, the versions 1.1 and 1.10 become the same number in a stored graph. They can
+      // be told apart only if they come from a node table, which preserves the original strings.
       if (candidates.includes(value) && source.nodeTable?.columns.includes(name!))
         return byText.get(value)!;
       throw createError(
@@ -134,7 +135,10 @@ function attributeSearch(
   };
 }
 
-/** Normalizes a value to the form that it has in a stored graph, so that it selects the same nodes there. */
+/**
+ * Normalizes an attribute value to the form that it has in a stored graph. A selection then matches the same nodes in
+ * the original graph and in the stored copy.
+ */
 function storedValue(text: string): string {
   return isNumeric(text) ? String(Number(text)) : text.trim().replaceAll(',', ';');
 }
@@ -143,8 +147,8 @@ function storedValue(text: string): string {
 const MAX_PIECES = 4;
 
 /**
- * Splits a list such as a+b at its plus signs, except for plus signs inside a value that some node has, such as
- * "Townsville,+Australia".
+ * Splits a list such as a+b at its plus signs. A plus sign is kept if it belongs to an existing attribute value or node
+ * name, as in "Townsville,+Australia".
  */
 function splitValues(text: string, nodesWith: Search['nodes']): string[] {
   const pieces = text.split('+');

@@ -30,8 +30,9 @@ export function withStartValues(source: GraphSource, spec: SimulationSpec): Comp
 const MAX_STORED_VALUES_LENGTH = 2 ** 25;
 
 /**
- * Returns a graph's start values for the manifest, separated by spaces. Only values that were added to the graph are
- * stored, because any others are in its file. Returns undefined if no values were added or the list is too long.
+ * Returns a graph's start values for the manifest, separated by spaces. The manifest stores only values that came from
+ * a table or a node attribute, because the graph's file already contains any other values. Returns undefined if there
+ * are no such values, or if the list is too long.
  *
  * @param graphs the number of graphs in the manifest
  */
@@ -95,8 +96,8 @@ export function resolveStart(source: Selectable, spec: SimulationSpec, warnings:
       { field: 'spec.sources' },
     );
   }
-  // With more sources than items, publishers are drawn at random. In round-robin order, the same first nodes would
-  // publish in every run.
+  // If the selection has more nodes than there are items, draw the publishers at random. With round-robin order, only
+  // the first nodes of the selection would ever publish.
   const isDrawn = selection !== undefined && count > (spec.items ?? Infinity);
   if (isDrawn && count > 1) return { kind, source: { nodes, isDrawn }, count };
   if (nodes.length > 1) return { kind, source: { nodes }, count };
@@ -136,7 +137,7 @@ function parseValues({ graph, file, name }: GraphSource, valueList: string): Flo
   });
 }
 
-/** Splits a list with one text per node, such as "51,14,98". It may end with a comma. */
+/** Splits a comma-separated list that has one entry per node, such as "51,14,98". A trailing comma is allowed. */
 export function nodeTexts(list: string): string[] {
   const texts = list.split(',').map((text) => text.trim());
   if (texts.at(-1) === '') texts.pop();

@@ -14,10 +14,16 @@ import {
 import { MAX_UPLOAD } from '../../../model/time/settings.ts';
 import { graphError } from './graph-error.ts';
 
-/** Matches the attribute's name and captures the unit prefix in a name such as `upload_mbit` or `upload (Mbit/s)`. */
+/**
+ * Matches the name of the upload attribute. If the name includes a unit, as in `upload_mbit` or `upload (Mbit/s)`, the
+ * unit's prefix (k, m or g) is captured.
+ */
 const UPLOAD = /^(?:upload|host_bandwidth_up)(?:[ _(]+([kmg])(?:bit|bit[/_]s|bps)\)?)?$/i;
 const UNITS: Readonly<Record<string, string>> = { k: 'kbit', m: 'Mbit', g: 'Gbit' };
-/** Excludes names with a unit such as MBps, which means bytes per second rather than bits. */
+/**
+ * Checks whether a name is that of the upload attribute. Names with a unit such as MBps do not count, because that unit
+ * is bytes per second rather than bits.
+ */
 const isUpload = (name: string): boolean => UPLOAD.test(name) && !name.includes('Bps');
 const FIELD = { field: 'spec.upload' };
 

@@ -1,6 +1,6 @@
 /**
- * Reads latencies from a numeric edge attribute. A stored graph keeps the values as they are in its file, and the spec
- * records their unit and whether they are round trips.
+ * Reads latencies from a numeric edge attribute. The values are stored with the graph exactly as its file has them. The
+ * spec records their unit, and whether they are round-trip times.
  */
 
 import { inputError, quoted, shellWord } from '../../../base/errors/index.ts';
@@ -30,8 +30,8 @@ import {
 } from './meaning.ts';
 
 /**
- * The edge attributes to try, in order: `weight`, then its equivalents in files without weights. `column3` is included
- * because the third column of an edge list is not always read as the weight.
+ * The edge attributes that may hold latencies, in order of preference. The names after `weight` are for files without
+ * weights. `column3` is included because the third column of an edge list is not always read as the weight.
  */
 const WEIGHTS = ['weight', 'latency', 'delay', 'ms', 'column3'];
 
@@ -76,10 +76,10 @@ function findOriginalName({ listedEdges }: GraphSource, name: string): string {
 }
 
 /**
- * Returns the spec with `roundTrip` and `latencyUnit` set for the edge latencies. They stay unset if the values are
- * one-way milliseconds and the user did not specify that explicitly.
+ * Returns the spec with `roundTrip` and `latencyUnit` set to describe the edge latencies. A field that has its default
+ * (one-way, or milliseconds) is left unset, unless the user specified it explicitly.
  *
- * @throws GossipError `input` if the meaning of the values is ambiguous or differs between the graphs
+ * @throws GossipError `input` if the unit or the round-trip setting is ambiguous, or differs between the graphs
  */
 export function withEdgeMeaning(
   spec: SimulationSpec,
@@ -104,8 +104,8 @@ export function withEdgeMeaning(
 }
 
 /**
- * Returns the unit of a graph's edge latencies and whether they are round trips. A unit in a cell, as in "30 ms",
- * overrides every other setting.
+ * Returns the unit of a graph's edge latencies, and whether they are round-trip times. A unit that is written with the
+ * value itself, as in "30 ms", overrides every other setting.
  */
 function findEdgeMeaning(
   spec: SimulationSpec,
@@ -131,8 +131,10 @@ function findEdgeMeaning(
 }
 
 /**
- * Adapts a requested spec for use with a Graph resource. The resource has only the numeric edge values, so the spec
- * must state the unit and round-trip setting that were inferred from the file's title, cells or other attributes.
+ * Adapts a spec so that it gives the same latencies after its graph has been converted to a Graph resource. The
+ * resource keeps only the numeric edge values. It loses the file's title, the units in its cells and its other
+ * attributes, from which the unit and the round-trip setting were inferred. The spec must therefore state those two
+ * settings.
  *
  * @param planned the spec that was planned from the original file
  */
@@ -189,7 +191,8 @@ export function edgeLatency(
   }
   const original = findOriginalName(source, name);
   warnings.push(...warnAboutUnusedAttributes(spec, source, original));
-  // The spec omits the defaults (one-way, milliseconds) even if the file states them, so check the file again.
+  // The spec omits the defaults (one-way, milliseconds) even if the file states them. Check the file again, to tell
+  // whether they were stated or only assumed.
   const { title = '', cellUnits } = source;
   const isOneWay = [original, title].flatMap(roundTripMentions)[0] === false;
   const unit = cellUnits?.get(name)?.unit ?? unitInName(original) ?? unitsInText(title)[0];
@@ -198,13 +201,16 @@ export function edgeLatency(
     latencyUnit: spec.latencyUnit ?? (unit === 'ms' ? unit : undefined),
   };
   const range = delayRange(delays);
-  // Weights are not necessarily times, so their magnitude is no evidence of round trips.
+  // Weights are not necessarily times, so large weights do not suggest that the values are round-trip times.
   if (original !== 'weight') warnings.push(...warnIfLikelyRoundTrip(file, meaning, range));
   const summary = `latencies from ${quoted(original)} of each edge, ${describeMeaning(meaning, range)}`;
   return { latency: { kind: 'edges', delays }, summary };
 }
 
-/** Returns the end of an error message: which numeric attributes the edges have instead, and what to do. */
+/**
+ * Returns the end of the error message for a missing latency attribute. It lists the numeric attributes that the edges
+ * do have, and suggests a fix.
+ */
 function suggestOtherAttributes(source: GraphSource): string {
   const names = listNumericAttributes(source);
   const [likely] = [...findLatencyNames(names), ...names.filter((name) => !isOtherMeasure(name))];

@@ -6,8 +6,9 @@ import type { SimulationSpec } from '../../../model/settings.ts';
 export const FIELD = { field: 'spec.latency' };
 
 /**
- * Splits a latency such as `edges:delay` into its kind and argument. A custom table has the kind `regions`, because it
- * is simulated the same way. A duration has no kind.
+ * Splits a `latency` value such as `edges:delay` into its kind (`edges`) and its argument (`delay`). A custom latency
+ * table is reported as the kind `regions`, because both are simulated the same way. For a duration such as `50ms`, the
+ * kind is undefined.
  */
 export function parseForm({ latency, regions }: Pick<SimulationSpec, 'latency' | 'regions'>): {
   readonly kind?: string;

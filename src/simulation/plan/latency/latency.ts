@@ -1,6 +1,7 @@
 /**
- * Plans the latencies of a graph from the settings `latency` and `regions`. Every input is either a node or edge
- * attribute of the graph or, for a table, part of the planned spec. Ids and stored results therefore cover all inputs.
+ * Plans the latencies of a graph from the settings `latency` and `regions`. Latency data comes either from the graph's
+ * node and edge attributes, or from a table that is copied into the planned spec. The simulation id and the stored
+ * results therefore include all data that the latencies depend on.
  */
 
 import { inputError, quoted, toFlag } from '../../../base/errors/index.ts';
@@ -17,12 +18,14 @@ import { FIELD, parseForm, parseRange } from './form.ts';
 import { findPlacement, regionLatency, withRegions } from './regions.ts';
 
 /**
- * Adds to the spec everything that its latencies depend on besides the graphs: the region table, or the unit and
- * round-trip setting of edge latencies. A stored spec already has these and is returned unchanged, even if a later
- * version would read its graphs differently.
+ * Completes a spec with the latency inputs that are not part of the graphs. These are either the region table, or the
+ * unit and round-trip setting of edge latencies.
+ *
+ * A stored spec is already complete. It is returned unchanged, even if the current version would interpret its graphs
+ * differently.
  *
  * @param warnings receives warnings for the user
- * @throws GossipError `input` if the table is invalid or unused, or the meaning of the values is ambiguous
+ * @throws GossipError `input` if the table is invalid or unused, or if the unit or round-trip setting is ambiguous
  */
 export function withLatency(
   { spec: given, isStored }: SimulationSource,

@@ -43,7 +43,7 @@ const isValue = (cell: string): boolean =>
   isNumber(cell) || parseLatency(cell.replace(',', '.')) >= 0;
 const isEntry = (cell: string): boolean => isValue(cell) || NO_LATENCY.test(cell);
 
-/** Describes latency tables to the generic table reader. */
+/** Tells the generic table reader how to recognize the header of a latency table, and which format to suggest in errors. */
 export const LATENCY_TABLE: TableKind = {
   form: 'write rows of from,to,ms, or a matrix with the names of the sites in its first row and its first column',
   isHeader: (rows) => findEndpointColumns(rows) !== null || namesRowsBelow(rows),
@@ -91,7 +91,10 @@ export function findLayout(table: Table, latencyColumn?: string): PairLayout | M
   return { kind: 'pairs', header, from, to, latency };
 }
 
-/** Restores the empty first cell of a header, which R and all whitespace-separated tables omit. */
+/**
+ * Prepends an empty top-left cell to a header that is one cell shorter than the rows. R and all whitespace-separated
+ * tables omit that cell.
+ */
 function withCorner(rows: Rows): Rows {
   const [{ cells }, ...below] = rows;
   const lacksCorner =
@@ -110,7 +113,8 @@ function findEndpointColumns(rows: Rows): readonly number[] | null {
     [...names.keys()].filter((column) => pattern.test(names[column]) && isSite(column)),
   );
   if (senders.length === 0 || receivers.length === 0) return findNamedEndpoints(rows);
-  // If a log has both `from_cloud` and `from_region`, the sites are in the columns with more distinct pairs.
+  // Several columns may qualify, such as `from_cloud` and `from_region`. Choose the sender and receiver columns that
+  // have the most distinct pairs of values.
   const countPairs = ([from, to]: number[]) =>
     new Set(below.map(({ cells }) => `${cells[from]}\n${cells[to]}`)).size;
   const stripFirstWord = (column: number) => names[column].replace(/^[A-Za-z][a-z]*[ _-]?/, '');
@@ -120,7 +124,7 @@ function findEndpointColumns(rows: Rows): readonly number[] | null {
   return pairs.sort((pair, other) => countPairs(other) - countPairs(pair))[0];
 }
 
-/** Checks whether a name in the first row, excluding the corner cell, is also the first cell of a later row. */
+/** Checks whether a column name reappears as a row name, as it does in a matrix. The top-left cell is ignored. */
 function namesRowsBelow([{ cells: top }, ...below]: Rows): boolean {
   const names = new Set(
     top
@@ -135,7 +139,10 @@ function namesRowsBelow([{ cells: top }, ...below]: Rows): boolean {
 interface Candidate {
   readonly top: readonly string[];
   readonly below: Rows;
-  /** `filled` lists the nonempty columns. `first` is the one that may hold the row names, and `others` are the rest. */
+  /**
+   * `filled` lists the indices of the nonempty columns. `first` is the column that may hold the row names, and `others`
+   * are the remaining nonempty columns.
+   */
   readonly filled: readonly number[];
   readonly first: number;
   readonly others: readonly number[];
@@ -193,7 +200,7 @@ function findMatrixBelowWords(
   // If the second column also holds site names, the table is a list of pairs.
   if (hasOnlyTexts(below, others[0])) return null;
   const hasEmptyCorner = top[first] === '';
-  // A matrix of two sites has three columns, just like a list of pairs.
+  // A matrix of two sites has three columns, just like a list of pairs, so three columns need a stricter check.
   const isMatrix =
     others.length === 2
       ? sending.length === 2 || hasEmptyCorner
@@ -205,8 +212,8 @@ function findMatrixBelowWords(
 }
 
 /**
- * Returns the matrix layout of an all-numeric table, or null if the table is not a matrix. Some of the numbers may be
- * site names.
+ * Returns the matrix layout of an all-numeric table, or null if the table is not a matrix. The first row or column may
+ * hold numeric site names instead of latencies.
  */
 function findMatrixOfNumbers(
   table: Table,
@@ -218,7 +225,8 @@ function findMatrixOfNumbers(
   const rowNames = below.map(({ cells }) => cells[first] ?? '');
   const mayBeHeader =
     header.every(isInteger) && new Set(header).size === header.length && sending.length > 0;
-  // A number in the corner cell is a latency, unless the first row and the first column both count up from 0 or 1.
+  // A number in the top-left cell is normally a latency, which means that there is no header. The exception is a table
+  // whose first row and first column both count up from 0 or 1.
   const haveSameNumbering =
     areConsecutive(header) &&
     areConsecutive(rowNames) &&
@@ -232,7 +240,8 @@ function findMatrixOfNumbers(
   if (filled.length > 3 && areConsecutive([corner, ...header]) && isSquareBelow)
     return createMatrix(top, null, filled);
   if (filled.length === 3 && !isBareMatrixOfThree(rows, filled)) return null;
-  // If a matrix has gaps, an empty column may be a site, and dropping it would shift the others.
+  // If a matrix has missing values, a completely empty column may still stand for a site. Keep it, because dropping it
+  // would assign the later columns to the wrong sites.
   const hasGaps = rows.some(({ cells }) => filled.some((column) => cells[column] === ''));
   return createMatrix(null, null, hasGaps ? [...top.keys()] : filled);
 }
@@ -245,14 +254,17 @@ function areConsecutive(cells: readonly string[]): boolean {
   );
 }
 
-/** Checks whether the given rows and columns can form a square, given that `rows` may be only a sample of the table. */
+/**
+ * Checks whether the table can have as many rows as columns. If only the start of the table has been read, `rows` may
+ * be fewer than the columns.
+ */
 function areSquare({ isWhole }: Table, rows: Rows, { length }: readonly number[]): boolean {
   return isWhole ? rows.length === length : rows.length <= length;
 }
 
 /**
- * Checks whether three rows of three numbers are a matrix without names. They could also be a list of pairs of three
- * numbered sites.
+ * Checks whether three rows of three numbers are a 3×3 matrix without site names, rather than three rows of from,to,ms
+ * with numbered sites.
  */
 function isBareMatrixOfThree(rows: Rows, columns: readonly number[]): boolean {
   if (rows.length !== 3) return false;

@@ -20,9 +20,12 @@ export type LatencyMeaning = Pick<LatencyReading, 'roundTrip' | 'latencyUnit'>;
 /** The parts of a file that may describe its latency values. */
 interface Description {
   readonly file: string;
-  /** The name of the column or attribute with the values, or the corner cell of a matrix. */
+  /** The name of the column or attribute that holds the latencies. For a matrix, the text in its top-left cell. */
   readonly name: string;
-  /** The title and comment lines. They are used only for what `name` does not specify. */
+  /**
+   * The file's title and comment lines. They are searched for the unit or the round-trip setting only if `name` does
+   * not specify it.
+   */
   readonly title?: string;
 }
 
@@ -65,7 +68,7 @@ export function oneWayFactor({ roundTrip, latencyUnit = 'ms' }: LatencyMeaning):
 /**
  * Describes how latencies were read, and their range: "in ms, round trips halved; 25 to 65 ms one way".
  *
- * @param range in microseconds
+ * @param range the smallest and largest one-way latency, in microseconds
  */
 export function describeMeaning(
   { roundTrip, latencyUnit }: LatencyMeaning,
@@ -77,7 +80,10 @@ export function describeMeaning(
   return `${unit}, ${roundTrip ? 'round trips halved' : `not halved${assumed}`}; ${ends} ms one way`;
 }
 
-/** In microseconds. The slowest links between the regions of public clouds take about 200 ms one way. */
+/**
+ * The largest plausible one-way latency, in microseconds. The slowest links between the regions of public clouds take
+ * about 200 ms one way.
+ */
 const MAX_PLAUSIBLE_DELAY = 250_000;
 
 /** Returns a warning if latencies look like round trips but are read as one-way by default. */

@@ -47,7 +47,7 @@ import { regionTableName } from './regions.ts';
 import { completeTable, createSamples } from './samples.ts';
 import { createSites, type Sites } from './sites.ts';
 
-/** Enough for a row for each ordered pair of sites. */
+/** The maximum number of latencies in a table. It allows one row for each ordered pair of sites. */
 const MAX_SAMPLES = MAX_REGIONS ** 2;
 
 /**
@@ -164,8 +164,9 @@ function createCellReader(table: Table, meaning: LatencyMeaning) {
   let [withUnit, withPoint, withComma] = [0, '', ''];
 
   /**
-   * Parses 4e-2, 42,5 or 42.5ms. Returns NaN for other strings. 1,234 is ambiguous and also gives NaN, unless the table
-   * is semicolon-separated, which implies decimal commas.
+   * Parses a latency such as "4e-2", "42,5" or "42.5ms", and returns NaN if the text is invalid. "1,234" also gives
+   * NaN, because the comma could be a decimal or a thousands separator. In a semicolon-separated table, however, a
+   * comma is always a decimal separator.
    */
   function parseText(text: string): number {
     const isDecimal = separator === ';' || !THOUSANDS.test(text);
@@ -221,7 +222,7 @@ async function forEachDataRow(
   onRow: (row: Row) => void,
 ): Promise<void> {
   const [top, next] = table.rows;
-  // The header may lack its first cell.
+  // Choose the row that determines the expected number of cells. If the header omits its first cell, use the next row.
   const model = !hasHeader ? top : next?.cells.length === top.cells.length + 1 ? next : top;
   await forEachFilledRow(table, model, (row) => {
     if (!hasHeader || row.line !== top.line) onRow(row);
@@ -241,7 +242,10 @@ function readPairs(
   });
 }
 
-/** The senders (rows) and receivers (columns) of a matrix, as spelling indices. See `Sites`. */
+/**
+ * The senders (rows) and receivers (columns) of a matrix. Each is the index that `Sites` assigned to the spelling of
+ * its name.
+ */
 interface Sides {
   /** The line number of each sender's row. */
   readonly lines: ReadonlyMap<number, number>;
@@ -287,8 +291,8 @@ async function readMatrix(
 }
 
 /**
- * Returns the names that appear only as a row or only as a column of a matrix. Rejects a likely misspelling, which
- * would otherwise become a second site.
+ * Returns the site names that appear only as a row or only as a column of a matrix. Throws if a row name looks like a
+ * misspelling of a column name, because one site would otherwise be read as two.
  */
 function findUnmatched(
   { error }: Table,

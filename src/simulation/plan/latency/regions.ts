@@ -24,8 +24,9 @@ import { type LatencyMeaning, oneWayFactor } from './meaning.ts';
 export const REGION = /^region$/i;
 
 /**
- * Returns the spec with a table of only the regions that it uses, normalized so that equal latencies have the same
- * text. A custom table is named after its hash, because result rows and comparisons must distinguish tables.
+ * Returns the spec with `regions` set to a table of only the regions that the simulation uses. The table is normalized,
+ * so that equal latencies are always serialized identically. For a custom table, `latency` becomes a name derived from
+ * the table's hash, because result rows and comparisons must distinguish tables.
  *
  * @param meaning the unit of a custom table's values, and whether they are round trips
  * @throws GossipError `input` if a region is unknown or the table is invalid
@@ -67,7 +68,10 @@ export function regionTableName(regions: Regions): string {
   return tableName(JSON.stringify([names, packed ? [] : [...checkTable(regions)]]) + packed);
 }
 
-/** Caches the delays of the most recently unpacked table. They can take 50 MB, so the simulations of a sweep share them. */
+/**
+ * Caches the delays of the most recently unpacked table. The array can take 50 MB, so all simulations of a sweep share
+ * one copy.
+ */
 let unpacked: { readonly packed: string; readonly delays: WeakRef<Float64Array> } | undefined;
 
 /** Returns the delays of a table in microseconds. Throws GossipError `input` if it is invalid. */
@@ -89,7 +93,10 @@ function checkTable(regions: Regions): Float64Array {
   );
 }
 
-/** Returns the table of the listed regions, or of all, with its numbers multiplied by a factor. */
+/**
+ * Returns the subtable for the regions in the comma-separated `list`, or the whole table if `list` is undefined. All
+ * latencies are multiplied by `factor`.
+ */
 function chooseRegions(table: Regions, list: string | undefined, factor: number): Regions {
   const { names, ms } = table;
   const all = checkTable(table);
@@ -132,7 +139,10 @@ interface Placement {
   readonly texts: readonly string[];
 }
 
-/** Returns the node labels or node names if most of them are regions in the table, and null otherwise. */
+/**
+ * Returns a placement by node label or node name if most of these strings are names of regions in the table. Otherwise
+ * returns null.
+ */
 function findNames(source: GraphSource, { names }: Regions): Placement | null {
   const { graph, origin, isComplete } = source;
   // Generated nodes have only indices, which are not region names.
@@ -141,18 +151,23 @@ function findNames(source: GraphSource, { names }: Regions): Placement | null {
   const attribute = findAttribute(source, /^(name|label)$/i);
   const countKnown = (texts: readonly string[]) =>
     texts.filter((text) => find(text) !== undefined).length;
-  // Labels are distinct, so those of a large graph cannot be regions.
+  // Node labels are unique, so if there are at least twice as many nodes as regions, most labels cannot be region
+  // names. Skip the labels in that case.
   const length = graph.nodeCount < 2 * names.length ? graph.nodeCount : 0;
   const labels = Array.from({ length }, (_, node) => labelOf(graph, node));
   const found = countKnown(labels);
-  // Numeric labels may match region names by chance, so all of them must match.
+  // Numeric labels may match region names by chance, so require all of them to match. For other labels, a majority is
+  // enough.
   if (graph.labels === null ? found === graph.nodeCount : 2 * found > graph.nodeCount)
     return { texts: labels };
   const texts = attribute === undefined ? null : attributeTexts(source, attribute);
   return texts !== null && 2 * countKnown(texts) > graph.nodeCount ? { attribute, texts } : null;
 }
 
-/** Checks whether placing nodes by their names differs from placing them in order, so that it must be recorded. */
+/**
+ * Checks whether the node names assign any node to a different region than the default even split in node order would.
+ * Only then must the spec record `byName`.
+ */
 function isNamedAfter(source: GraphSource, regions: Regions): boolean {
   if (findAttribute(source, REGION) !== undefined) return false;
   const { names } = regions;
@@ -172,7 +187,7 @@ function defaultRegion(node: number, nodeCount: number, regionCount: number): nu
 export function findPlacement(source: GraphSource, regions: Regions): Placement | null {
   const attribute = findAttribute(source, REGION);
   if (attribute === undefined) return regions.byName ? findNames(source, regions) : null;
-  // Use the same strings that are stored with the results.
+  // Use the attribute values in the form in which they are stored with the results.
   return {
     attribute,
     texts: usedTexts({ ...source, usedAttributes: [attribute] })[attribute].split(','),

@@ -4,8 +4,8 @@ import { growArray } from '../../../graph/edge-list.ts';
 import { INTRA_REGION_LATENCY_MS } from '../../../model/time/regions.ts';
 
 /**
- * Collects one-way latencies in milliseconds between sites. Each endpoint is a spelling index (see `Sites`) from 0 to
- * 65,535.
+ * Collects samples of one-way latencies between sites, in milliseconds. `from` and `to` are the indices that `Sites`
+ * assigns to the spellings of site names, from 0 to 65,535.
  */
 export interface Samples {
   add(from: number, to: number, ms: number): void;
@@ -24,8 +24,8 @@ interface Medians {
 }
 
 /**
- * The largest latency that a table might round to 0, in milliseconds. If the same pair also has a larger latency, its
- * zero is a missing value.
+ * The largest latency that a table might round to 0, in milliseconds. If a pair of sites has both a 0 and a latency
+ * above this limit, the 0 is treated as a missing value.
  */
 const MAX_ROUNDED_TO_ZERO = 1;
 
@@ -43,7 +43,8 @@ export function createSamples(): Samples {
     },
     size: () => size,
     medians(siteOf, sites) {
-      // A counting sort by pair. `starts` first holds the end of each pair's samples.
+      // Group the samples by pair of sites with a counting sort. `starts` initially holds the end offset of each group,
+      // and is decremented to the start offset as the group is filled.
       const cellIndex = (sample: number) =>
         siteOf[pairs[sample] >>> 16] * sites + siteOf[pairs[sample] & 0xffff];
       const starts = new Uint32Array(sites ** 2 + 1);
@@ -68,7 +69,7 @@ export function createSamples(): Samples {
   };
 }
 
-/** A delay for each pair of the sites that have data. */
+/** A latency matrix without gaps. It includes only the sites that have data. */
 export interface CompleteTable {
   readonly names: readonly string[];
   /** The delays in microseconds, in row-major order. */
@@ -84,11 +85,11 @@ export interface CompleteTable {
 const MAX_ESTIMATED_SHARE = 0.25;
 
 /**
- * Fills the gaps in a matrix of one-way latencies. A missing direction gets the latency of the opposite direction, and
- * a missing pair gets the latency of the fastest path through one other site.
+ * Fills the gaps in a matrix of one-way latencies. If one direction between two sites is missing, it gets the latency
+ * of the opposite direction. If both are missing, they get the latency of the fastest path through one other site.
  *
  * @param ms the latencies in milliseconds, with NaN for missing values; modified in place
- * @param refuse creates the error for a problem
+ * @param refuse creates the error to throw from a description of the problem
  */
 export function completeTable(
   all: readonly string[],
@@ -132,8 +133,10 @@ export function completeTable(
 }
 
 /**
- * Replaces the zeros that mean "not measured" with NaN, and returns their count. A zero has that meaning if zeros fill
- * its whole row, column or triangle, or if the latency in the opposite direction is too large to round to 0.
+ * Replaces the zeros that mean "not measured" with NaN, and returns their count. A zero counts as not measured in two
+ * cases:
+ * - Its row, its column, or its triangle of the matrix (above or below the diagonal) contains only zeros.
+ * - The latency in the opposite direction is too large to have been rounded to 0.
  */
 function removeMissingZeros(ms: Float64Array, count: number): number {
   // Counts of zero and nonzero values for each row, each column, and the triangles above and below the diagonal.
@@ -150,11 +153,11 @@ function removeMissingZeros(ms: Float64Array, count: number): number {
       counts[triangleIndex(from, to)]++;
     }
   }
-  // If the table has only zeros, they are intended.
+  // If every latency in the table is 0, the zeros are intentional, not missing values.
   if (others.every((other) => other === 0)) return 0;
   const isFilled = (line: number) => others[line] === 0 && zeros[line] > 1;
-  // A sparse list of pairs may have only a few zeros in one triangle by chance, so zeros must cover more than half of
-  // it.
+  // In a sparse list of pairs, the few entries in one triangle of the matrix may all be 0 by chance. Therefore also
+  // require that zeros cover more than half of the triangle's cells.
   const cellsInTriangle = (count * (count - 1)) / 2;
   const isFilledTriangle = (triangle: number) =>
     others[triangle] === 0 && 2 * zeros[triangle] > cellsInTriangle;
@@ -204,7 +207,7 @@ function estimateMissing(
       `there is no latency ${pairText(cell)}, and ${missing} of the ${pairs} pairs of sites have none: give one for each pair, in one direction or both, or remove the sites with gaps`,
     );
   if (missing > MAX_ESTIMATED_SHARE * pairs) throw createMissingError(first);
-  // Estimates must not build on each other.
+  // Work from a copy, so that estimates use only measured latencies and never earlier estimates.
   const measured = delays.slice();
   for (let from = 0; from < count; from++) {
     for (let to = from + 1; to < count; to++) {

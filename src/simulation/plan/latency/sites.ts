@@ -13,11 +13,11 @@ export interface Sites {
   add(name: string, isSender: boolean, line: number): number;
   nameOf(spelling: number): string;
   /**
-   * Marks a receiver as also being a sender, and returns its index. Used for a matrix with names on at most one side.
-   * `name` is the row's name, if it has one.
+   * Registers a matrix row as the same site as the column with the index `spelling`, and returns that index. Used for a
+   * matrix in which the rows, the columns or both are unnamed. `name` is the row's name, or null if it has none.
    */
   addRow(spelling: number, name: string | null, line: number): number;
-  /** Records that the table has a latency between two spellings. */
+  /** Records that the table has a latency between two site names, given by the indices of their spellings. */
   connect(from: number, to: number): void;
   /** Returns the site names and the site index of each spelling. Throws GossipError `input` if there are too many sites. */
   resolve(): { readonly names: readonly string[]; readonly siteOf: readonly number[] };
@@ -33,9 +33,11 @@ interface Spelling {
 }
 
 /**
- * Creates an empty collection. Spellings with the same letters and digits, such as "East US" and "eastus", are normally
- * one site. But AWS has us-east-1 and Google has us-east1, so two such spellings are different sites if both are
- * senders or both are receivers, and the table has a latency between them.
+ * Creates an empty collection of site names. Spellings with the same letters and digits, such as "East US" and
+ * "eastus", normally refer to the same site.
+ *
+ * There is an exception, because us-east-1 (AWS) and us-east1 (Google) are different sites. Two such spellings are kept
+ * apart if the table has a latency between them, and both appear as senders or both appear as receivers.
  */
 export function createSites({ error }: Table): Sites {
   const spellings: Spelling[] = [];

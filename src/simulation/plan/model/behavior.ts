@@ -12,8 +12,11 @@ import {
 } from '../../../model/settings.ts';
 
 /**
- * Returns the node behavior that goes beyond a plain exchange, or null if there is none. The data that a learning
- * strategy needs depends on the graph and the execution, and is added later.
+ * Returns the settings for node behavior other than the default exchange, such as another protocol, fan-out or loss of
+ * interest. Returns null if nodes behave in the default way, or if the protocol is a timed protocol.
+ *
+ * The result does not yet include the data for a learning strategy. That data depends on the graph and the execution,
+ * and is added later.
  *
  * @param learns whether the strategy learns from exchanges
  * @throws GossipError `input` if the fields of the spec cannot be combined
@@ -91,7 +94,7 @@ export function resolveBehavior(
   return { protocol: toCodeOrigin(loaded), ...settings };
 }
 
-/** Returns the name, file and hash that identify a protocol to threads and hosts. */
+/** Returns the name, file and hash that worker threads and hosts use to load the same protocol. */
 export function toCodeOrigin({ name, file, sha256, imports }: LoadedProtocol): CodeOrigin {
   return { name, file: sha256 === null ? null : file, sha256: fingerprint({ sha256, imports }) };
 }

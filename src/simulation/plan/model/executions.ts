@@ -1,5 +1,5 @@
 /**
- * Lists the parameter combinations that a simulation runs, over the parameters of its strategy and of its timed
+ * Lists the executions of a simulation: all combinations of the parameter values of its strategy and its timed
  * protocol.
  */
 import { inputError, type Place } from '../../../base/errors/index.ts';
@@ -29,8 +29,8 @@ function parametersOfProtocol({
 }
 
 /**
- * Maps each parameter name and alias that users can write to the parameter's canonical name. If a name collides with an
- * alias in a combined protocol, the name wins.
+ * Maps each parameter name and alias that users can write to the parameter's canonical name. When two protocols are
+ * combined, a parameter name of one may equal an alias of the other. The parameter name then takes precedence.
  */
 export function parameterNames(protocol: LoadedProtocol): Map<string, string> {
   const parameters = Object.entries(parametersOfProtocol(protocol));
@@ -99,9 +99,11 @@ export function describeUnknownParameter(
 }
 
 /**
- * Returns the executions of a spec. The parameters of the protocol vary fastest.
+ * Returns the executions (parameter combinations) of a spec. They are ordered by the strategy's parameters first, and
+ * then by the protocol's parameters.
  *
- * @throws GossipError `input` if a parameter is unknown or invalid, or both the strategy and the protocol have it
+ * @throws GossipError `input` if a parameter is unknown or invalid, or if the strategy and the protocol have a
+ * parameter of the same name
  */
 export async function listExecutions(
   spec: SimulationSpec,
@@ -148,7 +150,7 @@ function parameterField(name: string | null): string | null {
   return isField ? `spec.${name}` : `spec.parameters.${name}`;
 }
 
-/** Returns the lists of values whose combinations are the executions. */
+/** Returns the list of values for each parameter. Each combination of these values is one execution. */
 function collectValueLists(spec: SimulationSpec): Record<string, readonly unknown[]> {
   const lists: Record<string, readonly unknown[]> = {};
   for (const name of SWEEPS) if (spec[name] !== undefined) lists[name] = [spec[name]].flat();

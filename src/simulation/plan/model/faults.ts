@@ -23,12 +23,15 @@ type Time = number | string;
 /** Converts a time to a number: rounds stay as they are, and a duration becomes microseconds. */
 const parseTime = (time: Time) =>
   typeof time === 'number' ? time : parseAmount(time, 'duration')!;
-/** Returns the time that has elapsed in a run at the given point. Rounds count from 1. */
+/**
+ * Converts a point in time to the time elapsed since the start of the run. Rounds are numbered from 1, so round 1 gives
+ * 0.
+ */
 const elapsedAt = (time: Time) => (typeof time === 'number' ? time - 1 : parseTime(time));
 
 /**
- * Returns every time value in a fault spec with its field path, such as `faults.crash.at`. Each is either a point in
- * time or a length. `join.over` is reported as the time at which the last node joins.
+ * Returns every time value in a fault spec, with its field path, such as `faults.crash.at`. `isLength` tells a duration
+ * from a point in time. The duration `join.over` is converted to a point in time: when the last node joins.
  */
 export function faultTimes({
   crash,
@@ -141,7 +144,8 @@ function resolveCrash(source: Selectable, { crash }: FaultSpec, isTimed: boolean
       'all nodes would be down permanently: choose fewer, or add recover (the mean time until a node is up again)',
     );
   }
-  // With this mean, a running node crashes within one round (or one second, if timed) with probability `rate`.
+  // The random time until a node crashes. Its mean is chosen so that a running node crashes within one round with
+  // probability `rate`. In a timed simulation, `rate` is per second instead.
   const random: Duration = {
     kind: 'exponential',
     mean: -(isTimed ? 1e6 : 1) / log(1 - (rate ?? 0.5)),

@@ -1,7 +1,7 @@
 /**
- * Handles a list of protocols that includes a timed protocol. All protocols in such a list run as timed simulations,
- * and each receives only the settings, presets, algorithms and parameters that it uses. Anything that no protocol uses
- * is passed to all of them, so that planning rejects it.
+ * Plans a list of protocols that includes at least one timed protocol. All protocols in such a list run as timed
+ * simulations. Each protocol receives only the settings, presets, algorithms and parameters that it uses. An option
+ * that no protocol uses is passed to every protocol, so that planning reports it as an error.
  */
 import { collectErrors, type GossipError, inputError } from '../../../base/errors/index.ts';
 import type { LoadedProtocol } from '../../../model/protocols/index.ts';
@@ -20,16 +20,22 @@ import { maxDefaults, resolveProtocolDefaults } from './workload.ts';
 type Fields = Readonly<Record<string, unknown>>;
 type Lists = Readonly<Record<string, readonly unknown[]>>;
 
-/** The simulations to run for one or more protocols: each group with each combination of the values in `lists`. */
+/**
+ * The simulations to run for one or more protocols. Each set of overrides in `groups` is run with every combination of
+ * the values in `lists`.
+ */
 export interface ProtocolShare {
   readonly lists: Lists;
   readonly groups: readonly Overrides[];
   /**
-   * The default item count and size that all protocols share, so that they do the same work; absent if no protocol
-   * defines its own defaults.
+   * The default number and size of items. They are the same for all listed protocols, so that all have the same
+   * workload. Absent if no protocol defines its own defaults.
    */
   readonly defaults?: TimedDefaults;
-  /** Adapts a Simulation's spec to this share. The caller applies the fields in `overriding` to the result. */
+  /**
+   * Adapts a Simulation's spec to the protocols that this object covers. `overriding` holds the fields that the caller
+   * will apply to the result afterwards.
+   */
   specFor(spec: SimulationSpec, overriding: Fields): SimulationSpec;
 }
 
@@ -42,11 +48,11 @@ interface Listed {
 }
 
 /**
- * Divides the lists and groups into one share per protocol. Returns a single share with everything if there is nothing
- * to divide.
+ * Splits the setting values and overrides by protocol, and returns one `ProtocolShare` for each protocol. If there is
+ * nothing to split, returns a single `ProtocolShare` that contains everything.
  *
  * @param lists the values of each setting, by name
- * @param specs the specs of the Simulations that the lists and groups override
+ * @param specs the specs of the Simulations that `lists` and `groups` override
  * @throws GossipError `input` if a parameter belongs to no protocol and no algorithm
  */
 export async function divideAmongProtocols(
@@ -166,7 +172,10 @@ function createShare(
   };
 }
 
-/** Applies defaults to an exchange protocol so that it does the same work as the broadcast protocols in its list. */
+/**
+ * Applies defaults to the spec of an exchange protocol, so that it has the same workload as the broadcast protocols
+ * that it is listed with.
+ */
 function withBroadcastDefaults(spec: SimulationSpec, overriding: Fields): SimulationSpec {
   const given = { ...spec, ...overriding };
   const isRandom = (given.source ?? 'random') === 'random';
@@ -203,8 +212,9 @@ function uses(
 }
 
 /**
- * Checks for the settings that change a graph's edges, which a membership protocol can skip. Skipping any other setting
- * would change its workload, so planning rejects those instead.
+ * Checks whether a setting changes the graph's edges. Such a setting can be dropped for a membership protocol, which
+ * ignores edges. Dropping any other unsupported setting would change the protocol's workload, so planning rejects it
+ * instead.
  */
 function changesEdges(field: string, value: unknown): boolean {
   return field === 'peers' || (field === 'connect' && value === 'edges');

@@ -54,7 +54,10 @@ const DEFAULT_ITEM_SIZE = amountText(DEFAULT_ITEM_BYTES, 'size');
 /** Maximum item size in a live run, in bytes. It leaves room in a message for the protocol's overhead. */
 const MAX_LIVE_ITEM_BYTES = MAX_LIVE_MESSAGE_BYTES - 1024;
 
-/** Returns the mode in which an unplanned spec runs with the given protocol. */
+/**
+ * Returns how a spec runs with the given protocol: in rounds, as timed exchanges or as timed broadcasts. The spec need
+ * not be planned yet.
+ */
 export function inferModeWith(
   spec: Partial<SimulationSpec>,
   protocol: LoadedProtocol['protocol'],
@@ -105,8 +108,9 @@ export function withTime(
 }
 
 /**
- * Returns the settings that a spec needs in order to do the same work as the other protocols in its list, omitting
- * those that it would have anyway. The settings go into the spec, so that a cluster arrives at the same plan.
+ * Returns the item count and item size that give a spec the same workload as the other protocols that it is listed
+ * with. A setting is omitted if the spec would get the same value anyway. The caller writes these settings into the
+ * spec, so that a cluster derives the same plan from it.
  *
  * @throws GossipError `input` in the same cases as `withTime`
  */
@@ -205,7 +209,10 @@ function resolveBroadcastSettings(
   };
 }
 
-/** Returns the suggested fix if a setting's value depends on the graph's edges, and undefined otherwise. */
+/**
+ * Checks a setting for a protocol that ignores the graph's edges. If the value depends on edges, returns the fix to
+ * suggest in the error. Otherwise returns undefined.
+ */
 function fixWithoutEdges(field: string, value: unknown): string | undefined {
   if (field === 'peers' && value !== undefined) return 'remove it (--peers)';
   if (field === 'connect' && value === 'edges') return 'remove it (--connect)';
@@ -255,9 +262,9 @@ export function canStartAtSource(spec: Partial<SimulationSpec>): boolean {
 /** The network settings that depend on the graph. */
 interface GraphNetwork {
   readonly latency: Latency;
-  /** The uplink of each node, with `upload: nodes`. */
+  /** Each node's upload rate, in bits per second. Present only with the setting `upload: nodes`. */
   readonly uploads?: Float64Array;
-  /** Whether all nodes are neighbors, although the graph has no edges. */
+  /** Whether the graph is complete with implicit edges: all nodes are neighbors, but no edges are stored. */
   readonly isComplete: boolean;
 }
 
@@ -311,7 +318,8 @@ export function inferTimedKind(
   if (taken !== undefined) {
     throw inputError(`${file}: the counter ${taken} has the name of another column: rename it`);
   }
-  // A protocol can send messages of many segments even if its items are small.
+  // The item size does not matter here: even with small items, a protocol can send messages that are large enough to be
+  // limited by a congestion window.
   const hasWindows = isBroadcast && hasWindow(spec.streams) && !spec.live;
   const hasRegions = spec.regions !== undefined;
   // Only custom protocols store a description. Built-in protocols use their current description when results are read.
@@ -323,7 +331,8 @@ export function inferTimedKind(
     ...(membership && { views: membership.views }),
     ...(spec.items === 0 && { isWithoutItems: true }),
     ...(spec.live && { isLive: true }),
-    // A counter whose name predates the outcome of the same name keeps its column, so the outcome is omitted.
+    // Some protocols had a counter called `backlog_bytes` before the built-in outcome of that name existed. Such a
+    // counter keeps its column, and the built-in outcome is omitted.
     ...((hasUplinks(spec) || hasWindows) && !('backlog_bytes' in counters) && { hasBacklog: true }),
     ...(membership?.supersedes &&
       spec.items! > 1 &&

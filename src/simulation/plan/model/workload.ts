@@ -26,12 +26,15 @@ const DEFAULTS: Required<Pick<TimedDefaults, 'items' | 'itemBytes' | 'streamTime
   itemBytes: DEFAULT_ITEM_BYTES,
   streamTimeout: microseconds(SETTINGS.streamTimeout.assumed) / 1000,
 };
-/** After this multiple of the mean recovery time, 95% of the crashed nodes have recovered. */
+/** A multiple of the mean recovery time. After that much time, 95% of the crashed nodes have recovered. */
 const RECOVERIES = 3;
-/** The default workload is extended past a fault only if at most this many items are published before the fault. */
+/**
+ * By default, items keep being published until after a fault. That extension is skipped if it would take more than this
+ * many items to reach the time of the fault.
+ */
 const MAX_ITEMS_BEFORE_FAULT = 2000;
 
-/** Returns an error about a field of the spec. Its message must name the field itself. */
+/** Creates an error about a field of the spec. The field name is not prepended, so `message` must mention it. */
 export function specError(field: string, message: string): GossipError {
   return inputError(message, { field: `spec.${field}` });
 }
@@ -41,8 +44,8 @@ const range = (min: number, max: number, schema = z.int) => {
   return schema(error).min(min, error).max(max, error).optional();
 };
 /**
- * A time without an upper limit. Such a default derives from parameters that may be large, so it is clamped to the
- * maximum run duration instead of being rejected.
+ * The schema of a default time that has no upper limit. A protocol computes these defaults from parameters that may be
+ * large. A value that is too large is therefore clamped to the maximum run duration later, instead of being rejected.
  */
 const anyTime = z.number('it must be milliseconds').min(0, 'it must be at least 0').optional();
 const defaultsShape = z.strictObject(
@@ -69,7 +72,8 @@ export function maxDefaults(all: readonly TimedDefaults[]): TimedDefaults {
 }
 
 /**
- * Returns defaults for a timed protocol that are large enough for every execution of a spec.
+ * Returns a timed protocol's default workload and timing. If the defaults differ between the spec's executions, each
+ * field has its largest value.
  *
  * @throws GossipError `input` if a parameter is invalid, or the protocol's `defaults` function fails
  */
@@ -144,8 +148,8 @@ export function resolveWorkload(
     );
   }
   const itemsDuration = items === 0 ? 1 : items * interval + DEFAULT_TAIL_MS * 1000;
-  // Without faults, a protocol whose purpose is to spread items has nothing to wait for after the last item. Idle time
-  // at the end would lower its average traffic.
+  // Decide whether to extend the run by `afterFaults`. Do not extend it if there are no faults and the protocol's
+  // purpose is to spread items, because idle time after the last item would lower the average traffic.
   const hasFaults = Object.entries(spec.faults ?? {}).some(
     ([name, fault]) => name !== 'loss' && fault !== undefined,
   );
@@ -180,9 +184,9 @@ export function resolveWorkload(
 }
 
 /**
- * Returns the default number of items: `count`, or fewer if they do not fit in the duration. If a fault begins or ends
- * after the last item, publishing continues until `count` more items have followed the fault. Times are in
- * microseconds.
+ * Returns the default number of items. This is `count`, or fewer if that many do not fit in `duration`. If a fault
+ * would begin or end after the last item, the number is raised so that `count` items are published after the fault.
+ * Times are in microseconds.
  */
 function defaultItemCount(
   spec: SimulationSpec,
@@ -214,7 +218,7 @@ export function latestFault(spec: SimulationSpec): number {
   return Math.max(0, ...faultMoments(spec));
 }
 
-/** Returns the `faultMoments`, plus the time by which most crashed nodes have recovered. */
+/** Returns the times from `faultMoments`, and additionally the time by which most crashed nodes have recovered. */
 function faultChanges(spec: SimulationSpec): number[] {
   const { at = '0s', recover = '0s' } = spec.faults?.crash ?? {};
   return [...faultMoments(spec), microseconds(at) + RECOVERIES * microseconds(recover)];

@@ -10,7 +10,10 @@ const BYTES_PER_TOKEN = 250;
 /** The only supported directive. Other directives change how scalars are interpreted. */
 const KNOWN_DIRECTIVE = /^%YAML\s+1\.2\s*$/;
 
-/** YAML 1.2 without types such as !!omap, for which the library compares all keys with each other. */
+/**
+ * The YAML 1.2 core schema, without extra types such as !!omap. For that type, the `yaml` library compares all keys
+ * with each other, which takes quadratic time.
+ */
 const SCHEMA = new Schema({ schema: 'core', resolveKnownTags: false });
 
 /**
@@ -34,14 +37,15 @@ export function* parseDocuments(
   };
   let firstError: GossipError | null = null;
   const refuse = (offset: number, reason: string) => {
-    // Keep the first error, because the library catches errors that are thrown while it parses a scalar and reports
-    // them again.
+    // Always throw the first error. If this function throws while the `yaml` library parses a scalar, the library
+    // catches the error and reports it again as a new error.
     firstError ??= inputError(`this is not YAML: ${reason.slice(0, 200)}`, {
       place: placeAt(offset),
     });
     throw firstError;
   };
-  // By default, the library collects all errors. A file can have millions of them, and each takes time.
+  // Stop at the first error. By default, the `yaml` library collects all errors, which is slow for a file that has
+  // millions of them.
   Object.assign(composer, {
     onError(source: Source, _code: string, message: string, isWarning = false) {
       if (!isWarning) refuse(offsetOf(source), message);

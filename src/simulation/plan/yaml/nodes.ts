@@ -26,7 +26,10 @@ const MAX_REPORTED_DUPLICATES = 10;
  * many values
  */
 export function checkNodes(document: Document, file: string, lines: LineCounter): string[] {
-  /** The anchors (&name) with the number of nodes in them; undefined while an anchor is being read. */
+  /**
+   * Maps each anchor (&name) to its YAML node and the total number of nodes in that subtree. The entry is undefined
+   * while the anchor's own content is still being checked.
+   */
   const anchors = new Map<string, { readonly node: Node; readonly size: number } | undefined>();
   const repeated: string[] = [];
   let nodes = 0;
@@ -100,7 +103,10 @@ export function checkNodes(document: Document, file: string, lines: LineCounter)
     : repeated;
 }
 
-/** Checks whether two nodes have the same value. Numbers must also be spelled the same, because 007 may be a name. */
+/**
+ * Checks whether two YAML nodes have the same value. Numbers must also be spelled the same, because 007 and 7 may be
+ * used as different names.
+ */
 function isSame(a: unknown, b: unknown): boolean {
   if (isScalar(a) && isScalar(b)) {
     return a.value === b.value && (typeof a.value === 'string' || a.source === b.source);

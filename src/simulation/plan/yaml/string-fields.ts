@@ -24,9 +24,11 @@ const COLLECTIONS = [
 ];
 
 /**
- * Restores a resource's string fields to their source text. YAML would convert `007` to 7 and `1e3` to 1000; undoing
- * that means that graph names, labels and node names need no quotes. A parameter in an unusual number format also stays
- * a string, because only its strategy knows its type.
+ * Restores a resource's string fields to their source text. YAML would convert `007` to 7 and `1e3` to 1000. Undoing
+ * that conversion lets users write graph names, labels and node names without quotes.
+ *
+ * A parameter value in an unusual number format also stays a string, because only the strategy knows the parameter's
+ * type.
  */
 export function restoreStringFields(document: Document): void {
   for (const path of STRING_FIELDS) {

@@ -73,7 +73,8 @@ export async function executeRun(
   const damage = await host.damage?.();
   values = await host.values();
   if (damage) values = valuesUp(values, damage);
-  // A run can end before all nodes agree, if they lose interest in a rumor or another end condition applies.
+  // A run can count as converged although its nodes do not agree, for example if they lose interest in a rumor or a
+  // custom end condition is met.
   const agree = isMean || spread(values) === 0;
   let busiest = 0;
   const participations = await host.participations();
@@ -107,10 +108,10 @@ function roundedSpread(values: Float64Array): number {
 
 /** Receives the result of a repetition. The executor waits for the returned promise. */
 export type OnResult<Result> = (repetition: number, result: Result) => Promise<void>;
-/** Called when a repetition begins. Returns the listener for its rounds. */
+/** Called when a repetition begins. Returns the callback to call after each of its rounds, if any. */
 export type RoundListenerFactory = (repetition: number) => OnRound | undefined;
 
-/** A run in a lane. */
+/** The state of a run that is executing in one of the kernel's vector lanes. */
 interface LaneRun {
   readonly repetition: number;
   readonly tally: RunTally;
@@ -118,13 +119,14 @@ interface LaneRun {
   readonly counts: Counts;
   /** Number of nodes that the final value can reach. */
   readonly reach: number;
-  /** See Measurements. */
+  /** The number of nodes that are cut off; see `Measurements.cutOff`. */
   cutOff: number;
 }
 
 /**
- * Executes repetitions in the kernel's vector lanes, with the same results as `executeRun` on a host. When a run ends, its
- * lane starts the next repetition. Runs stop for permanently cut-off nodes only if `cutOff` is given.
+ * Executes repetitions in the kernel's vector lanes, with the same results as `executeRun` on a host. When a run ends,
+ * its lane starts the next repetition. If `cutOff` is given, a run also ends once its remaining nodes are permanently
+ * unreachable.
  *
  * @throws the signal's reason if it aborts
  */
@@ -171,8 +173,8 @@ export async function executeInLanes(
       const holding = rounds.holding[lane];
       run.counts.useful += rounds.useful[lane];
       run.tally.add(holding, holding);
-      // Check only once all reachable nodes hold the value, because reading a lane's values takes longer than
-      // simulating its round.
+      // Count the cut-off nodes only when all reachable nodes hold the final value. Counting has to read the lane's
+      // values, which takes longer than simulating a round.
       if (holding === run.reach && holding < nodeCount) run.cutOff = countCutOff(lane);
       const isLast = holding === nodeCount || run.cutOff > 0 || run.tally.rounds === maxRounds;
       run.onRound?.(run.tally.rounds, lanes.valuesOf(lane), isLast);
@@ -206,7 +208,7 @@ export interface TimedListeners {
   readonly onEnd?: (run: TimedRun) => void;
 }
 
-/** Number of events to process between checks of the clock. */
+/** Number of events to process before checking whether it is time to yield to the event loop. */
 const SLICE = 4096;
 
 /**
@@ -238,8 +240,8 @@ export async function executeTimedRun(
 }
 
 /**
- * Above this many nodes, it pays to garbage-collect a run's membership lists before the next run allocates as much
- * memory again.
+ * Above this many nodes, it is worth forcing a garbage collection after each run. It frees the run's membership lists
+ * before the next run allocates its own.
  */
 const MANY_MEMBERS = 2000;
 
@@ -264,8 +266,8 @@ async function runToEnd(
 /** Longest time for which runs block the event loop, in milliseconds. */
 const MAX_BLOCKING_MS = 50;
 /**
- * When the event loop last ran. All runs in this thread share it, because many short runs block the event loop just as
- * one long run does.
+ * When runs last yielded to the event loop. All runs in this thread share this timestamp, because many short runs in a
+ * row block the event loop just as one long run does.
  */
 let lastYield = 0;
 

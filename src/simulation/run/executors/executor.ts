@@ -49,13 +49,13 @@ export interface Executor {
 }
 
 /**
- * Minimum number of repetitions to batch. Fewer are faster one by one, because an idle lane costs as much time as a
- * busy one.
+ * Minimum number of repetitions to execute together in vector lanes. With fewer repetitions, executing them
+ * sequentially is faster, because an idle lane costs as much time as a busy lane.
  */
 const MIN_BATCHED_RUNS = 7;
 /** Above this many nodes, a single lane is faster than many, because its data fits in the CPU cache. */
 const MAX_NODES_FOR_BATCHING = 2 ** 19;
-/** Above this many nodes, 16 lanes are faster than 32, also because of the CPU cache. */
+/** Above this many nodes, 16 lanes are faster than 32, because their data fits better in the CPU cache. */
 const MAX_NODES_FOR_32_LANES = 2 ** 13;
 
 /** Returns the number of lanes that executes these repetitions fastest. */

@@ -8,15 +8,19 @@ export interface RunResult extends Measurements {
   /** The value that all running nodes hold at the end (for `mean`, the mean of their values); null if they do not agree. */
   readonly value: number | null;
   /**
-   * The number of nodes that hold the final value, by round (see `Curve`). For `mean`, the largest value minus the
-   * smallest, to 4 significant digits.
+   * The progress of the run, with one entry per round (see `Curve`). Each entry is the number of nodes that hold the
+   * final value. If the aggregate is `mean`, it is instead the largest node value minus the smallest, to 4 significant
+   * digits.
    */
   readonly curve: readonly number[];
-  /** Present if the nodes were in other processes. */
+  /** The run's wall-clock timing. Present only if the nodes ran in other processes. */
   readonly timing?: RunTiming;
 }
 
-/** The measured costs of a run on other processes. They vary between repeats, and no result depends on them. */
+/**
+ * The measured costs of a run whose nodes were in other processes. These numbers vary each time the run is repeated,
+ * and no simulation result depends on them.
+ */
 export interface RunTiming {
   /** Processes that held the nodes. */
   readonly processes: number;
@@ -27,8 +31,8 @@ export interface RunTiming {
   readonly wallSeconds: number;
   readonly exchangesPerSecond: number;
   /**
-   * The p50 and p99 latency of exchanges between hosts, in milliseconds, overestimated by at most 9%. They include the
-   * time spent waiting for the partner's turn. Null if all partners were on the same host.
+   * The p50 and p99 latency of exchanges between hosts, in milliseconds. The values may be up to 9% too high. They
+   * include the time spent waiting for the partner's turn. Null if every exchange was between nodes on the same host.
    */
   readonly latencyP50: number | null;
   readonly latencyP99: number | null;
@@ -47,7 +51,7 @@ interface RunEnd extends Pick<RunResult, 'converged' | 'value'> {
   /** The number of exchanges that the busiest node took part in. */
   readonly busiest: number;
   readonly damage?: Damage;
-  /** See Progress. */
+  /** The number of nodes that are cut off; see `Progress.cutOff`. */
   readonly cutOff?: number;
 }
 
@@ -63,10 +67,11 @@ export interface RunTally {
    */
   add(holding: number, height: number): void;
   /**
-   * Records when the coverage thresholds were reached within the last round. Used only if nodes have clocks.
+   * Records the exact time at which 50%, 90%, 99% or 100% of the nodes held the final value, if that happened in the
+   * round that was just added. Used only if nodes have their own clocks.
    *
-   * @param arrivals the positions, in the round's turn order, of the turns in which a node received the final value
-   * @param timeOf returns the time of the turn at such a position
+   * @param arrivals the turns in which a node received the final value, as indices into the round's sequence of turns
+   * @param timeOf returns the time of the turn with such an index
    */
   addTimes(arrivals: readonly number[], timeOf: (place: number) => Promise<number>): Promise<void>;
   end(end: RunEnd): RunResult;
@@ -98,8 +103,8 @@ export function createTally(nodes: number, holding: number, height: number): Run
       curve.add(next);
     },
     async addTimes(arrivals, timeOf) {
-      // Nodes can forget the value only between rounds, so subtracting the arrivals gives the count at the start of
-      // this round.
+      // The number of nodes that held the final value at the start of this round. Subtracting the arrivals is enough,
+      // because nodes can forget the value only between rounds.
       const before = holding - arrivals.length;
       times ??= [null, null, null, null];
       for (const [index, size] of [half, ninetyPercent, nearlyAll, nodes].entries()) {
@@ -128,8 +133,8 @@ export function createTally(nodes: number, holding: number, height: number): Run
 }
 
 /**
- * Totals the nodes' shares of the sum in node order, so that floating-point results do not depend on how nodes are
- * distributed over hosts.
+ * Adds up how much of the sum of all values is held by running nodes, held by crashed nodes, or lost. Nodes are added
+ * in index order, so that floating-point rounding does not depend on how they are distributed over hosts.
  */
 function computeSums({ isDown, sums }: Damage): Measurements['sums'] {
   if (sums === null) return null;
@@ -149,8 +154,8 @@ interface Curve {
   /** Adds the number for the next round. The first call receives the number before round 1. */
   add(value: number): void;
   /**
-   * The numbers by round, from round 0 to the last change. The last number applies until the run ends. At most 100,001
-   * entries.
+   * One number per round, from round 0 up to the last round in which the number changed. The last entry also applies to
+   * all remaining rounds. There are at most 100,001 entries.
    */
   readonly values: readonly number[];
 }

@@ -11,9 +11,9 @@ export interface ThreadRequest {
 }
 
 /**
- * A message from the worker thread. It sends progress updates and the result of each repetition, then either `over` or
- * the error that aborted the request. A GossipError is sent as its fields, because structured cloning would lose its
- * class.
+ * A message from the worker thread. For each request, the worker sends progress updates and the result of each
+ * repetition. It ends with either `over` or the error that aborted the request. A GossipError is sent as a plain object
+ * with its fields, because structured cloning would lose its class.
  */
 export type ThreadReply =
   | { readonly repetition: number; readonly result: CompletedRun }

@@ -22,21 +22,21 @@ import type { Recorder } from './recorder.ts';
 /** The message, timer or other event that triggers a handler call. */
 interface Cause {
   /**
-   * The cause of the handler call that sent the message or set the timer at time `begin`. Null if the chain is not
-   * needed.
+   * The previous link in the chain of causes: the event whose handler sent this message or set this timer, at time
+   * `begin`. Null if the chain does not need to be recorded.
    */
   readonly before: Cause | null;
   readonly begin: number;
   readonly node: number;
   readonly name: string;
-  /** When the message or timer is due. A node that is not running at that time handles it later. */
+  /** When the message arrives or the timer expires. If the node is not running at that time, it handles the event later. */
   due: number;
   readonly message?: { readonly to: number; left: number; index: number; isDialed: boolean };
 }
 
 /**
- * The envelope of a message. The engine copies messages, so the envelope refers to its cause by id instead of by
- * reference.
+ * A wrapper around a protocol's message that adds the cause of the message. The cause is stored as an id instead of an
+ * object reference, because the engine copies messages.
  */
 interface Envelope {
   readonly kind: unknown;
@@ -48,8 +48,8 @@ type Node = TimedNode<unknown, unknown, unknown, TimedValues>;
 type Step = MessageInitShape<typeof RecordedStepSchema>;
 
 /**
- * Returns an instrument that reports messages and edges to a recorder, and explains to the recorder how each copy of an
- * item arrived.
+ * Returns an instrument that wraps a protocol's handlers in order to record a run. It reports all messages and overlay
+ * edges to the recorder, and tells the recorder how each copy of an item reached its node.
  */
 export function followCauses(recorder: Recorder): Instrument {
   return (run, program) => {
@@ -95,7 +95,10 @@ export function followCauses(recorder: Recorder): Instrument {
       };
     }
 
-    /** Calls a handler. For a call without a message or timer, `cause` is the name of the handler. */
+    /**
+     * Calls a protocol handler and tracks the cause of the call. If no message or timer triggered the call, `cause` is
+     * the name of the handler.
+     */
     function handle<Result>(node: Node, cause: Cause | string, handler: (node: Node) => Result) {
       instrumented ??= nodeFor(node);
       instrumented.id = node.id;
@@ -139,8 +142,9 @@ export function followCauses(recorder: Recorder): Instrument {
     recorder.explainBy({
       sender: () => (current.message ? current.node : null),
       sentAt: () => (current.message ? current.begin : now),
-      // A protocol may deliver an item from a timer, for example after validating it, and then also report the copies
-      // that arrived in the meantime. So look up the message by its sender.
+      // The current event is not always the message that carried the copy. A protocol may deliver an item from a timer
+      // handler, for example after validating it, and also report the copies that arrived in the meantime. So look up
+      // the message by its sender.
       message(node, from) {
         const { message, name } = current.message ? current : (current.before ?? current);
         return message && (received.get(`${from} ${node} ${name}`) ?? -1);
@@ -189,8 +193,8 @@ export function followCauses(recorder: Recorder): Instrument {
 }
 
 /**
- * Breaks the time from `since` to `now` into steps, by following the chain of causes back from the current handler
- * call.
+ * Splits the time from `since` to `now` into consecutive steps, such as waiting for a timer or crossing a link. It
+ * finds the steps by following the chain of causes backward from the current handler call.
  */
 function traceSteps(
   last: Cause,
@@ -224,8 +228,8 @@ function traceSteps(
 }
 
 /**
- * Lists the factors that can delay a message beyond the link latency in this run. The network model does not report
- * which one applied.
+ * Returns a text that lists everything that can delay a message beyond the link latency in this run. It lists all
+ * possible causes, because the network model does not report which cause delayed a given message.
  */
 function delayCause({ configuration, time, faults }: RunContext, isDialed: boolean): string {
   const { jitter, streams, measured } = time.network;

@@ -1,6 +1,6 @@
 /**
- * The large lists of a recording. Each list has a maximum length, and records in `cutAt` when it was truncated. Times
- * are microseconds since the nodes started.
+ * The large lists of a recording, such as its messages. Each list has a maximum length. If a list fills up, its `cutAt`
+ * holds the time from which entries are missing. Times are microseconds since the nodes started.
  */
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import {
@@ -17,7 +17,10 @@ type Until<List> = (end: number, ms: (time: number) => number) => List;
 
 /** The messages of a recording. */
 export interface Messages {
-  /** Adds a message at the time it leaves its sender. Returns its index, or -1 if it is not recorded. */
+  /**
+   * Adds a message. Must be called when the message leaves its sender. Returns the index of the message, or -1 if it is
+   * not recorded.
+   */
   add(
     from: number,
     to: number,
@@ -27,8 +30,8 @@ export interface Messages {
     isLost: boolean,
   ): number;
   /**
-   * Marks a message as having carried a first copy or a duplicate of an item. If it carried both, it counts as a first
-   * copy.
+   * Records whether a message carried the first copy of an item to its receiver, or a duplicate. A message that carried
+   * both is marked as a first copy.
    */
   mark(index: number, fate: MessageFate): void;
   /** Corrects the arrival time of a message. */
@@ -111,7 +114,10 @@ export function createChanges(): Changes {
   };
 }
 
-/** Returns a function that truncates a list after time `end`. The list must be parallel to `times`, which is ascending. */
+/**
+ * Returns a function that removes the entries after time `end` from a list. `times` contains the time of each entry of
+ * that list, in ascending order.
+ */
 function upTo(times: readonly number[], end: number): (list: number[]) => number[] {
   const length = times.findLastIndex((time) => time <= end) + 1;
   return (list) => list.slice(0, length);
@@ -122,11 +128,11 @@ type PeerLookup = (node: number) => Iterable<number>;
 /** Tracks the overlay edges that a protocol reports. */
 export interface Edges {
   /**
-   * Must be called before each handler. The first call within the recorded period records the initial edges of all
-   * nodes.
+   * Must be called before each protocol handler runs. The first time that it is called after recording has started, it
+   * records the initial edges of all nodes.
    */
   beginEdges(time: number, peersOf: PeerLookup): void;
-  /** Records how a handler has changed the edges of its node. */
+  /** Records the edges that a node has added or removed in the handler that has just run. */
   updateEdges(time: number, node: number, peersOf: PeerLookup): void;
   readonly changes: Changes;
 }

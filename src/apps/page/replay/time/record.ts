@@ -30,11 +30,14 @@ import { countItems, createRecorder, type Recorder } from './recorder.ts';
 
 /** What to record of a run. */
 export interface RecordOptions {
-  /** The item to follow, as in GetRecordingRequest. */
+  /**
+   * The number of the item whose spread is recorded, starting at 1, or 0 to record the whole run. See
+   * GetRecordingRequest.
+   */
   readonly item?: number;
   /**
-   * The names of the nodes, and the names of the regions in the order of the latency table. By default, both are
-   * numbered.
+   * `names` contains the names of the nodes. `regions` contains the names of the regions, in the order of the latency
+   * table. By default, nodes and regions are named by their numbers.
    */
   readonly names?: readonly string[];
   readonly regions?: readonly string[];
@@ -43,7 +46,10 @@ export interface RecordOptions {
   readonly signal?: AbortSignal;
 }
 
-/** The number of events to simulate between two checks of the clock, and the maximum total, which takes about a minute. */
+/**
+ * `EVENTS_PER_SLICE` is the number of events to simulate before checking whether to yield to other tasks. `MAX_EVENTS`
+ * is the limit for a whole run; simulating that many events takes about a minute.
+ */
 const EVENTS_PER_SLICE = 2048;
 const MAX_EVENTS = 2 ** 25;
 
@@ -88,7 +94,8 @@ export async function recordTrace(
   trace: Trace | TraceSoFar,
   options: RecordOptions = {},
 ): Promise<Recording> {
-  // A single item finishes spreading quickly, so by default show the whole run while it is in progress.
+  // While the run is in progress, default to item 0, which means the whole run. A single item would finish spreading
+  // too quickly to watch.
   const item = resolveItem(configuration, options.item ?? ('until' in trace ? 0 : undefined));
   const recorder = createRecorder(configuration, repetition, item);
   const addMessages = followFacts(
@@ -124,8 +131,9 @@ function resolveItem(configuration: HostConfiguration, wanted: number | undefine
 }
 
 /**
- * Returns a function that records the messages found in a batch of trace facts. A trace has no arrival times, so each
- * copy of an item is attributed to the message from its sender whose modeled arrival time is closest.
+ * Returns a function that takes a batch of trace events (facts) and records the messages among them. A trace does not
+ * say when messages arrive. So when a node receives a copy of an item, the copy is matched to one of the sender's
+ * messages: the message whose modeled arrival time is closest to the time of receipt.
  */
 function followFacts(configuration: HostConfiguration, repetition: number, recorder: Recorder) {
   const { latency, measured } = configuration.time!.network;
@@ -133,7 +141,7 @@ function followFacts(configuration: HostConfiguration, repetition: number, recor
   const [modeled, real] = [latency, measured!].map((model) =>
     createDelay(configuration, model, repetition),
   );
-  /** The messages that have not been matched to a copy yet, keyed by sender and receiver. */
+  /** The sent messages that have not yet been matched to a received copy of an item, keyed by sender and receiver. */
   const open = new Map<number, { index: number; left: number; due: number }[]>();
   recorder.explainBy({
     sender: () => null,
@@ -152,7 +160,8 @@ function followFacts(configuration: HostConfiguration, repetition: number, recor
   return (facts: Float64Array): void => {
     for (let at = 0; at < facts.length; at += WIDTH) {
       const [left, type, from, to, kind] = facts.subarray(at, at + WIDTH);
-      // Skip node indices that are out of range here; `judge` rejects them.
+      // Skip facts that are not messages. Also skip facts with an out-of-range node index, which the judge reports as
+      // an error.
       if (type >= FACT.publish || from >= nodeCount || to >= nodeCount) continue;
       const due = left + modeled(from, to) + real(from, to);
       const index = recorder.messages.add(from, to, kind, left, due, false);
@@ -165,9 +174,10 @@ function followFacts(configuration: HostConfiguration, repetition: number, recor
 }
 
 /**
- * Completes a recording with its network and outcomes.
+ * Completes a recording by adding the network and the outcomes to it.
  *
- * @param reached the measurements of a finished run, or the time up to which a live run in progress is known
+ * @param reached for a finished run, its measurements. For a live run in progress, the time up to which its events are
+ * known.
  */
 function finishRecording(
   { graph, time, timedProtocol }: HostConfiguration,

@@ -1,6 +1,7 @@
 /**
- * Collects a Recording from the events that the nodes of a run report, either in the event engine or in the trace of a
- * live run. Times are microseconds since the nodes started, until `end` converts them.
+ * Builds a Recording from the events that the nodes of a run report. The events come from the event engine, or from the
+ * trace of a live run. All times are microseconds since the nodes started; `end` converts them to the milliseconds that
+ * a Recording uses.
  */
 import { create, type MessageInitShape } from '@bufbuild/protobuf';
 import {
@@ -22,8 +23,8 @@ import { createChanges, createEdges, createMessages, type Edges, type Messages }
 type Hop = MessageInitShape<typeof RecordedHopSchema> & { node: number; time: number };
 
 /**
- * Provides context about the copy of an item that a node is currently reporting. The code that drives the run
- * implements it.
+ * Tells the recorder how the copy of an item that is currently being recorded reached its node. The code that drives
+ * the run implements this interface.
  */
 interface Explainer {
   /** Returns when the message that is being handled was sent. The method is absent if send times are unknown. */
@@ -32,7 +33,10 @@ interface Explainer {
   sender(): number | null;
   /** Returns the index of the message that carried the copy, or -1 or undefined if that message is not recorded. */
   message(node: number, from: number, time: number): number | undefined;
-  /** Breaks down the time since the sender received the item into steps. */
+  /**
+   * Splits the time from `since`, when the sender received the item, until now into steps such as timers and link
+   * delays.
+   */
   steps(since: number): Hop['steps'];
 }
 
@@ -41,11 +45,11 @@ export interface Recorder extends Edges {
   readonly meters: Observer['meters'];
   readonly messages: Messages;
   /**
-   * Checks whether an event at this time can be part of a recorded hop: an item is being followed, and its publishing
-   * time has been reached.
+   * Checks whether an event at this time can be on the recorded path of an item. This is the case if the recording
+   * follows a single item, and that item's publishing time has been reached.
    */
   followsHops(time: number): boolean;
-  /** Must be called before the first copy is reported. */
+  /** Sets the explainer. Must be called before any node reports that it has received a copy of an item. */
   explainBy(explainer: Explainer): void;
   /** Returns the recording of the run up to this time, without its network and outcomes. */
   end(time: number, isOver: boolean): Recording;
@@ -57,7 +61,10 @@ export function countItems({ time, aggregate }: HostConfiguration): number {
 }
 
 /**
- * Creates the recorder of a repetition (numbered from 1). `item` is the item to follow, as in Recording, and must not
+ * Creates the recorder of one run.
+ *
+ * @param repetition the number of the run, starting at 1
+ * @param item the number of the item whose spread is recorded, or 0 for the whole run, as in Recording. It must not
  * exceed the result of `countItems`.
  */
 export function createRecorder(
@@ -120,8 +127,8 @@ export function createRecorder(
 const UNDELIVERED_DURATION_US = 1e6;
 
 /**
- * Returns how long to show an item: long enough to include duplicates and the replies to them, but not very late
- * duplicates.
+ * Returns the duration of the recording of one item. The duration is long enough to include the item's duplicates and
+ * the replies to them, but it excludes duplicates that arrive very late.
  */
 function computeShownDuration(
   begin: number,
@@ -138,7 +145,7 @@ function createCopies(faults: TimedFaults, followed: number, messages: Messages)
   const { goneAt } = faults;
   const hops: Hop[] = [];
   const duplicates: number[] = [];
-  /** The index in `hops` of each node's hop. */
+  /** For each node, the index in `hops` of the hop by which the item first reached that node. */
   const hopIndexByNode = new Map<number, number>();
   const items: {
     published: number;
@@ -149,8 +156,8 @@ function createCopies(faults: TimedFaults, followed: number, messages: Messages)
   }[] = [];
   let explainer: Explainer;
   /**
-   * Set only for exchange protocols, where the final value is the only item. Returns that item's statistics for a run
-   * that ends at `end`.
+   * Returns the delivery statistics of the final value, for a run that ends at `end`. The function is set only for
+   * exchange protocols, in which the final value counts as the only item.
    */
   let finalValue:
     | ((end: number) => { receivers: number; reached: number; last: number })
@@ -175,8 +182,8 @@ function createCopies(faults: TimedFaults, followed: number, messages: Messages)
     if (!isFirst && goneAt[node] === Infinity) duplicates.push(time);
     if (!isFirst) return;
     const senderHop = from === null ? undefined : hopIndexByNode.get(from);
-    // A node that relays chunks forwards them before it has the whole item. In that case, show the path of the last
-    // chunk, starting at the source.
+    // If an item is split into chunks, the sender may have forwarded a chunk before it had the whole item. In that
+    // case, show the whole path of the last chunk, starting at the item's source.
     const isRelayed =
       items[item] !== undefined &&
       (senderHop === undefined || hops[senderHop].time > (explainer.sentAt?.() ?? Infinity));
@@ -266,7 +273,10 @@ function createCopies(faults: TimedFaults, followed: number, messages: Messages)
   };
 }
 
-/** Creates views that record each change of a belief. For the warm-up, only the final beliefs are kept. */
+/**
+ * Returns a variant of `createViews` that records each change in what a node believes about a peer. Changes during the
+ * warm-up are collapsed, so that only the beliefs at the end of the warm-up are recorded.
+ */
 function createBeliefs(warmUp: number) {
   const changes = createChanges();
   const early = new Map<string, Parameters<typeof changes.add>>();

@@ -7,7 +7,7 @@ import type { NamedBytes } from '../../../../simulation/plan/index.ts';
 import type { Preparation, PreparedSimulation } from './prepare.ts';
 import { type Problem, requestProblem, toProblems } from './problems.ts';
 
-/** The fields of a SourceFile. */
+/** An uploaded file, with the fields of the protobuf message SourceFile. */
 export type UploadedFile = Pick<SourceFile, 'name' | 'content'> &
   Partial<Pick<SourceFile, 'reading'>>;
 
@@ -62,7 +62,7 @@ function exceeds(count: number, limit: number): boolean {
   return limit > 0 && count > limit;
 }
 
-/** Limits for the files of a request; `MAX_BYTES` is their total size. */
+/** Limits for the files of one request: their number, the length of a file name, and their total size in bytes. */
 const MAX_FILES = 100;
 const MAX_NAME_LENGTH = 255;
 const MAX_BYTES = 32 * 2 ** 20;
@@ -104,7 +104,10 @@ function nameProblem(name: string): string | null {
 /** Maximum number of stored graphs per request. */
 const MAX_GRAPHS = 16;
 
-/** Loads the distinct graphs of stored simulations that a request refers to. Throws ConnectError if a graph is missing. */
+/**
+ * Loads the graphs that a request references from stored simulations. Each graph is loaded once, even if it is
+ * referenced several times. Throws ConnectError if a graph is missing.
+ */
 export async function storedGraphs(
   wanted: readonly { readonly folder: string; readonly graph: string }[],
   loadGraph: (folder: string, graph: string) => Promise<GraphSource>,
@@ -160,7 +163,7 @@ export function checkedFiles(files: readonly UploadedFile[]): NamedBytes[] {
   }
 }
 
-/** Returns the prepared simulations. Throws ConnectError with the problems if there are any. */
+/** Returns the prepared simulations. If the preparation found problems, throws a ConnectError that lists them. */
 export function accepted(preparation: Preparation): Exclude<Preparation, { problems: unknown }> {
   if ('problems' in preparation) throw createRequestError(preparation.problems);
   return preparation;

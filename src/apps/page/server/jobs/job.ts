@@ -37,7 +37,7 @@ export interface ServerJob {
   message(before: number): JobMessage;
   /** Yields progress until the job ends or the signal aborts. */
   follow(before: () => number, signal: AbortSignal): AsyncGenerator<FollowMessage>;
-  /** Wakes the job's followers when there is new progress. */
+  /** Wakes the clients that stream this job's progress whenever there is new progress. */
   readonly notifier: Notifier;
 }
 
@@ -177,7 +177,10 @@ export function createJob(
 
 /** A simulation that runs in a separate thread. */
 interface JobThread {
-  /** Resolves with the result. Finished runs stay stored after a failure. Never rejects. */
+  /**
+   * Resolves with the result when the thread has ended, and never rejects. If the simulation fails, the runs that had
+   * already finished remain stored.
+   */
   readonly ended: Promise<JobResult>;
   cancel(): void;
 }
@@ -185,7 +188,10 @@ interface JobThread {
 /** How long a canceled thread may take to stop before it is terminated, in milliseconds. */
 const CANCEL_TIMEOUT_MS = 5000;
 
-/** Runs a simulation in a worker thread. `onEvent` receives every message except the final one, which resolves `ended`. */
+/**
+ * Runs a simulation in a worker thread. `onEvent` receives every message from the thread except the last. The last
+ * message carries the result, and resolves the promise `ended`.
+ */
 function startJobThread(request: JobRequest, onEvent: (event: JobEvent) => void): JobThread {
   const { promise, resolve } = Promise.withResolvers<JobResult>();
   let timer: NodeJS.Timeout | undefined;
@@ -198,7 +204,7 @@ function startJobThread(request: JobRequest, onEvent: (event: JobEvent) => void)
     if (ending !== null) return;
     ending = found;
     clearTimeout(timer);
-    // Resolves after the thread has terminated, so that it cannot write anymore.
+    // Resolve only after the thread has terminated, so that no more results are written once the job counts as ended.
     void thread.terminate().then(() => resolve(found));
   }
 
@@ -229,7 +235,7 @@ interface RecentRuns {
   since(from: number): RunMessage[];
 }
 
-/** The number of runs that remain when the list is trimmed. The list is trimmed when it reaches twice this length. */
+/** When the list of recent runs reaches twice this length, it is trimmed back to this many runs. */
 const RECENT_RUNS = 2000;
 
 /** Creates an empty list of runs. */

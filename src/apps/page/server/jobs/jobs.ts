@@ -55,8 +55,8 @@ export interface Jobs {
   /** Returns the unfinished jobs and then the finished jobs, each in the order in which they were submitted. */
   list(): JobMessage[];
   /**
-   * The graphs of all listed jobs, keyed by the SHA-256 hash that manifests record. They are kept in memory because
-   * stored results do not contain all the data of large graphs.
+   * The graphs of all jobs that `list` returns, keyed by the SHA-256 hash that identifies a graph in manifests. They
+   * are kept in memory because a large graph cannot be fully rebuilt from the stored results.
    */
   readonly graphs: ReadonlyMap<string, GraphSource>;
   /** Returns the number of jobs that have ended. */
@@ -68,7 +68,10 @@ export interface Jobs {
    * server's limits, or Unavailable during shutdown
    */
   start(request: StartRequest): Promise<{ jobs: JobMessage[]; warnings: string[]; read: string[] }>;
-  /** Reads or generates a graph in the same way as `start`, and throws the same errors. */
+  /**
+   * Reads or generates a graph without starting a simulation. It loads the graph in the same way as `start`, and throws
+   * the same errors.
+   */
   read(request: ReadRequest): Promise<GraphSource>;
   /** Yields the list of jobs immediately and after each change, until the signal aborts or `stop` is called. */
   watch(
@@ -89,7 +92,10 @@ export interface Jobs {
   stop(): Promise<void>;
 }
 
-/** Returns the live runs that are in progress. They are not jobs of this server. Never throws. */
+/**
+ * Returns the live runs that are in progress. Other processes start these runs, so they are not among this server's
+ * jobs. Never throws.
+ */
 type FindLive = () => Promise<RunInProgress[]>;
 
 /** The interval at which the server polls for live runs, in milliseconds. */
@@ -97,14 +103,15 @@ const POLL_INTERVAL_MS = 1000;
 /** Number of finished jobs that stay listed. */
 const MAX_FINISHED_JOBS = 20;
 /**
- * The maximum size of a run's history, in bytes. A history is held in memory during the run, so it is not recorded if
- * it could exceed this size.
+ * The maximum size of a run's history, in bytes. A history is held in memory during the run, so a simulation records no
+ * histories if they could exceed this size.
  */
 const MAX_HISTORY_BYTES = 2 ** 28;
 const BYTES_PER_VALUE = 17;
 
 /**
- * Creates the queue of simulations. It runs `limits.atOnce` simulations at a time in threads, first come, first served.
+ * Creates the queue of simulations. Simulations start in the order in which they were submitted. Up to `limits.atOnce`
+ * of them run at the same time, each in its own thread.
  */
 export function createJobs(options: JobsOptions): Jobs {
   const { limits, notice } = options;
@@ -276,7 +283,10 @@ function toCheckedJobMessage({
   return { name, folder, algorithm, graphs: graphs.map(({ source }) => source.name), runs };
 }
 
-/** Implements `Jobs.read`. Prepares a placeholder simulation that selects the graph, and returns that graph. */
+/**
+ * Implements `Jobs.read`. To load the graph with the same code that starts simulations, it prepares a placeholder
+ * simulation on that graph, and then returns only the graph.
+ */
 async function readGraph(
   { files, examples, graph }: ReadRequest,
   preparing: PreparePool,

@@ -7,7 +7,10 @@ import { createRequestError } from './admission.ts';
 import type { Preparation, PrepareRequest } from './prepare.ts';
 import { requestProblem } from './problems.ts';
 
-/** The number of threads. Files that are slow to read block other requests only when they occupy all threads. */
+/**
+ * The number of threads in the pool. With several threads, a request whose files are slow to read does not block other
+ * requests unless all threads are busy.
+ */
 const THREADS = 3;
 /** The time limit for reading and planning one request, in seconds. */
 const TIMEOUT_SECONDS = 30;
@@ -36,7 +39,8 @@ export function createPreparePool(seconds = TIMEOUT_SECONDS): PreparePool {
           Code.ResourceExhausted,
         );
       }
-      // Pick the least busy thread. Ties go to the first thread, so the other threads start only when needed.
+      // Pick the least busy thread. Threads are started lazily, and ties go to the first thread, so the others are
+      // started only under load.
       const [thread] = threads.toSorted((a, b) => a.waiting() - b.waiting());
       return thread.prepare(request);
     },
@@ -47,8 +51,8 @@ export function createPreparePool(seconds = TIMEOUT_SECONDS): PreparePool {
 }
 
 /**
- * The heap limit of a thread, in MiB. It does not cover the graphs themselves. A small crafted file could otherwise
- * exhaust all memory.
+ * The heap limit of a thread, in MiB. Without it, a small malicious file could exhaust all memory. The data of the
+ * graphs themselves does not count toward this limit.
  */
 const MAX_HEAP_MIB = 512;
 
@@ -71,14 +75,17 @@ interface PrepareThread {
  */
 function createPrepareThread(seconds: number, signal: AbortSignal): PrepareThread {
   const enqueue = pLimit(1);
-  /** The thread is reused, because starting a thread takes longer than most requests do. */
+  /**
+   * The worker is kept and reused across requests, because starting a worker takes longer than handling a typical
+   * request.
+   */
   let thread: Worker | null = null;
 
   async function open(): Promise<Worker> {
     const opened = new Worker(resolveProgramModule('src/apps/page/server/jobs/prepare.worker'), {
       resourceLimits: { maxOldGenerationSizeMb: MAX_HEAP_MIB },
     });
-    // The thread can fail between requests too.
+    // The thread can also crash or exit while it is idle between requests.
     opened.on('error', () => close(opened));
     opened.on('exit', () => close(opened));
     thread = opened;

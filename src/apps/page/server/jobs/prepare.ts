@@ -37,7 +37,10 @@ export interface PreparedGraph extends SimulatedGraph {
   readonly sha256: string;
 }
 
-/** A validated Simulation resource, with the key facts of its plan. */
+/**
+ * A validated Simulation resource, together with a summary of its plan, such as the results folder and the number of
+ * runs.
+ */
 export interface PreparedSimulation {
   readonly simulation: SimulationSource;
   readonly seed: number;
@@ -62,7 +65,10 @@ export type Preparation =
 /** The maximum total size of the files after decompression, in bytes. */
 const MAX_UNPACKED_BYTES = 64 * 2 ** 20;
 
-/** Reads files and plans their Simulations, like `gossip run`. Returns all problems together. */
+/**
+ * Reads the files of a request and plans the Simulation resources in them, as the command `gossip run` does. If there
+ * are problems, it returns all of them instead of stopping at the first.
+ */
 export async function prepare(request: PrepareRequest): Promise<Preparation> {
   const files = [...request.files];
   for (const example of new Set(request.examples)) {

@@ -5,10 +5,11 @@ import type { Problem as ProblemMessage } from '../../../../base/gen/gossip/v1/s
 export type Problem = Omit<ProblemMessage, '$typeName' | '$unknown'>;
 
 /**
- * Converts an error, and the further errors that it carries in `others`, to problems.
+ * Converts an error to a list of problems: one for the error itself, and one for each additional error in
+ * `error.others`.
  *
- * @param simulation the location of the Simulation resource. It is used for errors that name a field but not the
- * field's location.
+ * @param simulation the location of the Simulation resource. If an error names a field but does not say where that
+ * field is, this location is reported instead.
  */
 export function toProblems(error: GossipError, simulation: Place | string = ''): Problem[] {
   const simulationPlace = typeof simulation === 'string' ? { file: simulation } : simulation;

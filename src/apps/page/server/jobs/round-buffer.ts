@@ -4,7 +4,10 @@ import { createHistoryEncoder, type EncodedRun } from '../../replay/index.ts';
 
 /** A reader's position in the stream of rounds. */
 export interface Cursor {
-  /** The sequence number of the run, and how many of the run's parts the reader has received. */
+  /**
+   * `run` is the sequence number of the run that is being read. `part` is the number of that run's history parts that
+   * the reader has already received.
+   */
   readonly run: number;
   readonly part: number;
 }
@@ -12,14 +15,18 @@ export interface Cursor {
 /** The cursor of a reader that has not read anything yet. */
 export const INITIAL_CURSOR: Cursor = { run: -1, part: 0 };
 
-/** Buffers the rounds of the run that the web UI displays while it executes. Each round is encoded once for all readers. */
+/**
+ * Buffers the rounds of the run in progress that the web UI is displaying. Each round is encoded only once, and all
+ * readers share the result.
+ */
 export interface RoundBuffer {
   /** Switches to a new run. Unread rounds of the previous run are dropped. */
   begin(run: EncodedRun): void;
   add(round: number, values: Float64Array): void;
   /**
-   * Returns the rounds after the cursor, or a null `part` if there are none. A reader that has fallen behind the buffer
-   * skips to the newest round, which lets the buffer stay small.
+   * Returns the rounds after the cursor, or a null `part` if there are none. If some of those rounds have already been
+   * dropped from the buffer, the reader skips ahead to the newest round. This way, the buffer does not have to grow for
+   * slow readers.
    */
   read(cursor: Cursor): { readonly part: HistoryPart | null; readonly cursor: Cursor };
 }

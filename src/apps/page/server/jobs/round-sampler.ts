@@ -3,14 +3,17 @@ import type { OnRound, RunSetup } from '../../../../simulation/index.ts';
 import type { RunPlace } from '../../../../simulation/storage/index.ts';
 
 /**
- * Index of the counter of followers (clients that watch the job), in the Int32Array that the worker thread shares with
- * the server.
+ * Index into the Int32Array that the worker thread shares with the server. This element counts the followers, which are
+ * the clients that watch the job.
  */
 export const FOLLOWERS = 0;
-/** Index of the counter of rounds that the thread has sent but the server has not yet received. */
+/**
+ * Index into the same shared Int32Array. This element counts the rounds that the thread has sent but the server has not
+ * yet received.
+ */
 export const PENDING_ROUNDS = 1;
 
-/** A message about the run that the web UI displays while it executes. */
+/** A message from the worker thread about the run in progress that the web UI is displaying. */
 export type RoundSamplerEvent =
   | {
       readonly kind: 'run';
@@ -24,13 +27,19 @@ export type RoundSamplerEvent =
 
 /** Maximum number of rounds sent per second. */
 const MAX_ROUNDS_PER_SECOND = 15;
-/** Backpressure limit: rounds are skipped while this many are pending, because the server is busy. */
+/**
+ * Backpressure limit. If the server has not yet received this many sent rounds, it is busy, and further rounds are
+ * skipped.
+ */
 const MAX_PENDING_ROUNDS = 2;
 
 /**
- * Creates a callback that sends the rounds of one run at a time while the simulation has followers. To stay within the
- * rate limit it skips rounds and even whole runs, but it always sends the last round of a run that it has begun to
- * send. The cost does not depend on the number of followers. Without followers, the cost is one counter read per round.
+ * Creates a callback that sends rounds to the server for display, as long as at least one client follows the
+ * simulation. It sends the rounds of only one run at a time.
+ *
+ * To stay within the rate limit, it skips rounds and even whole runs. However, once it has sent any round of a run, it
+ * also sends that run's last round. The overhead does not depend on the number of clients. Without clients, the
+ * overhead is one counter read per round.
  */
 export function createRoundSampler(
   counters: Int32Array,
@@ -66,7 +75,8 @@ export function createRoundSampler(
         return;
       if (!isShown) begin(setup, place);
       shown = over ? null : place;
-      // The last round of a run can exceed the rate. The next pause compensates for it.
+      // The last round of a run is sent even if that exceeds the rate limit. To compensate, the next round is delayed
+      // accordingly.
       next = Math.max(time, next) + pause;
       Atomics.add(counters, PENDING_ROUNDS, 1);
       const copy = values.slice();

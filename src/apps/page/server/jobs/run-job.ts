@@ -25,7 +25,7 @@ export interface JobRequest {
   readonly timestamp: string;
   /** Number of threads that measure graphs. */
   readonly jobs: number;
-  /** Counters that the thread and the server share, at the indices `FOLLOWERS` and `UNTAKEN`. */
+  /** Counters that the thread and the server share, at the indices `FOLLOWERS` and `PENDING_ROUNDS`. */
   readonly counters: Int32Array;
 }
 
@@ -56,8 +56,8 @@ type Post = (event: JobEvent, transfer?: ArrayBuffer[]) => void;
 const ROW_BATCH_MS = 200;
 
 /**
- * Runs a simulation as `gossip run` does, but with all runs in sequence in this thread. Posts the progress and the
- * result.
+ * Runs a simulation like the command `gossip run`, except that all runs execute one after another in this thread.
+ * Reports the progress and the final result through `post`.
  */
 export async function runJob(request: JobRequest, post: Post, signal: AbortSignal): Promise<void> {
   const before = cpuSeconds();

@@ -26,11 +26,17 @@ import { invalid, missing, tooLarge } from './rpc-errors.ts';
 const MAX_CANDIDATES = 16;
 /** The maximum number of runs per candidate. It is limited because the web UI draws a dot for each run. */
 const MAX_RUNS = 20_000;
-/** Limits on the size of a trend. The server computes trends on the thread that also handles other requests. */
+/**
+ * Limits on the amount of data in a trend. They are needed because the server computes trends on its main thread, which
+ * blocks other requests.
+ */
 const TREND_LIMITS = { contestants: 500, samples: 2000, runs: 200_000 };
 const QUARTILES = [0, 0.25, 0.5, 0.75, 1];
 
-/** A candidate in a comparison (one execution on one graph, `Contestant` in the API), with its runs loaded. */
+/**
+ * A candidate in a comparison, with its runs loaded. A candidate is one execution on one graph. The API calls it a
+ * `Contestant`.
+ */
 export interface LoadedCandidate {
   readonly simulation: StoredSimulation;
   readonly graph: string;
@@ -38,8 +44,8 @@ export interface LoadedCandidate {
 }
 
 /**
- * Loads the candidates of a comparison. The methods throw ConnectError if a candidate does not exist or there are too
- * many.
+ * Loads the candidates of a comparison. The methods throw ConnectError if a candidate does not exist, or if the request
+ * has too many candidates.
  */
 export interface CandidateLoader {
   /** Returns one entry for each requested candidate. */
@@ -47,8 +53,8 @@ export interface CandidateLoader {
     request: Pick<CompareSimulationsRequest, 'contestants' | 'baseline'>,
   ): Promise<LoadedCandidate[]>;
   /**
-   * Returns one entry for each selected pair of execution and graph, without duplicates. A candidate that names no
-   * graph selects its whole simulation.
+   * Returns one entry for each selected pair of execution and graph, without duplicates. If a candidate does not name a
+   * graph, it selects all executions of its simulation on all graphs.
    */
   loadForTrend(candidates: readonly Contestant[]): Promise<LoadedCandidate[]>;
 }

@@ -15,8 +15,8 @@ export type FindSimulation = (
 ) => Promise<StoredSimulation>;
 
 /**
- * How long a simulation stays cached, in milliseconds. The requests of one page load then share a single read from
- * storage.
+ * How long a simulation stays cached, in milliseconds. This is long enough for all requests of one page load to share a
+ * single read from storage.
  */
 const CACHE_TTL_MS = 2000;
 const MAX_CACHED = 8;
@@ -48,8 +48,8 @@ export function createFindSimulation(storage: Storage, ended: () => number): Fin
 }
 
 async function find(storage: Storage, folder: string): Promise<StoredSimulation> {
-  // Accept only listed folders, because a storage can also read folders that it does not list, such as the targets of
-  // symbolic links.
+  // Accept a folder only if it appears in the storage's listing. A storage can also read folders that it does not list,
+  // such as the targets of symbolic links, and those must not be served.
   if (await isListed(storage, folder)) {
     const wanted = { folder, simulations: null, algorithms: null };
     const fail = (problem: Error) => {
@@ -85,8 +85,8 @@ export function checkGraphExists(
   graph: string,
 ): void {
   const isThere = graphs.includes(graph);
-  // Without a manifest, graph names come from storage keys and need no validation. A manifest can contain arbitrary
-  // names.
+  // Without a manifest, the graph names come from storage keys, so they are known to be safe. The names in a manifest
+  // can be arbitrary strings, so they are validated below.
   if (isThere && manifest === null) return;
   const problem = nameProblem(graph);
   if (problem !== null) throw invalid(`graph: ${quoteField(graph)} ${problem}`);

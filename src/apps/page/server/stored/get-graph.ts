@@ -141,9 +141,12 @@ function measuresMessage({ findings, remarks }: GraphMeasures) {
   };
 }
 
-/** A preview of a graph with more nodes than this has measures but no picture, because the layout would take seconds. */
+/**
+ * The maximum number of nodes for which a preview includes a picture. For larger graphs, computing the layout would
+ * take seconds, so the preview shows only measures.
+ */
 const MAX_DRAWN_NODES = 2000;
-/** The measures shown in a preview: those that best indicate how fast a value spreads. */
+/** The graph measures that a preview shows. They are the best indicators of how fast a value spreads in the graph. */
 const PREVIEW_MEASURES: readonly MeasureName[] = [
   'nodeCount',
   'numEdges',
@@ -154,7 +157,10 @@ const PREVIEW_MEASURES: readonly MeasureName[] = [
   'numCommunities',
   'modularity',
 ];
-/** Community detection needs a seed, and a preview has no simulation to take one from. */
+/**
+ * The seed for community detection in previews. It is a constant because a preview does not belong to a simulation with
+ * its own seed.
+ */
 const PREVIEW_SEED = 0;
 
 /** Returns a function that implements SimulationService.previewGraph for a graph that was read or generated. */

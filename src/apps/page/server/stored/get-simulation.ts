@@ -37,7 +37,7 @@ type Execution = MessageInitShape<typeof ExecutionSchema>;
 
 /** The maximum number of cached responses. Most responses are a few kilobytes in size. */
 const MAX_CACHED = 32;
-/** How many graphs are read concurrently, because the storage can be slow. */
+/** The number of graphs to read concurrently. Reads are concurrent because the storage can be slow. */
 const READ_CONCURRENCY = 8;
 
 /** Implements SimulationService.getSimulation. */
@@ -136,8 +136,8 @@ interface Group {
 }
 
 /**
- * Groups sorted rows by graph and execution. Only the current group is held in memory, with only the fields that a
- * summary needs.
+ * Groups sorted rows by graph and execution. To save memory, it holds only the current group, and keeps only those
+ * fields of each row that a summary needs.
  */
 async function* groupRows(rows: ReturnType<LoadRows>): AsyncGenerator<Group> {
   let group: Group | null = null;
@@ -182,10 +182,16 @@ function formatRunParameters(row: StoredParameters): string {
   return parametersText(Object.fromEntries(known) as Record<string, number>);
 }
 
-/** The maximum number of points in a curve. A small chart has fewer pixels than this. */
+/**
+ * The maximum number of points in a curve. More would not be visible, because the small chart that shows the curve is
+ * fewer pixels wide than this.
+ */
 const MAX_POINTS = 100;
 
-/** Returns GetSimulationResponse.curve, from the first finished run on the first graph. */
+/**
+ * Returns the progress toward agreement in each round, from 0 to 1, for `GetSimulationResponse.curve`. It uses the
+ * first finished run on the first graph.
+ */
 async function firstCurve(storage: Storage, simulation: StoredSimulation): Promise<number[]> {
   const [graph] = simulation.manifest?.graphs ?? [];
   if (graph === undefined || simulation.finished === 0) return [];
@@ -205,8 +211,8 @@ function downsample(points: readonly number[]): number[] {
 }
 
 /**
- * Returns the column names of a simulation's runs and a function that formats a run's cells. Both come in two layouts:
- * that of runs.csv, and the "tidy" layout of exports.
+ * Returns the column names for a simulation's runs, and a function that formats the cells of one run. Names and cells
+ * are each provided in two table layouts: the layout of runs.csv, and the "tidy" layout that exports use.
  */
 function createRunCells({ manifest }: StoredSimulation) {
   const description = manifest && describeRuns(manifest);

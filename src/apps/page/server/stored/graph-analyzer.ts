@@ -33,8 +33,8 @@ export interface GraphAnalyzer {
    */
   whole(graph: MeasureInput, seed: number, only: readonly MeasureName[]): Promise<GraphMeasures>;
   /**
-   * Returns a `Measurer` for simulations. `sample` is the number of pivots for estimating betweenness, or null to
-   * compute it exactly.
+   * Returns a `Measurer` for simulations. `sample` is the number of nodes (pivots) to sample for estimating
+   * betweenness, or null to compute betweenness exactly.
    */
   measurer(sample: number | null): Measurer;
 }
@@ -62,7 +62,8 @@ export function createGraphAnalyzer(work: WorkOnGraph): GraphAnalyzer {
     layout: async (graph) => (await get(graph, 'layout', 0, null)).layout!,
     communities: async (graph, seed) => (await get(graph, 'community', seed, null)).communities!,
     async scores(graph, measure, seed, sample) {
-      // Only sampled betweenness depends on the seed, so all other scores share one cache entry across seeds.
+      // The only score that depends on the seed is betweenness estimated from a sample. Cache every other score under
+      // seed 0, so that all seeds share the entry.
       const isSampled = measure === 'betweenness' && sample !== null;
       const found = await get(graph, measure, isSampled ? seed : 0, isSampled ? sample : null);
       return found[measure]!;
@@ -111,8 +112,9 @@ function estimateBytes({ layout, measures, ...ofNodes }: GraphWorkResult): numbe
 export type WorkOnGraph = (work: GraphWork) => Promise<GraphWorkResult>;
 
 /**
- * `atOnce` is the number of threads and `waiting` is the length of their queue. `small` is the graph size (nodes plus
- * edge endpoints) up to which a computation runs in the main thread, because it is faster than starting a thread.
+ * `atOnce` is the maximum number of concurrent threads, and `waiting` is the maximum number of queued computations.
+ * Graphs up to the size `small` (nodes plus edge endpoints) are processed in the main thread, because that is faster
+ * than starting a thread.
  */
 const LIMITS = { atOnce: 2, waiting: 32, small: 1200 };
 

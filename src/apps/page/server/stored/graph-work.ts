@@ -24,9 +24,12 @@ export interface GraphWork {
   readonly only?: readonly MeasureName[];
   /** The communities already detected with `seed`, if the requested whole-graph measures need them. */
   readonly communities?: Uint32Array;
-  /** The seed for detecting communities and sampling pivots. Layouts do not depend on it. */
+  /**
+   * The seed for detecting communities and for sampling the nodes (pivots) from which measures are estimated. Layouts
+   * do not depend on the seed.
+   */
   readonly seed: number;
-  /** The number of pivots for estimating betweenness, or null to compute it exactly. */
+  /** The number of nodes (pivots) to sample for estimating betweenness, or null to compute betweenness exactly. */
   readonly sample: number | null;
 }
 
@@ -37,13 +40,13 @@ export type GraphWorkResult = Omit<NodeMeasures, 'decimals'> & {
 };
 
 /**
- * The maximum estimated duration of a computation, in seconds. It is limited because a caller is waiting for the
- * response.
+ * A computation is refused if it is estimated to take longer than this many seconds, because a caller is waiting for
+ * the response.
  */
 const MAX_SECONDS = 120;
 /**
- * For graphs above this size (nodes plus edge endpoints), distances are estimated from fewer pivots than `gossip
- * measure` uses.
+ * In graphs larger than `LARGE_GRAPH_SIZE` (nodes plus edge endpoints), distances are estimated from only
+ * `LARGE_GRAPH_PIVOTS` sampled nodes. The command `gossip measure` samples more nodes.
  */
 const LARGE_GRAPH_SIZE = 200_000;
 const LARGE_GRAPH_PIVOTS = 100;

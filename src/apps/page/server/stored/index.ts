@@ -31,8 +31,8 @@ export interface StoredReaderOptions {
   readonly storage: Storage;
   readonly strategies: Strategies;
   /**
-   * Graphs that are already in memory, keyed by `sourceHash`. They take precedence over rebuilding a graph from stored
-   * results, which can be incomplete. Entries can be added at any time.
+   * Graphs that are already in memory, keyed by `sourceHash`. A graph in this map is used instead of being rebuilt from
+   * the stored results, which may not contain all its data. Entries can be added at any time.
    */
   readonly graphs: ReadonlyMap<string, GraphSource>;
   /** Returns the number of simulations that have ended on this server. A change in this number invalidates cached data. */

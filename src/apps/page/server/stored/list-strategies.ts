@@ -47,12 +47,13 @@ export function listStrategies(strategies: Strategies, notice: (text: string) =>
 
 /**
  * Returns the JSON schema of a Simulation's spec. Settings that apply only to timed simulations are marked with
- * `x-in-time`, so that the form can omit them.
+ * `x-in-time`, so that the web UI's form for new simulations can omit them.
  */
 function specSchema(): string {
   const schema = z.toJSONSchema(simulationSpec, {
     io: 'input',
-    // A fault's time can be a round or a duration. The form supports only rounds, so keep only that alternative.
+    // The time of a fault can be given as a round number or as a duration. The web UI's form supports only round
+    // numbers, so remove the duration from the schema.
     override({ zodSchema, jsonSchema }) {
       if (findRoundsSchema(zodSchema) === undefined) return;
       Object.assign(jsonSchema, jsonSchema.anyOf?.[0], { anyOf: undefined });

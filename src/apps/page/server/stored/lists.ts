@@ -100,8 +100,8 @@ export function listRuns(find: FindSimulation, loadRows: LoadRows) {
 }
 
 /**
- * Returns a filter that accepts the runs after `place`. Paging by position rather than by offset avoids duplicates when
- * runs finish between two requests.
+ * Returns a filter that accepts the runs that come after `place` in the sort order. Unlike a numeric offset, this
+ * cursor does not produce duplicates when new runs finish between two requests.
  */
 function filterAfter(graphs: readonly string[], place: z.infer<typeof PLACE> | null) {
   if (place === null) return () => true;

@@ -16,8 +16,8 @@ import { outcomeFields } from '../../run-outcomes.ts';
 import { describeFaults } from './fault-texts.ts';
 
 /**
- * The only aggregate and schedule that the original Python implementation supports. They apply to results without a
- * manifest.
+ * The aggregate and schedule to assume for results without a manifest. Such results come from the original Python
+ * implementation, which supports no others.
  */
 const LEGACY_SPEC = { aggregate: 'minimum', schedule: 'ascending' };
 
@@ -46,8 +46,8 @@ export function simulationMessage(
 }
 
 /**
- * Returns the fields of a simulation as a map from name to formatted value. `only` restricts them to one execution on
- * one graph.
+ * Returns the fields of a simulation as a map from name to formatted value. If `only` is given, the map contains just
+ * the values that apply to that execution on that graph.
  */
 export function fieldsMessage(
   { manifest }: Pick<StoredSimulation, 'manifest'>,

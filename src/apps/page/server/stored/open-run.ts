@@ -135,8 +135,9 @@ export function toRunPlace(
 }
 
 /**
- * Returns the storage keys under which the original Python implementation may have stored a run's history. It creates a
- * folder per execution or run only if there are several, so execution 1 and run 1 each have two possible paths.
+ * Returns the storage keys under which the original Python implementation may have stored a run's history. That
+ * implementation creates a subfolder per execution only if there are several executions, and likewise for runs. So
+ * execution 1 and run 1 may each be stored with or without a subfolder.
  */
 function legacyHistoryKeys({ folder, name }: StoredSimulation, requested: AskedPlace): string[] {
   const { graph, execution, run } = requested;
@@ -159,12 +160,12 @@ interface StoredHistory {
 /** The maximum size of a stored history file, in bytes. It is limited because parsing blocks the server. */
 const MAX_HISTORY_BYTES = 64 * 2 ** 20;
 /**
- * The maximum number of values (8 bytes each) in a decoded history. The size limit does not cover this: a file that
- * stores only changes can be much smaller than its decoded form.
+ * The maximum number of values in a decoded history, at 8 bytes each. The limit on the file size is not enough, because
+ * a file that stores only changes can be much smaller than its decoded form.
  */
 const MAX_VALUES = 2 ** 24;
 
-/** Returns the possible keys of a run's history. */
+/** Returns the two storage keys under which a run's history may be stored: in full, or as changes only. */
 function historyKeys(place: RunPlace): string[] {
   return [historyKey(place), changesKey(place)];
 }

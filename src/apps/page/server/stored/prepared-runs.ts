@@ -24,7 +24,10 @@ export type PrepareRuns = (
   execution: number,
 ) => Promise<Prepared>;
 
-/** The capacity of the cache, counted in nodes plus edge endpoints. Each takes up to 8 bytes. */
+/**
+ * The capacity of the cache, as the total number of nodes and edge endpoints in the cached graphs. Each node or
+ * endpoint takes up to 8 bytes.
+ */
 const MAX_CACHED = 4_000_000;
 
 /** Creates a `PrepareRuns` function that caches its results. */
@@ -65,8 +68,8 @@ export function createPrepareRuns(strategies: Strategies, analyzer: GraphAnalyze
 }
 
 /**
- * Returns why the strategy or protocol of a simulation is unavailable on this server, or null if all its code is
- * available. Never searches for the missing source files.
+ * Returns an error message if this server lacks the strategy or protocol of a simulation, and null otherwise. It does
+ * not try to locate the missing source files.
  */
 function codeProblem(
   { manifest, algorithm }: StoredSimulation,

@@ -28,7 +28,10 @@ export type LoadGraph = (simulation: StoredSimulation, graph: string) => Promise
 /** The maximum size of a graph in the web UI. In larger graphs, nodes would overlap and drawing would be slow. */
 const MAX_NODES = 50_000;
 const MAX_EDGES = 500_000;
-/** The capacity of the cache, counted in nodes plus edges. Each takes about 30 bytes. */
+/**
+ * The capacity of the cache, as the total number of nodes and edges in the cached graphs. Each node or edge takes about
+ * 30 bytes.
+ */
 const MAX_CACHED = 3_000_000;
 
 /**

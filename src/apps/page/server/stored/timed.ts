@@ -71,7 +71,10 @@ export function getTimedSimulation(find: FindSimulation, loadRows: LoadRows) {
   };
 }
 
-/** Returns the mean outcomes of a sample, and the cells of the sample's row in the table that `gossip run` prints. */
+/**
+ * Returns the mean of each outcome over a sample of runs. Also returns the formatted cells that the command `gossip
+ * run` prints for this sample in its results table.
+ */
 function estimatesMessage(sample: Sample) {
   const row = { ...sample, ...summarizeSamples([sample]) };
   const means = Object.entries(row.outcomes ?? {}).filter(([, { mean }]) => mean !== null);
@@ -82,11 +85,15 @@ function estimatesMessage(sample: Sample) {
   };
 }
 
-/** The capacity of the cache, counted in messages plus nodes. Each takes about 60 bytes. */
+/**
+ * The capacity of the cache, as the total number of messages and nodes in the cached recordings. Each message or node
+ * takes about 60 bytes.
+ */
 const MAX_CACHED = 2_000_000;
 /**
- * `REPLAY_CONCURRENCY` is the number of runs that are replayed concurrently. `MAX_MEMBERS` limits the number of nodes if every
- * node has a full membership view, because memory then grows with the number of node pairs.
+ * `REPLAY_CONCURRENCY` is the number of runs that are replayed concurrently. `MAX_MEMBERS` is the maximum number of
+ * nodes in a run in which each node tracks all other nodes (full membership views). The memory for such a run grows
+ * quadratically with the number of nodes.
  */
 const REPLAY_CONCURRENCY = 2;
 const MAX_MEMBERS = 3000;
@@ -119,7 +126,7 @@ export function getRecording(
     const row = rows.find(
       ({ execution, run }) => execution === requested.execution && run === requested.run,
     );
-    // The trace of a live run is stored before its row.
+    // A live run stores its trace before its result row, so the run is also finished if only the trace exists.
     const isOver = row !== undefined || (await storage.get(traceKey(place))) !== null;
     if (!isOver && soFar === null)
       throw failedPrecondition(`${describeRunPlace(requested)} is not finished yet`);
@@ -175,8 +182,8 @@ export function getRecording(
         return limit(record, simulation, requested, request, signal);
       });
     } catch (error) {
-      // This call was waiting for a computation that another caller started. That caller may have disconnected and
-      // aborted it, so retry.
+      // If another caller started the shared computation, it may have failed only because that caller disconnected. So
+      // retry.
       if (!startedHere) return answer(request, signal);
       if (!(error instanceof GossipError) || error.code !== 'input') throw error;
       throw invalid(withoutPaths(error.message));
@@ -188,7 +195,10 @@ export function getRecording(
   });
 }
 
-/** Returns the outcomes of a simulation's runs, or of their predictions. */
+/**
+ * Returns the definitions of the outcomes that a simulation's runs have. With `predicted`, returns the outcomes that
+ * the predictions (simulated counterparts) of its live runs have.
+ */
 function outcomesIn({ manifest }: StoredSimulation, predicted = false): RunOutcome[] {
   const timedKind = { ...timedKindOf(manifest)!, ...(predicted && { isLive: undefined }) };
   return listRunOutcomes({ spec: manifest!.spec, timedKind });
@@ -199,16 +209,17 @@ function getCell(row: object, name: string): number | undefined {
 }
 
 /**
- * Checks whether a replayed outcome matches the stored value. Rows store at least 4 decimal places. Rows from earlier
- * releases lack some outcomes, which counts as a match.
+ * Checks whether an outcome of a replayed run matches the value in the stored row. The tolerance allows for rounding,
+ * since rows store at least 4 decimal places. An outcome that is missing from the row counts as a match, because
+ * earlier releases stored fewer outcomes.
  */
 function matchesStored(replayed: number | undefined, stored: number | undefined): boolean {
   return stored === undefined || Math.abs((replayed ?? Number.NaN) - stored) <= 1e-4;
 }
 
 /**
- * Strips the folder from the start of an error message. The errors of a custom protocol begin with its path, which must
- * not be revealed to callers.
+ * Removes the directory from a file path at the start of an error message. The errors of a custom protocol begin with
+ * the path of its file, and this server's paths must not be revealed to callers.
  */
 function withoutPaths(message: string): string {
   return message.replace(/^(?:[A-Z]:)?[^:,]*[/\\]/, '');

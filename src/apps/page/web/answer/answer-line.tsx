@@ -4,7 +4,7 @@ import './answer.css';
 /** An answer with more characters than this is set in a smaller font. */
 const LONG_ANSWER_LENGTH = 40;
 
-/** The answer that `gossip compare` prints, and its caveats. */
+/** Shows the answer of a comparison and its caveats, in the same words as the command `gossip compare`. */
 export function Answer({
   answer,
   problems,

@@ -5,15 +5,18 @@ import { decimal } from '../format.ts';
 import { type ShownExecution, toShownExecutions } from '../views/compare/executions.ts';
 import './answer.css';
 
-/** The number of axis ticks to request. Requesting this many guarantees at least two. */
+/**
+ * The approximate number of axis ticks to request from `ticks`. That function may return fewer, but with this value it
+ * returns at least two.
+ */
 const TICK_COUNT = 5;
 
 /**
  * Ranks strategies, fastest first, with a dot for the mean number of rounds and a bar for its 95 % confidence interval.
  * Each name links to the strategy's first run.
  *
- * This is an HTML table rather than a report figure because it appears in the initial view, and Observable Plot would
- * add 84 kB to that view's 142 kB.
+ * The ranking is an HTML table, unlike the figures in reports, which are drawn with Observable Plot. It appears in the
+ * first view that loads, and that library would add 84 kB to the view's 142 kB of code.
  */
 export function Ranking({
   executions,
@@ -60,7 +63,7 @@ export function Ranking({
           />
         ))}
       </tbody>
-      {/* Screen readers get the intervals as numbers. */}
+      {/* Hide the axis from screen readers. Each row already gives them its interval as numbers. */}
       <tfoot aria-hidden="true">
         <tr>
           <td />

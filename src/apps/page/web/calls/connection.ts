@@ -21,7 +21,7 @@ export interface ConnectionState {
    * number changes. `useRequest` does that automatically.
    */
   readonly version: number;
-  /** The queued, running and recently finished simulations, in the order of WatchServer. */
+  /** The queued, running and recently finished simulations, in the order in which the RPC WatchServer lists them. */
   readonly jobs: readonly Job[];
   /** The live runs that are in progress. */
   readonly liveRuns: readonly RunPlace[];
@@ -35,7 +35,7 @@ const INITIAL_STATE: ConnectionState = {
   liveRuns: [],
 };
 
-/** The WatchServer stream, which all views share. */
+/** The source of the connection state. It wraps a single stream of the RPC WatchServer, which all views share. */
 interface ConnectionSource {
   now(): ConnectionState;
   /** Calls `changed` on every change. Returns a function that unsubscribes. */
@@ -109,9 +109,9 @@ export function useJobs(): readonly Job[] {
 }
 
 /**
- * Runs `work` while the tab is visible: aborts it when the tab is hidden, and restarts it when the tab is shown again.
- * Browsers allow only six HTTP/1.1 connections per server, and hidden tabs would otherwise use them up. Returns a
- * function that stops the work.
+ * Runs `work` while the tab is visible. It aborts the work when the tab is hidden, and restarts it when the tab is
+ * shown again. This keeps hidden tabs from using up the six HTTP/1.1 connections that browsers allow per server.
+ * Returns a function that stops the work.
  */
 export function whileVisible(work: (signal: AbortSignal) => Promise<unknown>): () => void {
   let controller: AbortController | null = null;

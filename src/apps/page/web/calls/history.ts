@@ -5,7 +5,10 @@ import { useConnection, whileVisible } from './connection.ts';
 import { retrying } from './retrying.ts';
 import { errorText } from './use-request.ts';
 
-/** How many histories are loaded concurrently. Browsers allow only six HTTP/1.1 connections per server. */
+/**
+ * The number of histories to load concurrently. It is kept low because browsers allow only six HTTP/1.1 connections per
+ * server.
+ */
 const LOAD_CONCURRENCY = 3;
 /** The approximate memory budget for all histories of a view, in bytes. */
 const MAX_BYTES = 2 ** 28;
@@ -84,7 +87,10 @@ export interface HistoryPlace {
   /** `execution` and `run` are numbered from 1. */
   readonly execution: number;
   readonly run: number;
-  /** Whether to load exact values for the `mean` aggregate too. By default, those values are quantized to 256 levels. */
+  /**
+   * Whether to load exact node values if the aggregate is `mean`. By default, they are quantized to 256 levels. The
+   * values of other aggregates are always exact.
+   */
   readonly exact?: boolean;
 }
 
@@ -93,7 +99,7 @@ export interface LoadedHistory {
   /** The decoder, which stays the same object while the history grows. */
   readonly decoder: HistoryDecoder;
   readonly isWhole: boolean;
-  /** Why the rest of the history cannot be loaded. */
+  /** An error message if loading the rest of the history failed. Undefined otherwise. */
   readonly error: string | undefined;
 }
 

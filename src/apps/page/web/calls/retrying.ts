@@ -1,4 +1,4 @@
-// This module does not use p-retry, because p-retry cannot cut a backoff delay short.
+// This module does not use the package p-retry, because p-retry cannot end a backoff delay early and retry immediately.
 import { Code, ConnectError } from '@connectrpc/connect';
 
 const INITIAL_BACKOFF_MS = 250;
@@ -15,9 +15,11 @@ export interface RetryingOptions {
 }
 
 /**
- * Retries a call with exponential backoff while the server is unreachable, and rethrows all other errors. By default
- * the delay grows up to 5 s, and `wake` cuts it short. `call` can invoke `answered` to reset the backoff once the
- * server responds, for example on the first message of a stream.
+ * Retries a call with exponential backoff while the server is unreachable, and rethrows all other errors. By default,
+ * the delay grows up to 5 s. Calling `retryNow` ends the current delay early.
+ *
+ * `call` receives a callback `answered`, which resets the backoff. It can invoke that callback once the server
+ * responds, for example on the first message of a stream.
  *
  * @example
  * const answer = await retrying((signal) => client.getServer({}, { signal }), { signal });
@@ -56,7 +58,8 @@ export function isUnreachable(error: unknown): boolean {
   if (!(error instanceof ConnectError)) return false;
   return (
     error.code === Code.Unavailable ||
-    // The response was truncated. Connect has no error code for that, so match the message.
+    // These two messages mean that the response was truncated. The Connect library has no dedicated error code for
+    // that, so compare the message text.
     error.rawMessage === 'missing trailer' ||
     error.rawMessage === 'protocol error: incomplete envelope' ||
     // `fetch` throws a TypeError if it cannot connect.

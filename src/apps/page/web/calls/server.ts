@@ -8,7 +8,10 @@ const ServerContext = createContext<RequestState<GetServerResponse>>(PENDING);
 /** Provides the GetServer response to all components below it. */
 export const ServerProvider = ServerContext.Provider;
 
-/** Returns the response of GetServer, which is requested again after an outage. */
+/**
+ * Returns the response of the RPC GetServer. The request is repeated after the connection to the server has been lost
+ * and restored.
+ */
 export function useServer(): RequestState<GetServerResponse> {
   return useContext(ServerContext);
 }

@@ -25,7 +25,10 @@ const INITIAL_STATE: StoredSimulations = {
   error: undefined,
 };
 
-/** Loads all stored simulations, page by page. Reloads them when a simulation or a live run ends, and after an outage. */
+/**
+ * Loads all stored simulations, page by page. Reloads them when a simulation or a live run ends, and after reconnecting
+ * to the server.
+ */
 export function useSimulations(): StoredSimulations {
   const client = useClient();
   const { version, jobs, liveRuns } = useConnection();

@@ -35,8 +35,8 @@ function useRetainedRequest<T>(
 }
 
 /**
- * Loads the executions of timed simulations, and reloads them when `version` changes. A failure to load the first
- * folder is an error; other folders that fail are skipped.
+ * Loads the executions of the timed simulations in `folders`, and reloads them when `version` changes. If the first
+ * folder cannot be loaded, the result is an error. Any other folder that cannot be loaded is skipped.
  */
 export function useExecutions(
   folders: readonly string[],
@@ -73,9 +73,11 @@ export interface LabeledRecordingRequest {
 }
 
 /**
- * Loads the recording `first`, and polls it while its live run is in progress. `second` is an optional recording for
- * side-by-side comparison: it shows the same item as `first`, and is loaded only after the live run has ended. If
- * `first` is undefined, nothing is loaded.
+ * Loads the recording `first`. If it belongs to a live run in progress, polls it until the run ends. If `first` is
+ * undefined, nothing is loaded.
+ *
+ * `second` is an optional recording for side-by-side comparison. It follows the same item as `first`, and is not loaded
+ * while the run of `first` is still in progress.
  */
 export function useRecordings(
   first: LabeledRecordingRequest | undefined,

@@ -9,7 +9,7 @@ export function storedToken(): string {
   }
 }
 
-/** The fallback for when session storage is disabled. It lasts until the page is closed. */
+/** An in-memory copy of the token, which is used if session storage is disabled. It is lost when the page is closed. */
 let lastToken = '';
 
 /** Keeps a token until the tab is closed. */
@@ -18,7 +18,7 @@ export function storeToken(token: string): void {
   try {
     sessionStorage.setItem(KEY, lastToken);
   } catch {
-    // Storage is disabled.
+    // Session storage is disabled, so the token is kept only in `lastToken`.
   }
 }
 

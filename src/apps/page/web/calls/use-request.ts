@@ -6,7 +6,10 @@ import { retrying } from './retrying.ts';
 
 /** The state of a request. */
 export interface RequestState<T> {
-  /** The last response. It is kept while the same request is repeated, for example after an outage. */
+  /**
+   * The most recent response. It stays available while the same request is being repeated, for example after
+   * reconnecting to the server.
+   */
   readonly value: T | undefined;
   /** The error message for users, if the request failed. */
   readonly error: string | undefined;
@@ -24,9 +27,11 @@ export const PENDING: RequestState<never> = {
 };
 
 /**
- * Sends a request, and sends it again after an outage or when an element of `about` changes. `about` is compared like
- * the dependency list of an effect, so use strings and numbers rather than objects. Retries while the server is
- * unreachable.
+ * Sends a request and returns its state. It retries while the server is unreachable. It also sends the request again
+ * after reconnecting to the server, and when an element of `about` changes.
+ *
+ * `about` is a dependency list like that of `useEffect`. Its elements are compared by identity, so use strings and
+ * numbers rather than objects.
  */
 export function useRequest<T>(
   send: (signal: AbortSignal) => Promise<T>,
@@ -39,8 +44,8 @@ export function useRequest<T>(
   }>();
   const known =
     answered !== undefined && shallowEqual(answered.about, about) ? answered.answer : PENDING;
-  // A layout effect sends the request without waiting for the next frame. That matters because a view often needs one
-  // response before it can send its next request.
+  // Use a layout effect, so that the request is sent without waiting for the next frame. Such waits would add up,
+  // because a view often needs one response before it can send its next request.
   useLayoutEffect(() => {
     const controller = new AbortController();
     const answer = (given: RequestState<T>) => {
@@ -83,9 +88,11 @@ export function useCall<Name extends UnaryMethod>(
 }
 
 /**
- * Follows a stream while the page is visible. Starts again when one of `about` changes, when the tab becomes visible,
- * and after a lost connection. `follow` returns when the stream is complete, and throws StreamEnded if it ended too
- * early. It calls `answered` for each message, which resets the delay between retries.
+ * Reads a stream while the page is visible. It restarts the stream when an element of the dependency list `about`
+ * changes, when the tab becomes visible again, and after a lost connection.
+ *
+ * The callback `follow` must return when the stream is complete, and throw StreamEnded if the stream ended too early.
+ * It should call `answered` for each message, which resets the delay between retries.
  *
  * @example
  * useStream(async (signal, answered) => {

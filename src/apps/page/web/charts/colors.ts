@@ -13,8 +13,8 @@ export function seriesStyle(index: number): { color: string; dashed: boolean } {
 }
 
 /**
- * Resolves the CSS variables in a color, because canvases and exported files cannot use them. `scheme` selects the
- * theme and defaults to the current one.
+ * Resolves the CSS variables in a color, because canvases and exported files cannot use CSS variables. `scheme` selects
+ * the light or dark theme, and defaults to the current theme.
  */
 export function resolveColor(color: string, scheme?: 'light' | 'dark'): string {
   const probe = document.createElement('span');

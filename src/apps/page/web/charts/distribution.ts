@@ -45,8 +45,8 @@ const CHAR_WIDTH = 7;
 /** Draws a dot plot: the number of rounds of each run, one row per algorithm. */
 export function distributionPicture(settings: DistributionPicture): Picture {
   const { title, rows, palette, width = 800, marked = null } = settings;
-  // With few runs, the confidence interval of the mean can extend beyond all observed values, so include it in the
-  // range.
+  // Include the confidence intervals in the axis range. With few runs, the interval of the mean can extend beyond all
+  // observed values.
   const all = rows.flatMap(({ rounds, interval }) =>
     interval === null ? rounds : [...rounds, interval.low, interval.high],
   );

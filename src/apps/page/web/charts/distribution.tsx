@@ -18,15 +18,18 @@ interface DistributionProps {
   /** The number of the run to highlight. */
   marked?: number | null;
   /**
-   * Called when the user clicks a run's dot, with the run number and the row index. The enclosing view must provide a
-   * keyboard equivalent.
+   * Called when the user clicks a run's dot, with the run number and the row index. The dots cannot be reached by
+   * keyboard, so the enclosing view must offer another way to select a run.
    */
   onPick?: (run: number, row: number) => void;
   /** The name of downloaded files, without extension. The default is the title. */
   fileName?: string;
 }
 
-/** A dot plot of the rounds of each run, with quartiles, means and confidence intervals. Fills the available width. */
+/**
+ * A dot plot that shows how many rounds each run took, with quartiles, means and confidence intervals. Fills the
+ * available width.
+ */
 export function Distribution({ title, rows, marked = null, onPick, fileName }: DistributionProps) {
   const box = useRef<HTMLDivElement>(null);
   const [width, setWidth] = useState(0);

@@ -7,7 +7,7 @@ export interface RunRounds {
 
 /** A dot that represents one run, or several runs if there is not enough space. */
 export interface Dot {
-  /** The position of the center of the dot's stack, in rounds. */
+  /** The horizontal position of the stack that contains this dot: the number of rounds at the center of the stack. */
   readonly at: number;
   /** The dot's horizontal offset from the center of the stack, in dot diameters. */
   readonly across: number;
@@ -24,7 +24,10 @@ export interface DotLayoutLimits {
   readonly step: number;
   /** The maximum width of a stack, in dots. */
   readonly widest: number;
-  /** The maximum height of a stack, in dots: `comfortable` without overlap, and `highest` with overlap. */
+  /**
+   * Limits on the height of a stack, in dots. Up to `comfortable` dots fit without overlapping, and up to `highest`
+   * dots fit if they overlap.
+   */
   readonly comfortable: number;
   readonly highest: number;
   /** Maximum number of dots per row. */
@@ -58,8 +61,8 @@ export function stackDots(rows: readonly RunRounds[], limits: DotLayoutLimits): 
 }
 
 /**
- * Returns how many runs each dot must represent so that the largest stack has at most `maxStackDots` dots and the whole row has
- * about `maxRowDots` dots at most.
+ * Returns how many runs each dot must represent for the dots to fit. The largest stack may have at most `maxStackDots`
+ * dots, and the whole row at most about `maxRowDots` dots.
  */
 function computeRunsPerDot(
   largest: number,
@@ -68,7 +71,8 @@ function computeRunsPerDot(
   maxRowDots: number,
 ): number {
   if (largest <= maxStackDots && runs <= maxRowDots) return 1;
-  // Subtract 2, because rounding up can add one dot each for a stack's converged and unconverged runs.
+  // Reserve two dots per stack. Its converged and unconverged runs are divided into dots separately, and each of the
+  // two groups can need an extra dot for the remainder.
   return Math.ceil(Math.max(largest / Math.max(1, maxStackDots - 2), runs / maxRowDots));
 }
 

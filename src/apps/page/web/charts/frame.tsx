@@ -77,7 +77,10 @@ function DataTable({ records: [[first, ...columns], ...records] }: { records: st
   );
 }
 
-/** A button that downloads the item named by `what` in one file format. */
+/**
+ * A button that downloads a chart or other content in one file format. `what` names the content, for the button's
+ * accessible label.
+ */
 export function FormatButton(props: { what: string; format: string; save: () => unknown }) {
   const { what, format, save } = props;
   return (

@@ -19,8 +19,8 @@ interface LineChartProps {
   /** The quantity that the lines show, such as "Distinct values". */
   title: string;
   /**
-   * Up to about a dozen lines. The chart is redrawn when a line gets a new `values` array; a new `lines` array alone
-   * does not trigger a redraw.
+   * The lines to draw, up to about a dozen. The chart is redrawn when the `values` array of a line is replaced.
+   * Replacing only the `lines` array does not trigger a redraw.
    */
   lines: readonly Line[];
   /** The selected round. */

@@ -33,7 +33,7 @@ export function valueAt({ values }: Line, round: number): string {
   return value === undefined || value === null ? '' : formatNumber(value);
 }
 
-/** Step of the Page Up and Page Down keys, in rounds. */
+/** The number of rounds by which the Page Up and Page Down keys move the selection. */
 const PAGE = 10;
 
 /** Returns the round that a key press selects on a slider, or null if the key has no effect. */

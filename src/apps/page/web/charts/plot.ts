@@ -127,7 +127,10 @@ function computeAxisWidth(_: uPlot, values: string[] | null): number {
   return 18 + 7 * Math.max(2, ...(values ?? []).map((value) => `${value}`.length));
 }
 
-/** Converts lines for uPlot: the rounds, then the values of each line, all with the same length. */
+/**
+ * Converts lines to uPlot's data format: an array of round numbers, followed by one array of values per line. All
+ * arrays have the same length.
+ */
 function alignedData(lines: readonly Line[], logarithmic: boolean): uPlot.AlignedData {
   const length = lastRound(lines) + 1;
   const rounds = Float64Array.from({ length }, (_, round) => round);

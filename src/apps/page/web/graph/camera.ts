@@ -2,8 +2,8 @@ import type { Camera } from 'sigma';
 import type { CameraState } from 'sigma/types';
 
 /**
- * The visible area of a graph. `x` and `y` are its center, as fractions of the graph's extent. `ratio` is its size,
- * where 1 shows the whole graph.
+ * The visible area of a graph. `x` and `y` are the center of that area, as fractions of the graph's extent. `ratio` is
+ * the size of the area relative to the graph, so 1 shows the whole graph.
  */
 interface View {
   readonly x: number;
@@ -80,7 +80,10 @@ export function createCameraLink(): CameraLink {
   };
 }
 
-/** The zoom buttons. Each entry has the key to pass to `moveCamera`, the visible label, and the accessible name. */
+/**
+ * The zoom buttons. Each entry consists of the keyboard key that the button simulates through `moveCamera`, the visible
+ * label, and the accessible name.
+ */
 export const ZOOMS = [
   ['+', '+', 'Zoom in'],
   ['-', '−', 'Zoom out'],

@@ -45,7 +45,7 @@ export function rgb([red, green, blue]: Color, opacity = 1): string {
   return `rgba(${red}, ${green}, ${blue}, ${opacity})`;
 }
 
-/** Parses a computed CSS color. All colors of the web UI compute to the form rgb(…). */
+/** Parses a CSS color that `getComputedStyle` returned. For all colors of the web UI, that string has the form rgb(…). */
 function parseColor(color: string): Color {
   const [red = 0, green = 0, blue = 0] = (color.match(/[\d.]+/g) ?? []).map(Number);
   return [red, green, blue];
@@ -54,21 +54,25 @@ function parseColor(color: string): Color {
 /** The colors of nodes in a theme. */
 export interface NodeColors {
   /**
-   * `heard` is for nodes that hold the final value, such as a rumor. `news` is for nodes that received it in the latest
-   * round.
+   * `heard` is the color of nodes that hold the final value, for example nodes that know the rumor. `news` is the color
+   * of nodes that received that value in the latest round.
    */
   readonly heard: Color;
   readonly news: Color;
   /** `unheard` is the fill of nodes that have not heard the rumor, and `edge` is their outline. */
   readonly unheard: Color;
   readonly edge: Color;
-  /** The color scale for all other values, from low to high: 256 shades, each as three bytes (red, green, blue). */
+  /**
+   * The color scale for node values other than the final value, from low to high. It has 256 shades of three bytes each
+   * (red, green, blue).
+   */
   readonly shades: Uint8Array;
 }
 
 /**
- * The color scales for node values. Lightness changes evenly along each scale and differs from that of the final-value
- * colors, so all colors remain distinguishable for color-blind users and in grayscale.
+ * The color scales for node values in the light and the dark theme. Lightness changes evenly along each scale. The
+ * colors that mark the final value have a different lightness than the scale, so all colors remain distinguishable for
+ * color-blind users and in grayscale.
  */
 const LIGHT = interpolateShades([225, 238, 236], [150, 199, 201], [74, 142, 163]);
 const DARK = interpolateShades([38, 56, 66], [45, 91, 107], [74, 142, 156]);

@@ -3,7 +3,10 @@ import type { GraphPicture } from '../../../../base/gen/gossip/v1/simulation_pb.
 import { hasNode } from '../../replay/affected.ts';
 import { type GraphTheme, rgb } from './colors.ts';
 
-/** The maximum number of cut edges to draw. More would obscure the graph, and the node shapes still show the partition. */
+/**
+ * The maximum number of edges to mark as cut by a network partition. More marks would obscure the graph. Without the
+ * marks, the shapes of the nodes still show the partition.
+ */
 const MAX_DRAWN_CUTS = 600;
 
 /** Lists the endpoints of each edge that a partition cuts. Returns an empty list if there are too many to draw. */

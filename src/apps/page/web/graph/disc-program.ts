@@ -14,28 +14,31 @@ export interface DiscLook {
   ground: Color;
 }
 
-/** A WebGL program for nodes, and a function that redraws only them. */
+/** A WebGL program that draws the nodes, and a function that redraws the nodes without the rest of the graph. */
 export interface DiscProgram {
   readonly programClass: NodeProgramType;
   /** Redraws the nodes with their current appearance. Edges and labels are not redrawn. */
   repaint(): void;
 }
 
-/** The extra field in a node's sigma data: its node index. */
+/** The custom field that is added to each node's attributes in the graph renderer sigma: the index of the node. */
 export interface DiscData {
   readonly node: number;
 }
 
 const UNIFORMS = ['u_matrix', 'u_pixels', 'u_news', 'u_edge', 'u_ground'] as const;
-/** The byte offset of a node's fill (RGB and a style byte) in its vertex, after the floats for x, y and size. */
+/**
+ * The byte offset of a node's fill within its vertex data. The fill consists of three RGB bytes and a style byte, and
+ * follows the three floats for x, y and size.
+ */
 const FILL = 12;
 /** The node styles, as encoded in the last (alpha) byte of the fill. */
 const LOOK = { outlined: 0, hollow: 84, solid: 168, haloed: 252 };
-/** The node shapes, as encoded in the two lowest bits of the same byte. */
+/** The node shapes. They are encoded in the two lowest bits of the fill's alpha byte, which also holds the style. */
 const SHAPE = { square: 1, cross: 2 };
 
-// Distances in the shaders are multiples of the node's radius. The gap that separates a node from its edges extends to
-// 1.14, and the halo to 1.8.
+// Distances in the shaders are multiples of the node's radius. A node is surrounded by a ring in the background color,
+// which separates it from its edges and extends to 1.14. The halo of a highlighted node extends to 1.8.
 const VERTEX_SHADER = /* glsl */ `
 attribute vec4 a_fill;
 attribute vec2 a_position;
@@ -103,7 +106,8 @@ export function createDiscProgram(look: DiscLook): DiscProgram {
     #nodes = 0;
 
     constructor(gl: WebGLRenderingContext, _pickingBuffer: unknown, renderer: Sigma) {
-      // Pass no picking buffer, because reading pixels back is slow without a GPU.
+      // Pass no picking buffer. Sigma would read pixels back from that buffer to find the node under the pointer, which
+      // is slow without a GPU.
       super(gl, null, renderer);
       drawn.add(this);
     }
@@ -140,8 +144,8 @@ export function createDiscProgram(look: DiscLook): DiscProgram {
     }
 
     /**
-     * Writes a node's fill as bytes rather than as a packed float. Some colors would form a NaN, whose bits are not
-     * guaranteed to be preserved.
+     * Writes a node's fill as four separate bytes instead of packing them into one float. The bytes of some colors
+     * would form a NaN, and JavaScript does not guarantee to preserve the bits of a NaN.
      */
     #fill(node: number, start: number) {
       const { paint, colors } = look;

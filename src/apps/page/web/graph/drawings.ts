@@ -16,7 +16,7 @@ import { drawMarks, locateNode, type Marks } from './overlay.ts';
 interface Drawings {
   /** Redraws all layers, as needed after the camera has moved. */
   draw(): void;
-  /** Redraws only the layers that depend on the nodes' paint. */
+  /** Redraws only the layers that depend on the current colors and fault states of the nodes. */
   repaint(): void;
   drawMarks(): void;
   /** Shows the area of each community, given the community of each node. Null hides the areas. */
@@ -46,7 +46,8 @@ export function createDrawings(
   const partition = createLayer(renderer, 'partition', { afterLayer: 'edges' });
   const names = createLayer(renderer, 'names', { afterLayer: 'hoverNodes' });
   const above = createLayer(renderer, 'marks', { afterLayer: 'names' });
-  // Nodes with the highest degree get first claim on space for their names.
+  // Sort the nodes by descending degree. Names are placed in this order, so the best-connected nodes are labeled first
+  // if space is short.
   const degrees = computeDegrees(picture.x.length, picture);
   const order = Array.from(degrees.keys()).sort((a, b) => degrees[b] - degrees[a]);
   let places: NodePositions = picture;
@@ -123,7 +124,8 @@ export function createDrawings(
     },
     repaint() {
       drawPartition();
-      // The color of a name on a node is chosen to contrast with the node's color, so redraw the names too.
+      // The text color of a name is chosen to contrast with the color of the node beneath it, so redraw the names when
+      // node colors change.
       if (areNamesShown) writeNames();
     },
     drawMarks: drawAbove,

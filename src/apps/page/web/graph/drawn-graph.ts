@@ -18,7 +18,10 @@ export interface DrawnGraph {
   paint(paint: Paint): void;
   /** Highlights nodes and an exchange at the next frame. */
   mark(marks: Partial<Marks>): void;
-  /** Sets the per-node measure that determines each node's area. Null gives all nodes the same size. */
+  /**
+   * Sets a value for each node, such as its degree, that determines how large the node is drawn. Null gives all nodes
+   * the same size.
+   */
   size(measure: ArrayLike<number> | null): void;
   /** Shows the area of each community, given the community of each node. Null hides the areas. */
   showCommunities(communities: ArrayLike<number> | null): void;
@@ -66,8 +69,8 @@ export function drawGraph(
   let places: NodePositions = { x: picture.x, y: picture.y };
   let radii = computeRadii(picture.x.length, null, areaOf(element));
   const graph = sigmaGraph(picture, radii);
-  // Sigma renders immediately, and drawing edges is slow without a GPU. To avoid a wasted render, start with an empty
-  // graph and set the real graph only after the bounding box.
+  // Sigma renders as soon as it is created, and drawing edges is slow without a GPU. To avoid rendering the edges
+  // twice, create it with an empty graph, then set the bounding box, and only then set the real graph.
   const renderer = new Sigma(new Graph(), element, {
     ...sigmaSettings(picture.sources.length),
     ...themeSettings(picture.sources.length, theme),
@@ -78,7 +81,8 @@ export function drawGraph(
   if (headroom > 0) fit();
   renderer.setGraph(graph);
   const drawings = createDrawings(renderer, picture, { look, marks, theme: () => theme, textOf });
-  // Sigma has already rendered once, before the `afterRender` listener is attached.
+  // Draw the layers once now, because sigma's first render happened before the `afterRender` listener could be
+  // attached.
   drawings.draw();
   renderer.on('afterRender', drawings.draw);
 
@@ -112,7 +116,8 @@ export function drawGraph(
     drawSoon('marks');
   };
   const [mouse, touch] = [renderer.getMouseCaptor(), renderer.getTouchCaptor()];
-  // Remove sigma's handlers, which would read back pixels on every pointer move.
+  // Remove sigma's own pointer handlers. To find the node under the pointer, they would read pixels back from WebGL on
+  // every move.
   mouse.removeAllListeners();
   touch.removeAllListeners();
   mouse.on('mousemove', (point) => hover(nodeUnder(point)));
@@ -123,8 +128,9 @@ export function drawGraph(
     if (point !== undefined) picked(nodeUnder(point));
   });
 
-  // Track the dimensions that the node sizes were computed for. Sigma's current dimensions cannot serve that purpose,
-  // because sigma also resizes itself when the window is resized.
+  // Remember the container dimensions for which the node sizes were last computed, so that `resize` can detect a
+  // change. It cannot compare with sigma's own dimensions, because sigma may already have updated them when the window
+  // was resized.
   let fitted = renderer.getDimensions();
   let measure: ArrayLike<number> | null = null;
   const resizeNodes = () => {

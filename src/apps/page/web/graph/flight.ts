@@ -10,8 +10,8 @@ export interface Flight {
     readonly initiatorsBefore: ArrayLike<number>;
     readonly partnersBefore: ArrayLike<number>;
     /**
-     * Present only with simulated faults: the outcome of each exchange, with the values of `Fate` in host.proto (0,
-     * `REQUEST_LOST` or `REPLY_LOST`).
+     * Whether a message was lost in each exchange, as a value of the enum `Fate` in host.proto: 0 (nothing lost),
+     * `REQUEST_LOST` or `REPLY_LOST`. Present only if faults are simulated.
      */
     readonly fates?: ArrayLike<number>;
   };

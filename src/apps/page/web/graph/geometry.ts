@@ -21,9 +21,12 @@ export function computeBounds(coordinates: ArrayLike<number>): [least: number, g
 }
 
 /**
- * Returns the radius of each node, in pixels. If a non-negative measure is given, a node's area grows linearly with it,
- * and a value of 0 gets a tenth of the largest area. Otherwise all radii are equal. Together, the nodes cover about a
- * twentieth of the picture's area, `pixels`.
+ * Returns the radius of each node, in pixels. The radii are scaled so that all nodes together cover about a twentieth
+ * of the picture.
+ *
+ * @param measure a non-negative value for each node, or null for equal radii. A node's area grows linearly with its
+ * value. A node with the value 0 gets a tenth of the largest node's area.
+ * @param pixels the area of the picture
  */
 export function computeRadii(
   nodes: number,
@@ -62,8 +65,8 @@ interface GraphPoint {
 }
 
 /**
- * Returns the nearest node whose hit radius contains a point, or null if there is none. `reaches` holds the hit radii,
- * and `perReach` converts them to graph coordinates.
+ * Returns the nearest node whose hit radius contains a point, or null if there is none. `reaches` holds the hit radius
+ * of each node. Multiplying a radius by `perReach` converts it to graph coordinates.
  */
 export function nodeAt(
   { x, y }: GraphPoint,
@@ -88,7 +91,10 @@ export function nodeAt(
 
 /** The space around a drawn graph, in pixels. */
 export const PADDING = 28;
-/** The height reserved for the legend below the graph, in pixels. It applies only if there is also text above the graph. */
+/**
+ * The height reserved for the legend below the graph, in pixels. This space is reserved only if space is also reserved
+ * for text above the graph.
+ */
 const FOOTROOM = 30;
 
 /**

@@ -22,8 +22,8 @@ export interface GraphMoment {
   readonly paint: Paint;
   readonly scale: ValueRange;
   /**
-   * The aggregate's final value. Marked nodes hold this value or, for the `mean` aggregate, are within the tolerance of
-   * it.
+   * The aggregate's final value. The image highlights the nodes that hold this value. For the aggregate `mean`, it
+   * highlights the nodes whose value is within the tolerance of it.
    */
   readonly final: number;
   readonly isMean: boolean;
@@ -32,7 +32,10 @@ export interface GraphMoment {
   /** The community of each node, shown as a colored outline. Null hides communities. */
   readonly communities: ArrayLike<number> | null;
   readonly exchange: { readonly initiator: number; readonly partner: number } | null;
-  /** The title. The caption is shown below it and describes the moment. */
+  /**
+   * `title` is the heading of the image. `caption` is shown below the title, and says which moment of the run the image
+   * shows.
+   */
   readonly title: string;
   readonly caption: string;
   readonly palette: ChartPalette;

@@ -41,7 +41,7 @@ export interface GraphViewProps {
   readonly textOf?: (node: number) => string;
   /** The node to move the camera to. The camera moves each time a new object is passed. */
   readonly lookAt?: { readonly node: number } | null;
-  /** Graphs that share a link pan and zoom together. */
+  /** Synchronizes the camera with other graphs: all graphs that are given the same link object pan and zoom together. */
   readonly link?: CameraLink;
 }
 
@@ -138,7 +138,8 @@ export function GraphView(props: GraphViewProps) {
         // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard moves and zooms the graph.
         tabIndex={0}
         ref={box}
-        // Keep clicks from focusing the graph, so that the page's keyboard shortcuts keep working.
+        // Prevent clicks from focusing the graph. While it has the focus, it handles keys that would otherwise trigger
+        // the page's keyboard shortcuts.
         onMouseDown={(event) => event.preventDefault()}
         onKeyDown={onKeyDown}
       />

@@ -12,7 +12,7 @@ export interface Hulls {
 
 /** The maximum size of the image, in pixels. The image is scaled up with smoothing, which gives the areas soft borders. */
 const IMAGE_SIZE = 320;
-/** The limits on the radius of one node's area, in image pixels. */
+/** The minimum and maximum radius of the colored area around a single node, in image pixels. */
 const REACH = { least: 7, most: 44 };
 /** Opacity of the areas and of their borders. */
 const AREA_OPACITY = 0.13;

@@ -8,7 +8,10 @@ export interface ValueLegendProps {
   readonly scale: ValueRange;
   /** The aggregate's final value, or null if nodes that hold it get no special color. */
   readonly final: number | null;
-  /** Whether marked nodes are merely within the tolerance of the final value, rather than equal to it. */
+  /**
+   * Whether the aggregate is the mean. If so, a highlighted node's value is only within the tolerance of the final
+   * value, instead of equal to it.
+   */
   readonly isMean?: boolean;
   /** Whether the values represent a rumor, which a node either knows or does not know. */
   readonly isRumor?: boolean;

@@ -5,7 +5,7 @@ import { type GraphTheme, rgb } from './colors.ts';
 /** A node that is visible in the viewport. */
 export interface NamedDisc extends Coordinates {
   readonly name: string;
-  /** In pixels. */
+  /** The radius of the node, in pixels. */
   readonly radius: number;
   /**
    * The node's fill color, which is the background of a name drawn on the node. If null, the name must be drawn next to

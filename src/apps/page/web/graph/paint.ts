@@ -16,7 +16,10 @@ export interface Paint {
    * 1 if it received it earlier.
    */
   readonly held: Uint8Array;
-  /** Whether the values represent a rumor. Nodes then either know it or do not, and there is no color scale. */
+  /**
+   * Whether the values represent a rumor. If so, each node either knows the rumor or does not, and no color scale is
+   * used.
+   */
   readonly isRumor?: boolean;
   /**
    * The nodes affected by faults, if any. Nodes that are down are drawn as crosses, and nodes that are cut off as
@@ -45,7 +48,7 @@ export function computePaint(
   out: Paint = createPaint(values.length),
 ): Paint {
   const { shades, held } = out;
-  // Halve both values first, so that their difference cannot overflow.
+  // Halve `high` and `low` before subtracting, so that their difference cannot overflow.
   const width = high / 2 - low / 2;
   const factor = width === 0 ? 0 : 255 / width;
   for (let node = 0; node < shades.length; node++) {
@@ -57,8 +60,10 @@ export function computePaint(
 }
 
 /**
- * Marks the nodes that hold the final value, and returns how many there are. For the `mean` aggregate, `holding` is the
- * number of nodes within the tolerance, and that many nodes closest to the final value are marked.
+ * Marks the nodes that hold the final value in `held`, and returns how many there are.
+ *
+ * @param holding null to mark only exact matches. For the aggregate `mean`, pass the number of nodes that are within
+ * the tolerance. The function then marks that many nodes, choosing those whose values are closest to the final value.
  */
 export function markHolding(
   values: Float64Array,
@@ -86,9 +91,10 @@ export function createPaint(nodes: number): Paint {
 }
 
 /**
- * Marks the nodes that received the final value in `round` as `JUST_NOW`. Marks no nodes if the history lacks the
- * preceding round, which can happen when it is streamed during a run or is very long: a change since some earlier round
- * did not necessarily happen "just now".
+ * Marks the nodes that received the final value in `round` as `JUST_NOW`.
+ *
+ * It marks no nodes if the preceding round is missing from the history, because then the round in which a node received
+ * the value is unknown. Rounds can be missing if the history is very long, or is streamed while the run is in progress.
  */
 export function markNews(
   held: Paint['held'],
@@ -116,14 +122,17 @@ export function isRumor(run: {
   return run.aggregate !== Aggregate.MEAN && run.levels.length === 2;
 }
 
-/** Explains the color of nodes with the final value, for legends. */
+/** Returns the legend text for the color of nodes that hold the final value. */
 export function holdsText(final: number, isMean: boolean): string {
   return isMean
     ? `within the tolerance of ${shortNumber(final)}`
     : `holds the final value, ${shortNumber(final)}`;
 }
 
-/** Formats the value of a node. In a rumor the numeric values mean nothing to users, so they are shown as words. */
+/**
+ * Formats the value of a node. If the run spreads a rumor, the numeric values mean nothing to users, so it returns
+ * "knows" or "does not know" instead.
+ */
 export function valueText(value: number, rumor: number | null): string {
   if (rumor === null) return formatNumber(value);
   return value === rumor ? RUMOR_STATES.knows : RUMOR_STATES.not;
@@ -132,7 +141,7 @@ export function valueText(value: number, rumor: number | null): string {
 /** The states of a node in a rumor, for legends and tables. */
 export const RUMOR_STATES = { not: 'does not know', knows: 'knows', news: 'just learned' } as const;
 
-/** Returns the value of nodes that know the rumor of a run; null if the run has no rumor. */
+/** Returns the numeric value that a node has once it knows the rumor. Returns null if the run does not spread a rumor. */
 export function getRumorValue(
   run: (Parameters<typeof isRumor>[0] & { readonly final: number }) | null,
 ) {

@@ -8,8 +8,9 @@ import { JUST_NOW, type Paint } from './paint.ts';
 type Pixels = Pick<ImageData, 'width' | 'height' | 'data'>;
 
 /**
- * Draws a static image of a graph at the position where WebGL will draw it, to be shown while WebGL starts. It writes
- * pixels directly because, without a GPU, drawing thousands of canvas paths takes many times longer.
+ * Draws a static image of a graph, which is shown while WebGL starts. The graph appears at the same position at which
+ * WebGL will draw it. The function writes pixels directly, because drawing thousands of canvas paths takes many times
+ * longer without a GPU.
  *
  * @param headroom the height reserved for text above the graph, in pixels
  */
@@ -44,7 +45,8 @@ export function drawStill(
   for (let at = 0; at < words.length; at++) words[at] = shadeWords[Math.min(255, crossings[at])];
 
   const [radius] = computeRadii(x.length, null, width * height);
-  // Draw the few nodes that just received the final value last and larger, so that other nodes do not cover them.
+  // A few nodes have just received the final value. Draw these nodes last and enlarged, so that other nodes do not
+  // cover them.
   for (const isNews of [false, true]) {
     for (let node = 0; node < x.length; node++) {
       if ((paint.held[node] === JUST_NOW) !== isNews) continue;

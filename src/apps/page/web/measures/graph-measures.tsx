@@ -10,7 +10,10 @@ const NAMES = Object.keys(MAIN_MEASURES);
 export interface GraphMeasuresProps {
   readonly folder: string;
   readonly graph: string;
-  /** Whether to request the measures yet. The run view delays this request so that its graph loads first. */
+  /**
+   * Whether the measures may be requested now. The run view passes false at first, so that its graph loads before the
+   * measures.
+   */
   readonly isTime?: boolean;
 }
 

@@ -15,7 +15,10 @@ export const MAIN_MEASURES: Readonly<Record<string, string>> = {
   diameter: 'diameter',
 };
 
-/** Formats a measure, with the error if it is an estimate: "4.57 ± 0.012". Returns "–" for a missing value. */
+/**
+ * Formats the value of a graph measure. An estimate is followed by its margin of error, as in "4.57 ± 0.012". Returns
+ * "–" for a missing value.
+ */
 export function measureText(
   { value, error }: Pick<GraphMeasure, 'value' | 'error'>,
   digits = 3,

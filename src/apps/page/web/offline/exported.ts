@@ -19,8 +19,8 @@ export interface ExportedGraph {
   /** A `GraphPicture` message. Its edges are also used to replay runs. */
   readonly picture: JsonValue;
   /**
-   * Per-node measures, keyed by the names that GetMeasure accepts. Each entry is either one value per node or the
-   * reason why the measure is missing.
+   * Per-node measures, keyed by the measure names that the RPC GetMeasure accepts. Each entry is either an array with
+   * one value per node, or a message that explains why the measure is missing.
    */
   readonly measures: Readonly<Record<string, readonly number[] | string>>;
   /** A `MeasureGraphResponse` message with all measures. */
@@ -51,6 +51,9 @@ export interface ExportedExecution {
 export interface ExportedCandidate {
   /** A `Compared` message, without the fields that depend on the other candidates. */
   readonly alone: JsonValue;
-  /** The remaining input for comparisons, except the runs, which are stored in `ExportedSimulation`. */
+  /**
+   * The other data that a comparison needs about this candidate. It does not include the runs, which are stored in
+   * `ExportedSimulation`.
+   */
   readonly sample: DescribedSample;
 }

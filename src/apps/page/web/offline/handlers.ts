@@ -35,8 +35,9 @@ const DEFAULT_RUNS_PER_PAGE = 1000;
 const missing = (text: string) => new ConnectError(text, Code.NotFound);
 
 /**
- * Implements SimulationService in the browser, for exported simulations. It replays runs from their seed, including
- * runs beyond those that were stored. Methods that need a server are not implemented.
+ * Implements SimulationService in the browser, for the simulations in an exported page. Runs are replayed from their
+ * seed, so it can also show run numbers for which no results were stored. Methods that need a server are not
+ * implemented.
  */
 export function exportedHandlers(
   exported: Exported,
@@ -104,8 +105,8 @@ export function exportedHandlers(
   }
 
   /**
-   * Returns the indices of all candidates that one entry of a trend request selects. An entry without a graph selects
-   * its whole simulation.
+   * Returns the indices of all candidates that one entry of a trend request selects. If the entry does not name a
+   * graph, it selects all candidates of its simulation.
    */
   function selectCandidateIndices(requested: Contestant): number[] {
     if (requested.graph !== '') return [findCandidateIndex(requested)];
@@ -204,8 +205,8 @@ function computeTrend(
 }
 
 /**
- * Returns the values of the measure named `by` for the samples' graphs, keyed by graph hash. Returns undefined if no
- * measure has that name.
+ * Looks up the graph measure named `by` for the graph of each sample. Returns the values keyed by graph hash, or
+ * undefined if `by` is not the name of a graph measure.
  */
 function collectMeasureValues(
   { simulations, graphs }: Exported,

@@ -1,6 +1,6 @@
 /**
- * Serializes run setups to JSON for an exported page. A setup is written without its graph, because simulations share
- * their graphs.
+ * Serializes run setups to JSON for an exported page. A setup is written without its graph. Graphs are stored
+ * separately, because several simulations can use the same graph.
  */
 import { type Graph, numberOf } from '../../../../graph/index.ts';
 import type { HostConfiguration } from '../../../../model/index.ts';
@@ -19,8 +19,8 @@ export function findReplayProblem({ behavior }: HostConfiguration): string | nul
 /** Serializes the setup of a configuration that an exported page can replay. */
 export function serializeSetup(configuration: HostConfiguration): string {
   const { graph, start, ...setup } = toSetup(configuration);
-  // The exported graph does not include the numeric node ids, so start values that are based on them are listed
-  // explicitly.
+  // The start kind `numbers` uses each node's numeric id as its start value. The exported graph does not include these
+  // ids, so write the start values out as an explicit list.
   const numbers = () =>
     Float64Array.from({ length: graph.nodeCount }, (_, node) => numberOf(graph, node));
   const listed = start.kind === 'numbers' ? { kind: 'values', values: numbers() } : start;

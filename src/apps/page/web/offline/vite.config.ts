@@ -10,10 +10,10 @@ export default defineConfig({
     outDir: '../dist',
     emptyOutDir: false,
     target: 'es2022',
-    // Target browsers that support light-dark(). It must not be transpiled, because charts read the colors that it
-    // resolves to.
+    // Target only browsers that support the CSS function light-dark(), so that the build does not transpile it. The
+    // charts read the colors that light-dark() resolves to.
     cssTarget: ['chrome123', 'firefox120', 'safari17.5'],
-    // The exported file cannot load assets by URL.
+    // Inline all assets, because an exported page is a single file and cannot load assets by URL.
     assetsInlineLimit: () => true,
     modulePreload: false,
     license: { fileName: 'offline.licenses.md' },

@@ -1,14 +1,17 @@
 import type { HostConfiguration } from '../../../../model/index.ts';
 import type { Row, SimulateOptions } from '../../../library/index.ts';
 
-/** The choices that define a generated graph, as for `gossip generate`. */
+/** The inputs that define a generated graph. They correspond to the arguments of the command `gossip generate`. */
 export interface GraphChoices {
   readonly family: string;
   readonly parameters: Readonly<Record<string, number | string | boolean>>;
   readonly seed: number;
 }
 
-/** The input of a playground experiment: one or two sets of options (its sides) to simulate on the same graph. */
+/**
+ * The input of a playground experiment: a graph, and one or two sets of options to simulate on it. Each set of options
+ * is called a side, because the results are shown side by side.
+ */
 export interface ExperimentChoices {
   readonly graph: GraphChoices;
   readonly sides: readonly {
@@ -39,8 +42,8 @@ export interface SideResult {
 /** A completed playground experiment. */
 export interface Experiment {
   /**
-   * `key` identifies the experiment and is the JSON of all its choices. `graphKey` is the JSON of the graph's choices
-   * alone.
+   * `key` identifies the experiment: it is the JSON of all the experiment's inputs. `graphKey` identifies the graph: it
+   * is the JSON of only the inputs that define the graph.
    */
   readonly key: string;
   readonly graphKey: string;

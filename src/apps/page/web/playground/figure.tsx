@@ -18,7 +18,10 @@ interface FigureProps {
   readonly communities?: boolean;
 }
 
-/** Shows the first run of each side of an experiment, on a shared timeline. */
+/**
+ * Animates the first run of each of the one or two configurations (sides) of an experiment. The animations share one
+ * timeline.
+ */
 export function Figure({ game, communities = false }: FigureProps) {
   const { picture, places } = usePicture(game.graphKey, 'graph');
   const exact = game.graph.names.length <= 1000;

@@ -1,6 +1,6 @@
 import type { SideResult } from './experiment.ts';
 
-/** Shows how many rounds each side's runs took, as one dot per run and the mean. */
+/** For each side of an experiment, shows how many rounds its runs took: one dot per run, and the mean as a number. */
 export function Rounds({ sides }: { sides: readonly SideResult[] }) {
   const counts = sides.map(({ rows }) => rows.map((row) => row.num_rounds));
   const stacks = counts.map(stacked);

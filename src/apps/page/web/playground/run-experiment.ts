@@ -14,8 +14,8 @@ import {
 } from './experiment.ts';
 
 /**
- * Runs an experiment with the package's simulation engine. The resulting rows equal those that `gossip run` writes for
- * the same graph from `gossip generate`.
+ * Runs an experiment with the package's simulation engine. The command line yields the same rows if the graph is
+ * created with `gossip generate` and simulated with `gossip run`.
  *
  * @throws GossipError if the graph or an option is invalid
  */

@@ -67,9 +67,10 @@ export const PROBLEMS = {
 export const STRATEGIES: Readonly<Record<string, { readonly title: string }>> = Object.fromEntries(
   strategiesWith({})
     .names()
-    // This strategy's learner consists of functions, which the worker cannot send to the main thread.
+    // Omit this strategy. Its configuration contains the functions that implement its learning, and the worker cannot
+    // send functions to the main thread.
     .filter((name) => !name.startsWith('community_label_propagation'))
-    // Generated graphs have no edge weights.
+    // Omit the strategies that use edge weights, because generated graphs have none.
     .filter((name) => !name.startsWith('edge_weighted'))
     .map((name) => [name, { title: nameText(name) }]),
 );

@@ -3,7 +3,10 @@ import { parseQuestionInput } from '../views/ask/question-input.ts';
 import { createTrial, QUESTIONS, type Question, type Trial } from '../views/ask/questions.ts';
 import type { Side } from '../views/ask/run-timed.ts';
 
-/** A lesson based on timed simulations. Each variant is an instance of one of the web UI's questions. */
+/**
+ * A lesson based on timed simulations. Each variant runs one of the predefined questions of the Questions view, with
+ * particular settings.
+ */
 export interface TimedLesson {
   /** The name in the URL. */
   readonly name: string;
@@ -35,8 +38,9 @@ function createLessonTrial(
 }
 
 /**
- * Use fewer peers than the default, so that individual links are visible. Use a range of latencies, because with equal
- * latencies all messages would move in lockstep.
+ * The broadcast simulations that the lesson compares. They use fewer peers than the default, so that individual links
+ * are visible in the animation. They use a range of latencies, because with equal latencies all messages would move in
+ * lockstep.
  */
 const [FLOOD, GOSSIPSUB, PLUMTREE] = createLessonTrial(broadcast, 'nodes=50', {
   peers: 12,

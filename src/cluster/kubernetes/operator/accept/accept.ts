@@ -108,7 +108,7 @@ async function validate(request: AcceptRequest): Promise<Acceptance> {
 
 /**
  * Returns a warning if the hosts of a live Simulation have a CPU limit. A host that reaches its limit is throttled for
- * the rest of the 100 ms period.
+ * the rest of the CPU scheduler's 100 ms quota period.
  */
 function throttlingWarnings({ spec, deployment }: AcceptRequest): string[] {
   if (!spec.live || deployment.pod?.resources?.limits?.cpu === undefined) return [];
@@ -117,7 +117,10 @@ function throttlingWarnings({ spec, deployment }: AcceptRequest): string[] {
   ];
 }
 
-/** Plans a spec on the selected graphs. The graph for `spec.nodes` may be large, so only the runner generates it. */
+/**
+ * Plans a spec on the selected graphs. If the spec gives `spec.nodes` instead, the graph is not generated here, because
+ * it may be large. The runner generates it.
+ */
 async function planSpec(
   spec: SimulationSpec,
   { name, namespace, selected }: AcceptRequest,
@@ -139,8 +142,8 @@ async function planSpec(
 }
 
 /**
- * Plans a spec that has a custom protocol by substituting a built-in protocol: an exchange protocol if possible,
- * otherwise a timed protocol.
+ * Plans a spec that names a custom protocol, using a built-in protocol as a stand-in. The stand-in is an exchange
+ * protocol if the spec's settings allow that, and otherwise a timed protocol.
  */
 async function planWithCustomProtocol(
   spec: SimulationSpec,
@@ -161,7 +164,7 @@ async function planWithCustomProtocol(
   );
 }
 
-/** Returns one message for each limit that the Simulation exceeds, without a final period. */
+/** Returns one message for each limit that the Simulation exceeds. The messages do not end in a period. */
 function findExceededLimits(
   plan: SimulationPlan,
   accepted: readonly AcceptedGraph[],
@@ -178,12 +181,12 @@ function findExceededLimits(
   return estimateNeeds({ ...sizes, graphs }, { on: 'kubernetes', deployment }, limits).problems;
 }
 
-/** Assumptions about a graph that only the runner reads. */
+/** The values assumed when estimating resource needs for a graph that the operator does not read itself. */
 const UNLISTED = { loop: 'fast', resourceBytes: 400, picturedRounds: 0, isDrawn: false } as const;
 
 /**
- * Whether the algorithm is built in. Throws GossipError `input` if it is not and the Simulation has no custom
- * strategies that could define it.
+ * Whether the algorithm is built in. Throws GossipError `input` if the algorithm is not built in and the Simulation has
+ * no custom strategies that could define it.
  */
 async function isKnownAlgorithm(
   { algorithm }: SimulationSpec,
@@ -212,15 +215,18 @@ function isKnownProtocol(
   { protocols: customProtocols }: DeploymentSpec,
   { protocols }: Strategies,
 ): boolean {
-  // A custom protocol may predate a built-in membership protocol of the same name, so those names do not count as built
-  // in.
+  // Do not treat the names of membership protocols as built in. A user may have given such a name to a custom protocol
+  // before the built-in protocol was added.
   const isBuiltIn =
     protocol === undefined ||
     (protocols.names().includes(protocol) && !MEMBERSHIP_PROTOCOLS.includes(protocol));
   return isBuiltIn || customProtocols === undefined;
 }
 
-/** Returns the spec with the default algorithm in place of the custom algorithm and its parameters. */
+/**
+ * Returns a copy of the spec that uses the default algorithm instead of the custom algorithm, with the algorithm's
+ * parameters removed.
+ */
 function withoutAlgorithm(spec: SimulationSpec): SimulationSpec {
   return {
     ...spec,

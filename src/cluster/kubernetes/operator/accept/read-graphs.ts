@@ -29,8 +29,8 @@ export interface SelectedGraphs {
 }
 
 /**
- * Reads the Graphs in a namespace that match the labels. The key `name` matches either a Graph's name or its `name`
- * label.
+ * Reads the Graphs in a namespace that match `matchLabels`. The key `name` in `matchLabels` is special: it matches
+ * either a Graph's name or its `name` label.
  *
  * @throws GossipError `input` if there are too many Graphs, or a Graph is invalid
  */

@@ -6,7 +6,7 @@ export type Structural = { [keyword: string]: unknown };
 
 /** Keywords that zod writes but structural schemas do not allow. */
 const DROPPED = ['$schema', 'default', 'anyOf', 'additionalProperties', 'properties', 'items'];
-/** Contradictory keywords that exclude all maps (`NO_MAP`) or all lists (`NO_LIST`). */
+/** Constraints that no map (`NO_MAP`) or no list (`NO_LIST`) can satisfy. They are used to forbid values of that type. */
 const NO_MAP = { minProperties: 1, maxProperties: 0 };
 const NO_LIST = { minItems: 1, maxItems: 0 };
 
@@ -40,7 +40,7 @@ function convert(schema: Structural): Structural {
       fields.map(([name, field]) => [name, convert(field)]),
     );
   }
-  // Omit `additionalProperties: false`: the API server already treats unknown fields that way.
+  // Omit `additionalProperties: false`, because the API server does not accept unknown fields anyway.
   if (typeof additionalProperties === 'object') {
     const values = convert(additionalProperties);
     converted.additionalProperties = values;
@@ -58,8 +58,9 @@ function formatDescription({ description = '', default: value }: Structural): st
 
 /**
  * Returns the schema for a union of types. Kubernetes has a dedicated schema only for "integer or string". Any other
- * union becomes an untyped schema with the merged keywords of its members. This works because each keyword applies only
- * to values of its own type. The exception is `enum`, which applies to all values and is therefore omitted.
+ * union becomes an untyped schema with the merged keywords of its members. This works because a keyword such as
+ * `minimum` constrains only values of one type. The exception is `enum`, which constrains values of all types and is
+ * therefore omitted.
  */
 function union(members: readonly Structural[]): Structural {
   const types = members.map(({ type }) => type);

@@ -56,7 +56,7 @@ function decideRejected(observed: Observation, { reason, message }: StateReason)
   });
 }
 
-/** Accepts a Simulation. Keeps its earlier seed and start time if they are still known. */
+/** Accepts a Simulation. If it was accepted before and its seed and start time are still known, they are reused. */
 function decideAccepted(
   observed: Observation,
   acceptance: Acceptance & { accepted: true },

@@ -37,8 +37,9 @@ import {
 } from './starting.ts';
 
 /**
- * Delays until the next reconciliation if no change is observed, in milliseconds: `REQUEUE_REMOVING_MS` while the Simulation's pods
- * are being removed, `REQUEUE_RUNNING_MS` while it runs, and `REQUEUE_QUEUED_MS` while it waits for other Simulations.
+ * How long to wait before the next reconciliation if no change is observed, in milliseconds. `REQUEUE_REMOVING_MS`
+ * applies while the Simulation's pods are being removed, `REQUEUE_RUNNING_MS` while it runs, and `REQUEUE_QUEUED_MS`
+ * while it waits for other Simulations.
  */
 const REQUEUE_REMOVING_MS = 1000;
 const REQUEUE_RUNNING_MS = 10_000;
@@ -79,7 +80,7 @@ export function decide(observed: Observation): Decision {
 /** Decides what to do for a queued Simulation. */
 function decideQueued(context: DecisionContext): Decision {
   const { observed, hosts, player, graph, pods } = context;
-  // A queued Simulation has Jobs only if somebody has edited its state.
+  // A queued Simulation has Jobs only if somebody has edited its `status.state` by hand.
   const removals = hosts === undefined && player === undefined ? [] : [removalOfPods(graph)];
   const permit = startPermit(observed);
   if ('reason' in permit) {
@@ -122,9 +123,9 @@ function decideActive(context: DecisionContext): Decision {
   };
   const storageDecision = decideStorageUnreachable(context, changes);
   if (storageDecision !== null) return storageDecision;
-  // Try to recreate the objects if a Job is missing or has lost all its pods. In a namespace that is being deleted,
-  // such a Job would otherwise block the deletion forever. There the API server rejects the new objects, which fails
-  // the Simulation and removes the Job.
+  // Try to recreate the Kubernetes objects if a Job is missing or has lost all its pods. This matters when the
+  // namespace is being deleted, because a Job without pods would block the deletion forever. In such a namespace the
+  // API server rejects the new objects, so the Simulation fails and its Job is removed.
   const needsRecreation = [hosts, player].some((job) => job === undefined || hasLostAllPods(job));
   const make = { ...nextWave(context), ...(needsRecreation && { make: graph }) };
   if (status.state === 'Running' || hasStarted(context)) {
@@ -159,8 +160,8 @@ function decideActive(context: DecisionContext): Decision {
 }
 
 /**
- * Whether the Simulation has started: runs are already executing, or all hosts and the runner are ready, or at least
- * one worker is ready.
+ * Whether the Simulation has started. It has started if runs are already executing, or if its pods are ready. On hosts,
+ * all hosts and the runner must be ready. With workers, one ready worker is enough.
  */
 function hasStarted({ observed, hosts, player, onHosts, pods }: DecisionContext): boolean {
   if (observed.progress?.phase === 'playing') return true;
@@ -192,8 +193,8 @@ function describeStarting({
 }
 
 /**
- * Counts the finished and total runs on all graphs. The finished count never decreases, even though a replacement
- * runner restarts its own count.
+ * Counts the finished and total runs on all graphs. The finished count never decreases, even though a runner that
+ * replaces a failed runner starts counting again from zero.
  */
 function countRuns({
   observed,

@@ -15,7 +15,7 @@ export interface DecisionContext extends GraphJobs {
   readonly onHosts: boolean;
   /** The number of pods in the Job of hosts or workers. */
   readonly pods: number;
-  /** What messages call these pods: "hosts" or "workers". */
+  /** The word that status messages use for the Job's pods: "hosts" or "workers". */
   readonly noun: string;
 }
 
@@ -38,12 +38,15 @@ export function createDecisionContext(
   };
 }
 
-/** States whose Events are warnings. */
+/** The Simulation states for which the Kubernetes Event has the type Warning. */
 const WARNINGS = ['Refused', 'Failed'];
-/** Reasons whose Event is not a warning, even in one of those states. */
+/** The reasons for which the Kubernetes Event is not a warning, even if the state is listed in `WARNINGS`. */
 const NO_WARNING = ['FoundBeforeInstallation'];
 
-/** Returns a decision that writes the status if it has changed, and an Event if the state or its reason has changed. */
+/**
+ * Returns a decision that writes the status if it has changed. The decision also records a Kubernetes Event if the
+ * state, or the reason for the state, has changed.
+ */
 export function createDecision(
   { simulation }: Observation,
   status: SimulationStatus,
@@ -86,20 +89,23 @@ export function elapsedSince(time: string | undefined, now: Date): number {
   return Number.isNaN(begin) ? 0 : Math.max(0, now.getTime() - begin);
 }
 
-/** Returns a removal of all objects of a graph. */
+/** Returns a request to remove all Kubernetes objects that were created for a graph. */
 export function removalOfAll(graph: number): Removal {
   return { graph, hosts: true, runner: true, policy: true };
 }
 
 /**
- * Returns a removal of all objects of a graph, except a runner or worker Job that has ended, which is kept for its
- * logs.
+ * Returns a request to remove the Kubernetes objects that were created for a graph. A runner or worker Job that has
+ * ended is kept, so that its logs can still be read.
  */
 export function removalExceptLogs(graph: number, onHosts: boolean, hasEnded: boolean): Removal {
   return { graph, hosts: onHosts || !hasEnded, runner: !hasEnded, policy: true };
 }
 
-/** Returns a removal of only the pods of a graph. The NetworkPolicy and its Secret are kept for the next attempt. */
+/**
+ * Returns a request to remove only the pods that were created for a graph. The NetworkPolicy and its Secret are kept
+ * for the next attempt.
+ */
 export function removalOfPods(graph: number): Removal {
   return { graph, hosts: true, runner: true, policy: false };
 }

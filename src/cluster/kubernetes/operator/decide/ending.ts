@@ -29,7 +29,8 @@ export function ending(context: DecisionContext): Decision | null {
   const { observed, hosts, player, noun } = context;
   const { ending, missing, crash } = observed.lookups;
   if (player !== undefined && isComplete(player)) {
-    // Only a pod's termination message reports how many runs were cut off or late.
+    // The numbers of cut-off runs and late runs are available only from the pod's termination message, so look it up if
+    // the Simulation can have such runs.
     const isNeeded =
       context.status.results === undefined || mayBeCutOff(observed) || isLive(observed.simulation);
     if (ending === undefined && isNeeded) return needsLookup('ending');
@@ -56,7 +57,10 @@ export function ending(context: DecisionContext): Decision | null {
   return null;
 }
 
-/** Whether runs may be cut off: the spec has crash faults or `maxRounds`, or leaves a disconnected graph as it is. */
+/**
+ * Whether runs may be cut off, that is, end without converging. This can happen if the spec has crash faults, sets
+ * `maxRounds`, or sets `connect: none`, which allows a disconnected graph.
+ */
 function mayBeCutOff({ simulation: { requested } }: Observation): boolean {
   if (typeof requested === 'string') return false;
   const { faults, connect, maxRounds } = requested.spec;
@@ -105,7 +109,10 @@ function describeLateRuns(runs: number): string {
   return `${runs} ${were} late, so ${their} timings reflect overloaded hosts, not just the protocol: ${LATE_FIX}`;
 }
 
-/** Marks a Simulation as Failed. Removes running pods, and keeps finished ones for their logs. */
+/**
+ * Marks a Simulation as Failed. Removes the pods that are still running, but keeps finished pods so that their logs can
+ * be read.
+ */
 export function markFailed(context: DecisionContext, why: StateReason): Decision {
   const { observed, player, graph, onHosts } = context;
   const removals = [removalExceptLogs(graph, onHosts, player !== undefined && hasEnded(player))];
@@ -153,8 +160,9 @@ export function resolveResultsLocation({
 }
 
 /**
- * How long to wait for storage that has never responded, in milliseconds. The hosts hold their resources during this
- * time. Once any run has been stored, the runner decides how long to wait instead.
+ * How long to wait for unreachable storage if no run has been stored yet, in milliseconds. The hosts keep their CPU and
+ * memory reserved during this time. After a run has been stored, this limit no longer applies, and the runner decides
+ * how long to wait.
  */
 const STORAGE_GRACE_MS = 60_000;
 const STORAGE_RECHECK_MS = 2000;
@@ -179,8 +187,8 @@ export function decideStorageUnreachable(
 }
 
 /**
- * If a runner's error is about a storage setting, returns its message followed by the name of the Secret that holds the
- * storage settings. Returns null for any other error.
+ * If the runner's error is about a storage setting, returns the error message followed by the name of the Secret that
+ * holds the storage settings. Returns null for any other error.
  */
 function withStorageSecret(
   { message, reason }: RunnerProblem,

@@ -15,12 +15,12 @@ export interface StateReason {
 export const CANNOT_START = 'PodsCannotStart';
 /** The status reason when the runner cannot reach the storage. */
 export const NO_STORAGE = 'StorageUnreachable';
-/** Reasons that need attention, although the operator keeps trying. */
+/** Status reasons that need the user's attention, even though the operator keeps retrying. */
 const NEEDS_ATTENTION: readonly string[] = [CANNOT_START, NO_STORAGE];
 
 /** States in which the operator is still working on the Simulation. */
 const RECONCILING: readonly State[] = ['Queued', 'Starting', 'Running'];
-/** States in which a Simulation does not proceed without help. */
+/** States from which a Simulation makes no progress until the user intervenes. */
 const STALLED: readonly State[] = ['Refused', 'Failed'];
 /**
  * Grace period for a missing Graph, in milliseconds, because a Graph may be applied shortly after its Simulation.
@@ -29,9 +29,9 @@ const STALLED: readonly State[] = ['Refused', 'Failed'];
 const GRAPH_GRACE_MS = 5000;
 
 /**
- * Builds a Simulation's conditions for the given state. Ready, Reconciling and Stalled are the generic conditions read
- * by kstatus, which Flux uses; the others are specific to Simulations. Complete, Failed, Reconciling and Stalled have a
- * message only when true.
+ * Builds a Simulation's conditions for the given state. Ready, Reconciling and Stalled are generic conditions that the
+ * kstatus library reads, for example in Flux. The other conditions are specific to Simulations. Complete, Failed,
+ * Reconciling and Stalled have a message only when they are true.
  *
  * @param accepted the message of the Accepted condition; undefined keeps the previous message
  * @param time the transition time for conditions that have changed, in ISO 8601
@@ -80,7 +80,10 @@ function buildConditions(
   ];
 }
 
-/** Whether a reason needs attention, although the Simulation has not ended. */
+/**
+ * Whether a status reason indicates a problem that needs the user's attention, even though the Simulation has not
+ * ended.
+ */
 export function needsAttention({ reason }: StateReason): boolean {
   return NEEDS_ATTENTION.includes(reason);
 }
@@ -147,8 +150,8 @@ export function buildStatus(
 }
 
 /**
- * Formats the line that `kubectl get` shows: the progress, or the problem. The line names no current graph for workers,
- * because they run all graphs at once.
+ * Formats the line that `kubectl get` shows, which is either the progress or the current problem. If the Simulation
+ * runs on workers, the line does not name a current graph, because workers run all graphs at once.
  */
 function formatProgressLine(
   { state, graphs, hosts, runs, lateRuns }: SimulationStatus,

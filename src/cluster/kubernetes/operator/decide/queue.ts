@@ -9,16 +9,23 @@ import { buildStatus, conditionReason, type StateReason } from './next-status.ts
 /** The status reason of a Simulation that did not fit in the cluster while other Simulations were running. */
 export const WAITING_FOR_ROOM = 'WaitingForRoom';
 
-/** Either permission for a queued Simulation to start, with whether it will run alone, or the reason why it must wait. */
+/**
+ * Says whether a queued Simulation may start. If it may, `alone` is true when no other Simulation is running. If it
+ * must wait, the value is the reason for waiting.
+ */
 type StartPermit = { readonly alone: boolean } | StateReason;
 
 /**
  * Decides whether a Simulation may start.
  *
  * Simulations start one at a time, in the order in which they were accepted. If two started at once, each could take
- * half of the cluster's capacity, and neither could proceed. A Simulation that did not fit alongside others is retried
- * when no other Simulation is running. Later Simulations wait behind it, because otherwise it might never start. Live
- * Simulations in the same namespace run one at a time, so that their load does not distort each other's measurements.
+ * half of the cluster's capacity, and neither could proceed.
+ *
+ * If the cluster had no room for a Simulation while others were running, it is retried when no other Simulation is
+ * running. Later Simulations wait behind it, because otherwise it might never start.
+ *
+ * Live Simulations in the same namespace run one at a time, because the load of one would distort the measurements of
+ * another.
  */
 export function startPermit({
   simulation,
@@ -29,8 +36,8 @@ export function startPermit({
     reason: waitsForRoom(simulation) ? WAITING_FOR_ROOM : 'Queued',
     message: `waiting ${why}`,
   });
-  // The message omits the queue position. Otherwise, the status of every queued Simulation would be rewritten whenever
-  // one starts.
+  // The message omits the position in the queue. Otherwise, the status of every queued Simulation would have to be
+  // rewritten each time a Simulation starts.
   if (others.some((other) => isQueued(other) && isBefore(other, simulation)))
     return waits('for other Simulations that were accepted earlier');
   const active = filterActive(others);
@@ -67,12 +74,18 @@ export function firstQueued(simulations: readonly ParsedSimulation[]): ParsedSim
   );
 }
 
-/** Whether the Simulation was requeued because it did not fit alongside other Simulations. */
+/**
+ * Whether the Simulation was put back in the queue because the cluster had no room for it while other Simulations were
+ * running.
+ */
 function waitsForRoom({ status }: ParsedSimulation): boolean {
   return conditionReason(status, 'Running') === WAITING_FOR_ROOM;
 }
 
-/** Whether the Simulation is in the operator's own queue. Simulations in a Kueue queue are not. */
+/**
+ * Whether the Simulation is waiting in the operator's own queue. Returns false for a Simulation that is queued by
+ * Kueue, the Kubernetes job queueing system.
+ */
 function isQueued({ status, deleting, requested, kueue }: ParsedSimulation): boolean {
   if (findQueueName(kueue) !== null || conditionReason(status, 'Running') === WAITING_FOR_QUEUE)
     return false;
@@ -98,16 +111,17 @@ function formatRelativeName({ namespace, name }: ParsedSimulation, from: ParsedS
 const WAITING_FOR_QUEUE = 'WaitingForQueue';
 
 /**
- * Delays until the next reconciliation, in milliseconds: `REQUEUE_REMOVING_MS` while the runner is being removed, and `REQUEUE_QUEUED_MS`
- * while the Simulation waits.
+ * How long to wait before the next reconciliation, in milliseconds. `REQUEUE_REMOVING_MS` applies while the runner is
+ * being removed, and `REQUEUE_QUEUED_MS` while the Simulation is queued.
  */
 const REQUEUE_REMOVING_MS = 1000;
 const REQUEUE_QUEUED_MS = 60_000;
 
 /**
- * Decides what to do while a Simulation's Job of hosts or workers is suspended because Kueue has not admitted it yet or
- * has preempted it. The Job is created immediately, without waiting for other Simulations, because Kueue decides when
- * it starts. Returns null if the Simulation does not use Kueue or has been admitted.
+ * Decides what to do while Kueue keeps the Simulation's Job of hosts or workers suspended. That is the case before
+ * Kueue admits the Job, and after Kueue preempts it. The operator creates the Job immediately, without waiting for
+ * other Simulations, because Kueue decides when the Job starts. Returns null if the Simulation does not use Kueue or
+ * has been admitted.
  */
 export function decideUnadmitted(context: DecisionContext): Decision | null {
   const { observed, hosts, player, graph, onHosts } = context;

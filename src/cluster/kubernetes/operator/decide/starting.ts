@@ -23,8 +23,8 @@ import {
 import { filterActive, WAITING_FOR_ROOM } from './queue.ts';
 
 /**
- * How long hosts may remain unscheduled, in seconds, if no autoscaler is adding a machine and the spec sets no
- * deadline.
+ * How long host pods may remain unscheduled, in seconds. This limit applies only if no autoscaler is adding a machine
+ * and the spec sets no start deadline.
  */
 export const MAX_UNSCHEDULED_SECONDS = 120;
 /** Time within which new pods are expected to be scheduled if the cluster has capacity, in milliseconds. */
@@ -33,13 +33,16 @@ const EXPECTED_SCHEDULING_MS = 10_000;
 const POD_REQUEST_INTERVAL_MS = 10_000;
 
 /**
- * Starts the next wave of hosts once the previous wave is ready. If an autoscaler is adding machines, starts all hosts
- * instead, so that the autoscaler sees how many are needed.
+ * Starts the next wave (batch) of host pods once the previous wave is ready, by raising the Job's parallelism. If an
+ * autoscaler is adding machines, starts all hosts at once instead, so that the autoscaler sees how many machines are
+ * needed.
  *
- * Never lowers the Job's parallelism: replacing one host must not stop other hosts, and a Job created by an earlier
- * operator version starts all its hosts at once.
+ * The parallelism is never lowered, because that would stop running hosts. The computed value can be below the current
+ * value while a host is being replaced, or if the Job was created by an earlier operator version, which started all
+ * hosts at once.
  *
- * Also requests pods again that a quota rejected, because Kubernetes itself retries only with growing backoff.
+ * If a quota rejected some pods, this function also makes Kubernetes try to create them again. On its own, Kubernetes
+ * retries only after ever longer delays.
  */
 export function nextWave({
   observed,
@@ -88,16 +91,17 @@ export function isUnscheduledTooLong({ observed, deployment }: DecisionContext):
 }
 
 /**
- * The status reason of a Simulation that starts while no other Simulation is running. If capacity is insufficient in
- * this case, waiting does not help.
+ * The status reason of a Simulation that starts while no other Simulation is running. If the cluster lacks capacity for
+ * such a Simulation, there is no point in waiting for capacity to be freed.
  */
 export const STARTING_ALONE = 'StartingAlone';
 /** The status reason of a Simulation that starts while other Simulations are running. */
 export const STARTING_WITH_OTHERS = 'Starting';
 
 /**
- * Returns the status reason of a starting Simulation: `STARTING_ALONE` or `STARTING_WITH_OTHERS`. The reason is recomputed if a problem
- * has overwritten it in the status.
+ * Returns the status reason of a starting Simulation: `STARTING_ALONE` or `STARTING_WITH_OTHERS`. The reason is
+ * normally read from the status. If the status currently reports a problem instead, the reason is derived from whether
+ * other Simulations are running.
  */
 export function startReason({ observed, status }: DecisionContext): string {
   const why = readStateReason(status);
@@ -134,8 +138,8 @@ export function decideStartTimeout(
 
 /**
  * Decides what to do if the cluster lacks capacity for all pods. If other Simulations are running, this Simulation
- * releases its pods and is retried when no other is running. It fails if it is already running alone, or if Kueue has
- * admitted it, because Kueue has already reserved the capacity.
+ * releases its pods and is retried once they have all ended. If it is already running alone, it fails. It also fails if
+ * Kueue has admitted it, because Kueue should then have reserved the capacity.
  */
 export function decideNoCapacity(context: DecisionContext, why: StateReason): Decision {
   const { observed, graph, hosts } = context;
@@ -152,11 +156,15 @@ export function decideNoCapacity(context: DecisionContext, why: StateReason): De
 }
 
 /**
- * How long an obstacle may prevent pods from starting, in milliseconds. This is enough time to create a missing Secret,
- * or for three attempts to pull an image. No other Simulation can start during this time.
+ * How long to tolerate an obstacle, such as a missing Secret, that prevents pods from starting, in milliseconds. This
+ * is enough time for the user to create the Secret, or for three attempts to pull an image. No other Simulation can
+ * start during this time.
  */
 const OBSTACLE_GRACE_MS = 60_000;
-/** Delay from pod creation to the first check for obstacles, and between checks, in milliseconds. */
+/**
+ * Interval between checks for problems that prevent pods from starting, in milliseconds. The first check happens this
+ * long after the pods are created.
+ */
 const OBSTACLE_CHECK_MS = 2000;
 
 /**
@@ -177,7 +185,8 @@ export function decideObstacle(
   if (obstacle === undefined) return needsLookup('obstacle');
   if (obstacle === null) return null;
   const why = { reason: CANNOT_START, message: `pods cannot start: ${obstacle.message}` };
-  // Cap the obstacle's age at the age of the pods, because the clocks of two machines can differ.
+  // The obstacle cannot be older than the pods. Enforce that here, because its timestamp comes from another machine,
+  // whose clock may differ.
   const age = Math.min(begun, observed.now.getTime() - obstacle.since);
   const grace = Math.min(left, OBSTACLE_GRACE_MS - age);
   if (grace <= 0) return markFailed(context, why);
@@ -186,14 +195,15 @@ export function decideObstacle(
   });
 }
 
-/** Returns the delay until starting pods are checked again if no change is observed, in milliseconds. */
+/** Returns how long to wait before checking the starting pods again if no change is observed, in milliseconds. */
 export function nextCheck(context: DecisionContext, defaultDelayMs: number): number {
   return mayHaveObstacle(context) ? OBSTACLE_CHECK_MS : defaultDelayMs;
 }
 
 /**
- * Whether either Job has no ready pod. All pods of a Job are identical, so once one is ready, only insufficient
- * capacity can block the rest.
+ * Whether the hosts' Job or the runner's Job has no ready pod yet, in which case something other than capacity may be
+ * blocking it. All pods of a Job are identical, so once one pod is ready, only insufficient capacity can block the
+ * rest.
  */
 function mayHaveObstacle({ hosts, player }: DecisionContext): boolean {
   return [hosts, player].some((job) => job !== undefined && readyPodCount(job) === 0);

@@ -19,9 +19,9 @@ export async function explainJob(
 }
 
 /**
- * Explains why pods of a Job are not ready or have failed. Each problem is prefixed with its number of pods, most
- * frequent first: "163: exceeded quota: small …; 2: not scheduled: Insufficient cpu". For a failed Job, only failed
- * pods count, because the other pods were removed when the Job failed.
+ * Explains why pods of a Job are not ready or have failed. Each problem is prefixed with the number of pods that have
+ * it, and the most frequent problem comes first: "163: exceeded quota: small …; 2: not scheduled: Insufficient cpu". If
+ * the Job has failed, only its failed pods are reported, because the other pods were removed when the Job failed.
  *
  * @param events the Events of the Job, which explain why pods could not be created
  */
@@ -42,8 +42,8 @@ export function explain(job: Job, pods: readonly PodState[], events: readonly Ev
     const last = [...events].sort((a, b) => lastSeen(a) - lastSeen(b)).at(-1);
     const uncreated = (job.spec?.completions ?? 1) - slots.size;
     if (last !== undefined) count(stripEventPrefix(last.message ?? ''), uncreated);
-    // Report uncreated pods only if there is no other problem: later waves of hosts are just waiting for earlier waves,
-    // whose problem is already in the message.
+    // Report pods that were not created yet only if there is no other problem. Hosts start in waves, so these pods are
+    // merely waiting for an earlier wave, and the message already names that wave's problem.
     else if (problems.size === 0) count('not created yet', uncreated);
   }
   const sorted = [...problems].sort(([, a], [, b]) => b - a);
@@ -65,7 +65,10 @@ function stripEventPrefix(message: string): string {
 
 /** A summary of a pod's state, kept instead of the large pod object. */
 export interface PodState {
-  /** The pod's slot in its Job. A replacement pod has the same slot. See `slotOf`. */
+  /**
+   * Identifies the pod within its Job: its completion index in an Indexed Job, otherwise its name. In an Indexed Job, a
+   * replacement pod has the same slot as the pod that it replaces. See `slotOf`.
+   */
   readonly slot: string;
   /** When the pod was created, in milliseconds since the epoch. */
   readonly created: number;
@@ -153,8 +156,8 @@ function joinReason(reason: string, message = ''): string {
 }
 
 /**
- * Returns the newest termination message of a Job's runner or workers. Prefers an error if the Job has failed, and a
- * result otherwise. Returns null if there is no message.
+ * Returns the newest termination message of a Job's runner or workers. If the Job has failed, messages that report an
+ * error take precedence. Otherwise, messages that report a result do. Returns null if there is no message.
  */
 export async function readTerminationMessage(
   cluster: Cluster,

@@ -30,8 +30,8 @@ export function createPodLosses(cluster: Cluster, signal?: AbortSignal): PodLoss
       const released = isReleased(job);
       const present = released ? 0 : countReadyOrSucceeded(job);
       known.set(key, { failed, present });
-      // A pod that is no longer needed may have to be killed. The Job's status counts that as a failure, but this
-      // detector does not.
+      // When a Job is complete, suspended or being deleted, its remaining pods may have to be killed. The Job's status
+      // counts them as failed, but they are not reported as lost here.
       if (before === undefined || released) return null;
       const component = job.spec?.template.metadata?.labels?.[LABELS.component] ?? 'pod';
       if (failed > before.failed && Object.hasOwn(failures, component))
@@ -54,14 +54,15 @@ function countReadyOrSucceeded({ status = {} }: Job): number {
 }
 
 /**
- * Explains why one of the `wanted` pods is not ready, using the problem of the most recent failed pod, even if that pod
- * has already been replaced. Returns null if all pods are ready.
+ * Explains why a Job has fewer than `wanted` ready pods. The explanation is the problem of the most recently created
+ * pod that failed, even if a replacement for that pod already exists. Returns null if all pods are ready.
  */
 function findLossCause(pods: readonly PodState[], wanted: number): string | null {
   const sorted = [...pods].sort((a, b) => a.created - b.created);
   const slots = [...Map.groupBy(sorted, ({ slot }) => slot).values()];
   const lacking = slots.filter((all) => all.at(-1)?.problem !== null);
-  // Fewer slots than `wanted` means that a pod was deleted and has not been replaced yet.
+  // There is one slot per pod index. Fewer slots than `wanted` means that a pod was deleted and has not been replaced
+  // yet.
   if (lacking.length === 0 && slots.length >= wanted) return null;
   const failed = lacking.flatMap((all) => all.findLast((pod) => pod.failed) ?? []);
   return failed.sort((a, b) => a.created - b.created).at(-1)?.problem ?? 'its pod was deleted';

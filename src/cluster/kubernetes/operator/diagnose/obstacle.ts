@@ -21,8 +21,8 @@ const MISSING_VOLUME_SOURCE = /^(?!.*"kube-root-ca\.crt").*(not found|non-existe
 const MAX_MESSAGE_LENGTH = 500;
 
 /**
- * Suggested fixes, matched against the message from Kubernetes. An Event's reason is not specific enough, because many
- * problems share the same reason.
+ * Suggested fixes, each with a pattern that is matched against the error message from Kubernetes. Matching on the
+ * Event's reason would not be specific enough, because many problems share the same reason.
  */
 const REMEDIES: readonly (readonly [message: RegExp, remedy: string])[] = [
   [/serviceaccount "[^"]*" not found/, 'install deploy/namespace in this namespace'],

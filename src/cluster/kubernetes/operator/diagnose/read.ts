@@ -14,7 +14,10 @@ interface JobPodsOptions {
   readonly signal?: AbortSignal;
 }
 
-/** Returns a pod's slot: its index in an Indexed Job, or otherwise its name. A replacement pod has the same index. */
+/**
+ * Returns a pod's slot, which identifies the pod within its Job. In an Indexed Job, the slot is the pod's index, which
+ * a replacement pod inherits. In other Jobs, it is the pod's name.
+ */
 export function slotOf({ metadata }: Pod): string {
   return metadata?.annotations?.[JOB_INDEX] ?? metadata?.name ?? '';
 }

@@ -7,8 +7,8 @@ export interface CampaignTiming {
   /** How long a Lease is valid after a renewal. Rounded up to whole seconds when it is written to the Lease. */
   readonly duration: number;
   /**
-   * How long after the last successful renewal the holder stops leading. The `lead` callback then has `duration` -
-   * `giveUp` to finish.
+   * How long the leader keeps leading after its last successful renewal of the Lease. After that, the `lead` callback
+   * must finish within the remaining `duration - giveUp` milliseconds.
    */
   readonly giveUp: number;
   /** Time between renewals. */
@@ -26,7 +26,10 @@ export interface CampaignOptions {
   readonly identity: string;
   /** Logs leadership changes and errors. */
   readonly notice?: (text: string) => void;
-  /** Stops the campaign. If this process is the leader, it then releases the Lease. */
+  /**
+   * Aborting this signal makes the process leave the election. If the process is the leader, it then releases the
+   * Lease.
+   */
   readonly signal: AbortSignal;
   readonly timing?: Partial<CampaignTiming>;
 }
@@ -34,8 +37,8 @@ export interface CampaignOptions {
 const TIMING: CampaignTiming = { duration: 15_000, giveUp: 10_000, renew: 3000, poll: 1500 };
 
 /**
- * A Lease that this process holds, and the time on this process's clock when it started the request that wrote the
- * Lease.
+ * A Lease that this process holds. `since` is the time at which the process sent the request that wrote the Lease, on
+ * its own clock.
  */
 interface HeldLease {
   readonly lease: Lease;
@@ -43,12 +46,14 @@ interface HeldLease {
 }
 
 /**
- * Calls `lead` whenever this process becomes the leader. There are never two leaders at a time. The signal passed to
- * `lead` aborts when the process loses leadership, and `lead` must then finish within `duration` - `giveUp`. The Lease
- * is released after `lead` has finished.
+ * Takes part in a leader election, and calls `lead` whenever this process becomes the leader. There are never two
+ * leaders at a time.
  *
- * Resolves when the campaign's signal has aborted and `lead` has finished, or when `lead` returns before its own signal
- * aborts. Rejects if `lead` throws before its own signal aborts.
+ * The signal passed to `lead` aborts when the process loses leadership. `lead` must then finish within `duration -
+ * giveUp` milliseconds. The Lease is released after `lead` has finished.
+ *
+ * Resolves once `options.signal` has aborted and `lead` has finished. If `lead` returns or throws while the process is
+ * still meant to lead, the returned promise resolves or rejects accordingly.
  */
 export async function campaign(
   options: CampaignOptions,
@@ -109,8 +114,8 @@ export async function campaign(
           wait = renew;
           continue;
         }
-        // The update conflicted. The Lease was changed either by another process or by an earlier request of this
-        // process whose response was lost.
+        // The update failed with a version conflict. Either another process changed the Lease, or an earlier request
+        // from this process succeeded but its response was lost.
         const found = await cluster.get(LEASE, key, singleAttempt(left()));
         if (found?.spec?.holderIdentity !== identity) return null;
         lease = found;
@@ -221,8 +226,8 @@ function microTime(date: Date): string {
 }
 
 /**
- * Returns request options for a single attempt with a deadline in milliseconds. The signal is also needed because the
- * deadline does not cover waiting for a credential plugin.
+ * Returns request options for a single attempt with a deadline in milliseconds. The options also include a timeout
+ * signal, because the deadline does not cover the time spent waiting for a credential plugin.
  */
 function singleAttempt(deadline: number) {
   return { patience: 0, deadline, signal: AbortSignal.timeout(Math.ceil(deadline) + 100) };

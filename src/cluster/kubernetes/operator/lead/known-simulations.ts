@@ -12,7 +12,10 @@ export interface KnownSimulations {
   all(): ParsedSimulation[];
   /** Counts the Simulations in each state. */
   states(): Record<string, number>;
-  /** Records a version that this process has written and that the watch has yet to report. */
+  /**
+   * Records a version of a Simulation that this process has written, but that the Kubernetes watch has not reported
+   * yet.
+   */
   written(key: string, simulation: RawSimulation): void;
 }
 

@@ -18,13 +18,16 @@ import { createQueue } from './work-queue.ts';
 export interface LeaderDependencies {
   readonly cluster: Cluster;
   readonly namespaces: readonly string[];
-  /** A label selector. Simulations in matching namespaces are also run. */
+  /**
+   * A label selector for namespaces. The operator runs the Simulations in all matching namespaces, in addition to those
+   * in `namespaces`.
+   */
   readonly namespaceSelector?: string;
   readonly settings: OperatorSettings;
   readonly recorder: EventRecorder;
   readonly reconciled: (result: 'done' | 'failed', seconds: number) => void;
   readonly notice: (text: string, fields?: Readonly<Record<string, unknown>>) => void;
-  /** Records traces, if they are enabled. */
+  /** Records the state changes of Simulations as trace spans. Null or absent if tracing is disabled. */
   readonly trace?: StateTrace | null;
 }
 
@@ -41,8 +44,8 @@ export interface Leader {
 export function lead(dependencies: LeaderDependencies, signal: AbortSignal): Leader {
   const { cluster, settings, recorder, notice, trace } = dependencies;
   const queue = createQueue({
-    // Reconcile one Simulation at a time, because whether it may start depends on the decisions for the other
-    // Simulations.
+    // Reconcile one Simulation at a time, because whether a Simulation may start depends on what was decided for the
+    // others.
     workers: 1,
     work,
     onFailure: (key, error, pause) =>
@@ -74,7 +77,8 @@ export function lead(dependencies: LeaderDependencies, signal: AbortSignal): Lea
     if (job === null) owners.delete(key);
     else owners.set(key, owner);
     queue.add(owner);
-    // Nothing depends on this Event, so it is omitted if the pods cannot be read.
+    // Ignore a failure to read the pods. It only means that no Event is recorded for a lost pod, and nothing depends on
+    // that Event.
     losses.check(key, job).then(
       (loss) => loss && recordEvent(owner, loss),
       () => {},
@@ -106,8 +110,8 @@ export function lead(dependencies: LeaderDependencies, signal: AbortSignal): Lea
   }
 
   /**
-   * Reconciles the Simulation with the key `namespace/name`. Returns the delay until its next reconciliation in
-   * milliseconds, if any.
+   * Reconciles the Simulation with the key `namespace/name`. Returns the delay until its next reconciliation, in
+   * milliseconds, or undefined if none needs to be scheduled.
    */
   async function reconcileKey(key: string): Promise<number | undefined> {
     const [resource, simulation] = [known.get(key), known.parsed(key)];

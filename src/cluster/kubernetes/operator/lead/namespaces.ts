@@ -18,14 +18,20 @@ import { holdsPods } from '../status.ts';
 interface WatchSettings {
   readonly notice: (text: string) => void;
   readonly signal: AbortSignal;
-  /** Delay before a forbidden read is retried, and before the watch on an idle, closed namespace stops, in milliseconds. */
+  /**
+   * How long to wait before retrying a read that the API server forbade, in milliseconds. The same delay applies before
+   * the operator stops watching a namespace that it no longer manages and in which no Simulation is running.
+   */
   readonly pause?: number;
 }
 
 export interface ManagedNamespacesOptions extends Omit<ManagedNamespaceOptions, 'onLeft'> {
   /** Namespaces whose Simulations are always run. */
   readonly namespaces: readonly string[];
-  /** A label selector. Simulations in matching namespaces are also run. */
+  /**
+   * A label selector for namespaces. The operator runs the Simulations in all matching namespaces, in addition to those
+   * in `namespaces`.
+   */
   readonly selector?: string;
 }
 
@@ -39,7 +45,7 @@ export interface ManagedNamespaces {
    * (`refused`).
    */
   counts(): Record<'played' | 'refused', number>;
-  /** Resolves when the state of each namespace is known. */
+  /** Resolves once every namespace has either been listed or been found to lack the operator's Roles. */
   readonly synced: Promise<void>;
   /** Resolves after the signal has aborted and all work has finished. */
   readonly ended: Promise<void>;
@@ -115,19 +121,25 @@ interface ManagedNamespaceOptions extends WatchSettings {
   readonly onSimulation: (key: string, simulation: RawSimulation | null) => void;
   readonly onJob: (key: string, job: Job | null) => void;
   /**
-   * Called when the namespace has been closed and its last Simulation has ended. The namespace is no longer watched
-   * after that.
+   * Called when `close()` has been called for the namespace and its last running Simulation has ended. The namespace is
+   * no longer watched after that.
    */
   readonly onLeft: () => void;
 }
 
 /** A namespace whose Simulations the operator runs. */
 interface ManagedNamespace {
-  /** `refused` means that the namespace lacks the operator's Roles. The operator keeps retrying until they exist. */
+  /**
+   * `played` means that the operator runs the namespace's Simulations. `refused` means that the namespace lacks the
+   * operator's RBAC Roles, in which case the operator keeps retrying until they exist.
+   */
   readonly state: 'unknown' | 'played' | 'refused';
-  /** Resolves when the state is first known, or the signal has aborted. */
+  /** Resolves when `state` is no longer `unknown`, or when the signal has aborted. */
   readonly settled: Promise<void>;
-  /** Stops starting new Simulations. Simulations that are already running continue until they end. */
+  /**
+   * Prevents new Simulations from starting in this namespace. Simulations that are already running continue until they
+   * end.
+   */
   close(): void;
   /** Undoes `close`, so that new Simulations start again. */
   reopen(): void;
@@ -173,8 +185,8 @@ function watchManagedNamespace(
   }
 
   /**
-   * Stops watching a closed namespace if no Simulation is running in it. Waits briefly first, because a Simulation may
-   * have just started.
+   * Stops watching the namespace if `close()` has been called and no Simulation is running in it. Waits briefly first,
+   * because a Simulation may have just started.
    */
   async function leaveIfIdle(): Promise<void> {
     const isIdle = () => closed && reported.size === 0 && state !== 'unknown';
@@ -254,7 +266,7 @@ function watchManagedNamespace(
 interface LabeledNamespacesOptions extends WatchSettings {
   /** A label selector in the syntax of kubectl's `-l`. */
   readonly selector: string;
-  /** Called for each change of a namespace that matches the selector. */
+  /** Called whenever a namespace that matches the selector appears or changes. */
   readonly onLabeled: (namespace: string) => void;
   /** Called when a namespace no longer matches, or is being deleted. */
   readonly onUnlabeled: (namespace: string) => void;
@@ -298,9 +310,10 @@ function labeledNamespaces(
 }
 
 /**
- * Retries a request until the API server allows it. Throws the signal's reason if the signal aborts.
+ * Retries a request until the API server allows it. Throws the signal's reason if the signal aborts. For errors other
+ * than 403 Forbidden, only the first error is logged.
  *
- * @param onRefused called the first time the request is forbidden (403). Of all other errors, only the first is logged.
+ * @param onRefused called the first time that the request fails with 403 Forbidden
  */
 async function untilAllowed(
   request: () => Promise<unknown>,

@@ -26,14 +26,20 @@ interface PolledJob {
   progress: JobProgress | null;
 }
 
-/** The polling interval in milliseconds. It grows by this amount for every `PODS_PER_INTERVAL` pods. */
+/**
+ * The polling interval for a Job with up to `PODS_PER_INTERVAL` pods, in milliseconds. Each further group of
+ * `PODS_PER_INTERVAL` pods adds the same amount to the interval.
+ */
 const POLL_INTERVAL_MS = 2000;
 const PODS_PER_INTERVAL = 50;
 /** Interval at which pods are listed again even if all of them respond, in milliseconds. */
 const RELIST_INTERVAL_MS = 60_000;
 const POLL_CONCURRENCY = 16;
 
-/** Polls until the signal aborts. Calls `onChange` with each key whose progress has changed. */
+/**
+ * Creates a poller that runs until the signal aborts. Calls `onChange` with the key of each Simulation whose progress
+ * has changed.
+ */
 export function createProgressPolls(
   cluster: Cluster,
   onChange: (key: string) => void,
@@ -118,7 +124,8 @@ export function combineProgress(responses: readonly JobProgress[]): JobProgress 
     responses.map(of).reduce((a, b) => a + b, 0);
   return {
     phase: responses.find(({ phase }) => phase === 'playing')?.phase ?? responses[0].phase,
-    // The sum can be too low, because other workers may have executed the share of a worker that does not respond.
+    // The sum of `runsDone` misses the runs assigned to a worker that does not respond, even if other workers have
+    // executed them. So use a single worker's count of all finished runs (`runsKnown`) if that is higher.
     runsDone: Math.max(
       sum(({ runsDone }) => runsDone),
       ...responses.map(({ runsKnown = 0 }) => runsKnown),

@@ -31,8 +31,8 @@ export interface WorkQueue {
   /** Adds a key. If it is being processed, it is processed once more afterwards. */
   add(key: string): void;
   /**
-   * Adds a key after a delay. If a key is scheduled more than once, the earliest time wins. Processing the key cancels
-   * its pending delay.
+   * Adds a key after a delay. If a key is scheduled more than once, the earliest time wins. If the key is processed
+   * before the delay has passed, the scheduled addition is canceled.
    */
   addAfter(key: string, milliseconds: number): void;
   /** Number of keys that are waiting for a worker. */

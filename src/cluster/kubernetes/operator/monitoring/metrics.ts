@@ -11,7 +11,10 @@ export interface LeaderStats {
   readonly queueDepth: number;
   /** Number of Simulations in each state. States without Simulations may be omitted. */
   readonly simulations: Readonly<Record<string, number>>;
-  /** Number of namespaces whose Simulations are run (`played`), and number that lack the operator's Roles (`refused`). */
+  /**
+   * Number of namespaces in each state. `played` means that the operator runs the namespace's Simulations, and
+   * `refused` means that the namespace lacks the operator's Roles.
+   */
   readonly namespaces: Readonly<Record<string, number>>;
   /** The longest time that a Simulation has been queued, in seconds. */
   readonly oldestQueued: number;
@@ -119,8 +122,8 @@ type Known = Pick<ParsedSimulation, 'uid'> & { readonly status: { readonly state
 
 /**
  * Returns a function that computes the longest time that any Simulation has been queued, in seconds, or 0 if none is
- * queued. The time is measured from the first call that finds the Simulation queued, because its status does not record
- * when it returned to the queue.
+ * queued. The time is measured from the first call that sees the Simulation in the queue, because a Simulation's status
+ * does not record when it was last requeued.
  *
  * @param now returns the current time in milliseconds
  */

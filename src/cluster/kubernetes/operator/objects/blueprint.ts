@@ -16,10 +16,13 @@ import type { SimulationStatus } from '../status.ts';
 /** A graph of a Simulation, as it was when the Simulation was accepted. */
 export type AcceptedGraph = NonNullable<SimulationStatus['accepted']>[number];
 
-/** Assumed number of edges per node for a graph in the storage. */
+/** The number of edges per node to assume for a graph that is kept in the storage, where the operator does not read it. */
 const ASSUMED_EDGES_PER_NODE = 10;
 
-/** Returns the number of edges of a graph. It is an estimate if only the runner reads the graph. */
+/**
+ * Returns the number of edges of a graph. If the operator has not read the graph, the number is estimated from the node
+ * count.
+ */
 export function estimateEdgeCount({
   nodes,
   edges = nodes * ASSUMED_EDGES_PER_NODE,
@@ -91,7 +94,7 @@ export function startDeadlineOf({
 /** The component that a pod runs. */
 export type Component = 'host' | 'runner' | 'worker';
 
-/** Returns the labels of all objects for a graph of a Simulation. */
+/** Returns the labels that are set on every Kubernetes object created for one graph of a Simulation. */
 export function createLabels({ simulation, graph }: Blueprint): Record<string, string> {
   return {
     [LABELS.name]: 'gossip',

@@ -73,9 +73,9 @@ function largest(graphs: readonly AcceptedGraph[]): { nodes: number; edges: numb
 const TOKEN_BYTES = 32;
 
 /**
- * Creates the objects that run a graph. Existing Secrets and Jobs are kept, because the Secret and a Job's pod template
- * are immutable. The runner's Job is created last, so that everything it needs already exists. With Kueue, it is
- * created only after the hosts have been admitted.
+ * Creates the Kubernetes objects that run a graph. Existing Secrets and Jobs are kept, because the Secret and a Job's
+ * pod template are immutable. The runner's Job is created last, so that everything it needs already exists. With Kueue,
+ * the runner's Job is created only after the hosts have been admitted.
  */
 export async function createObjects(
   cluster: Cluster,
@@ -93,15 +93,15 @@ export async function createObjects(
     ? [hostsJob(blueprint), runnerJob(blueprint)]
     : [workersJob(blueprint)]) {
     const found = existing.find(({ metadata }) => metadata?.name === job.metadata?.name);
-    // Use create rather than apply, which would suspend a Job again that Kueue has just admitted.
+    // Use `create` rather than `apply`. If Kueue has just admitted the Job, `apply` would suspend it again.
     const { spec } = found ?? (await cluster.create(JOB, job, { signal })) ?? job;
     if (spec?.suspend) return;
   }
 }
 
 /**
- * Updates a Job's parallelism so that it can run more pods. Does nothing if the Job has changed in the meantime,
- * because that change triggers another reconciliation.
+ * Updates a Job's parallelism so that it can run more pods. Does nothing if the Job has changed since it was read. Such
+ * a change triggers another reconciliation, which tries again.
  */
 export async function updateParallelism(
   cluster: Cluster,
@@ -120,7 +120,10 @@ export async function updateParallelism(
   );
 }
 
-/** Deletes objects of a graph. A Job exists until its pods are gone, so old and new pods never run at once. */
+/**
+ * Deletes Kubernetes objects that were created for a graph. A deleted Job continues to exist until its pods are gone,
+ * so old and new pods never run at the same time.
+ */
 export async function removeObjects(
   cluster: Cluster,
   simulation: ParsedSimulation,

@@ -13,14 +13,14 @@ import { credentialFiles, encryptionFlags, isEncrypted } from './secret.ts';
 /** The folder with a host's certificate. */
 const CREDENTIALS = '/etc/gossip';
 
-/** How often a host may fail, not counting disruptions, before the Job fails. */
+/** How many times a host may fail before the whole Job fails. Disruptions, such as evictions, do not count. */
 const RETRIES = 4;
 /** Seconds between startup probes. The period is short because a host responds soon after it starts. */
 const STARTUP_PERIOD = 1;
 
 /**
- * Returns the Job of the hosts, in which the pod with index k is host k. The pods have a startup probe but no liveness
- * probe, because a busy host must not be killed and the runner already detects unresponsive hosts.
+ * Returns the Indexed Job that runs the hosts. The pod with index k runs host k. The pods have a startup probe but no
+ * liveness probe, because a busy host must not be killed and the runner already detects unresponsive hosts.
  */
 export function hostsJob(blueprint: Blueprint): Job {
   const names = namesFor(blueprint);
@@ -33,7 +33,7 @@ export function hostsJob(blueprint: Blueprint): Job {
     completions: hosts,
     parallelism: computeHostParallelism(hosts, 0),
     backoffLimitPerIndex: RETRIES,
-    // A run needs all hosts.
+    // A run needs all hosts, so the whole Job fails as soon as one host has used up its retries.
     maxFailedIndexes: 0,
     podFailurePolicy: { rules: [...IGNORE_DISRUPTIONS] },
     template: podTemplate(
@@ -69,7 +69,8 @@ export function hostsJob(blueprint: Blueprint): Job {
             : { grpc: { port: HOST_PORT } }),
           timeoutSeconds: 5,
           periodSeconds: STARTUP_PERIOD,
-          // Probes continue until the start deadline, when the operator removes all pods.
+          // Keep probing until the start deadline. If the hosts have not started by then, the operator removes all pods
+          // anyway.
           failureThreshold: startDeadlineOf(blueprint.deployment),
         },
         volumeMounts: [
@@ -89,15 +90,17 @@ export function hostsJob(blueprint: Blueprint): Job {
 }
 
 /**
- * The size of a wave of hosts that start together: `MIN_WAVE_SIZE`, or the fraction `WAVE_FRACTION` of the ready hosts if that is
- * larger. Waves can grow because many ready hosts imply many machines.
+ * Hosts start in batches, called waves. A wave has `MIN_WAVE_SIZE` hosts, or `WAVE_FRACTION` times the number of ready
+ * hosts if that is larger. Later waves can be larger, because a cluster that already runs many hosts must have many
+ * machines.
  */
 const MIN_WAVE_SIZE = 16;
 const WAVE_FRACTION = 1 / 8;
 
 /**
- * Returns how many host pods may exist while `ready` hosts are ready: the ready hosts plus one wave that is starting.
- * This keeps a cluster with insufficient capacity from filling up with pods that cannot start.
+ * Returns the parallelism of the hosts' Job when `ready` hosts are ready. It allows for the ready hosts plus one wave
+ * (batch) of starting hosts. This keeps a cluster with insufficient capacity from filling up with pods that cannot
+ * start.
  */
 export function computeHostParallelism(hosts: number, ready: number): number {
   return Math.min(hosts, ready + Math.max(MIN_WAVE_SIZE, Math.floor(ready * WAVE_FRACTION)));

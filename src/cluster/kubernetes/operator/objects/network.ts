@@ -24,9 +24,11 @@ export function hostsService(blueprint: Blueprint): Service {
 }
 
 /**
- * Returns the NetworkPolicy for a graph. Only the runner and other hosts can connect to hosts, and hosts can connect
- * only to each other. This policy allows no connections to workers. Separate policies allow progress polling and
- * outgoing connections from runners and workers. This policy is created first, because it owns the Secret.
+ * Returns the NetworkPolicy for the pods that run a graph. A host accepts connections only from the runner and from
+ * other hosts, and can connect only to other hosts. This policy allows no connections to workers. Separate policies let
+ * the operator poll progress, and let runners and workers open outgoing connections.
+ *
+ * This policy must be created before the Secret, because it is the Secret's owner.
  */
 export function networkPolicy(blueprint: Blueprint): NetworkPolicy {
   const pods = (component: 'host' | 'runner') => [

@@ -13,7 +13,7 @@ import type { Job, Json, Metadata } from '../../api/index.ts';
 import { findQueueName } from '../names.ts';
 import { type Blueprint, type Component, jobMetadata, podLabels } from './blueprint.ts';
 
-/** The fields of a container that differ between components. */
+/** The container fields that differ between hosts, runners and workers. */
 export type ContainerParts = Pick<Json<V1Container>, 'args' | 'resources'> &
   Partial<Json<V1Container>>;
 
@@ -27,8 +27,9 @@ const NO_EVICTION_ANNOTATIONS = {
 const GRACE_SECONDS = 10;
 
 /**
- * Pod and container security contexts that meet the restricted Pod Security Standard. They specify no user or group:
- * OpenShift assigns its own IDs and rejects any others, and other clusters use the image's user and group.
+ * Pod and container security contexts that meet the restricted Pod Security Standard. They specify no user or group ID,
+ * because OpenShift assigns the IDs itself and rejects pods that ask for different IDs. Other clusters use the image's
+ * user and group.
  */
 export const RESTRICTED = {
   pod: { runAsNonRoot: true, seccompProfile: { type: 'RuntimeDefault' } },
@@ -40,8 +41,8 @@ export const RESTRICTED = {
 };
 
 /**
- * Returns the template of a pod with one container. It meets the restricted Pod Security Standard. Fields of the
- * Simulation's spec.pod take precedence.
+ * Returns the template of a pod with one container. The pod meets the restricted Pod Security Standard. Settings in the
+ * Simulation's `spec.pod` override the defaults.
  */
 export function podTemplate(
   blueprint: Blueprint,
@@ -92,14 +93,15 @@ function createHeapEnv(resources: ContainerParts['resources']): Json<V1EnvVar>[]
 }
 
 /**
- * A container's ephemeral storage request and limit. They cover files in /tmp and the container's log, of which the
- * kubelet keeps 50 MiB.
+ * The request (`least`) and limit (`most`) for a container's ephemeral storage. This storage holds the files in /tmp
+ * and the container's log. The kubelet keeps up to 50 MiB of the log.
  */
 const DISK = { least: '16Mi', most: '128Mi' };
 
 /**
- * Merges a container's default resources with those that the Simulation specifies. If the Simulation sets a request or
- * a limit for a resource such as cpu, both defaults for that resource are dropped.
+ * Merges a container's default resources with those that the Simulation specifies. If the Simulation sets either a
+ * request or a limit for a resource such as cpu, neither the default request nor the default limit for that resource is
+ * used.
  */
 export function mergeResources(
   defaults: { readonly requests: object; readonly limits: object },
@@ -122,7 +124,7 @@ export function mergeResources(
   };
 }
 
-/** Returns the fields that have a value. */
+/** Returns a copy of an object without its undefined fields. */
 function omitUndefined<T extends object>(fields: T): Partial<T> {
   return Object.fromEntries(
     Object.entries(fields).filter(([, value]) => value !== undefined),
@@ -184,7 +186,8 @@ export function buildJob(blueprint: Blueprint, name: string, spec: Json<V1JobSpe
       // Replace a pod only after it has terminated, so that two pods never act as the same host.
       podReplacementPolicy: 'Failed',
       ...spec,
-      // Kueue admits `parallelism` pods as a unit, so request all pods at once.
+      // Kueue admits a Job's `parallelism` pods all together, so request all pods at once instead of starting them in
+      // waves.
       ...(findQueueName(blueprint.kueue) !== null && {
         suspend: true,
         parallelism: spec.completions,

@@ -16,8 +16,8 @@ import { credentialFiles, encryptionFlags } from './secret.ts';
 const RETRIES = 6;
 
 /**
- * Returns the Job of the runner, which controls the hosts of a graph. This Job bypasses Kueue, because it could
- * otherwise be stuck in the queue while its hosts hold their resources.
+ * Returns the Job of the runner, which controls the hosts of a graph. This Job bypasses Kueue. Otherwise, the runner
+ * could be stuck in the queue while the hosts were already occupying cluster resources.
  */
 export function runnerJob(blueprint: Blueprint): Job {
   return buildJob({ ...blueprint, kueue: {} }, namesFor(blueprint).runner, {
@@ -39,8 +39,8 @@ export function workersJob(blueprint: Blueprint): Job {
     parallelism: workers,
     backoffLimitPerIndex: RETRIES,
     maxFailedIndexes: 0,
-    // A worker succeeds only when all runs of all workers are finished, so one success is enough. Waiting for the other
-    // workers is unsafe, because they may hang.
+    // A worker exits successfully only when all runs of the whole Simulation are finished, so one successful worker
+    // completes the Job. Waiting for the other workers is unsafe, because they may hang.
     successPolicy: { rules: [{ succeededCount: 1 }] },
     podFailurePolicy: { rules: [FAIL_ON_BAD_INPUT, ...IGNORE_DISRUPTIONS] },
     template: executorPodTemplate(blueprint, 'worker', resources),

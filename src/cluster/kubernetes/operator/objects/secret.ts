@@ -19,8 +19,9 @@ export interface HostCredentials {
 }
 
 /**
- * Returns the Secret with the hosts' credentials and the runner's assignment. The NetworkPolicy owns the Secret: the
- * operator is not allowed to delete Secrets, but deleting the policy garbage-collects the Secret.
+ * Returns the Secret with the hosts' credentials and the runner's assignment. The NetworkPolicy is made the Secret's
+ * owner, because the operator is not allowed to delete Secrets. When the operator deletes the policy, Kubernetes
+ * garbage-collects the Secret.
  */
 export function buildSecret(
   blueprint: Blueprint,
@@ -98,7 +99,10 @@ function credentialData(certificates: Certificates): Record<string, string> {
   );
 }
 
-/** Returns the volume items that expose to a pod only the credentials for its role. */
+/**
+ * Returns the Secret volume items for a role (host or runner), so that a pod sees only the credentials for its own
+ * role.
+ */
 export function credentialFiles(blueprint: Blueprint, role: Role): V1KeyToPath[] {
   if (!isEncrypted(blueprint)) return [];
   return PARTS.map((part) => ({ key: `${role}-${part}.pem`, path: `${part}.pem` }));

@@ -16,11 +16,12 @@ const ROUNDS = 10;
 const TRIES = 50;
 
 /**
- * Builds the graph from the edges within and between communities, and connects it by edge switches if possible. In a
- * switch, edges from two connected components swap endpoints, so each node keeps its degree and its number of neighbors
- * in its own community. Components without a suitable edge stay disconnected.
+ * Builds the graph from the edges within and between communities, and tries to make it connected by edge switches. In a
+ * switch, two edges from different connected components swap endpoints. Each node keeps its degree and its number of
+ * neighbors in its own community. Components without a suitable edge stay disconnected.
  *
- * @param within the edges within communities; modified in place, as is `between`
+ * @param within the edges within communities; modified in place
+ * @param between the edges between communities; modified in place
  */
 export function connectBySwitches(
   within: NeighborRows,

@@ -9,8 +9,8 @@ import { requireNodes } from './sizes.ts';
 /**
  * FARZ: a growing network in which nodes prefer their own community, neighbors of their neighbors, and nodes of similar
  * degree (J. Fagnan, A. Abnar, R. Rabbany, O. R. Zaiane: Modular networks for validating community detection
- * algorithms, arXiv:1801.01229, 2018). The parameters with Greek names, `m` and `b` are named as in the paper, and
- * their defaults come from the authors' implementation.
+ * algorithms, arXiv:1801.01229, 2018). The parameters alpha, beta, gamma, phi, epsilon, m and b are named as in the
+ * paper. The defaults come from the authors' implementation.
  */
 export default createFamily({
   summary: 'a growing network with communities, triangles and neighbors of similar degree (FARZ)',
@@ -79,9 +79,9 @@ interface FarzParameters {
 }
 
 /**
- * Adds nodes one by one. Each new node adds `m` edges: one starts at the new node, and the others start at random
- * existing nodes. An edge is skipped if all candidates are already neighbors. Adding an edge scans all nodes of a
- * community.
+ * Adds nodes one by one. With each new node, `m` edges are added: one starts at the new node, and the others start at
+ * random existing nodes. An edge is skipped if its start node is already connected to every candidate for the other
+ * endpoint. Adding an edge scans all nodes of a community.
  *
  * @param draw returns numbers in [0, 1)
  */
@@ -115,8 +115,8 @@ function growFarz(parameters: FarzParameters, draw: () => number): GeneratorResu
   }
 
   for (let node = 0; node < n; node++) {
-    // Choose a community in proportion to its size plus `phi`, by taking either the community of a random node or a
-    // uniformly random community.
+    // Choose a community with a probability proportional to its size plus `phi`. This is done by taking either the
+    // community of a random existing node, or a uniformly random community.
     const place = draw() * (node + k * phi);
     communities[node] = place < node ? communities[Math.floor(place)] : Math.floor(draw() * k);
     members[communities[node]].push(node);
@@ -145,9 +145,11 @@ function createChooser(
 }
 
 /**
- * Like `createChooser`, but follows the FARZ authors' implementation: only candidates with common neighbors are chosen,
- * and degrees are compared by the square of their difference. If there is no such candidate, or with probability
- * `epsilon`, a candidate is drawn uniformly instead; drawing the first candidate then means that no edge is added.
+ * Like `createChooser`, but follows the FARZ authors' implementation. Only candidates that have a neighbor in common
+ * with the node are chosen, and degrees are compared by the square of their difference.
+ *
+ * If there is no such candidate, or with probability `epsilon`, a candidate is drawn uniformly instead. If that uniform
+ * draw yields index 0, no edge is added.
  */
 function createProgramChooser(
   { nodeCount: n, alpha, gamma, epsilon }: FarzParameters,
@@ -189,7 +191,7 @@ function createWeightedChooser(
   return (node: number, candidates: readonly number[]): number | null => {
     const nodeNeighbors = neighbors[node];
     for (const neighbor of nodeNeighbors) for (const next of neighbors[neighbor]) common[next]++;
-    // Excludes the node itself and its neighbors.
+    // The marker value n excludes the node itself and its neighbors from the choice.
     common[node] = n;
     for (const neighbor of nodeNeighbors) common[neighbor] = n;
     let sum = 0;

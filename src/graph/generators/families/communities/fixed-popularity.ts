@@ -10,7 +10,10 @@ import { equalSizes, layOut } from './sizes.ts';
 const BETWEEN = 1;
 const INSIDE = 2;
 
-/** Maximum number of attempts. Each attempt uses up to 4 random draws, and a stream has 2^32 draws. */
+/**
+ * Maximum number of attempts to add an edge. Each attempt uses up to 4 random draws, and a random stream has only 2^32
+ * draws.
+ */
 const MAX_TRIES = 2 ** 30;
 
 /** Communities of equal size, with given numbers of edges within and between them. */
@@ -85,11 +88,11 @@ function joinBetween(edges: EdgeSet, starts: Uint32Array, count: number, { k0, k
 }
 
 /**
- * Calls `tryToAdd` until `count` edges have been added. If all node pairs are equally likely, even connecting all of
- * them takes only about 20 attempts per edge.
+ * Calls `tryToAdd` until `count` edges have been added. If all node pairs are equally likely to be drawn, this takes at
+ * most about 20 attempts per edge on average, even when every pair must be connected.
  *
- * @throws GossipError if it takes far more attempts, as it can for edges between communities when the first community
- * is much larger than the others
+ * @throws GossipError if far more attempts are needed. This can happen for edges between communities if the first
+ * community is much larger than the others.
  */
 function addEdges(field: string, count: number, tryToAdd: () => boolean): void {
   let tries = Math.min(30 * count + 10_000, MAX_TRIES);

@@ -1,9 +1,10 @@
 import type { CommunityLayout } from './sizes.ts';
 
 /**
- * Returns how many neighbors each node has in its own community. These numbers add up to `ends`, and each is the same
- * fraction of the node's degree, unless its community is too small for that. The sum within each community is even.
+ * Returns how many neighbors each node has in its own community. This is the same fraction of the degree for every
+ * node, except where a community is too small to supply that many neighbors. The sum within each community is even.
  *
+ * @param ends the required sum of these numbers over all nodes
  * @param uniform a number in [0, 1), used as the random offset for rounding
  * @returns null if the communities have too few nodes
  */
@@ -38,8 +39,8 @@ function computeMaxInside(
 }
 
 /**
- * Returns the fraction of each node's degree that, capped at the node's maximum, adds up to `ends` over all nodes.
- * Returns null if no fraction reaches that sum.
+ * Finds the fraction `share` for which min(share * degree, maxInside), summed over all nodes, equals `ends`. Returns
+ * null if no fraction reaches that sum.
  */
 function findShare(degrees: Uint32Array, maxInside: Uint32Array, ends: number): number | null {
   for (let share = 0; ; ) {
@@ -56,10 +57,11 @@ function findShare(degrees: Uint32Array, maxInside: Uint32Array, ends: number): 
 }
 
 /**
- * Makes the sum within each community even, because every edge has two endpoints. In a community with an odd sum, one
- * node gains or loses a neighbor. Gains and losses alternate, so that the total stays the same.
+ * Makes the sum of `inside` even for each community, because every edge within a community has two endpoints there. In
+ * a community with an odd sum, one node gains or loses a neighbor. Gains and losses alternate, so that the total stays
+ * the same.
  *
- * @param inside modified in place
+ * @param inside each node's number of neighbors in its own community; modified in place
  */
 export function makeEven(inside: Uint32Array, degrees: Uint32Array, layout: CommunityLayout): void {
   const { starts } = layout;

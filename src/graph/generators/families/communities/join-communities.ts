@@ -12,13 +12,13 @@ const INSIDE = 2;
 const SWITCHES = 3;
 
 /**
- * Returns a random simple graph with the given degrees, in which each node has a given number of neighbors in its own
+ * Creates a random simple graph with the given degrees, in which each node has a given number of neighbors in its own
  * community. Edges that cannot be placed within a community lead to other communities instead. The graph is connected
  * if the degrees allow it.
  *
  * @param inside for each node, its number of neighbors in its own community; at most its degree
- * @returns the graph and the number of edge endpoints within communities, or null if some edges between communities
- * cannot be placed
+ * @returns the graph, and in `endsInside` twice the number of edges within communities. Returns null if some edges
+ * between communities cannot be placed.
  */
 export function joinCommunities(
   degrees: Uint32Array,
@@ -39,8 +39,8 @@ export function joinCommunities(
 }
 
 /**
- * Checks whether one community has more edge endpoints than all others together, in which case they cannot all be
- * matched.
+ * Checks whether one community holds more than half of the endpoints of the edges between communities. If so, these
+ * endpoints cannot all be paired with endpoints in other communities.
  */
 function hasMajority({ offsets }: NeighborRows, { starts }: CommunityLayout): boolean {
   const ends = offsets[offsets.length - 1];

@@ -42,7 +42,8 @@ export default createFamily({
   sizeOf: ({ nodeCount, averageDegree, maximumCommunitySize }) => ({
     nodes: nodeCount,
     edges: (nodeCount * averageDegree) / 2,
-    // The denser the communities are, the more switches it takes to place an edge.
+    // The denser the communities are, the more edge switches (swaps of endpoints) it takes to place an edge without
+    // creating a duplicate.
     steps: (nodeCount * averageDegree ** 3) / Math.min(nodeCount, maximumCommunitySize),
   }),
   make(parameters, key) {
@@ -120,9 +121,9 @@ function createDegreeDistribution(parameters: Parameters): Distribution {
 }
 
 /**
- * Draws community sizes from a power law until their sum reaches the node count. The surplus is then removed
- * round-robin, one node per community. If that would make communities too small, the last community is dropped and its
- * nodes are distributed among the others.
+ * Draws community sizes from a power law until their sum reaches the node count. If the sum is too large, the
+ * communities are shrunk in turn, by one node at a time. If that would take them below `minSize`, the last community is
+ * dropped instead, and its nodes are distributed among the others.
  *
  * @throws GossipError if no sizes within the bounds add up to the node count
  */
@@ -160,10 +161,10 @@ function powerLawSizes(
 }
 
 /**
- * Assigns each node to a community that is larger than the node's number of neighbors within it. All valid assignments
- * are equally likely.
+ * Assigns each node to a community that is large enough for it, which means larger than `inside[node]`. All valid
+ * assignments are equally likely.
  *
- * @param inside the number of neighbors that each node has in its community
+ * @param inside the number of neighbors that each node must have in its own community
  * @returns the node at each position, with positions grouped by community; null if there is no valid assignment
  */
 function placeNodes(

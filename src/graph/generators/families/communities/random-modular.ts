@@ -15,13 +15,13 @@ import { generateWithRetries, joinCommunities, sumValues } from './join-communit
 import { type CommunityLayout, equalSizes, layOut } from './sizes.ts';
 
 /**
- * Maximum number of correction rounds. A result can miss the target modularity because some edges do not fit within
- * their communities.
+ * Maximum number of times the edges are regenerated with a corrected target. A graph can miss the requested modularity
+ * because some edges do not fit within their communities.
  */
 const ROUNDS = 5;
 /**
  * Maximum difference between the requested and the actual modularity. In a small graph, a single edge may change the
- * modularity by more than this, and that change is then used as the tolerance.
+ * modularity by more than this. The change caused by one edge is then used as the tolerance instead.
  */
 const TOLERANCE = 0.01;
 
@@ -60,7 +60,8 @@ export default createFamily({
   sizeOf: ({ nodeCount, degree, communityCount }) => ({
     nodes: nodeCount,
     edges: (nodeCount * degree) / 2,
-    // The denser the communities are, the more switches it takes to place an edge.
+    // The denser the communities are, the more edge switches (swaps of endpoints) it takes to place an edge without
+    // creating a duplicate.
     steps: 4 * degree ** 3 * communityCount,
   }),
   make(parameters, key) {
@@ -148,7 +149,7 @@ function createDegreeDistribution(parameters: Parameters): Distribution {
     throw degreeError(
       `no graph of ${nodeCount} nodes has degree ${degree} at every node: degree must be an integer, and nodeCount * degree must be even`,
     );
-  // With higher degrees, hubs would need several edges to the same neighbor.
+  // Cap the degree, because a hub above this limit would need several edges to the same neighbor.
   const maxDegree = Math.min(nodeCount - 1, Math.floor(Math.sqrt(degree * nodeCount)));
   const distribution = distributionOfMean(
     name,

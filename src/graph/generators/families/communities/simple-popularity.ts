@@ -10,7 +10,10 @@ const SIZES = 1;
 const INSIDE = 2;
 const BETWEEN = 3;
 
-/** The planted partition model: pairs within a community have one edge probability, and all other pairs another. */
+/**
+ * The planted partition model. It has two edge probabilities: one for pairs of nodes in the same community, and one for
+ * all other pairs.
+ */
 export default createFamily({
   summary: 'communities with one edge probability within them and another between them',
   parameters: z.strictObject({
@@ -30,7 +33,8 @@ export default createFamily({
   sizeOf: (parameters) => {
     const { nodeCount, communityCount } = parameters;
     if (!parameters.equalSizedCommunities) {
-      // The sizes are random, so any share of the pairs may be within communities.
+      // The community sizes are random, so take the worse of two extremes: all node pairs are within communities, or
+      // none are.
       const all = expectedEdges(parameters, countPairs(nodeCount));
       return { nodes: nodeCount, edges: Math.max(all, expectedEdges(parameters, 0)) };
     }

@@ -30,8 +30,8 @@ export function equalSizes(nodeCount: number, communityCount: number): Uint32Arr
 }
 
 /**
- * Draws community sizes one by one. Each is uniform between 1 and the maximum that leaves one node for every later
- * community. The last one takes the rest.
+ * Draws community sizes one by one. Each size is drawn uniformly from 1 up to the largest size that still leaves one
+ * node for every later community. The last community gets all remaining nodes.
  *
  * @throws GossipError if there are more communities than nodes
  */

@@ -43,9 +43,9 @@ export default createFamily({
 });
 
 /**
- * Connects each node of community `row` to each node of community `column` (the same or an earlier community) with the
- * given probability. The number of pairs to skip carries over from node to node, so each edge needs only one random
- * draw.
+ * Connects each node of community `row` to each node of community `column` with the given probability. `column` must
+ * not be greater than `row`. Instead of testing every node pair, this draws how many pairs to skip until the next edge.
+ * A skip can continue into the pairs of the next node, so each edge needs only one random draw.
  */
 function joinBlocks(
   edges: EdgeList,

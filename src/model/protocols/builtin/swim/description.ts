@@ -1,4 +1,4 @@
-/** The text that describes SWIM in analysis answers and reports. */
+/** The text that describes SWIM in analysis results and reports. */
 import type { ProtocolDescription } from '../../protocol.ts';
 
 const PROBES = 'probes and their answers';

@@ -1,6 +1,6 @@
 /**
- * A node's member list. Every node has one, so the representation is compact: 3 bytes per member, or 6 once an
- * incarnation number reaches 64.
+ * A node's member list. Every node has its own list, so the representation is compact. It takes 3 bytes per member, or
+ * 6 bytes after any incarnation number in the list has reached 64.
  */
 import type { TimedNode } from '../../protocol.ts';
 
@@ -28,8 +28,8 @@ export const statusIn = (entries: Entries, member: number): number => entries[me
 export const incarnationIn = (entries: Entries, member: number): number => entries[member] >>> 2;
 
 /**
- * Creates a list in which the `known` nodes are alive with incarnation 1. The cursor starts at a random point of the
- * probe pass.
+ * Creates a member list in which the `known` nodes are alive with incarnation 1. The list starts partway through its
+ * first pass over the members to probe, at a random position.
  */
 export function createMembers(node: Draws, nodeCount: number, known: readonly number[]): Members {
   const [entries, order] = [new Uint8Array(nodeCount), new Uint16Array(nodeCount)];
@@ -62,8 +62,8 @@ export function updateMember(
 }
 
 /**
- * Returns the next member of the current pass, which must not be finished. Drawing at random from the remaining members
- * is an incremental Fisher-Yates shuffle.
+ * Returns the next member to probe. The current pass over the members must not be finished. The member is drawn at
+ * random from the members not yet visited in this pass (an incremental Fisher-Yates shuffle).
  */
 export function nextMember(node: Draws, members: Members): number {
   const { order, cursor, length } = members;

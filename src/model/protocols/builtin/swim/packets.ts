@@ -1,4 +1,7 @@
-/** SWIM's wire model: the sizes of its messages, and the queue of membership updates from which it fills datagrams. */
+/**
+ * What SWIM sends over the network: the sizes of its messages, and the queue of membership updates that are waiting to
+ * be packed into datagrams.
+ */
 import type { Item } from '../../protocol.ts';
 
 /** A membership update: a claim that a member is alive, suspect or dead. */
@@ -7,8 +10,8 @@ export interface MembershipUpdate {
   readonly member: number;
   readonly incarnation: number;
   /**
-   * For an alive member, the item of its latest metadata update, or -1 if there is none. For a suspect or dead member,
-   * the accusing node.
+   * The meaning depends on `status`. For an alive member, this is the item (id) of its latest metadata update, or -1 if
+   * there is none. For a suspect or dead member, it is the node that made the accusation.
    */
   readonly detail: Item | number;
 }
@@ -25,8 +28,8 @@ const PROBES = { ping: 56 + 2 * NAME, ack: 17, ping_req: 82 + 2 * NAME, nack: 8 
 export type ProbeKind = keyof typeof PROBES;
 
 /**
- * The bytes of MessagePack that Serf adds to the ack of a direct ping: a larger length prefix (2), a version (1), a map
- * with four keys (29), a vector of 8 doubles (73), and 3 more doubles (27).
+ * The number of bytes that Serf's network coordinates add to the ack of a direct ping, in MessagePack: a larger length
+ * prefix (2), a version (1), a map with four keys (29), a vector of 8 doubles (73), and 3 more doubles (27).
  */
 export const COORDINATE_BYTES = 132;
 
@@ -39,7 +42,10 @@ export const accusationBytes = (incarnation: number): number =>
 /** Returns the size of an alive update. Metadata of 32 bytes or more needs 2 extra bytes for its length prefix. */
 export const aliveBytes = (incarnation: number, metadata: number): number =>
   55 + NAME + metadata + (metadata < 32 ? 0 : 2) + numberBytes(incarnation);
-/** Returns the uncompressed size of a full member list: 80 bytes per member with 8 bytes of metadata. */
+/**
+ * Returns the uncompressed size of a full member list, in bytes. Each member takes 72 bytes plus `metadata` bytes,
+ * which is 80 with the default of 8.
+ */
 export const listBytes = (members: number, metadata: number): number => members * (72 + metadata);
 
 /** The overhead of a compound message in bytes: `BUNDLE` once, plus `PART` for each message it contains. */
@@ -69,8 +75,8 @@ export interface UpdateQueue {
 export const createQueue = (): UpdateQueue => ({ entries: [], bySlot: new Map(), added: 0 });
 
 /**
- * Finds an entry's position in the queue by binary search. Entries with the fewest sends have the highest priority,
- * then the largest, then the newest.
+ * Finds an entry's position in the queue by binary search. Entries that have been sent the fewest times have the
+ * highest priority. Ties go to the larger entry, and then to the newer entry.
  */
 function findPosition({ entries }: UpdateQueue, { sends, bytes, number }: Entry): number {
   let [low, high] = [0, entries.length];

@@ -160,19 +160,21 @@ export const SETTINGS = {
       gossipToDead: 15_000,
     },
     'consul-lan': { coordinates: true },
-    // Consul fills in gossip_wan.gossip_nodes from the LAN profile (agent/config/default.go).
+    // Consul's default for gossip_wan.gossip_nodes is taken from its LAN settings, so it is 3 rather than 4 (see
+    // agent/config/default.go in Consul).
     'consul-wan': { ...WAN, gossipNodes: 3, coordinates: true },
   },
-  // memberlist's MetaMaxSize.
+  // The maximum size of a node's metadata, which is MetaMaxSize in memberlist.
   mostItemBytes: 512,
   defaults: ({ probeInterval, suspicionMult }, preset = 'lan') => ({
     items: 0,
     itemBytes: METADATA_BYTES,
     streamTimeout: STREAM_TIMEOUTS[preset],
-    // Twice the timeout of a confirmed suspicion among 10,000 nodes, which is 4 * suspicionMult probe intervals.
+    // Among 10,000 nodes, a confirmed suspicion times out after 4 * suspicionMult probe intervals. The warm-up is twice
+    // that long.
     warmUp: 8 * suspicionMult * probeInterval,
-    // 20 probe intervals to detect a crash, plus more than the warm-up above. At most one crash in 10^8 waits longer
-    // than 20 intervals for its first probe.
+    // Allow 20 probe intervals until a crashed node is first probed; at most one crash in 10^8 takes longer. Then allow
+    // 10 * suspicionMult intervals for the suspicion to time out, which is more than the warm-up above.
     afterFaults: Math.max(60_000, (20 + 10 * suspicionMult) * probeInterval),
   }),
 } satisfies Partial<MembershipProtocol<unknown, unknown, unknown, SwimValues>>;

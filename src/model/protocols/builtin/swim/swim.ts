@@ -2,13 +2,14 @@
  * SWIM (Das, Gupta and Motivala, 2002) with Lifeguard (Dadgar, Phillips and Currey, 2018), as implemented by
  * hashicorp/memberlist 0.7, plus the reconnect attempts that Serf adds.
  *
- * A node probes one member at a time: first directly, then through helpers and over TCP. If the probe fails, the node
- * gossips that the member is suspect. The member either refutes the suspicion with a higher incarnation number or is
- * declared dead. Membership updates are piggybacked on probes and sent in rounds of gossip. Periodically, two nodes
- * exchange their full member lists, which repairs whatever gossip missed. With Lifeguard, a node that may itself be the
- * problem probes more slowly, and a suspicion lasts longer unless other nodes confirm it.
+ * A node probes one member at a time: first directly, then through other members (helpers) and over TCP. If the probe
+ * fails, the node gossips that the member is suspect. The member either refutes the suspicion with a higher incarnation
+ * number or is declared dead. Membership updates are piggybacked on probes and sent in rounds of gossip. Periodically,
+ * two nodes exchange their full member lists, which repairs whatever gossip missed. With Lifeguard, a node that may be
+ * unhealthy itself probes more slowly, and a suspicion lasts longer unless other nodes confirm it.
  *
- * An item is an update of its source's metadata. A node that receives a later update first never gets the earlier one.
+ * Publishing an item means updating the metadata of the publishing node. A newer update replaces an older update, so a
+ * node that receives the newer update first never delivers the older item.
  *
  * Not modeled: compression, encryption, graceful leave, application broadcasts, and the limit on the inbound queue.
  */
@@ -49,19 +50,22 @@ import {
 import { SETTINGS, type SwimValues } from './parameters.ts';
 
 /**
- * `WORST_HEALTH` is Lifeguard's maximum health score. `UNCONFIRMED_TIMEOUT_MULT` is the factor by which a suspicion without
- * confirmations lasts longer.
+ * `WORST_HEALTH` is the highest (worst) value of Lifeguard's local health score. `UNCONFIRMED_TIMEOUT_MULT` multiplies
+ * the minimum suspicion timeout as long as no other node has confirmed the suspicion.
  */
 const WORST_HEALTH = 7;
 const UNCONFIRMED_TIMEOUT_MULT = 6;
 /** Consul's retry_interval: the time between two attempts to join, in milliseconds. */
 const JOIN_RETRY_MS = 30_000;
 /**
- * The first sequence number of the initial nodes. They model a cluster that has been running for some minutes, whose
- * sequence numbers take 3 bytes.
+ * The sequence number at which the initial nodes start counting. These nodes represent a cluster that has already been
+ * running for some minutes, so their sequence numbers are large enough to take 3 bytes when encoded.
  */
 const OLD_SEQUENCE = 256;
-/** The queue slot for a node's own refutation. Every other update uses its member's index as the slot. */
+/**
+ * The key (`slot`) under which a node queues its refutation of a suspicion about itself. Every other update is queued
+ * under the index of the member that it is about.
+ */
 const REFUTATION = -1;
 const NO_UPDATE = -1;
 
@@ -70,7 +74,10 @@ interface Probe {
   readonly target: number;
   readonly incarnation: number;
   readonly sequence: number;
-  /** The time from the probe's timeout to its deadline, in milliseconds. */
+  /**
+   * How long the probe continues after the direct ping has timed out, in milliseconds. Indirect probes happen during
+   * this time.
+   */
   readonly rest: number;
   /** The number of helpers asked to probe indirectly; null until the direct probe times out. */
   helpers: number | null;
@@ -82,7 +89,10 @@ interface Suspicion {
   readonly kind: 'suspicion';
   readonly member: number;
   readonly since: number;
-  /** `shortest` is the minimum timeout, which is reached after `expected` confirmations. */
+  /**
+   * `shortest` is the minimum suspicion timeout. The timeout shrinks to this minimum once `expected` other nodes have
+   * confirmed the suspicion.
+   */
   readonly shortest: number;
   readonly expected: number;
   readonly accusers: number[];
@@ -90,15 +100,15 @@ interface Suspicion {
 
 interface State {
   readonly members: Members;
-  /** The latest metadata update (item) of each member that has published one. */
+  /** For each member that has updated its metadata, the item that represents its latest update. */
   readonly updates: Map<number, Item>;
   /** When each dead member was declared dead. As in Serf, this is kept after the member is purged from the list. */
   readonly diedAt: Map<number, number>;
   readonly suspicions: Map<number, Suspicion>;
   readonly queue: UpdateQueue;
   /**
-   * The pings that this node has sent as a helper, by sequence number, each with the requesting node and its sequence
-   * number.
+   * The pings that this node has sent on behalf of other nodes (indirect probes), keyed by this node's sequence number.
+   * Each entry holds the requesting node and the sequence number of that node's request.
    */
   readonly relays: Map<number, { readonly prober: number; readonly sequence: number }>;
   /** The phase offset of the node's probe and gossip tickers, in microseconds. */
@@ -111,8 +121,8 @@ interface State {
   isGossipDue: boolean;
   hasJoined: boolean;
   /**
-   * The timer for the next periodic push-pull; any other push-pull timer is stale and ignored. null before the first
-   * period.
+   * The timer for the next periodic push-pull. When any other push-pull timer fires, it is stale and is ignored. null
+   * for a node that has just joined, until its first push-pull period starts.
    */
   pushPull: Timer | null;
 }
@@ -173,8 +183,8 @@ export default {
     const pushPull: Timer = { kind: 'pushPull' };
     const wait = node.random() * pushPullPeriod(pushPullInterval, members.length);
     node.setTimer(untilTick(node.now, phase, probeInterval), TICK);
-    // In a long-running cluster, each node is at a random point of its push-pull period. A newcomer's first period only
-    // starts after this wait.
+    // Each initial node starts at a random point of its push-pull period, as in a long-running cluster, and does a
+    // push-pull after `wait`. A node that joins later only starts its first period after `wait`.
     if (pushPullInterval > 0) node.setTimer(wait, pushPull);
     if (reconnectInterval > 0)
       node.setTimer(node.random() * reconnectInterval, { kind: 'reconnect' });
@@ -271,7 +281,10 @@ const isLongDead = (node: Node, member: number): boolean =>
   statusOf(node, member) === DEAD &&
   node.now - node.state.diedAt.get(member)! > node.parameters.gossipToDead;
 
-/** Returns the time until a ticker's next tick, in milliseconds. Ticks stay on a fixed grid, even after a pause. */
+/**
+ * Returns the time until a periodic timer's next tick, in milliseconds. Ticks always fall on multiples of `interval`,
+ * shifted by `phase`, even after the node has been paused.
+ */
 function untilTick(now: number, phase: number, interval: number): number {
   const period = Math.round(interval * 1000);
   return (period - ((Math.round(now * 1000) + phase) % period)) / 1000;
@@ -339,8 +352,8 @@ function onProbeTimer(node: Node, probe: Probe): void {
   else {
     const { target, incarnation, helpers, nacks } = probe;
     node.accuse(target);
-    // Use the incarnation from the start of the probe, so that a refutation received since then makes this suspicion
-    // stale.
+    // Use the target's incarnation number from when the probe started. If the target has refuted a suspicion since
+    // then, its incarnation number is now higher, and `onSuspect` ignores this suspicion as stale.
     onSuspect(node, { status: SUSPECT, member: target, incarnation, detail: node.id });
     endProbe(node, helpers === 0 ? 1 : helpers - nacks);
   }
@@ -411,8 +424,8 @@ function scheduleGossip(node: Node): void {
 }
 
 /**
- * Takes updates from the queue for one datagram. Each update is sent `retransmitMult` times per decimal digit of the
- * member count.
+ * Takes from the queue the updates that fit into one datagram. In total, each update is sent `retransmitMult` * d
+ * times, where d is the number of decimal digits in the member count.
  */
 function takeUpdates({ state, parameters }: Node, room: number): ReturnType<typeof fillDatagram> {
   return fillDatagram(
@@ -458,7 +471,8 @@ function onGossip(node: Node, from: number, news: MembershipUpdate): void {
   if (news.status === SUSPECT) onSuspect(node, news);
   else if (news.status === DEAD) onDead(node, news);
   else {
-    // Only gossiped copies of an item count as duplicates, because full member lists repeat the item forever.
+    // Record a duplicate of an item that the node already has. This is only done for gossip, and not for full member
+    // lists, because those lists would repeat the item forever.
     if (news.detail !== NO_UPDATE && node.has(news.detail)) node.deliver(news.detail, from);
     onAlive(node, from, news);
   }
@@ -523,8 +537,8 @@ function onSuspect(node: Node, news: MembershipUpdate): void {
 
 function createSuspicion({ now, parameters }: Node, member: number, count: number): Suspicion {
   const { suspicionMult, probeInterval, lifeguard } = parameters;
-  // memberlist truncates the logarithm to three decimals. The epsilon prevents rounding errors from lowering it at
-  // exact powers of ten.
+  // memberlist truncates the logarithm to three decimals. Adding 1e-9 ensures that a rounding error does not make the
+  // truncated value too low when `count` is an exact power of ten.
   const scale = Math.max(1, Math.floor((1000 * log(count)) / Math.LN10 + 1e-9) / 1000);
   const expected = lifeguard && count >= suspicionMult ? Math.max(0, suspicionMult - 2) : 0;
   const shortest = suspicionMult * scale * probeInterval;
@@ -573,8 +587,8 @@ function pushPullPeriod(interval: number, members: number): number {
 }
 
 /**
- * Schedules the next periodic push-pull. The period starts when the current exchange ends, which is at most `wait`
- * milliseconds from now.
+ * Schedules the next periodic push-pull for one period after the current push-pull ends. `wait` is the maximum time
+ * until the current push-pull ends, in milliseconds.
  */
 function schedulePushPull(node: Node, wait: number): void {
   const { state, parameters } = node;
@@ -643,7 +657,8 @@ function onPushPull(node: Node, from: number, list: PushPullMessage): void {
   for (let member = 0; member < entries.length; member++) {
     const [status, incarnation] = [statusIn(entries, member), incarnationIn(entries, member)];
     if (status === UNLISTED) continue;
-    // A member that another node lists as dead only becomes suspect here, so that it still has time to refute.
+    // If the received list has a member as suspect or dead, this node only marks the member as suspect. The member then
+    // still has time to refute the claim.
     if (status !== ALIVE)
       onSuspect(node, { status: SUSPECT, member, incarnation, detail: node.id });
     else if (entries[member] !== members.entries[member] || member === node.id) {

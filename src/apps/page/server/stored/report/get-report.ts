@@ -36,8 +36,8 @@ interface Curves extends Pick<Spread, 'folder' | 'graph' | 'parameters'> {
 /** The maximum number of queued reports. Reports are written one at a time. */
 const MAX_WAITING = 8;
 /**
- * The maximum number of runs in a candidate's simulation. It is limited because all of them are read to find the
- * candidate's curves.
+ * The maximum number of runs that a simulation in a report may have. The limit exists because finding the curves of one
+ * candidate requires reading all runs of its simulation.
  */
 const MAX_RUNS_READ = 50_000;
 /** The maximum number of values in all curves of a report. It is limited because the curves are held in memory. */
@@ -88,7 +88,8 @@ export function getReport(
 async function readCurves(storage: Storage, loaded: readonly LoadedCandidate[]): Promise<Curves[]> {
   const all: Curves[] = [];
   let numbers = 0;
-  // Executions of a simulation on one graph are stored together, so they are read together.
+  // All executions of a simulation on one graph are stored together, so group the candidates by simulation and graph,
+  // and read each group once.
   const places = Map.groupBy(loaded, ({ simulation, graph }) => `${simulation.folder}/${graph}`);
   for (const group of places.values()) {
     const [{ simulation, graph }] = group;
@@ -116,8 +117,8 @@ async function readCurves(storage: Storage, loaded: readonly LoadedCandidate[]):
 }
 
 /**
- * Returns shell commands that reproduce the comparison. `gossip compare` cannot select individual executions, so for
- * such a selection the commands open the web UI instead.
+ * Returns shell commands that reproduce the comparison. Normally this is a call of `gossip compare`. That command
+ * cannot select individual executions, so if the request does, the commands start and open the web UI instead.
  */
 function formatReproduceCommand(
   { contestants, baseline, question }: GetReportRequest,

@@ -39,8 +39,8 @@ export function createMeasureCandidate(
 }
 
 /**
- * Computes the trend that `question` asks for. If the trend's variable is a graph measure, first measures the
- * candidates' graphs.
+ * Computes the trend that `question` asks for. If the independent variable of the trend is a graph measure, it first
+ * computes that measure for the graph of each candidate.
  */
 export async function answerTrend(
   loaded: readonly LoadedCandidate[],
@@ -60,7 +60,10 @@ export async function answerTrend(
   return trendMessage(samples, question, name && values);
 }
 
-/** Implements SimulationService.getTrend. It reads only the runs' rows, which are cached, and not their curves. */
+/**
+ * Implements SimulationService.getTrend. It needs only the result rows of the runs, which are cached. It does not read
+ * their progress curves.
+ */
 export function getTrend(candidateLoader: CandidateLoader, measure: MeasureCandidate) {
   return async (
     request: GetTrendRequest,
@@ -68,7 +71,7 @@ export function getTrend(candidateLoader: CandidateLoader, measure: MeasureCandi
     const loaded = await candidateLoader.loadForTrend(request.contestants);
     const { comparison, ...response } = await answerTrend(loaded, request.question, measure);
     if (request.withoutFigure) return response;
-    // Draw in the main thread: a new thread would take longer to load the chart code than the drawing takes.
+    // Draw the figure in the main thread. A new thread would spend more time loading the chart code than drawing.
     const { pageFigures } = await import('../../../../../analysis/report/figures.ts');
     const [figure] = pageFigures(comparison, { spreads: [], measures: [] });
     return { ...response, figure: figure && figureMessage(figure) };

@@ -27,8 +27,8 @@ export interface LayoutStep {
 /** The interval between intermediate layouts sent for display, in milliseconds. */
 const UPDATE_INTERVAL_MS = 120;
 /**
- * Graphs with more nodes than this are redrawn less often, because drawing them takes longer. They also skip community
- * detection, so that the layout starts immediately.
+ * In a graph with more nodes than this, intermediate layouts are sent less often, because drawing each one takes
+ * longer. Community detection is also skipped for such a graph, so that the layout starts immediately.
  */
 const MANY_NODES = 20_000;
 
@@ -37,7 +37,7 @@ const scope = globalThis as unknown as {
   postMessage: (step: LayoutStep) => void;
 };
 
-/** Whether the main thread has drawn the previous step. Until it has, intermediate steps are not sent. */
+/** Whether the main thread has drawn the most recently sent layout. No further intermediate layout is sent until it has. */
 let isShown = true;
 
 scope.onmessage = ({ data }) => {
@@ -48,8 +48,8 @@ scope.onmessage = ({ data }) => {
 /** Computes a layout, and sends intermediate positions while it converges. */
 async function layOut({ nodes, sources, targets, rough }: LayoutRequest): Promise<void> {
   const graph = graphFromEdges(nodes, sources, targets);
-  // These communities only serve to separate clusters in the layout, so a fixed seed is used. A simulation's
-  // communities depend on its own seed and may differ.
+  // These communities are used only to separate clusters in the layout, so a fixed seed is enough. They may differ from
+  // the communities in a simulation, which are detected with the simulation's seed.
   const key = deriveStreamKey({ seed: 0, graphWords: [nodes, sources.length] }, Purpose.community);
   const found = nodes > MANY_NODES ? null : communities(graph, sequence(key));
   const settling = startLayout(graph, found, true, rough);

@@ -8,14 +8,16 @@ interface Edges {
 
 const PIVOTS = 16;
 const ITERATIONS = 100;
-/** Angle between consecutive nodes of a spiral that fills a disk evenly. */
+/** The golden angle. Placing consecutive points of a spiral this far apart fills a disk evenly. */
 const GOLDEN_ANGLE = Math.PI * (3 - Math.sqrt(5));
 
 /**
- * Computes a rough layout from each node's distances to a few pivot nodes, at the cost of a few breadth-first searches.
- * Neighbors end up close together, and x is the longer axis. This is Pivot MDS (U. Brandes and C. Pich: Eigensolver
- * methods for progressive multidimensional scaling of large data, Graph Drawing 2006). The result is scaled to serve as
- * the initial layout for `settle`.
+ * Computes a rough layout from each node's distances to a few pivot nodes. It needs only one breadth-first search per
+ * pivot. Neighbors end up close together, and the layout is wider than it is tall.
+ *
+ * The method is Pivot MDS (U. Brandes and C. Pich: Eigensolver methods for progressive multidimensional scaling of
+ * large data, Graph Drawing 2006). The result is scaled so that the force-directed layout can use it as its starting
+ * point.
  */
 export function roughLayout(nodes: number, edges: Edges): GraphLayout {
   const columns = doubleCenter(squaredDistances(nodes, edges));
@@ -52,7 +54,8 @@ function squaredDistances(nodes: number, edges: Edges): Float64Array[] {
   const queue = new Uint32Array(nodes);
   return Array.from({ length: PIVOTS }, (_, pivot) => {
     const distances = new Float64Array(nodes).fill(-1);
-    // Space the pivots irregularly, because evenly spaced indices would put all pivots in one column of a lattice.
+    // Choose the pivots at irregularly spaced node indices. In a lattice graph, evenly spaced indices could put all
+    // pivots in the same column.
     queue[0] = Math.floor(nodes * (((pivot + 1) * Math.SQRT2) % 1));
     distances[queue[0]] = 0;
     let end = 1;

@@ -1,4 +1,7 @@
-/** Creates a layout worker. It is null in an exported page, which contains precomputed positions. */
+/**
+ * The function that creates a layout worker. The variable is null in an exported page, which needs no worker because it
+ * contains precomputed node positions.
+ */
 export let createLayoutWorker: (() => Worker) | null = null;
 
 /** Sets how layout workers are created. */

@@ -67,7 +67,8 @@ export function layOut(
     if (data.isOver) worker.terminate();
     else if (prefersReducedMotion) return;
     onStep(data);
-    // Acknowledge the step only after the next frame, so that steps do not pile up.
+    // Tell the worker that this layout was shown only after the next frame. The worker waits for that message, so it
+    // cannot send layouts faster than they are drawn.
     requestAnimationFrame(() => setTimeout(() => worker.postMessage('shown'), 0));
   };
   const request: LayoutRequest = {

@@ -19,8 +19,8 @@ import type { SideResults } from './words.ts';
 import './bars.css';
 
 /**
- * A bar chart with one bar per outcome and side. Each bar starts at 0 and shows the mean and its 95 % interval,
- * graphically and as numbers.
+ * A bar chart with one bar for each outcome of each compared simulation (side). Each bar starts at 0, and shows the
+ * mean and its 95 % confidence interval both graphically and as numbers.
  */
 export function Bars({ chart, played }: { chart: Chart; played: readonly SideResults[] }) {
   const lines = chart.measures.flatMap((measure) =>
@@ -87,7 +87,10 @@ function numberText({ rows }: SideResults, measure: Measure, found: Estimate | n
     : formatValue(found.value, measure, found.interval);
 }
 
-/** Returns a caveat for a value that covers only some deliveries or runs, or an empty string if there is no caveat. */
+/**
+ * Returns a note such as "98 % delivered" if the value is based on only some of the deliveries or only some of the
+ * runs. Otherwise returns an empty string.
+ */
 function describeCaveat({ rows }: SideResults, { unit }: Measure, found: Estimate | null): string {
   if (rows.length === 0) return '';
   const share = completeShare(rows);

@@ -3,15 +3,17 @@ import type { TimedOptions } from '../../../../library/options.ts';
 import type { Trial } from './questions.ts';
 
 /**
- * Returns the shell commands that reproduce a trial's results. When two values of a setting are compared, each gets its
- * own command: in a single command with a list of values, both would use the warm-up and duration of the slower one,
- * and the runs would differ from those shown.
+ * Returns the shell commands that reproduce a trial's results.
+ *
+ * If two values of a setting are compared, each value gets its own command. A single command with a list of both values
+ * would give both simulations the warm-up and duration that the slower simulation needs. Its runs would then differ
+ * from the runs that the web UI shows.
  */
 export function formatTrialCommands({ sides, change }: Trial): string[] {
   const all = sides.map(({ options }) => options);
   if (change !== undefined || all.length === 1) return all.map(formatRunCommand);
-  // Use one command with a list of protocols. `gossip run` then passes each protocol only the options that it uses, and
-  // sets up push-pull to spread a rumor, so `start` and `redraw` are not needed.
+  // Use one command with a list of protocols. Given such a list, `gossip run` passes each protocol only the options
+  // that it uses. It also configures push-pull to spread a rumor, so `start` and `redraw` can be left out.
   const { start: _, redraw: __, ...shared }: TimedOptions = Object.assign({}, ...all);
   return [formatRunCommand({ ...shared, protocol: all.map(({ protocol }) => protocol).join() })];
 }

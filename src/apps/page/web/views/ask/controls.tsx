@@ -22,7 +22,8 @@ export function Controls({ settings, asked, onChange }: ControlsProps) {
 
   function set({ name, resets = [] }: Setting, value: Value): void {
     const kept = Object.entries(given).filter(([givenName]) => !resets.includes(givenName));
-    // The URL can hold a second value only after a first one, so make the compared setting's first value explicit.
+    // The URL stores a compared setting as "first,second". So the first value must be set explicitly, even if it is the
+    // default.
     const compared = other && { [other.name]: values[other.name] };
     onChange({ given: { ...compared, ...Object.fromEntries(kept), [name]: value }, other });
   }
@@ -96,8 +97,8 @@ interface ControlProps {
 /** A dropdown for a choice, or a slider plus an input field for a number. */
 function Control({ setting, label, value, onChange }: ControlProps) {
   const id = useId();
-  // The raw text of the field while it is being edited. It can be temporarily invalid: while the user types 500, it is
-  // first empty and then 5.
+  // The raw text of the input field while it is being edited. The text can be temporarily invalid. For example, on the
+  // way to 500, the field is first empty and then contains 5.
   const [typed, setTyped] = useState<string | null>(null);
   if ('choices' in setting) {
     return (

@@ -11,8 +11,8 @@ import type { SideResults } from './words.ts';
 const AFTER_CRASH_MS = 3000;
 
 /**
- * An animation of the first run of one or two sides. It is recorded only once every side has a result row, so that the
- * answer appears first.
+ * Animates the first run of one or two compared simulations (sides). The recordings for the animation are requested
+ * only after every side has finished a run, so that computing them does not delay the answer.
  */
 export function FirstRun({
   start,
@@ -29,8 +29,8 @@ export function FirstRun({
   const sides = all.flatMap(({ found }, at) =>
     found ? { label: capitalized(played[at].label), recording: found } : [],
   );
-  // Restart the animation when it first scrolls into view. Below a long answer, it would otherwise end before the user
-  // sees it.
+  // Restart the animation when it first scrolls into view. If a long answer pushes it off the screen, it could
+  // otherwise end before the user sees it.
   const [isSeen, setSeen] = useState(false);
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -55,8 +55,8 @@ export function FirstRun({
 }
 
 /**
- * Returns a recording request for each side. A run continues long after all nodes know of the crash. The recording
- * omits that tail, so the animation can play more slowly.
+ * Returns a recording request for each side. A run with a crash continues long after all nodes have detected the crash.
+ * The recording omits that uneventful tail, so that the interesting part can be played back more slowly.
  */
 function createRecordingRequests(results: readonly SideResults[]): TimedRequest[] {
   const ends = results.map(({ options, rows: [{ all_dead_ms, duration_ms }] }) =>

@@ -110,7 +110,10 @@ function QuestionView({ name, params }: { name: Name; params: URLSearchParams })
   );
 }
 
-/** Animates the first run of each side. If there are more than two sides, the user selects which two are shown. */
+/**
+ * Animates the first run of each compared simulation (side). If there are more than two sides, the user selects which
+ * two are shown.
+ */
 function Watch({ played, params }: { played: readonly SideResults[]; params: URLSearchParams }) {
   const hasChoice = played.length > 2;
   const shown = played.slice(0, 2).map((defaultSide, at) => {

@@ -3,7 +3,10 @@ import { placeLink } from '../../place.ts';
 import { TITLES } from './titles.ts';
 import './links.css';
 
-/** Links to the questions. Renders nothing in an exported page. */
+/**
+ * Links to the predefined questions of the Questions view. Renders nothing in an exported page, which does not have
+ * that view.
+ */
 export function QuestionLinks() {
   if (useConnection().state === 'none') return null;
   return (

@@ -1,4 +1,7 @@
-/** The outcomes that questions display. They are summarized and formatted in the same way as by `gossip run`. */
+/**
+ * The outcomes that the Questions view displays. They are summarized and formatted in the same way as in the output of
+ * the command `gossip run`.
+ */
 
 import {
   estimate as estimateRuns,
@@ -28,8 +31,8 @@ export const MEASURES = {
 } as const;
 
 /**
- * A bar chart with a single axis. It shows either one outcome for each side, or several captioned outcomes for a single
- * side.
+ * A bar chart with a single axis. It either compares one outcome across several simulations (sides), or shows several
+ * outcomes of a single simulation, each with a caption.
  */
 export interface Chart {
   readonly title: string;
@@ -91,20 +94,23 @@ export function estimate(rows: readonly TimedRow[], measure: Measure): Estimate 
 
 const isBroadcastRun = ([first]: readonly TimedRow[]) => first?.backlog_bytes !== undefined;
 
-/** Returns why the runs of a broadcast question do not support a claim about an outcome, or null if they do support it. */
+/**
+ * Checks whether the runs of a broadcast simulation yield a trustworthy value for an outcome. Returns an objection if
+ * they do not, for example because they ended too early. Returns null if they do, or if they are not broadcast runs.
+ */
 export function findClaimProblem(rows: readonly TimedRow[], measure: Measure): Objection | null {
   return isBroadcastRun(rows) ? findObjection([toExperiment(rows)], measure) : null;
 }
 
 /**
- * Checks whether the items of a broadcast question were published faster than at least one node's uplink could send
- * them.
+ * Checks whether a broadcast simulation overloads the network: items were published faster than the uplink of at least
+ * one node could send them.
  */
 export function isUnsustainable(rows: readonly TimedRow[]): boolean {
   return isBroadcastRun(rows) && exceedsUplink(toExperiment(rows));
 }
 
-/** Wraps the runs of one side of a question in an `Experiment`, for the analysis functions. */
+/** Wraps the runs of one simulation in an `Experiment`, which is the input type of the analysis functions. */
 function toExperiment(rows: readonly TimedRow[]): Experiment {
   const [first] = rows;
   return {
@@ -121,8 +127,8 @@ function toExperiment(rows: readonly TimedRow[]): Experiment {
 }
 
 /**
- * Returns the mean fraction of deliveries that were made, or of crashes that were detected, in these runs. The measured
- * times cover only this fraction.
+ * Returns the fraction of expected deliveries that were made, or the fraction of crashes that were detected, averaged
+ * over the runs. The measured times do not include the missing deliveries or the undetected crashes.
  */
 export function completeShare(rows: readonly TimedRow[]): number {
   const shares = [...columnValues(rows, 'delivered'), ...columnValues(rows, 'detected')];
@@ -130,10 +136,12 @@ export function completeShare(rows: readonly TimedRow[]): number {
 }
 
 /**
- * Returns the ratio of the mean of `rows` to the mean of `base` if the difference is statistically significant, and
- * null otherwise. Runs with the same number are paired, because they have the same seed.
+ * Compares an outcome between two sets of runs. If the difference is statistically significant, returns the mean of
+ * `rows` divided by the mean of `base`. Otherwise returns null. The test is paired, because runs with the same number
+ * have the same seed.
  *
- * @param comparisons the number of comparisons that share the 5 % error rate (Bonferroni correction)
+ * @param comparisons the total number of comparisons. The 5 % significance level is divided by this number (Bonferroni
+ * correction).
  */
 export function significantRatio(
   rows: readonly TimedRow[],

@@ -21,8 +21,8 @@ export type Setting = {
   readonly name: string;
   readonly label: string;
   /**
-   * A template for mentioning a value in a sentence, where # stands for the value: "a mesh of #". A setting without a
-   * phrase cannot be used to compare two values.
+   * A template for mentioning a value of this setting in a sentence, such as "a mesh of #", where # stands for the
+   * value. The user can compare two values of a setting only if it has this template.
    */
   readonly phrase?: string;
   /** The default value, or a function that derives it from the values of the preceding settings. */
@@ -45,15 +45,16 @@ export interface Range {
 export function parseValue(setting: Setting, text: string): Value | undefined {
   if ('choices' in setting) return Object.hasOwn(setting.choices, text) ? text : undefined;
   const { stops, unit } = setting;
-  // Round to 3 decimal places, because more would be lost in the conversion to bytes or microseconds.
+  // Round to 3 decimal places. Any further digits would be lost when kilobytes are converted to bytes, or milliseconds
+  // to microseconds.
   const value = text.trim() === '' ? Number.NaN : Number(Number(text).toFixed(3));
   const isInRange = value >= stops[0] && value <= stops.at(-1)!;
   return isInRange && (unit !== undefined || Number.isInteger(value)) ? value : undefined;
 }
 
 /**
- * Parses URL parameters such as "nodes=500&mesh=8,4". Invalid values are ignored. Only one setting can have a second
- * value; further second values are ignored too.
+ * Parses URL parameters such as "nodes=500&mesh=8,4", where the comma separates two values to compare. Invalid values
+ * are ignored. If several settings have two values, only the first such setting keeps its second value.
  */
 export function parseQuestionInput(
   settings: readonly Setting[],
@@ -88,8 +89,8 @@ export function toUrlParams(
 }
 
 /**
- * Returns the value of every setting, with defaults filled in. If `isOther` is true, the compared setting has its
- * second value.
+ * Returns the value of every setting, with defaults filled in. If the user compares two values of a setting, `isOther`
+ * selects which is returned: the first value if it is false, and the second if it is true.
  */
 export function resolveValues(
   settings: readonly Setting[],

@@ -17,8 +17,8 @@ import { type AnswerText, broadcastWords, crashWords, type SideResults } from '.
 export interface Trial {
   readonly sides: readonly Side[];
   /**
-   * Describes how the second side differs from the first: "a mesh of 4 instead of 8". Set only if two values of a
-   * setting are compared.
+   * Describes how the second simulation differs from the first, such as "a mesh of 4 instead of 8". Set only if two
+   * values of a setting are compared.
    */
   readonly change?: string;
 }
@@ -28,9 +28,12 @@ export interface Question {
   readonly settings: readonly Setting[];
   /** Example settings to start from, as a map from link text to URL query string. */
   readonly examples: Readonly<Record<string, string>>;
-  /** Returns one side for each protocol to simulate with these values. */
+  /** Returns the simulations (sides) to run for these setting values, one per protocol. */
   sides(values: Values, isCompared: boolean): Side[];
-  /** Describes the results in words. All sides must have the same number of runs, and at least one. */
+  /**
+   * Describes the results in words. Every entry of `results` must have the same number of runs, and that number must be
+   * at least 1.
+   */
   words(results: readonly SideResults[], change?: string): AnswerText;
   charts(sides: readonly Side[]): readonly Chart[];
   /** Returns notes on what is simulated, and on what the results do not account for. */
@@ -78,8 +81,8 @@ function presetValue(name: (typeof PRESET_PARAMETERS)[number], { preset }: Value
 }
 
 /**
- * Creates a setting whose default comes from the preset. It does not apply while two presets are compared, so that the
- * presets are compared unmodified.
+ * Creates a setting whose default value comes from the selected SWIM preset. While the user compares two presets, the
+ * setting is hidden and ignored, so that both presets are simulated unmodified.
  */
 const presetSetting = (name: (typeof PRESET_PARAMETERS)[number]) => ({
   name,
@@ -213,8 +216,8 @@ const BROADCAST: Question = {
           itemSize: `${values.size}kB`,
           upload: `${values.upload}Mbit`,
           ...(protocol === 'gossipsub' && { parameters: { d: values.mesh } }),
-          // Match how `gossip run` runs push-pull alongside broadcast protocols: one rumor, from a new source in each
-          // run.
+          // Push-pull spreads a single rumor, from a new source node in each run. The command `gossip run` uses the
+          // same setup when it compares push-pull with broadcast protocols.
           ...(protocol === 'push-pull' && ({ start: 'source', redraw: 'run' } as const)),
           repetitions: 10,
           seed: 1,
@@ -244,8 +247,8 @@ const BROADCAST: Question = {
 export const QUESTIONS = { crash: CRASH, broadcast: BROADCAST } as const;
 
 /**
- * Returns the simulations to run: either all protocols of a question, or a single protocol with each of the two
- * compared values.
+ * Returns the simulations to run. Normally there is one for each protocol of the question. If the user compares two
+ * values of a setting, there is one for each value, both with the same protocol.
  */
 export function createTrial({ settings, sides }: Question, input: QuestionInput): Trial {
   const both = [resolveValues(settings, input), resolveValues(settings, input, true)];

@@ -6,7 +6,10 @@ import { recordRun } from '../../../replay/time/record.ts';
 
 /** One side of a comparison: one of the simulations that answer a question. */
 export interface Side {
-  /** A label that distinguishes this side from the others, capitalized as it would be in the middle of a sentence. */
+  /**
+   * A label that distinguishes this side from the others. It is written as it would appear in the middle of a sentence,
+   * so only proper names are capitalized.
+   */
   readonly label: string;
   readonly options: TimedOptions & { readonly nodes: number };
 }
@@ -19,8 +22,9 @@ export interface TimedRequest {
 }
 
 /**
- * Runs a request with the simulation library. Resolves to the rows that `gossip run` would write, or to a recording if
- * `isRecorded` is set. After each run, passes the rows so far to `onProgress`.
+ * Runs a request with the simulation library. Resolves to the result rows, which are the same as those of the command
+ * `gossip run`. If `isRecorded` is set, resolves to a recording instead. After each run, it calls `onProgress` with the
+ * rows so far.
  *
  * @throws GossipError if an option is invalid
  */
@@ -33,7 +37,8 @@ export async function runTimedRequest(
 }
 
 async function recordFirst(options: Side['options']): Promise<Recording> {
-  // Only the planned configuration is needed. The library reports it before executing any run, so abort at that point.
+  // Call `simulateNodes` only to obtain the run configuration. It passes the configuration to the callback before
+  // executing any run, so abort it there.
   const planning = new AbortController();
   const host = await new Promise<HostConfiguration>((resolve, reject) => {
     simulateNodes({ ...options, signal: planning.signal }, (planned) => {

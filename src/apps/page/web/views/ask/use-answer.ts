@@ -4,7 +4,7 @@ import { useWork } from '../../work/use-work.ts';
 import type { Question, Trial } from './questions.ts';
 import type { SideResults } from './words.ts';
 
-/** Caches the rows of every side whose runs have all finished. */
+/** A cache of the result rows of each simulation whose runs have all finished. */
 const completedRows = new Map<string, readonly TimedRow[]>();
 
 /** The answer to a question, based on the runs that have finished so far. */
@@ -20,7 +20,10 @@ export interface Answer {
   readonly problem?: string;
 }
 
-/** Runs each side of a trial in its own worker, and rerenders the component after each run. */
+/**
+ * Runs each simulation of a trial in its own worker, and returns the answer so far. The calling component rerenders
+ * whenever a run finishes.
+ */
 export function useAnswer(
   start: () => Worker,
   describeResults: Question['words'],

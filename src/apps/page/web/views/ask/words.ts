@@ -19,7 +19,7 @@ import {
 } from './measures.ts';
 import type { Side } from './run-timed.ts';
 
-/** A side with the results of its finished runs. */
+/** One of the compared simulations (a side), with the result rows of its finished runs. */
 export interface SideResults extends Side {
   readonly rows: readonly TimedRow[];
 }
@@ -46,7 +46,10 @@ const isComplete = (side: SideResults) => completeShare(side.rows) === 1 && !has
 const shareText = ({ rows }: SideResults) => percentText(completeShare(rows));
 const hasFewRuns = ({ rows }: SideResults) => rows.length < MIN_VALUES_FOR_INTERVAL;
 
-/** Describes how fast a crash is detected or, if `change` is given, how that change affects detection. */
+/**
+ * Describes how fast a crash is detected. If two values of a setting are compared, `change` names the difference
+ * between them, and the text describes its effect on crash detection.
+ */
 export function crashWords(results: readonly SideResults[], change?: string): AnswerText {
   if (change !== undefined) return crashChange(results, change);
   const [side] = results;
@@ -102,8 +105,8 @@ function crashChange(results: readonly SideResults[], change: string): AnswerTex
 }
 
 /**
- * Describes which protocol is fastest and which sends the least data or, if `change` is given, how that change affects
- * one protocol.
+ * Describes which protocol is fastest and which sends the least data. If two values of a setting are compared, `change`
+ * names the difference between them, and the text instead describes its effect on a single protocol.
  */
 export function broadcastWords(results: readonly SideResults[], change?: string): AnswerText {
   if (change !== undefined) return broadcastChange(results, change);
@@ -119,7 +122,8 @@ export function broadcastWords(results: readonly SideResults[], change?: string)
   const pairs = (results.length * (results.length - 1)) / 2;
   const beats = (side: SideResults, other: SideResults, measure: Measure) =>
     side === other || (significantRatio(side.rows, other.rows, measure, pairs) ?? 1) < 1;
-  // Push-pull is shown but not ranked. If the headline is not also true of push-pull, exclude push-pull explicitly.
+  // Push-pull is shown but not ranked. If the headline would be false with push-pull included, prefix it with "apart
+  // from push-pull".
   const scoped = (holds: (unranked: SideResults) => boolean, text: string) => ({
     headline: capitalized(unranked.every(holds) ? text : `apart from push-pull, ${text}`),
     details,
@@ -239,7 +243,7 @@ function ratioWords(
   [less, more, times]: readonly string[],
 ): Change | null {
   const ratio = significantRatio(other.rows, base.rows, measure, 2) ?? 1;
-  // Cap at 99 %, because rounding would otherwise report a small nonzero value as "100 % less".
+  // Cap the percentage at 99. Otherwise a value that is tiny but not zero would be rounded to "100 % less".
   const percent = Math.min(99, Math.round(100 * Math.abs(ratio - 1)));
   if (percent === 0) return null;
   const size =

@@ -12,7 +12,10 @@ const MAX_SHOWN = 30;
 
 export interface AddProps {
   readonly list: readonly string[];
-  /** The graph of the comparison's first execution, or null to allow any graph. */
+  /**
+   * The search is initially restricted to this graph, which is the graph of the first execution in the comparison. Null
+   * allows any graph.
+   */
   readonly graph: string | null;
   readonly onAdd: (execution: string) => void;
 }
@@ -88,7 +91,7 @@ export function Add({ list, graph, onAdd }: AddProps) {
   );
 }
 
-/** The executions of a simulation on its graphs, each with a button that adds it. */
+/** Lists each execution of a simulation on each of its graphs, with a button that adds the execution to the comparison. */
 function Executions({ folder, list, graph, onAdd }: AddProps & { folder: string }) {
   const { value, error } = useCall('getSimulation', { folder });
   if (error !== undefined) return <p class="wrong">{error}</p>;

@@ -24,7 +24,10 @@ import { distributionRow, listDistinctGraphs, pairingText } from './words.ts';
 
 const MAX_RUNS = 1e9;
 
-/** Compares executions side by side: one run of each, round by round, and statistics of all runs. */
+/**
+ * Compares executions side by side. It animates one run of each execution round by round, and shows statistics over all
+ * runs.
+ */
 export function Comparison({
   executions,
   baseline,
@@ -49,8 +52,8 @@ export function Comparison({
   const playback = usePlayback(params, last);
   const isMean = histories.every(({ decoder }) => decoder.beginning?.aggregate === Aggregate.MEAN);
   const areRumors = histories.every(({ decoder }) => getRumorValue(decoder.beginning) !== null);
-  // For a rumor, only the `holding` curve is informative. The other curves show only when the rumor has reached all
-  // nodes.
+  // For a rumor, always plot `holding`, the share of nodes that know the rumor. The other curves would stay constant
+  // until the rumor has reached all nodes.
   const curve = areRumors ? 'holding' : curveName(params.get('curve'), isMean);
   const lines = useMemo(
     () =>
@@ -116,8 +119,9 @@ function CurveChoice({ curve, onChoose }: { curve: CurveName; onChoose: (name: s
 }
 
 /**
- * A dot plot of all runs, with the fastest strategy first. Clicking a dot opens its run; the run list in the overview
- * is the keyboard equivalent. Memoized, because playback rerenders the view on every round.
+ * A dot plot of all runs, with the fastest strategy first. Clicking a dot opens its run. Keyboard users can open the
+ * same runs from the run list on the overview page. The component is memoized, because playback rerenders the view on
+ * every round.
  */
 const RunsChart = memo(
   ({ all, run, title }: { all: readonly ShownExecution[]; run: number; title: string }) => {

@@ -142,7 +142,10 @@ export function Controls({ playback }: { playback: RoundPlayback }) {
 /** Keys that scroll the page. */
 const VERTICAL = /^(ArrowUp|ArrowDown|PageUp|PageDown)$/;
 
-/** Selects which run to show for every execution. Runs with the same number use the same random draws. */
+/**
+ * An input that selects the run number to show for all compared executions. Runs with the same number use the same
+ * random draws.
+ */
 export function RunChoice({
   run,
   runs,

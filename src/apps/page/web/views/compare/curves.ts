@@ -17,8 +17,9 @@ export const CURVES = {
 export type CurveName = keyof typeof CURVES;
 
 /**
- * Returns the curve that a URL parameter selects. For the `mean` aggregate the default is the spread, because node
- * values keep differing until the run ends.
+ * Returns the curve that a URL parameter selects. By default, this is the share of nodes with the final value. For the
+ * aggregate `mean`, the default is the spread (max − min) instead, because the node values never become exactly equal
+ * during the run.
  */
 export function curveName(text: string | null, isMean: boolean): CurveName {
   if (text !== null && Object.hasOwn(CURVES, text)) return text as CurveName;

@@ -20,7 +20,7 @@ export interface ShownExecution {
   /** The last round of the selected run, or null if the run has not finished. */
   readonly last: number | null;
   standing(round: number): Standing;
-  /** Returns a link to the run at that round. */
+  /** Returns a link that opens the selected run at the given round. */
   runLink(round: number): string;
 }
 

@@ -20,7 +20,8 @@ import { listSharedSettings } from './words.ts';
  */
 const Compare: PageView = ({ params }) => {
   const list = parseExecutionList(params);
-  // A baseline of 0 lets the server choose.
+  // The server numbers the executions from 1. If the URL names no baseline, this yields 0, which lets the server choose
+  // the baseline.
   const baseline = list.indexOf(params.get('baseline') ?? '') + 1;
   const request = useCall(
     'compareSimulations',

@@ -18,8 +18,8 @@ import { type ShownExecution, standingText } from './executions.ts';
 import { holdingText } from './words.ts';
 
 /**
- * The maximum number of graphs to draw. With more, each would be too small, and browsers limit the number of WebGL
- * contexts.
+ * The maximum number of graphs to draw side by side. More graphs would each be too small. Each graph also needs WebGL
+ * contexts, and browsers limit their number.
  */
 const MAX_PICTURES = 4;
 

@@ -30,12 +30,16 @@ export function Report({
   return <DownloadButton label="Download report" fetchFile={fetchFile} />;
 }
 
-/** With at most this many runs, the figures are expanded and requested immediately. */
+/**
+ * If a comparison has at most this many runs, the section with the report's figures starts expanded, and the figures
+ * are requested immediately.
+ */
 const MAX_AUTO_LOAD_RUNS = 500;
 
 /**
- * Shows the report's figures: the curves of all runs, and rounds by graph measure. The server must read every run to
- * draw them, so with many runs they are requested only when the user expands the section.
+ * Shows the figures of the report: the progress curves of all runs, and the number of rounds plotted against graph
+ * measures. The server must read every run to draw them. So if there are many runs, the figures are requested only when
+ * the user expands the section.
  */
 export function ReportFigures(compared: ReportProps) {
   const { value: server } = useServer();
@@ -88,8 +92,8 @@ function Svg({ kind, label, text }: { kind: string; label: string; text: string 
   const box = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const parsed = new DOMParser().parseFromString(text, 'image/svg+xml');
-    // Only replace underscores. `humanizeText` makes names longer, and they would not fit the space that the server measured
-    // for them.
+    // Replace only the underscores in names, instead of calling `humanizeText`. That function can make names longer,
+    // and they would no longer fit the space that the server reserved for them.
     const texts = parsed.createTreeWalker(parsed, NodeFilter.SHOW_TEXT);
     while (texts.nextNode()) {
       const { currentNode: node } = texts;

@@ -10,8 +10,8 @@ import {
 } from '../simulations/answers/groups.ts';
 
 /**
- * Suggests comparisons among the stored simulations. If nothing is selected, it navigates to the most recent
- * comparison.
+ * Suggests groups of stored simulations that can be compared. If the user has not selected any executions, it navigates
+ * to the comparison of the most recent group.
  */
 export function Suggestions({
   view,

@@ -30,7 +30,10 @@ export function createExecutionLabels(all: readonly Named[]): string[] {
   );
 }
 
-/** Returns the faults and other non-default settings that all executions share. The executions' labels omit these. */
+/**
+ * Returns descriptions of the faults and other non-default settings that all executions share. The labels of the
+ * individual executions do not mention these settings.
+ */
 export function listSharedSettings(all: readonly Named[]): string[] {
   const [first = [], ...others] = all.map(
     (execution) => createTitles([toTitled(execution)])[0].details,
@@ -41,7 +44,8 @@ export function listSharedSettings(all: readonly Named[]): string[] {
 function toTitled(compared: Named): Titled {
   const { graph = '', folder = '', execution = 1 } = compared.contestant ?? {};
   const place = execution === 1 ? folder : `${folder}, execution ${execution}`;
-  // Results of the original Python implementation have parameters but no fields, so merge the parameters in.
+  // Results of the original Python implementation record parameters but no other fields, so add the parameters to the
+  // fields from which the title is built.
   return withParameters({ ...compared, graphs: [graph], folder: place }, compared.parameters);
 }
 

@@ -21,8 +21,8 @@ import { Heads, Scroll, VirtualRows } from '../../table.tsx';
 import { type HostsState, initialHostsState, roundText, withMessage } from './watched.ts';
 
 /**
- * The view that watches the configured hosts while a runner executes runs on them. The URL parameter `node` selects a
- * node.
+ * The view that shows the nodes of the configured hosts in real time, while a runner executes a simulation on those
+ * hosts. The URL parameter `node` selects a node.
  */
 const Hosts: PageView = ({ params }) => {
   const { value: server } = useServer();
@@ -142,7 +142,10 @@ function nodeText(name: string, value: number | undefined): string {
   return value === undefined ? name : `${name}: ${formatNumber(value)}`;
 }
 
-/** Follows the hosts, and renders changes at most once per frame. */
+/**
+ * Subscribes to the state of the hosts, and rerenders the calling component at most once per frame when that state
+ * changes.
+ */
 function useWatched(): { watched: HostsState; error: string | null } {
   const client = useClient();
   const { version } = useConnection();

@@ -23,7 +23,10 @@ export function initialHostsState(): HostsState {
   return { picture: null, decoder: createHistoryDecoder(), problems: [] };
 }
 
-/** Returns the state after a message. Keeps the decoder unless the message has a new graph. */
+/**
+ * Applies a WatchHosts message to the state, and returns the new state. If the message contains a new graph, the rounds
+ * received so far are discarded.
+ */
 export function withMessage(
   before: HostsState,
   { graph, part, problems }: Pick<WatchHostsResponse, 'graph' | 'part' | 'problems'>,

@@ -15,8 +15,8 @@ const RunView: PageView = ({ params }) => {
 };
 
 /**
- * For graphs with at most this many nodes, values of the `mean` aggregate are loaded exactly instead of quantized to
- * 256 levels.
+ * If the aggregate is `mean` and the graph has at most this many nodes, the exact node values are loaded. For larger
+ * graphs, the values are quantized to 256 levels.
  */
 const MAX_EXACT_NODES = 1000;
 

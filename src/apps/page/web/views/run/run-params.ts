@@ -2,7 +2,7 @@
 export interface RunParams {
   /** The simulation's folder. */
   readonly folder: string;
-  /** The name of the graph. Empty selects the simulation's first graph. */
+  /** The name of the graph. An empty string selects the simulation's first graph. */
   readonly graph: string;
   /** The execution and the run are both numbered from 1. */
   readonly execution: number;
@@ -14,7 +14,7 @@ export interface RunParams {
 
 /** A moment of a run. */
 export interface Position {
-  /** The number of completed rounds, or the round in progress if `exchange` is set. */
+  /** If `exchange` is null, the number of completed rounds. Otherwise, the number of the round in progress. */
   readonly round: number;
   /** The number of completed exchanges (at least 1) in the round in progress, or null if the round is complete. */
   readonly exchange: number | null;
@@ -34,7 +34,7 @@ export function parseRunParams(params: URLSearchParams): RunParams {
   };
 }
 
-/** Converts a position to URL parameter changes for `linkWith`. */
+/** Converts a position to the URL parameters to pass to `linkWith`. A null value removes the parameter. */
 export function positionChanges({ round, exchange }: Position): Record<string, string | null> {
   return {
     round: round === 0 ? null : `${round}`,

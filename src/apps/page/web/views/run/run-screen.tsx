@@ -81,7 +81,8 @@ export function RunScreen({ about, picture, places, known, place, run, params }:
   const [found, setFound] = useState<{ node: number } | null>(null);
   const field = useRef<HTMLInputElement>(null);
   const [searches, setSearches] = useState(0);
-  // Focus in a layout effect, because the next keystroke may arrive before the next frame.
+  // Focus the search field synchronously, in a layout effect, because the user's next keystroke may arrive before the
+  // next frame.
   useLayoutEffect(() => {
     if (searches > 0) field.current?.focus();
   }, [searches]);

@@ -22,7 +22,7 @@ import { Stage } from './stage/stage.tsx';
 import { useSettled } from './use-settled.ts';
 import { momentText } from './words.ts';
 
-/** A running simulation: its progress, and the rounds of one run as they happen. */
+/** Shows the progress of a running simulation, and displays the rounds of one of its runs as they arrive. */
 export function RunningSimulation({ id }: { id: string }) {
   const { job, runs, history, error } = useJobProgress(id);
   const announcement = useSettled(job === undefined ? '' : jobText(job), 1000);
@@ -235,11 +235,11 @@ interface JobProgress {
   readonly runs: readonly Run[];
   /** The rounds of one run in progress. */
   readonly history: LoadedHistory;
-  /** The reason why the simulation cannot be followed. */
+  /** The error message, if the simulation's progress cannot be received. */
   readonly error: string | undefined;
 }
 
-/** Follows a running simulation, and reconnects if the connection is lost. */
+/** Subscribes to the progress of a running simulation, and reconnects if the connection is lost. */
 function useJobProgress(id: string): JobProgress {
   const client = useClient();
   const [progress, setProgress] = useState<JobProgress>(() => ({
@@ -265,7 +265,7 @@ function useJobProgress(id: string): JobProgress {
             message.runs.length === 0 && before.runs.length === runs.size
               ? before.runs
               : [...runs.values()],
-          // The previous run stays visible until the next one has rounds.
+          // Keep showing the previous run until the first round of the next run has arrived.
           history:
             message.part === undefined || decoder.rounds.length === 0
               ? before.history

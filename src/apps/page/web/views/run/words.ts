@@ -18,9 +18,9 @@ export interface Moment {
   readonly holding: number;
   readonly final: number;
   readonly isMean: boolean;
-  /** Whether the value is a rumor, in which case nodes are said to know it rather than hold it. */
+  /** Whether the run spreads a rumor. If so, the text says that nodes "know the rumor" instead of "hold" a value. */
   readonly isRumor?: boolean;
-  /** The largest value minus the smallest. Only used for the mean. */
+  /** The largest node value minus the smallest. Used only if the run computes the mean. */
   readonly spread: number;
   readonly affected?: Affected;
 }
@@ -67,15 +67,15 @@ function holdingText(moment: Moment): string {
   const { nodes, holding, final, isMean, isRumor, spread, position } = moment;
   if (isRumor) return `${count(holding)} of ${count(nodes)} nodes know the rumor`;
   if (!isMean) return `${count(holding)} of ${count(nodes)} nodes hold ${formatNumber(final)}`;
-  // The nodes within the tolerance are counted only at the end of a round.
+  // Omit the count in the middle of a round, because the nodes within the tolerance are counted only when a round ends.
   if (position.exchange !== null) return `the mean is ${formatNumber(final)}`;
   const near = `${count(holding)} of ${count(nodes)} nodes are within the tolerance of`;
   return `${near} ${formatNumber(final)}, spread ${formatNumber(spread)}`;
 }
 
 /**
- * Returns the shell command that reruns a simulation. For a simulation stored in a bucket, returns the command that
- * verifies it.
+ * Returns the shell command that reruns a simulation. If the simulation is stored in a bucket, returns a `gossip
+ * verify` command instead.
  */
 export function formatRerunCommand(storage: string, folder: string): string {
   const place = `${storage.replace(/\/$/, '')}/${folder}`;

@@ -10,7 +10,10 @@ import { Heads, Scroll } from '../../table.tsx';
 import { Runs } from './runs.tsx';
 import { selectedParam } from './selection.ts';
 
-/** Loaded lazily. If loading fails, the rest of the details remain usable. */
+/**
+ * The component that shows a graph's measures, loaded lazily. If it fails to load, it renders nothing, so that the rest
+ * of the details remain usable.
+ */
 const GraphMeasures = lazy(() =>
   import('../../measures/graph-measures.tsx').catch(() => ({ default: () => <></> })),
 );
@@ -35,7 +38,7 @@ export function Detail({
   const execution = Number(params.get('execution')) || 0;
   const parametersOf = (number: number) =>
     executions.find((entry) => entry.execution === number)?.parameters ?? '';
-  // Measure only one graph at a time, because a simulation can have hundreds.
+  // Show the measures of only one graph at a time, because a simulation can have hundreds of graphs.
   const measured = graph || (graphs.length === 1 ? graphs[0].name : '');
   const total = (field: 'runs' | 'cutOff') =>
     summaries.reduce((sum, summary) => sum + summary[field], 0);
@@ -176,8 +179,8 @@ export function Detail({
 }
 
 /**
- * A count in parentheses after a cell's value, such as the nodes left out of a disconnected graph or the edges added to
- * connect it. Renders nothing for 0.
+ * Shows a count in parentheses after a table cell's value. For a disconnected graph, for example, it shows how many
+ * nodes were left out, or how many edges were added to connect the graph. Renders nothing if the count is 0.
  */
 function CountNote({ number = 0, what }: { number?: number; what: string }) {
   return number === 0 ? null : <span class="quiet">{` (${count(number)} ${what})`}</span>;

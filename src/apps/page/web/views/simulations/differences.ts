@@ -13,7 +13,10 @@ export const STRATEGY_FIELDS = [
   'parameters',
 ];
 
-/** The defaults of the settings that a simulation omits from its fields when they have their default value. */
+/**
+ * Default values for settings that may be missing from a simulation's `fields`. These settings are stored only if they
+ * differ from the default.
+ */
 const FIELD_DEFAULTS: Readonly<Record<string, string>> = {
   faults: 'none',
   protocol: SETTING_DEFAULTS.protocol,
@@ -37,8 +40,8 @@ export function differences<
 }
 
 /**
- * Returns the names of the fields whose values differ within a group. A `graph <name>` field is compared only among the
- * simulations that use that graph.
+ * Returns the names of the fields whose values differ within a group of simulations. A field named `graph <name>` holds
+ * the hash of that graph, and is compared only among the simulations that use the graph.
  */
 export function differingFields(group: readonly WithFields[]): string[] {
   const names = new Set(group.flatMap(({ fields }) => Object.keys(fields)));

@@ -13,7 +13,7 @@ export function Filter({
   found,
 }: {
   params: URLSearchParams;
-  /** Fields that can be selected instead of typed. */
+  /** The fields that get a dropdown, so that the user can pick a value instead of typing it into the filter. */
   facets: readonly Facet[];
   found: string;
 }) {

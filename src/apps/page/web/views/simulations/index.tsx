@@ -25,7 +25,7 @@ const Simulations: PageView = ({ params }) => {
   const { simulations, problems, timed, isComplete, error } = useSimulations();
   const filter = params.get('filter') ?? '';
   const chosen = params.getAll('with');
-  // Running simulations are listed as jobs.
+  // Leave running simulations out of the stored list, because the job list already shows them.
   const runningFolders = jobs.filter((job) => !isOver(job)).map(({ folder }) => folder);
   const stored = useMemo(
     () => simulations.filter(({ folder }) => !runningFolders.includes(folder)),
@@ -99,7 +99,7 @@ const Simulations: PageView = ({ params }) => {
   );
 };
 
-/** Returns the baseline of each simulation in a group, by folder. */
+/** Maps the folder of each simulation in a strategy comparison to the baseline simulation of that comparison. */
 function findBaselines(groups: readonly SimulationGroup[]): ReadonlyMap<string, Simulation> {
   return new Map(
     groups

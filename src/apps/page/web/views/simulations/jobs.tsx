@@ -11,7 +11,8 @@ import { announcement, isOver, jobText, useCancel } from './job-state.ts';
 export function Jobs() {
   const all = useJobs();
   const { value: server } = useServer();
-  // Finished simulations appear in the list below. They also stay here as long as another job is queued or running.
+  // Finished simulations move to the list of stored simulations. While any job is still queued or running, they remain
+  // in this job list too.
   const isBusy = all.some((job) => !isOver(job));
   const jobs = isBusy ? all : all.filter(({ state }) => state !== JobState.FINISHED);
   if (jobs.length === 0) return null;

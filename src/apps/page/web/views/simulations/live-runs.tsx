@@ -3,7 +3,10 @@ import { useExecutions } from '../../calls/timed.ts';
 import { placeLink } from '../../place.ts';
 import { createTitles, titleText } from '../../simulation-titles.ts';
 
-/** Links to the live runs in progress. `only` restricts them to the simulation in that folder. */
+/**
+ * Shows a link to each live run in progress. If `only` is set to a simulation's folder, shows only that simulation's
+ * runs.
+ */
 export function LiveRuns({ only }: { only?: string }) {
   const runs = useConnection().liveRuns.filter(({ folder }) => folder === (only ?? folder));
   const { value: executions = [] } = useExecutions(

@@ -43,7 +43,7 @@ export function Row({
     if (isOpen) line.current?.scrollIntoView({ block: 'nearest' });
   }, [isOpen]);
   return (
-    // Row 1 is the header.
+    // `aria-rowindex` is 1-based, and row 1 is the header.
     <tr ref={line} aria-rowindex={index + 2}>
       <td>
         <input
@@ -118,7 +118,7 @@ function Results({ row, baseline }: { row: Simulation; baseline: Simulation | un
 const SPARK_WIDTH = 96;
 const SPARK_HEIGHT = 24;
 
-/** A sparkline of a share (0 to 1) by round. */
+/** A sparkline of a run's progress. `curve` holds values from 0 to 1, in order of rounds. */
 function Spark({ curve }: { curve: readonly number[] }) {
   if (curve.length < 2) return null;
   const points = curve.map((share, index) => {
@@ -140,7 +140,10 @@ function Spark({ curve }: { curve: readonly number[] }) {
 /** A simulation to summarize. */
 type SummaryRequest = Pick<Simulation, 'folder' | 'finished'>;
 
-/** The maximum number of concurrent summary requests, so that the visible rows do not delay other requests. */
+/**
+ * The maximum number of concurrent summary requests. The limit keeps the table rows, which each request a summary, from
+ * delaying other requests.
+ */
 const MAX_CONCURRENT_REQUESTS = 2;
 
 /** The cached summaries and request queue of one client, shared by all rows. */

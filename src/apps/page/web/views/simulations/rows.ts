@@ -99,10 +99,13 @@ function compare(a: string | number | bigint, b: string | number | bigint): numb
   return a < b ? -1 : a > b ? 1 : 0;
 }
 
-/** The fields of a simulation that facets use. */
+/** The properties of a simulation from which the filter's dropdowns (facets) are built. */
 export type Faceted = Pick<Simulation, 'algorithm' | 'graphs' | 'fields' | 'faults'>;
 
-/** A field in which simulations differ, with its values. The filter accepts "name=value". */
+/**
+ * A field that the list can be filtered by, with the distinct values that it has across the simulations. In the filter
+ * text, "name=value" selects a value.
+ */
 export interface Facet {
   readonly name: string;
   readonly values: readonly string[];

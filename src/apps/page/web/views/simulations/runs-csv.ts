@@ -7,7 +7,10 @@ import { csv } from '../../charts/download.ts';
 
 const PAGE_SIZE = 10_000;
 
-/** Selects runs of a simulation. An empty graph selects all graphs, and execution 0 all executions. */
+/**
+ * Selects runs of a simulation. If `graph` is the empty string, all graphs are selected. If `execution` is 0, all
+ * executions are selected.
+ */
 export interface RunsPlace {
   readonly folder: string;
   readonly graph: string;
@@ -55,7 +58,10 @@ function implyingRow(run: Run) {
   };
 }
 
-/** Returns the runs of several simulations as one CSV string, with the same columns and cells as `gossip results`. */
+/**
+ * Returns the runs of several simulations as one CSV string. The columns and cells match the output of the `gossip
+ * results` command.
+ */
 export async function runsCsv(
   client: Pick<SimulationClient, 'listRuns' | 'getSimulation'>,
   places: readonly RunsPlace[],
@@ -65,7 +71,8 @@ export async function runsCsv(
   const listed: { run: Run; shared: ReadonlyMap<string, string> }[] = [];
   for (const place of places) {
     const runs = await fetchAllRuns(client, place);
-    // Request the details after the runs, so that they include the execution of every listed run.
+    // Fetch the simulation's details after its runs, so that the details cover every execution that the fetched runs
+    // belong to.
     const details = await client.getSimulation({ folder: place.folder });
     for (const column of details.columns) stored.add(column);
     for (const column of details.tidyColumns) absent.set(column.name, column.absent);

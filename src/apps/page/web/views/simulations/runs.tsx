@@ -23,7 +23,7 @@ function formatCell(run: Run, { name, type, max }: RunOutcome): string {
   const value = outcomeIn(run, name);
   if (value === null) return '–';
   if (type === 'integer') return count(value);
-  // Shares are not rounded, because they can be very close to 0 or 1.
+  // Do not round fractions (outcomes from 0 to 1), because they can be very close to 0 or 1.
   return max === 1 ? String(value) : decimal(value);
 }
 

@@ -8,9 +8,9 @@ export const MAX_IN_TREND = 500;
 /** A selection for comparison: a simulation, or one of its executions on one graph. */
 interface Selected {
   readonly folder: string;
-  /** The name of the graph. Empty stands for a graph that all selected simulations share. */
+  /** The name of the graph. If it is the empty string, the comparison uses a graph that all selected simulations share. */
   readonly graph: string;
-  /** Numbered from 1. */
+  /** The number of the execution, starting at 1. */
   readonly execution: number;
 }
 
@@ -27,8 +27,8 @@ export function selectedParam({ folder, graph, execution }: Selected): string {
 }
 
 /**
- * Returns the URL parameters of the comparison, or the reason why the choices cannot be compared. Simulations without a
- * selected graph are compared on the first graph that they all share.
+ * Returns the values of the URL parameter `with` that compare the selected simulations, or the reason why they cannot
+ * be compared. If the selections name no graph, the comparison uses the first graph that all the simulations share.
  */
 export function resolveComparison(
   choices: readonly Selected[],

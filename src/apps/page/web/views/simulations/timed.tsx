@@ -9,7 +9,7 @@ import { Heads, Scroll } from '../../table.tsx';
 import { QuestionLinks } from '../ask/links.tsx';
 import { outcomeTitle, TABLE_OUTCOMES } from '../time/outcomes.ts';
 
-/** The number of simulations shown initially, and added by each click on "Show more". */
+/** The number of simulations shown initially. Each click on "Show more" adds this many again. */
 const PAGE_SIZE = 12;
 
 /** Lists the timed simulations, newest first, in one table per graph. */

@@ -19,8 +19,9 @@ export function roundsText(summaries: readonly Summarized[]): string {
 }
 
 /**
- * Formats the speed-up of a simulation over its baseline, such as "1.50×". Returns an empty string unless each has
- * exactly one mean to compare.
+ * Formats the speed-up of a simulation over its baseline, such as "1.50×". The speed-up is the ratio of their mean
+ * numbers of rounds. Returns an empty string unless the simulation has exactly one mean, and the baseline has exactly
+ * one mean for the same graph.
  */
 export function speedUpText(
   [summary, ...more]: readonly Summarized[] = [],
@@ -34,8 +35,8 @@ export function speedUpText(
 }
 
 /**
- * Returns the title of an example's simulation, such as "default memory" for the file "karate-default-memory.yaml" of
- * the example "karate".
+ * Derives a title from the name of an example's simulation file. For the example "karate", the file
+ * "karate-default-memory.yaml" gets the title "default memory".
  */
 export function exampleTitle(file: string, example: string): string {
   const stem = file.replace(/\.[a-z]+$/i, '');

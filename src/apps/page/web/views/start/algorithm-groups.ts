@@ -2,7 +2,7 @@ import type { StrategyChoice } from '../../../../../base/gen/gossip/v1/simulatio
 
 type Choice = Pick<StrategyChoice, 'name' | 'summary' | 'knows'>;
 
-/** An algorithm and its variants with memory. */
+/** The algorithms that share one strategy: the variant without memory, and the variants with memory. */
 export interface AlgorithmGroup {
   readonly name: string;
   readonly summary: string;
@@ -13,7 +13,10 @@ export interface AlgorithmGroup {
   readonly complexMemory: string | null;
 }
 
-/** Groups algorithms that differ only in memory. Keeps their order. */
+/**
+ * Groups algorithms that use the same strategy and differ only in their kind of memory. Preserves the order of the
+ * input.
+ */
 export function algorithmGroups(strategies: readonly Choice[]): AlgorithmGroup[] {
   const names = new Set(strategies.map(({ name }) => name));
   const nameIfKnown = (name: string) => (names.has(name) ? name : null);

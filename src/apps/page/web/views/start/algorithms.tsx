@@ -79,7 +79,10 @@ export function Algorithms({
   );
 }
 
-/** Inputs for the parameters of the selected algorithms. Algorithms share parameters of the same name. */
+/**
+ * Inputs for the parameters of the selected algorithms. If several algorithms have a parameter with the same name, they
+ * share one input.
+ */
 export function ParameterFields({
   form,
   known,
@@ -113,8 +116,8 @@ export function ParameterFields({
           <SchemaField
             key={name}
             name={name}
-            // A dropdown cannot hold a list to sweep, so enums get a text input. The exception is `favor`, which takes
-            // a single value.
+            // Render enums as text inputs, because the user may enter a list of values to sweep, which a dropdown
+            // cannot hold. `favor` keeps its dropdown, because it accepts only a single value.
             schema={name === 'favor' ? schema : { ...schema, enum: undefined }}
             value={parameters[name] ?? ''}
             problem={findProblem(`parameter.${name}`)}

@@ -38,8 +38,8 @@ const DEBOUNCE_MS = 400;
 const NOT_CHECKED: CheckResult = { isChecking: false, problems: [], needsToken: false };
 
 /**
- * Asks the server to validate a request whenever the identity of `startRequest` changes. Pass null if there is nothing to
- * validate yet.
+ * Asks the server to validate a request, and asks again whenever `startRequest` is a different object. Pass null if
+ * there is nothing to validate yet.
  */
 export function useCheck(startRequest: StartRequest | null, token: string): CheckResult {
   const client = useClient();
@@ -85,9 +85,10 @@ function toRequestMessage({ files, examples, graphs }: StartRequest) {
 }
 
 /**
- * Returns a function that starts simulations and navigates to them, along with its state.
+ * Returns a `start` function, which starts simulations and then navigates to them. Also returns the state of the latest
+ * attempt to start.
  *
- * @param token the access token; a stored rejection is discarded when the token changes
+ * @param token the access token. When it changes, an earlier rejection by the server is no longer reported
  */
 export function useSubmit(token: string): {
   readonly isStarting: boolean;

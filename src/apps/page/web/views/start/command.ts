@@ -2,14 +2,14 @@ import { shellPath, shellWord, toFlag } from '../../../../../base/errors/index.t
 import type { GraphChoice } from './form.ts';
 import { FORM_FILE, type Resource } from './resources.ts';
 
-/** Fields of the spec that have no flag of the same name. */
+/** The fields of a Simulation's spec that do not map directly to a command-line flag of the same name. */
 const NO_FLAGS = ['graphSelector', 'algorithm', 'parameters'];
 
 /**
  * Returns the command lines that run the simulations of a form. Algorithms with the same custom parameters share one
  * command.
  *
- * @param name the name of the simulations, without the algorithm
+ * @param name the base name of the simulations, to which the algorithm's name is appended
  * @param file the path of the graph file
  */
 export function formatRunCommands(
@@ -18,8 +18,8 @@ export function formatRunCommands(
   name: string,
   file: string,
 ): string[] {
-  // Fall back to the YAML file where flags do not suffice: object values have no flag, and a generated graph exists
-  // only in that file.
+  // In two cases, flags cannot express the form, so the command runs the form's YAML file instead. A field whose value
+  // is an object has no flag, and a generated graph is defined only in that file.
   const hasObjects = resources.some(({ spec }) =>
     Object.entries(spec).some(([field, value]) => !NO_FLAGS.includes(field) && isNested(value)),
   );
@@ -44,8 +44,8 @@ function formatRunCommand(
   name: string,
   file: string,
 ): string {
-  // All simulations of a command share the same settings, so merge them. An algorithm ignores parameters that it does
-  // not define.
+  // One command has a single set of flags, so merge the specs of its simulations. This is safe because an algorithm
+  // ignores parameters that it does not define.
   const spec: Record<string, unknown> = Object.assign({}, ...resources.map(({ spec }) => spec));
   const algorithms = resources.map((resource) => resource.spec.algorithm).join(',');
   const flags = ['--algorithm', algorithms];
@@ -63,7 +63,10 @@ function isNested(value: unknown): boolean {
   return typeof value === 'object' && !Array.isArray(value);
 }
 
-/** Returns the command line that runs the Simulation resources in `files`, with additional graphs. */
+/**
+ * Returns the command line that runs the Simulation resources in `files`. The files of `graphs` are passed as
+ * additional arguments.
+ */
 export function fileCommand(files: readonly string[], graphs: readonly GraphChoice[]): string {
   return ['gossip', 'run', ...files, ...graphs.map(graphFile)].map(shellPath).join(' ');
 }

@@ -1,7 +1,10 @@
 import { isMap, LineCounter, parseAllDocuments } from 'yaml';
 import { nameFromGraphFile } from '../../../../../graph/formats/name.ts';
 
-/** The contents of a file, for a preview. Validation is left to the server. */
+/**
+ * A summary of the graphs and Simulations in a file, shown as a preview. The browser does not validate them; the server
+ * does.
+ */
 export interface Contents {
   /** The names of the graphs in the file. */
   readonly graphs: readonly string[];
@@ -13,7 +16,10 @@ export interface Contents {
 /** A Simulation in a file. */
 export interface FoundSimulation {
   readonly name: string;
-  /** The name of the graph that the Simulation selects, or an empty string if it selects graphs by other labels. */
+  /**
+   * The name of the graph that the Simulation selects. Empty if the Simulation selects its graphs by labels other than
+   * `name`.
+   */
   readonly graph: string;
 }
 
@@ -25,7 +31,7 @@ const MAX_JSON_BYTES = 32 * 2 ** 20;
 /** The part of a File that the preview uses. */
 type PreviewFile = Pick<File, 'name' | 'size' | 'text'>;
 
-/** Reads the contents of a file, which may be invalid or hostile. */
+/** Lists the graphs and Simulations in a file. The file is untrusted, and may be invalid or malicious. */
 export async function readContents(file: PreviewFile): Promise<Contents> {
   const nothing = { graphs: [], simulations: [] };
   if (!mayHaveResources(file.name)) return namedAfter(file.name);
@@ -49,7 +55,10 @@ function mayHaveResources(file: string): boolean {
   return /\.(yaml|yml|json)(\.gz)?$/i.test(file);
 }
 
-/** Returns whether a file is a plain graph file, to which parsing options apply, rather than a Graph resource. */
+/**
+ * Returns whether parsing options apply to a file. They apply to plain graph files, but not to YAML files, which hold
+ * resources.
+ */
 export function takesReading(file: string): boolean {
   return !/\.ya?ml$/i.test(file);
 }
@@ -79,7 +88,7 @@ function contentsOfYaml(file: string, text: string): Contents {
       return { graphs, simulations, problem: `line ${line}: invalid YAML: ${error.message}` };
     }
     if (!isMap(document.contents)) continue;
-    // Node-link JSON, as written by networkx and d3.
+    // This is a graph in the node-link JSON format that networkx and d3 use.
     if (!document.has('apiVersion') && document.has('nodes')) return namedAfter(file);
     if (document.get('apiVersion') !== 'gossip.io/v1') continue;
     const name = asString(document.getIn(['metadata', 'name']));

@@ -57,7 +57,7 @@ export function SchemaField({
   /** The default value to display. If omitted, the schema's default is shown. */
   defaultValue?: string;
   problem?: string;
-  /** The help text. Defaults to the hint for the spec field of this name. */
+  /** The help text. Defaults to `hintOf(name)`, the standard hint for this field of the Simulation spec. */
   help?: ComponentChildren;
   onInput: (text: string) => void;
 }) {
@@ -120,7 +120,7 @@ export function CollapsibleSection({
 }: {
   title: string;
   says: string;
-  /** Forces the section open, because it contains an error. */
+  /** Forces the section open. Set this if the section contains an error. */
   isOpen: boolean;
   children: ComponentChildren;
 }) {

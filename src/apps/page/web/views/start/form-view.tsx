@@ -29,7 +29,7 @@ import {
 import { formFields, parseSchemaProperties } from './schema.ts';
 import type { OpenedFile } from './use-contents.ts';
 
-/** The form, the simulations that it would start, and the equivalent command and file. */
+/** Shows the form for new simulations, a summary of what it would start, and the equivalent command line and YAML file. */
 export function FormView({
   form,
   onChange,
@@ -190,7 +190,7 @@ export function FormView({
           </p>
         )}
         <TokenField onChange={setToken} />
-        {/* The button is placed above the content whose height changes during typing, so that it does not move just before a click. */}
+        {/* Keep the button above the summary, whose height changes while the user types. Otherwise, the button could move just as the user clicks it. */}
         {mayStart && (
           <p>
             <button type="submit" class="main" disabled={!isFilledIn || isStarting}>
@@ -243,7 +243,7 @@ function CommandLine({
   );
 }
 
-/** Defaults that the spec's schema does not contain. */
+/** The default values to display for fields whose defaults are not in the schema of the Simulation spec. */
 const FORM_DEFAULTS: Readonly<Record<string, string>> = {
   repetitions: `${DEFAULT_REPETITIONS}`,
   seed: 'random',

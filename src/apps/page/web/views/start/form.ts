@@ -19,15 +19,18 @@ export interface Form {
   readonly algorithms: readonly string[];
   /** The values of the spec's fields, by field name. */
   readonly fields: Readonly<Record<string, string>>;
-  /** The values of the strategy parameters, by name. Each is a single value or a list to sweep. */
+  /**
+   * The text entered for each strategy parameter, keyed by parameter name. The text is either a single value or a list
+   * of values to sweep.
+   */
   readonly parameters: Readonly<Record<string, string>>;
 }
 
 /** The fields that the form always shows. The spec's other fields are under "More settings". */
 export const MAIN_FIELDS = ['repetitions', 'seed'];
 /**
- * A form field that is not part of the spec. If it is set, each simulation with faults is also run without them, as a
- * control.
+ * The name of the "also run without faults" checkbox, which is not a field of the Simulation spec. If it is checked,
+ * each simulation that has faults is also run without faults, as a control.
  */
 export const CONTROL = 'control';
 const PARAMETER = 'parameter.';

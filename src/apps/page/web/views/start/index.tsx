@@ -37,8 +37,8 @@ const Start: PageView = ({ params }) => {
       ),
     [server, given, simulations],
   );
-  // The form is used only for files that contain just graphs. Files with Simulations, and files without a preview, are
-  // run as they are.
+  // Show the form only if the opened files contain nothing but graphs. Files that contain Simulations, or that could
+  // not be previewed, are submitted to the server unchanged.
   const isForForm =
     given?.every(
       ({ contents }) => contents.simulations.length === 0 && contents.graphs.length > 0,
@@ -74,7 +74,10 @@ const Start: PageView = ({ params }) => {
 
 export default Start;
 
-/** Lists the opened files and their contents. Problems are shown only if the server will not validate the files itself. */
+/**
+ * Lists the opened files and their contents. Problems found in the browser are shown only if `isChecked` is false,
+ * meaning that the server will not validate the files.
+ */
 function FilesPanel({ given, isChecked }: { given: readonly OpenedFile[]; isChecked: boolean }) {
   return (
     <section class="notice files" aria-labelledby="files">
@@ -134,7 +137,7 @@ function useForm(params: URLSearchParams): [Form, (changes: Partial<Form>) => vo
   }));
   const written = useRef(inUrl);
   useEffect(() => {
-    // The URL was changed by a link or by the back button.
+    // If the URL changed externally, through a link or the back button, reload the form from the URL.
     if (inUrl !== written.current) setForm(parseForm(params));
     written.current = inUrl;
   }, [inUrl]);
@@ -142,8 +145,9 @@ function useForm(params: URLSearchParams): [Form, (changes: Partial<Form>) => vo
     const link = formLink(form);
     if (link === written.current) return;
     return replaceAfterPause('start', () => {
-      // Remember the link as it will be parsed. A link without algorithms parses as the default algorithm, which would
-      // otherwise look like an external change and overwrite the form.
+      // Store the link in normalized form, by parsing and formatting it again. For example, parsing adds the default
+      // algorithm to a link that has no algorithms. The effect above would otherwise mistake that difference for an
+      // external change, and overwrite the form.
       written.current = formLink(parseForm(parsePlace(link).params));
       return link;
     });

@@ -4,7 +4,10 @@ import { CONTROL, type Form } from './form.ts';
 import { hasIntent, listSupportedIntents, withIntent } from './intents.ts';
 import type { FormSchemas } from './resources.ts';
 
-/** Selects the question that the simulation answers. */
+/**
+ * Radio buttons for choosing the question that the simulation should answer. Each choice applies preset values to the
+ * form.
+ */
 export function Intents({
   form,
   known,
@@ -35,7 +38,7 @@ export function Intents({
   );
 }
 
-/** A checkbox that also runs each simulation without its faults, as a control. */
+/** A checkbox for running each simulation a second time without faults, as a control. */
 export function ControlField({
   form,
   onChange,

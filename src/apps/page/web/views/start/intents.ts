@@ -1,7 +1,7 @@
 import { CONTROL, type Form } from './form.ts';
 import type { FormSchemas } from './resources.ts';
 
-/** A question that a simulation can answer, with the form settings that answer it. */
+/** A preset for the form: a question that a simulation can answer, and the settings needed to answer it. */
 export interface Intent {
   readonly title: string;
   readonly summary: string;
@@ -35,12 +35,12 @@ const INTENTS: readonly Intent[] = [
     fields: { start: 'source', 'faults.loss': '0.2', [CONTROL]: 'yes' },
   },
 ];
-/** The algorithms of the first intent. */
+/** The algorithms of the first preset in `INTENTS`. A new form selects them by default. */
 export const FIRST_ALGORITHMS = INTENTS[0].algorithms;
-/** All fields that an intent may set. */
+/** The names of all form fields that any preset in `INTENTS` sets. */
 const FIELDS = [...new Set(INTENTS.flatMap(({ fields }) => Object.keys(fields)))];
 
-/** Returns the intents that this server supports. */
+/** Returns the presets (intents) whose algorithms and fields the server supports. */
 export function listSupportedIntents({ spec, parameters }: FormSchemas): Intent[] {
   return INTENTS.filter(
     ({ algorithms, fields }) =>
@@ -49,7 +49,10 @@ export function listSupportedIntents({ spec, parameters }: FormSchemas): Intent[
   );
 }
 
-/** Returns the form's algorithms and fields with an intent applied. Fields that no intent sets are preserved. */
+/**
+ * Applies a preset (intent) to the form, and returns the resulting algorithms and fields. Fields that no preset uses
+ * keep their values.
+ */
 export function withIntent({ fields }: Form, intent: Intent): Pick<Form, 'algorithms' | 'fields'> {
   const others = Object.entries(fields).filter(([name]) => !FIELDS.includes(name));
   return {
@@ -58,7 +61,7 @@ export function withIntent({ fields }: Form, intent: Intent): Pick<Form, 'algori
   };
 }
 
-/** Returns whether the form has the settings of an intent. */
+/** Returns whether the form's current settings match a preset (intent). */
 export function hasIntent({ algorithms, fields }: Form, intent: Intent): boolean {
   return (
     `${[...algorithms].sort()}` === `${[...intent.algorithms].sort()}` &&

@@ -1,11 +1,11 @@
 /**
- * The labels and hints of the form. The schema's descriptions often do not fit here, because they are written for
- * authors of YAML files and also cover timed simulations.
+ * The labels and hints of the form. The descriptions in the schema are often unsuitable as hints, because they are
+ * written for authors of YAML files and also cover timed simulations.
  */
 
 import { fieldName } from '../../simulation-titles.ts';
 
-/** A field's label and, unless the schema's description is good enough, its hint. */
+/** A field's label and optional hint. If the hint is omitted, the form shows the description from the schema. */
 type FieldText = readonly [label: string, hint?: string];
 
 /** Returns the labels of the fields that select which nodes a fault affects. */

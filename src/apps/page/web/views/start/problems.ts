@@ -18,7 +18,7 @@ export function findFormField({
   field,
 }: Pick<ServerProblem, 'file' | 'field'>): string | null {
   if (file !== FORM_FILE) return null;
-  // "spec.factor[0]" belongs to spec.factor.
+  // Drop the array index, so that a problem in "spec.factor[0]" is attributed to the field spec.factor.
   const [path] = field.split('[');
   if (path.startsWith('spec.graphSelector')) return 'graph';
   if (path === 'metadata.name') return 'name';
@@ -32,7 +32,10 @@ export function findFormField({
   return parameter === undefined ? specField : `${specField}.${parameter}`;
 }
 
-/** Splits problems into those shown beside a form field (only the first for each field) and all others. */
+/**
+ * Splits problems into two lists. `beside` holds the first problem of each form field, to be shown next to that field.
+ * `others` holds the problems that belong to no field of the form.
+ */
 export function partitionProblems(
   problems: readonly ServerProblem[],
   fields: readonly string[],

@@ -24,19 +24,25 @@ export interface FormSchemas {
 
 /** A validation error in a form field. */
 export interface FieldProblem {
-  /** `graph`, `name`, `algorithm`, a field of the spec, or `parameter.<name>`. */
+  /**
+   * The form field that has the error: `graph`, `name`, `algorithm`, a field of the Simulation spec, or
+   * `parameter.<name>`.
+   */
   readonly field: string;
   readonly text: string;
 }
 
-/** The default number of repetitions, as in `gossip run`. */
+/** The default number of repetitions. It matches the default of the `gossip run` command. */
 export const DEFAULT_REPETITIONS = 30;
 /** The name of the form's YAML file. */
 export const FORM_FILE = 'form.yaml';
 /** The strategy parameters that are top-level fields of the spec. All other parameters go under `spec.parameters`. */
 const SPEC_PARAMETERS = ['factor', 'priorPartnerFactor', 'weightingParamA', 'favor'];
 
-/** Builds the Simulation resources for a form: one per algorithm, named as `gossip run` would name them. */
+/**
+ * Builds one Simulation resource for each algorithm selected in the form. The resources get the same names that the
+ * `gossip run` command would give them.
+ */
 export function createFormResources(
   form: Form,
   known: FormSchemas,
@@ -78,7 +84,10 @@ function removeFaults(resource: Resource): Resource[] {
   return faults === undefined ? [] : [{ ...resource, metadata, spec }];
 }
 
-/** Returns the name that `gossip run` gives a simulation. Resource names cannot contain "_". */
+/**
+ * Returns the name that the `gossip run` command gives a simulation. Underscores become hyphens, because resource names
+ * cannot contain underscores.
+ */
 function simulationName(name: string, algorithm: string): string {
   return `${name}-${algorithm.replaceAll('_', '-')}`;
 }

@@ -35,8 +35,8 @@ export function parseSchemaProperties(schema: string): Schemas {
 /** The maximum nesting depth of a form field, as in "faults.churn.session.mean". */
 const MAX_DEPTH = 4;
 /**
- * Fields that the form omits. `nodeTable` does not fit a single-line input, and `where` selects nodes by attributes,
- * which the form does not show.
+ * Fields that the form omits. `nodeTable` does not fit into a single-line input. `where` selects nodes by their
+ * attributes, and the form does not show node attributes.
  */
 const NOT_IN_FORM = ['nodeTable', 'where'];
 
@@ -69,7 +69,7 @@ export function describeSchemaBounds(schema: FieldSchema): string {
 /** A parsed value, or the reason why the input is invalid. */
 type Parsed<T> = { readonly value: T } | { readonly problem: string };
 
-/** The maximum number of values in a sweep, as in a Simulation's spec. */
+/** The maximum number of values in a parameter sweep. The Simulation spec has the same limit. */
 const MAX_LIST_LENGTH = 1000;
 
 /** Parses the text of a field according to its schema. */
@@ -92,7 +92,7 @@ export function parseValue(schema: FieldSchema, text: string): Parsed<number | s
   }
 }
 
-/** Parses a list to sweep, such as "0.25, 0.5". A single value becomes a list of one. */
+/** Parses a list of parameter values to sweep, such as "0.25, 0.5". A single value yields a list with one element. */
 export function parseList(schema: FieldSchema, text: string): Parsed<(number | string)[]> {
   const items = text.split(/[,;\s]+/).filter(Boolean);
   if (items.length > MAX_LIST_LENGTH)

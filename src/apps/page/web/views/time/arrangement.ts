@@ -32,7 +32,10 @@ export const ARRANGEMENTS = {
 
 export type ArrangementName = keyof typeof ARRANGEMENTS;
 
-/** The mean degree at or above which a layout by links reveals little structure. */
+/**
+ * A graph counts as dense if its mean degree is at least this high. Laying out a dense graph by its edges reveals
+ * little structure.
+ */
 const DENSE_MEAN_DEGREE = 8;
 
 /** Returns the arrangements that all scenes support, best first. */
@@ -55,11 +58,11 @@ export function listArrangements(scenes: readonly Scene[]): ArrangementName[] {
 }
 
 /**
- * Arranges the nodes of a scene. For `links`, this returns an even spread as a placeholder until a worker has computed
- * the layout.
+ * Computes the node positions of a scene. The `links` layout is computed in a worker, so for `links` this function
+ * returns evenly spread positions as a placeholder.
  *
- * @param latest the arrival time that maps to the outermost circle. Side-by-side scenes share it, so that they have the
- * same scale
+ * @param latest the arrival time that maps to the outermost circle. Scenes that are shown side by side use the same
+ * value, so that they have the same scale
  */
 export function arrange(name: ArrangementName, scene: Scene, latest: number): Arrangement {
   const network = scene.recording.network!;
@@ -106,8 +109,8 @@ function onMap({ latitudes, longitudes }: RecordedNetwork): Arrangement {
 }
 
 /**
- * Lays out the delivery tree radially. A node's distance from the center is the arrival time of its first copy, and
- * each subtree gets its own sector.
+ * Lays out the delivery tree radially. A node's distance from the center is proportional to the time at which it first
+ * received the item. Each subtree gets its own angular sector.
  */
 function byArrival({ recording: { hops }, hopOf, names }: Scene, latest: number): Arrangement {
   const sizes = hops.map(() => 1);
@@ -120,7 +123,10 @@ function byArrival({ recording: { hops }, hopOf, names }: Scene, latest: number)
     x[node] = radius * Math.sin(2 * Math.PI * turn);
     y[node] = -radius * Math.cos(2 * Math.PI * turn);
   };
-  /** For each hop, where the sector of its next child begins. The last entry is for hops that have no parent. */
+  /**
+   * For each hop, the angular offset at which the sector of its next child begins. The extra last entry serves the same
+   * purpose for the root hops, which have no parent.
+   */
   const free = [...hops.map(() => 0), 0];
   for (const [at, { node, time, before = hops.length }] of hops.entries()) {
     free[at] = free[before] + 0.5;

@@ -4,13 +4,13 @@
  */
 import { CRASHED, type Scene } from './scene.ts';
 
-/** The values of RecordedBeliefs.changes. */
+/** The numeric codes for what a node believes about a peer, as stored in `RecordedBeliefs.changes`. */
 export const [ALIVE, SUSPECT, DEAD] = [0, 1, 2];
 const UNKNOWN = 3;
 
 /**
- * An event that affects the beliefs about the subject: a node changes its belief, or goes up or down. Only nodes that
- * are up are counted.
+ * An event that changes how many nodes hold each belief about the subject node. Either a node changes its belief, or a
+ * node goes up or down. The latter matters because only nodes that are up are counted.
  */
 interface BeliefEvent {
   readonly time: number;
@@ -22,7 +22,7 @@ interface BeliefEvent {
   readonly counts: readonly number[];
 }
 
-/** The history of beliefs about a subject. */
+/** The history of what the other nodes believe about one node (the subject). */
 export interface Reputation {
   /** The initial belief of each node. */
   readonly first: Uint8Array;
@@ -72,8 +72,10 @@ export function computeReputation({ recording, names }: Scene, subject: number):
 }
 
 /**
- * Returns the nodes worth inspecting: first the nodes that go down, then those that are suspected or declared dead
- * (most often first), then those that join late.
+ * Returns the nodes worth inspecting, in this order:
+ * 1. nodes that go down,
+ * 2. nodes that are suspected or declared dead, sorted by how often that happens (most often first),
+ * 3. nodes that join late.
  */
 export function notableNodes({ recording }: Scene): number[] {
   const { changes, joiners } = recording.beliefs!;

@@ -1,7 +1,10 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { isHandledElsewhere, type KeyGroup, useKeyDown, useKeyHelp } from '../../keys.ts';
 
-/** The playback clock of a figure. Times are in milliseconds since the start of its recordings. */
+/**
+ * The clock that controls the playback of one or two recordings. Times are in milliseconds since the start of the
+ * recordings.
+ */
 export interface Clock {
   readonly time: number;
   readonly length: number;
@@ -34,10 +37,11 @@ const KEYS: KeyGroup = {
 /**
  * Returns a playback clock, and binds the keyboard shortcuts that control it.
  *
- * @param requestedTime the time to show. If null, playback starts from the beginning, or shows the end if the user prefers
- * reduced motion
- * @param subject playback restarts when this value changes
- * @param isGrowing whether `length` grows with a live run, in which case playback follows the run in real time
+ * @param requestedTime the time to show. If null, playback starts from the beginning, except that users who prefer
+ * reduced motion see the end of the recording instead
+ * @param subject identifies what is being played back. Playback restarts when this value changes
+ * @param isGrowing whether `length` keeps growing because a live run is in progress. If so, playback follows the run in
+ * real time
  */
 export function useClock(
   length: number,

@@ -31,12 +31,15 @@ export function Menu({ label, value, options, onChoose }: MenuProps) {
   );
 }
 
-/** The maximum length of a menu of numbers. Higher numbers can still be selected through the URL. */
+/**
+ * The maximum number of consecutive numbers that a dropdown lists. Higher numbers can still be selected by editing the
+ * URL.
+ */
 const MAX_OPTIONS = 200;
 
 /**
- * Returns options for the numbers from 1 to `last`. If there are more than `MAX_OPTIONS`, returns only the first `MAX_OPTIONS` and
- * the numbers in `kept`.
+ * Returns dropdown options for the numbers from 1 to `last`. Numbers above `MAX_OPTIONS` are omitted, unless they are
+ * listed in `kept`.
  */
 export function createNumberOptions(
   last: number,
@@ -53,7 +56,7 @@ export function findSlowestItem(items: Recording['items']): number {
   return 1 + items.reduce((worst, { last }, at) => (last > items[worst].last ? at : worst), 0);
 }
 
-/** Returns the options for what a recording shows: the whole run, or an item. */
+/** Returns the dropdown options for choosing what to show: the whole run, or the spread of a single item. */
 export function itemOptions({ items, item, isRunning }: Recording): Option[] {
   const slowest = findSlowestItem(items);
   const options = createNumberOptions(items.length, [item, slowest], (number) => {
@@ -68,14 +71,18 @@ export function itemOptions({ items, item, isRunning }: Recording): Option[] {
   return [['0', 'the whole run'], ...options];
 }
 
-/** A table of the outcomes of one or two runs, each over the entire run. */
+/**
+ * A table of the outcomes of one run, or of two runs side by side. The values cover the entire run, regardless of the
+ * playback time.
+ */
 export function Outcomes({ sides }: { sides: readonly { label: string; recording: Recording }[] }) {
   const all = sides.map(({ recording }) => recording.outcomes);
   const shown = TABLE_OUTCOMES.filter(({ name, summary }) =>
     all.some((outcomes) => name in outcomes && outcomes[name] !== summary?.omittedAt),
   );
   if (shown.length === 0) return null;
-  // Column headers are narrow, so show only the first part of a title that the other title lacks.
+  // The columns are narrow, so shorten each run's label to the first of its segments that does not occur in the other
+  // run's label.
   const parts = sides.map(({ label }) => label.split(' · '));
   const getColumnHeader = (side: number) =>
     parts[side].find((part) => !parts[1 - side].includes(part)) ?? parts[side][0];

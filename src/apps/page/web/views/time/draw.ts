@@ -45,8 +45,8 @@ type Palette = Readonly<Record<(typeof TOKENS)[number], string>> & {
 };
 
 /**
- * Returns the color for the index of a message kind. The first kind carries the items, so it gets the color of nodes
- * that have just received an item.
+ * Returns the color of a message kind, given the kind's index. Messages of kind 0 carry the items, so they get the same
+ * color as nodes that have just received an item.
  */
 export function kindColor(kind: number): string {
   return seriesStyle([2, 1, 3, 4, 7, 5, 6, 0][kind % 8]).color;
@@ -94,7 +94,7 @@ function addCross(context: Context, x: number, y: number, size: number): void {
 /** Returns the opacity for a set of lines: the more lines, the fainter they are. */
 const computeLineAlpha = (lines: number) => Math.min(0.7, Math.max(0.04, 7 / Math.sqrt(lines)));
 
-/** Draws the lower canvas: the guides, the edges of the graph, and the overlay edges that the protocol reports. */
+/** Draws the lower canvas: the guide circles, the edges of the graph, and the overlay edges that the protocol reports. */
 export function drawBelow(
   context: Context,
   at: Projection,
@@ -183,7 +183,8 @@ function drawLabel(
 ): void {
   const half = context.measureText(text).width / 2 + 2;
   const { clientWidth } = context.canvas;
-  // Shift a label near the edge inward, unless its anchor is itself outside the canvas.
+  // Shift the label inward if it would be clipped by the canvas edge. Leave it in place if its center is outside the
+  // canvas.
   const x =
     center < 0 || center > clientWidth
       ? center
@@ -223,20 +224,23 @@ function drawNodes(
   stroke(context, palette.text, 2);
 }
 
-/** The size of a message's mark relative to that of a first copy, indexed by `MessageFate`. */
+/**
+ * The relative size at which a message is drawn, indexed by `MessageFate`. A message that delivers the first copy of an
+ * item has size 1.
+ */
 const SIZES = [0.55, 0.8, 1, 0.9];
 
 /**
- * Draws a first copy as an arrowhead, a duplicate as a ring, and any other message as a dot. A lost message stops
- * halfway and turns into a cross.
+ * Draws the messages in flight. A message that delivers a node's first copy of an item is an arrowhead, a duplicate is
+ * a ring, and any other message is a dot. A lost message stops halfway and turns into a cross.
  */
 function drawMessages(context: Context, at: Projection, moment: Moment, palette: Palette): void {
   const { scene, time, flying, hidden } = moment;
   const { senders, receivers, left, arrived, kinds, fates, kindNames } = scene.recording.messages!;
   const isCrowded = flying > MAX_DETAILED_MESSAGES;
   const unit = Math.min(5, Math.max(2.4, 0.7 * at.radius));
-  // Draw messages in batches by fate and kind, because changing the color is slow, and so that first copies are drawn
-  // on top of duplicates.
+  // Draw the messages in batches, grouped by fate and kind. This minimizes color changes, which are slow. It also draws
+  // first copies on top of duplicates.
   const marks = new Set<number>();
   for (let index = 0; index < flying; index++) {
     marks.add(fates[scene.flying[index]] * kindNames.length + kinds[scene.flying[index]]);

@@ -27,7 +27,10 @@ export interface Choices {
 interface TimedFigureProps {
   /** One or two recordings, each with a label that distinguishes it. */
   readonly sides: readonly { readonly label: string; readonly recording: Recording }[];
-  /** The selections, if the caller controls them, for example to store them in the URL. */
+  /**
+   * The user's selections. Pass them to make this a controlled component, for example to store the selections in the
+   * URL.
+   */
   readonly choices?: Choices;
   readonly onChoose?: (changes: Partial<Choices>) => void;
   /** Playback restarts when this value changes. Defaults to the first recording. */
@@ -67,7 +70,8 @@ export function TimedFigure(props: TimedFigureProps) {
   const { time, isPlaying, goTo } = clock;
   useEffect(() => {
     if (isPlaying || props.onChoose === undefined) return;
-    // Report no time at the end of the recording, so that a copied link plays it from the beginning.
+    // At the end of the recording, report null instead of the time, so that a copied link starts playback from the
+    // beginning.
     const timer = setTimeout(() => onChoose({ time: time < length ? time : null }), DEBOUNCE_MS);
     return () => clearTimeout(timer);
   }, [isPlaying ? null : time]);
@@ -80,7 +84,8 @@ export function TimedFigure(props: TimedFigureProps) {
     () =>
       scenes.map((scene, side) => ({
         progress: createSceneProgress(scene, subjects[side] ?? 0),
-        // The recording of an item includes all its deliveries, so its curve remains valid after the recording ends.
+        // The recording of a single item includes all of the item's deliveries, so its progress curve can be extended
+        // to the end of the shared timeline.
         end: scene.recording.item > 0 ? length : scene.recording.length,
       })),
     [scenes, subjects],
@@ -158,8 +163,8 @@ export function TimedFigure(props: TimedFigureProps) {
 }
 
 /**
- * Returns the node that a scene focuses on: the selected node or, in a recording of beliefs, the most notable node by
- * default.
+ * Returns the node that a scene focuses on, which is normally the selected node. If no node is selected, a recording of
+ * beliefs defaults to the first of `notableNodes`, and any other recording returns null.
  */
 function resolveSubject(scene: Scene, selected: number | null): number | null {
   if (selected !== null && selected < scene.names.length) return selected;
@@ -175,13 +180,13 @@ interface ExplanationsProps extends Pick<ExplanationProps, 'onTime'> {
   readonly onSelect: (node: number | null) => void;
 }
 
-/** Summarizes each scene or, if the scene has a subject node, explains what happened to that node. */
+/** Shows a summary of each scene. If a scene focuses on a node, explains what happened to that node instead. */
 function Explanations({ scenes, labels, subjects, node, onSelect, onTime }: ExplanationsProps) {
   const box = useRef<HTMLDivElement>(null);
   const before = useRef(node);
   useEffect(() => {
-    // Move the focus here, because the pressed button may have been removed, and on a phone the explanation is off
-    // screen.
+    // When the selected node changes, move the focus to the explanation. The button that had the focus may have been
+    // removed, and on a phone the explanation would otherwise be off screen.
     if (before.current !== node) box.current!.focus();
     before.current = node;
   }, [node]);

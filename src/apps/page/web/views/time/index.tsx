@@ -21,11 +21,14 @@ import {
 import { type Choices, TimedFigure } from './figure.tsx';
 
 /**
- * The special values of the URL parameter `beside`, which otherwise names an execution. By default, a live run is shown
- * beside its prediction.
+ * Special values of the URL parameter `beside`, which normally names the execution to show side by side. `NOTHING`
+ * shows no second run. `PREDICTION` shows a simulation of the current live run, and is the default for live runs.
  */
 const [NOTHING, PREDICTION] = ['nothing', 'prediction'];
-/** The maximum number of other simulations offered for a side-by-side view. The newest are chosen. */
+/**
+ * The maximum number of other simulations offered for a side-by-side view. If there are more, only the newest
+ * simulations are offered.
+ */
 const MAX_BESIDE = 24;
 
 const toExecutionKey = ({ folder, summary }: TimedExecution) => `${folder}:${summary.execution}`;
@@ -173,8 +176,8 @@ const TimeView: PageView = ({ params }) => {
 };
 
 /**
- * Loads the execution that the URL names, and the other executions that can be shown beside it because their graph has
- * the same name.
+ * Loads the execution that the URL names. Also loads the candidates for a side-by-side view, which are the other
+ * executions on a graph of the same name.
  */
 function useChoiceOfExecutions(
   folder: string,

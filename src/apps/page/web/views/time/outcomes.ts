@@ -5,7 +5,10 @@ import { type RunOutcome, TIMED_OUTCOME_LIST } from '../../../../../simulation/r
 
 const rankOf = ({ subject = 'other' }: RunOutcome) => SUBJECTS.indexOf(subject);
 
-/** The outcomes that have a column in tables, ordered by their subjects. */
+/**
+ * The outcomes that get a column in tables, sorted by their `subject` (the topic that they measure, such as delivery
+ * time).
+ */
 export const TABLE_OUTCOMES: readonly RunOutcome[] = TIMED_OUTCOME_LIST.filter(
   ({ priority }) => priority !== undefined,
 ).sort((a, b) => rankOf(a) - rankOf(b));
@@ -16,7 +19,10 @@ const PER: Partial<Record<RunOutcome['dimension'], string>> = {
   'event rate': ' per node and hour',
 };
 
-/** Returns the title of an outcome, with a suffix such as "per node" for use where no note explains the unit. */
+/**
+ * Returns the display title of an outcome. Where it applies, a suffix such as "per node" is appended, so that the title
+ * is clear without a separate note about the unit.
+ */
 export function outcomeTitle({ heading, label = heading, dimension, subject }: RunOutcome): string {
   const name = subject === 'delivery time' ? label : heading;
   // Do not capitalize percentile names such as p99.

@@ -4,7 +4,10 @@ import { Name } from '../../name.tsx';
 import { pathTo, type Scene } from './scene.ts';
 import { roundPath, SPENT, stepText, timeText } from './words.ts';
 
-/** The props of a figure's explanations: the scene, and callbacks that select a node or seek to a time. */
+/**
+ * The props shared by the components that explain a recording in the side panel: the scene, and callbacks that select a
+ * node or seek to a time.
+ */
 export interface ExplanationProps {
   readonly scene: Scene;
   readonly onSelect: (node: number) => void;
@@ -43,7 +46,10 @@ export function Spread({ scene, onSelect }: ExplanationProps) {
   );
 }
 
-/** Explains how a node received its first copy: along which path, and what the time was spent on. */
+/**
+ * Explains how a node first received the item. Shows the path that the item took, and a breakdown of the delay along
+ * that path.
+ */
 export function Path({ scene, node, onSelect, onTime }: ExplanationProps & { node: number }) {
   const { names, recording } = scene;
   const path = pathTo(scene, node);

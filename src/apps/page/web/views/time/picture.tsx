@@ -24,7 +24,7 @@ interface PictureProps {
 }
 
 /**
- * `PADDING` is the margin around the nodes, and `REACH` the minimum radius within which a click selects a node, both in
+ * `PADDING` is the margin around the nodes. `REACH` is the minimum radius of a node's clickable area. Both are in
  * pixels.
  */
 const PADDING = 32;

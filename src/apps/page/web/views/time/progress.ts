@@ -1,6 +1,7 @@
 /**
- * Derives what the figure shows about a recording: how an item spreads, what the nodes believe about one node, or
- * otherwise just the traffic. Times are in milliseconds since the start of the recording.
+ * Computes the progress curve and node states to display for a recording. Depending on the recording, they show how an
+ * item spreads, what the nodes believe about one node, or how many messages are sent. Times are in milliseconds since
+ * the start of the recording.
  */
 import { count, counted } from '../../format.ts';
 import { ALIVE, computeReputation, DEAD, SUSPECT } from './beliefs.ts';
@@ -10,31 +11,40 @@ import { countUpTo, type Scene } from './scene.ts';
 export const STATES = ['unheard', 'news', 'heard'] as const;
 const [UNHEARD, NEWS, HEARD] = STATES.keys();
 
-/** The progress over time of what a recording tracks: an item, the beliefs about a node, or the traffic. */
+/**
+ * Describes how a recording develops over time. Depending on the recording, it tracks the spread of an item, the
+ * beliefs about a node, or the message traffic.
+ */
 export interface Progress {
   /** The legend text for each state, or an empty string if the state is not used. */
   readonly legend: readonly [string, string, string];
-  /** What the curves show. */
+  /** A label for the quantity that the curves show, such as "share of nodes". */
   readonly unit: string;
-  /** The points of a step function, as pairs of a time and a share. */
+  /** The points of a step function. Each point is a pair of a time and a value from 0 to 1. */
   readonly curve: readonly (readonly [number, number])[];
-  /** A second curve for the share of nodes that suspect the subject. */
+  /** A second curve, which shows the fraction of nodes that suspect the inspected node of having failed. */
   readonly doubts?: Progress['curve'];
   /** Writes the state of each node at `time` into `states`, and returns a headline number and a description. */
   at(time: number, states: Uint8Array): { figure: string; text: string };
 }
 
-/** How long a node is highlighted after it receives its first copy, as a share of the recording's length. */
+/** How long a node is highlighted after it first receives the item, as a fraction of the recording's length. */
 const HIGHLIGHT_SHARE = 0.05;
 
-/** Returns the progress of a scene. `subject` is the node that the beliefs are about. */
+/**
+ * Creates the `Progress` for a scene. If the recording tracks beliefs, the result shows what the other nodes believe
+ * about the node `subject`.
+ */
 export function createSceneProgress(scene: Scene, subject: number): Progress {
   const { item, beliefs } = scene.recording;
   if (item > 0) return createItemProgress(scene);
   return beliefs ? createBeliefProgress(scene, subject) : createTrafficProgress(scene);
 }
 
-/** Formats a share as a percentage, rounding to 100 % or 0 % only if the share is exactly that. */
+/**
+ * Formats `part / whole` as a rounded percentage. The result is 0 % or 100 % only if that is exact; all other results
+ * are clamped to the range from 1 % to 99 %.
+ */
 function percent(part: number, whole: number): string {
   const rounded = Math.round((100 * part) / whole);
   return `${part === whole ? 100 : part === 0 ? 0 : Math.min(99, Math.max(1, rounded))} %`;

@@ -26,7 +26,10 @@ export function Notable({ scene, onSelect }: ExplanationProps) {
   );
 }
 
-/** Shows what other nodes believe about a node over time, and what that node believes about them. */
+/**
+ * Shows two histories for the given node: what the other nodes believe about it, and what it believes about the other
+ * nodes.
+ */
 export function Beliefs({ scene, node, onTime }: ExplanationProps & { node: number }) {
   const { names, recording } = scene;
   const { hasFullViews, changes } = recording.beliefs!;

@@ -15,9 +15,12 @@ export interface Scene {
   readonly names: readonly string[];
   /** For each node, the hop that delivered its first copy of the item. */
   readonly hopOf: readonly (RecordedHop | undefined)[];
-  /** The hops that count as deliveries, in chronological order. */
+  /** The hops whose receiver counts toward the number of nodes that the item reached, in chronological order. */
   readonly deliveries: readonly RecordedHop[];
-  /** The time spans during which nodes used their edges to peers, as parallel arrays. */
+  /**
+   * The overlay edges and their lifetimes, as parallel arrays. Edge `i` leads from `nodes[i]` to `peers[i]`, and exists
+   * from time `from[i]` to time `until[i]`.
+   */
   readonly edges: Readonly<Record<'nodes' | 'peers' | 'from' | 'until', readonly number[]>>;
   /** Writes the indices of the messages that are in flight at `time` into `flying`, and returns their count. */
   findFlying(time: number): number;

@@ -18,15 +18,15 @@ interface StageProps
   readonly time: number;
   readonly selected: number | null;
   readonly arrangement: ArrangementName;
-  /** The arrival time that maps to the outermost circle; see `arrange`. */
+  /** The arrival time that maps to the outermost circle when nodes are arranged by arrival time. See `arrange`. */
   readonly latest: number;
   /** The heading. */
   readonly children: ComponentChildren;
 }
 
 /**
- * The maximum numbers of graph edges and of overlay edges that are shown by default. More edges would obscure the
- * picture.
+ * By default, graph edges are hidden if there are more than `MAX_SHOWN_LINKS`, and overlay edges are hidden if there
+ * are more than `MAX_SHOWN_EDGES`. So many edges would obscure the picture.
  */
 const [MAX_SHOWN_LINKS, MAX_SHOWN_EDGES] = [400, 5000];
 
@@ -50,7 +50,7 @@ export function Stage(props: StageProps) {
   );
   const states = useMemo(() => new Uint8Array(scene.names.length), [scene]);
   const { figure, text, moment } = useMemo(() => {
-    // When shown beside a longer recording, this recording has no data after its own end, so no messages are drawn.
+    // Next to a longer recording, the playback time can pass the end of this recording. In that case, draw no messages.
     const flying = props.time > length ? 0 : scene.findFlying(time);
     return {
       ...progress.at(time, states),
@@ -79,10 +79,11 @@ export function Stage(props: StageProps) {
   );
 }
 
-/** Lays out the graph of a scene in a worker. Returns the latest positions, or null until the first arrive. */
+/** Lays out the graph of a scene in a worker. Returns the latest node positions, or null until the worker has sent any. */
 function useLinks(scene: Scene | null): NodePositions | null {
   const network = scene?.recording.network;
-  // Key the layout by the edges, because each item has a separate recording of the same graph.
+  // Key the layout by the graph's edges rather than by the recording. Each item has its own recording of the same
+  // graph, so switching items then reuses the layout.
   const key = useMemo(() => `${network?.sources} ${network?.targets}`, [network]);
   const [layout, setLayout] = useState<{ key: string; places: NodePositions }>();
   useEffect(() => network && layOut(network, null, (places) => setLayout({ key, places })), [key]);
@@ -94,7 +95,7 @@ interface LegendProps extends Pick<StageProps, 'scene' | 'progress'> {
   readonly onHidden: (hidden: Hidden) => void;
 }
 
-/** The legend for the marks that occur in a recording, with checkboxes to hide them. */
+/** The legend for the symbols that appear in a recording, with checkboxes to hide them. */
 function Legend({ scene, progress, hidden, onHidden }: LegendProps) {
   const { messages, network, edgesName, hops, outages } = scene.recording;
   const [kinds, fates] = [new Set(messages!.kinds), new Set(messages!.fates)];

@@ -93,7 +93,10 @@ export function Timeline({ clock, sides }: TimelineProps) {
   );
 }
 
-/** Returns the SVG path of a step curve in a box of 1000 by 100, with at most one step per unit of width. */
+/**
+ * Returns the SVG path of a step curve, scaled to a box of 1000 by 100. Points that round to the same x coordinate are
+ * merged into one step.
+ */
 function toStepPath(curve: Progress['curve'], end: number, length: number): string {
   const across = (time: number) => Math.round((1000 * Math.max(0, time)) / (length || 1));
   const steps = new Map([[0, 0], ...curve.map(([time, share]) => [across(time), share] as const)]);

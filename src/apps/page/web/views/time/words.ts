@@ -17,7 +17,7 @@ export function kindText(kind: string): string {
   return kind.replaceAll('_', ' ');
 }
 
-/** Describes what each kind of step spends its time on, in legend order. */
+/** A label for each kind of step in a delivery path, which says how the time was spent. The entries are in legend order. */
 export const SPENT = new Map<StepKind, string>([
   [StepKind.LINK, 'on links'],
   [StepKind.UPLINK, 'queued or being sent'],
@@ -26,7 +26,7 @@ export const SPENT = new Map<StepKind, string>([
   [StepKind.OUTAGE, 'waiting for nodes that were down'],
 ]);
 
-/** Describes what a step's time was spent on. */
+/** Describes the cause of the delay in one step of a delivery path. */
 export function stepText(
   { kind, node, peer, name, cause }: RecordedStep,
   names: readonly string[],
@@ -49,11 +49,11 @@ export function stepText(
 }
 
 /**
- * A path whose times are rounded so that the steps still add up to the total. All times are integers, in units of the
- * last displayed digit.
+ * A delivery path whose times are rounded for display, in such a way that the steps still add up to the total. All
+ * times are integer multiples of the display precision, which is 0.1 ms or 0.001 ms.
  */
 export interface RoundedPath {
-  /** Formats a time in these units as milliseconds: "12.5 ms". */
+  /** Formats one of this path's integer times in milliseconds, such as "12.5 ms". */
   text(units: number): string;
   /** The arrival time of each hop, and the durations of its steps. */
   readonly hops: readonly { readonly time: number; readonly steps: readonly number[] }[];
@@ -61,7 +61,10 @@ export interface RoundedPath {
   readonly totals: readonly (readonly [StepKind, number])[];
 }
 
-/** Rounds a path. Rounds the end time of each step and takes the differences, so that rounding errors do not accumulate. */
+/**
+ * Rounds the times of a delivery path for display. Each step's duration is computed as the difference between its
+ * rounded end time and its rounded start time, so that rounding errors do not accumulate.
+ */
 export function roundPath(path: readonly RecordedHop[]): RoundedPath {
   const digits = path.at(-1)!.time < 10 ? 3 : 1;
   const round = (time: number) => Math.round(Math.round(time * 1000) / 10 ** (3 - digits));

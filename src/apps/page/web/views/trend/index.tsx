@@ -13,9 +13,11 @@ import '../compare/compare.css';
 import './trend.css';
 
 /**
- * Shows an outcome as a function of a setting. The URL parameter `with` names each simulation as "folder", or one of
- * its executions as "folder/graph/execution". The parameters `outcome`, `by` and `panels` correspond to the flags of
- * `gossip compare`.
+ * Shows an outcome as a function of a setting.
+ *
+ * Each value of the URL parameter `with` selects either a whole simulation ("folder") or a single execution
+ * ("folder/graph/execution"). The URL parameters `outcome`, `by` and `panels` correspond to the flags of the `gossip
+ * compare` command.
  */
 const Trend: PageView = ({ params }) => {
   const list = [...new Set(params.getAll('with'))];
@@ -26,7 +28,8 @@ const Trend: PageView = ({ params }) => {
   };
   const request = { contestants: list.map(parseSelected), question };
   const { value, error, isPending } = useCall('getTrend', list.length === 0 ? null : request);
-  // Keep the previous response visible until the next one arrives. After an error, its choices remain available.
+  // Keep the last successful response, so that it stays visible while a new request is pending. If the new request
+  // fails, the dropdowns are still filled from the kept response.
   const last = useRef<{ of: string; told: GetTrendResponse }>(undefined);
   if (value !== undefined) last.current = { of: list.join('\n'), told: value };
   const response = last.current?.of === list.join('\n') ? last.current.told : undefined;

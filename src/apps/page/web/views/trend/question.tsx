@@ -14,15 +14,15 @@ const SUMMARIES: readonly Option[] = [
 ];
 
 /**
- * Selects the outcome, its statistic over runs, the horizontal axis and the panels, from the options that the runs
- * support.
+ * Dropdowns that configure a trend chart: the outcome, the statistic that summarizes it over runs, the variable on the
+ * horizontal axis, and the variable that splits the chart into panels. Only options that the runs support are offered.
  */
 export function QuestionChoices({
   asked,
   told,
   onChange,
 }: {
-  /** The question in the URL. */
+  /** The chart settings that the URL specifies. */
   asked: Pick<Question, 'outcome' | 'by' | 'panels'>;
   told: GetTrendResponse;
   /** Called with the URL parameters that changed. */
@@ -39,7 +39,8 @@ export function QuestionChoices({
     name,
     label: `graph: ${label}`,
   }));
-  // An empty value selects the default axis, so it is not offered while that default is already in use.
+  // The option with the empty value lets the server choose the axis. Omit that option while the server's choice is
+  // already in use, because selecting it would change nothing.
   const nothing =
     asked.by !== '' || by === '' ? [{ name: '', label: by ? 'automatic' : 'nothing' }] : [];
   const others = variables.filter(({ name }) => name !== by);
@@ -64,7 +65,8 @@ export function QuestionChoices({
           label="Against"
           value={by}
           options={[...nothing, ...variables, ...measures]}
-          // Reset the panels, because they may be split by the new variable or by one that it replaces.
+          // Reset the panels when the axis changes. They may currently be split by the new axis variable, or by a
+          // variable that the new axis replaces.
           onChange={(name) => onChange({ by: name, panels: '' })}
         />
       )}

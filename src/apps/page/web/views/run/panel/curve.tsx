@@ -5,8 +5,8 @@ import { byRound } from '../../../charts/lines.ts';
 
 interface CurveProps {
   /**
-   * The statistics of each round. To trigger a redraw when rounds are added, pass a new array here or a new object as
-   * `known`.
+   * The statistics of each round. Appending to this array does not trigger a redraw. To redraw, either pass a new
+   * array, or pass a new object as the prop `known`.
    */
   readonly rounds: readonly RoundFigures[];
   readonly known: unknown;
@@ -21,8 +21,8 @@ interface CurveProps {
 }
 
 /**
- * Plots the progress of a run by round: the number of nodes with the final value and the number of distinct values or,
- * for the `mean` aggregate, the spread.
+ * Plots the progress of a run by round. It shows the number of nodes that have the final value, and the number of
+ * distinct values. For the aggregate `mean`, it shows the spread of the values (max − min) instead.
  */
 export function Curve({ rounds, known, isMean, isRumor, round, onPick, fileName }: CurveProps) {
   const [logarithmic, setLogarithmic] = useState(true);

@@ -31,8 +31,8 @@ interface NodePanelProps {
 }
 
 /**
- * The debounce delay before a round's details are requested, in milliseconds. It avoids a request for every round while
- * the user scrubs.
+ * The debounce delay before a round's details are requested, in milliseconds. It avoids a request for every round that
+ * the user passes while dragging the timeline.
  */
 const DEBOUNCE_MS = 200;
 
@@ -46,7 +46,7 @@ export function NodePanel(props: NodePanelProps) {
     node,
     round,
   });
-  // The previous details stay visible until the next ones arrive.
+  // Keep showing the node's details for the previous round until the response for the new round arrives.
   const [shown, setShown] = useState(history);
   useEffect(() => {
     if (history !== undefined) setShown(history);
@@ -99,8 +99,8 @@ export function NodePanel(props: NodePanelProps) {
 }
 
 /**
- * Lists the rounds in which a node learns the rumor, or forgets it by restarting with amnesia. Clicking a round selects
- * it.
+ * Lists the rounds in which a node learns the rumor, or forgets it because the node restarts and loses its state.
+ * Clicking a round selects that round.
  */
 function RumorChanges({
   values,

@@ -27,7 +27,7 @@ interface NeighborRow {
   /** `asked` counts the exchanges that the node initiated, and `answered` counts those that the neighbor initiated. */
   readonly asked: number;
   readonly answered: number;
-  /** The round of their most recent exchange, or null if they have had none. */
+  /** The round of the most recent exchange between the node and this neighbor, or null if there has been none. */
   readonly lastRound: number | null;
 }
 

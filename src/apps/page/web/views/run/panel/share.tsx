@@ -48,7 +48,7 @@ interface DownloadsProps {
   readonly values: () => ReturnType<typeof valueRecords>;
 }
 
-/** Buttons that download the graph and its values at the moment shown. */
+/** Buttons that download an image of the graph, or the node values, for the selected moment of the run. */
 export function Downloads({ name, moment, values }: DownloadsProps) {
   const file = fileName(name);
   const picture = () => {

@@ -12,12 +12,15 @@ import { describeFaults } from '../words.ts';
 export interface ValueTableProps {
   readonly names: readonly string[];
   readonly values: Float64Array;
-  /** The value of nodes that know the rumor, or null if the run does not spread a rumor. */
+  /** The numeric value that marks a node as knowing the rumor, or null if the run does not spread a rumor. */
   readonly rumor: number | null;
-  /** For each node, a value above 0 if the node holds the final value. */
+  /** One flag per node. A nonzero flag means that the node holds the final value. */
   readonly held: Uint8Array;
   readonly affected?: Affected;
-  /** The run to request exact values for, if `values` is quantized to 256 levels. Null if `values` is already exact. */
+  /**
+   * If `values` is quantized to 256 levels, this identifies the run, so that the table can request the exact values
+   * from the server. Null if `values` is already exact.
+   */
   readonly steps: HistoryPlace | null;
   readonly position: Position;
   readonly onSelect?: (node: number) => void;

@@ -5,13 +5,13 @@ import { MEASURES, parseSizeMeasure, type SizeMeasure } from '../stage/measures.
 interface GraphOptionsProps {
   readonly measure: SizeMeasure | null;
   readonly onMeasure: (measure: SizeMeasure | null) => void;
-  /** The reason why the measure is not available. */
+  /** The error message, if the selected measure could not be loaded. */
   readonly problem: string | undefined;
   readonly communities: boolean;
   readonly onCommunities: (shown: boolean) => void;
 }
 
-/** Options of the drawn graph: node sizes and communities. */
+/** Controls for how the graph is drawn: which measure determines the node sizes, and whether communities are shown. */
 export function GraphOptions(props: GraphOptionsProps) {
   const { measure, onMeasure, problem, communities, onCommunities } = props;
   return (
@@ -57,8 +57,8 @@ interface BesideChoiceProps {
 }
 
 /**
- * Selects another simulation on the same graph, whose run is then shown side by side with this run. Simulations with
- * the same seed are listed first.
+ * A dropdown for choosing another simulation on the same graph. A run of the chosen simulation is shown side by side
+ * with the current run. Simulations with the same seed are listed first.
  */
 export function BesideChoice({ simulation, titles, chosen, onChoose }: BesideChoiceProps) {
   const others = [...titles.keys()];

@@ -45,7 +45,7 @@ export function applyExchanges(values: Float64Array, exchanges: Exchanges, count
  * Describes an exchange: "12 asked 33: 7 and 2 → 2", or "12 asked 33: only 33 knows → both know".
  *
  * @param atOnce whether all exchanges of a round take effect at the end of the round
- * @param rumor the value of nodes that know the rumor, or null if the run does not spread a rumor
+ * @param rumor the numeric value that marks a node as knowing the rumor, or null if the run does not spread a rumor
  */
 export function exchangeText(
   { initiator, partner, before, after, fate }: Exchange,
@@ -73,7 +73,7 @@ export interface LoadedExchanges {
   of(round: number): Exchanges | undefined;
   /** Number of loaded rounds. */
   readonly size: number;
-  /** Why the exchanges cannot be loaded. */
+  /** The error message, if the exchanges could not be loaded. */
   readonly problem: string | undefined;
 }
 

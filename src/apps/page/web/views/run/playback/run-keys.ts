@@ -81,8 +81,8 @@ export function useRunKeys(
 }
 
 /**
- * Returns whether the target is the timeline slider. The run's shortcuts still apply there, so that its arrow keys also
- * step by rounds.
+ * Returns whether the target is the timeline slider. The run view's shortcuts stay active while the slider has focus,
+ * so that the arrow keys step by whole rounds there too.
  */
 function isTimeline(target: EventTarget | null): boolean {
   return target instanceof Element && target.matches('.timeline [type=range]');

@@ -78,8 +78,8 @@ function afterFirstExchange(round: number, countExchanges: CountExchanges): Posi
 }
 
 /**
- * A position in a run, expressed as a fractional number of rounds. The fractional part is the completed share of the
- * next round's exchanges: 2.5 is the middle of round 3.
+ * A position in a run, expressed as a fractional number of rounds. The integer part counts the completed rounds. The
+ * fractional part is the progress through the exchanges of the next round, so 2.5 is the middle of round 3.
  */
 export type Time = number;
 

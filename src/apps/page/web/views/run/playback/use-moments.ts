@@ -15,15 +15,18 @@ import {
 /** The selected moment of a run, and functions that change the selection. */
 export interface Moments {
   readonly position: Position;
-  /** The same moment as a fractional number of rounds, which advances smoothly during playback. */
+  /** The selected moment as a fractional number of rounds. Unlike `position`, it advances smoothly during playback. */
   readonly time: Time;
-  /** The highest known round among all runs shown. */
+  /** The highest round number known so far. If two runs are shown side by side, this is the maximum over both. */
   readonly last: number;
   /** Selects a moment and pauses playback. */
   go(position: Position): void;
   /** Selects a time and pauses playback. */
   goTo(time: Time): void;
-  /** Steps to the next or previous exchange, once the number of exchanges is known. */
+  /**
+   * Steps to the next or previous exchange. If the round's exchanges are not loaded yet, the step is deferred until
+   * they are.
+   */
   goWithin(direction: Direction): void;
   readonly playback: RunPlayback;
   readonly countOf: CountExchanges;
@@ -50,7 +53,8 @@ export function useMoments(settings: MomentsSettings): Moments {
   const { isWhole } = known;
   const lastOfThisRun = lastKnownRound(known);
   const last = Math.max(lastOfThisRun, lastBeside);
-  // The playback time that has elapsed since `position`. The URL stores only the position.
+  // How far playback has advanced beyond `position`, in rounds. This is local state, because the URL stores only the
+  // position.
   const [since, setSince] = useState(0);
   // A step that was requested but must wait until the round's number of exchanges is known.
   const [pending, setPending] = useState<Direction | null>(null);
@@ -109,7 +113,10 @@ export function useMoments(settings: MomentsSettings): Moments {
   };
 }
 
-/** Returns the last round of a history, or the last one loaded so far. */
+/**
+ * Returns the number of the run's last round. If that is not known yet, returns the number of the latest round loaded
+ * so far.
+ */
 export function lastKnownRound({ decoder }: LoadedHistory): number {
   return decoder.beginning?.lastRound ?? decoder.rounds.at(-1)?.round ?? 0;
 }
@@ -118,8 +125,8 @@ export function lastKnownRound({ decoder }: LoadedHistory): number {
 export const SPEEDS = [0.25, 0.5, 1, 2, 4, 8, 16, 60] as const;
 
 /**
- * The target duration of a whole run at the default speed, in seconds. The default is the slowest speed that meets this
- * target, or else the fastest speed.
+ * The target for how long the playback of a whole run takes, in seconds. The default speed is the slowest speed that
+ * finishes within this time. If no speed does, the default is the fastest speed.
  */
 const TARGET_PLAYBACK_SECONDS = 12;
 
@@ -135,18 +142,18 @@ interface RunPlayback {
 interface PlaybackSettings {
   readonly time: Time;
   readonly seek: (time: Time) => void;
-  /** Whether the whole run is loaded, so that no rounds follow the last one. */
+  /** Whether the whole run is loaded, which means that no more rounds will arrive. */
   readonly isWhole: boolean;
-  /** Whether playback must wait for the exchanges of the next round. */
+  /** Returns whether playback must wait because the exchanges of the given round are still loading. */
   readonly isWaiting: (round: number) => boolean;
 }
 
 /**
- * Advances through a run at the selected speed.
+ * Manages playback, which advances through a run at the selected speed.
  *
- * @param last the last round
- * @param latest a ref to the settings that themselves depend on this hook's result. The caller updates it after calling
- * the hook, on every render.
+ * @param last the number of the last round
+ * @param latest a ref to the current playback settings. They are passed by ref because they depend on this hook's
+ * result. The caller updates the ref on every render, after calling the hook.
  */
 function usePlayback(
   last: number,

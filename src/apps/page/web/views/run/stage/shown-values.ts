@@ -23,7 +23,10 @@ export interface ShownValues {
   readonly scale: ValueRange;
   readonly final: number;
   readonly isMean: boolean;
-  /** The number of nodes that hold the final value. For the mean, this counts the nodes within the tolerance. */
+  /**
+   * The number of nodes that hold the final value. If the run computes the mean, a node counts when its value is within
+   * the tolerance of the final value.
+   */
   readonly holding: number;
   readonly spread: number;
 }
@@ -65,9 +68,11 @@ export function useShown(
 }
 
 /**
- * Writes the value of each node at a position into `out`. Within a round, applies the exchanges up to that position. If
- * the exchanges are not loaded, or all take effect at the end of the round (`atOnce`), writes the values at the start
- * of the round.
+ * Writes the value that each node has at the given position into `out`.
+ *
+ * For a position inside a round, the round's exchanges are applied up to that position. No exchanges are applied if
+ * they are not loaded yet, or if they all take effect at the end of the round (`atOnce`). In those cases, `out` gets
+ * the values from the start of the round.
  */
 export function valuesAt(
   decoder: HistoryDecoder,
@@ -84,7 +89,7 @@ export function valuesAt(
   applyExchanges(out, exchanges, Math.min(exchange, exchanges.initiators.length));
 }
 
-/** Resets the nodes that restart with amnesia in `round` to their initial values. */
+/** Resets the value of each node that restarts with amnesia (loses its state) in `round` to the node's initial value. */
 function restart(decoder: HistoryDecoder, round: number, values: Float64Array): void {
   const restarted = decoder.rounds.find((record) => record.round === round)?.affected?.restarted;
   if (!restarted?.length) return;
@@ -94,7 +99,10 @@ function restart(decoder: HistoryDecoder, round: number, values: Float64Array): 
   }
 }
 
-/** Returns the values of a node by round; null for rounds that the history omits. */
+/**
+ * Returns a node's value after each round, indexed by round. The entry is null for a round that is missing from the
+ * history.
+ */
 export function valuesOfNode(decoder: HistoryDecoder, node: number): (number | null)[] {
   const last = decoder.rounds.at(-1)?.round ?? -1;
   const values = new Array<number | null>(last + 1).fill(null);

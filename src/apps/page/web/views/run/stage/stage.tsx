@@ -23,7 +23,7 @@ export interface StageProps
 /** The height of the text above the graph, in pixels. */
 const HEADROOM = 110;
 
-/** Shows one moment of a run: the graph and, above it, how far the value has spread. */
+/** Shows the graph at one moment of a run, below a header that reports the run's progress. */
 export function Stage(props: StageProps) {
   const { picture, track, children, communities, ...view } = props;
   const { shown, exchange, flight, text } = track;
@@ -71,7 +71,10 @@ export function Stage(props: StageProps) {
   );
 }
 
-/** Formats a share of the nodes as a percentage. Rounds to 100 % only if all nodes hold the value. */
+/**
+ * Formats the fraction of nodes that hold the value as a percentage. The result is capped at 99 % unless all nodes hold
+ * the value.
+ */
 function shareText(holding: number, nodes: number): string {
   const share = Math.round((100 * holding) / nodes);
   return `${holding < nodes ? Math.min(99, share) : share} %`;

@@ -14,7 +14,7 @@ import type { Position } from '../run-params.ts';
 import type { TimelineRun } from '../timeline/timeline.tsx';
 import { type Track, useTrack } from './use-track.ts';
 
-/** A run to show. */
+/** One of the two runs that can be shown side by side. */
 export interface PairedRun {
   readonly place: HistoryPlace;
   readonly known: LoadedHistory;
@@ -24,7 +24,7 @@ export interface PairedRun {
   readonly isAtOnce: boolean;
 }
 
-/** One or two runs at the same moment. */
+/** The display state of a single run, or of two runs shown side by side, at the selected moment. */
 interface Pair {
   readonly moments: Moments;
   /** Null while a run is loading. */
@@ -70,7 +70,10 @@ export function usePair(
   return { moments, track, beside, runs };
 }
 
-/** The second run of a side-by-side view: the same repetition on the same graph, from another simulation. */
+/**
+ * The second run of a side-by-side view. It belongs to another simulation, but has the same graph and run number as the
+ * first run.
+ */
 interface Beside {
   readonly about: GetSimulationResponse | undefined;
   readonly simulation: Simulation | undefined;

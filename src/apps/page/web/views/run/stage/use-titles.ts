@@ -25,8 +25,8 @@ interface RunTitles {
 }
 
 /**
- * Returns titles that distinguish a run's execution from the simulation's other executions, and from other simulations
- * on the same graph.
+ * Returns the titles for the run view. Each title names the settings needed to tell the run's execution apart from the
+ * other executions of its simulation, and from other simulations on the same graph.
  */
 export function useTitles(
   about: GetSimulationResponse,

@@ -14,11 +14,11 @@ import type { Position } from '../run-params.ts';
 import { momentText } from '../words.ts';
 import { type ShownValues, useShown } from './shown-values.ts';
 
-/** A run at a moment, ready to be drawn. */
+/** Everything needed to draw a run at one moment. */
 export interface Track {
   readonly shown: ShownValues;
   readonly position: Position;
-  /** The most recent exchange while it is highlighted, otherwise null. */
+  /** The exchange to highlight, which is the most recently completed exchange. Null if no exchange is highlighted. */
   readonly exchange: Exchange | null;
   readonly flight: Flight | null;
   /** `text` describes the moment. `exchangeText` describes the highlighted exchange, and is empty if there is none. */
@@ -32,8 +32,8 @@ interface TrackSettings {
   readonly exchanges: LoadedExchanges;
   readonly time: Time;
   /**
-   * The position at `time`. Defaults to the last position at or before `time`. It distinguishes a round's last exchange
-   * from the end of the round, which have the same time.
+   * The position that corresponds to `time`. It can be given explicitly because `time` is ambiguous: a round's last
+   * exchange and the end of that round have the same time. Defaults to the last position at or before `time`.
    */
   readonly position?: Position;
   /** Whether all exchanges of a round take effect together at the end of the round. */

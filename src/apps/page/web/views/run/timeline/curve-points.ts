@@ -1,15 +1,17 @@
 import type { HistoryDecoder } from '../../../../replay/history-decoder.ts';
 import type { Exchanges } from '../playback/exchanges.ts';
 
-/** The progress of a run, 0..1, at a time in rounds. */
+/** A point on a run's progress curve. The time is in rounds, and the progress ranges from 0 to 1. */
 export type CurvePoint = readonly [time: number, progress: number];
 
-/** Curves with more points are downsampled evenly. */
+/** The maximum number of points in a curve. Longer curves are downsampled evenly. */
 const MAX_POINTS = 1500;
 
 /**
- * Returns the progress of a run by round: the share of nodes that hold the final value. For the mean, nodes reach the
- * final value only at the end, so progress is instead the decrease in the spread of the values, on a logarithmic scale.
+ * Returns the progress of a run after each round. Progress is normally the fraction of nodes that hold the final value.
+ *
+ * If the run computes the mean, nodes reach the final value only at the end. Progress is then measured by how far the
+ * spread of the values (maximum minus minimum) has shrunk, on a logarithmic scale.
  */
 export function computeRoundPoints(
   { beginning, rounds }: HistoryDecoder,

@@ -23,10 +23,13 @@ import {
   toWithParams,
 } from './groups.ts';
 
-/** The maximum number of answers on the overview. The comparison view offers all of them. */
+/** The maximum number of comparisons that the overview summarizes. All comparisons are available in the comparison view. */
 const MAX_ANSWERS = 3;
 
-/** Summarizes the latest comparisons: which strategy or setting is best, and how a value spread. */
+/**
+ * Summarizes the latest comparisons. It shows which strategy or setting performs best, and how a value spread through
+ * the graph.
+ */
 export function Answers({ groups }: { groups: readonly SimulationGroup[] }) {
   const conditionsByGroup = describeGroupConditions(groups);
   const [first, ...others] = mainGroups(groups, MAX_ANSWERS).map((group, index) => {
@@ -54,7 +57,10 @@ export function Answers({ groups }: { groups: readonly SimulationGroup[] }) {
 
 interface AnswerProps {
   readonly group: SimulationGroup;
-  /** Describes what the group compares, and how it differs from other comparisons on the same graph. */
+  /**
+   * A caption that says what the group compares, and how this comparison differs from other comparisons on the same
+   * graph.
+   */
   readonly about: string;
   readonly isLarge: boolean;
 }
@@ -134,10 +140,13 @@ function toGroupKey({ members }: SimulationGroup): string {
   return members.map(({ folder, finished }) => `${folder} ${finished}`).join('\n');
 }
 
-/** Graphs with more nodes are not drawn as thumbnails. */
+/** The maximum number of nodes for which a graph is drawn as a thumbnail. */
 const MAX_NODES = 1500;
 
-/** Shows the first run of a strategy as a strip of thumbnails, each of which links to its round. */
+/**
+ * Shows the first run of a strategy as a strip of thumbnails. Each thumbnail shows one round and links to that round in
+ * the run view.
+ */
 function Film({ compared }: { compared: Compared | undefined }) {
   const client = useClient();
   const { folder = '', graph = '', execution = 1 } = compared?.contestant ?? {};

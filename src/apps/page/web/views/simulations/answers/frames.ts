@@ -4,12 +4,12 @@ import { HEARD, NEWS, UNHEARD } from '../../../sketch/sketch.ts';
 /** The maximum number of thumbnails: two rows of four. */
 export const MAX_FRAMES = 8;
 
-/** A moment of a run. */
+/** The data for one thumbnail, which shows a run after one round. */
 export interface FilmFrame {
   readonly round: number;
   /**
-   * The state of each node, for a `Sketch`: whether it holds the final value, and whether it already did in the
-   * previous frame.
+   * The state of each node, as drawn by `Sketch`. A node either lacks the final value, has just received it, or already
+   * held it in the previous frame.
    */
   readonly states: Uint8Array;
   /** Number of nodes that hold the final value. */
@@ -17,8 +17,10 @@ export interface FilmFrame {
 }
 
 /**
- * Selects a few rounds of a complete history, from the start to the end. The rounds are evenly spaced by the sum of
- * elapsed time and progress, so that most frames show rounds in which many nodes change.
+ * Selects a few rounds of a complete history to show as thumbnails, from the start of the run to its end.
+ *
+ * Each round gets a score: the fraction of rounds elapsed plus the fraction of nodes that hold the final value. The
+ * selected rounds are evenly spaced in this score, so most frames show rounds in which many nodes change.
  */
 export function selectFrames(
   decoder: Pick<HistoryDecoder, 'beginning' | 'rounds' | 'codes' | 'valueOf'>,

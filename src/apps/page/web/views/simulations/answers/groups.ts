@@ -18,13 +18,16 @@ export type Grouped = Pick<
   | 'hasManifest'
 >;
 
-/** Simulations on the same graphs with the same seed, so that a comparison isolates the effect of their differences. */
+/**
+ * A group of simulations to compare. They share their graphs and their seed, so a comparison shows only the effect of
+ * the settings in which they differ.
+ */
 export interface SimulationGroup<T extends Grouped = Simulation> {
   /**
    * How the members differ, which determines how they are compared:
-   * - `strategies`: only in their strategy. Shown as a ranking.
-   * - `faults`: the same simulation with and without faults. Shown as a ranking.
-   * - `settings`: in any other way. Shown as a trend.
+   * - `strategies`: they differ only in their strategy. Shown as a ranking.
+   * - `faults`: they are the same simulation with and without faults. Shown as a ranking.
+   * - `settings`: they differ in any other way. Shown as a trend.
    */
   readonly differ: 'strategies' | 'faults' | 'settings';
   /** The graphs that all members share. */
@@ -33,12 +36,12 @@ export interface SimulationGroup<T extends Grouped = Simulation> {
   readonly members: readonly T[];
 }
 
-/** Simulations that differ in these fields are compared even if they were run by separate commands. */
+/** Simulations that differ in these fields are grouped as a sweep, even if they were started by separate commands. */
 const SWEPT = ['faults', 'protocol', 'fan_out', 'interest'];
 
 /**
- * Groups simulations into possible comparisons, the most recent first. A sweep comes before the groups that are subsets
- * of it.
+ * Groups simulations that can be compared with each other, and returns the most recent group first. A sweep is listed
+ * before any smaller group whose members all belong to that sweep.
  */
 export function groupSimulations<T extends Grouped>(
   simulations: readonly T[],
@@ -75,8 +78,8 @@ export function groupSimulations<T extends Grouped>(
 }
 
 /**
- * Returns a `faults` group if the members are two simulations on one graph that differ only in that one has faults.
- * Otherwise returns null.
+ * Returns a `faults` group if the members are a pair of otherwise identical simulations on a single graph, one with
+ * faults and one without. Returns null in all other cases.
  */
 function toFaultsGroup<T extends Grouped>(members: readonly T[]) {
   const [plain, faulty] = [false, true].map((has) =>
@@ -87,7 +90,7 @@ function toFaultsGroup<T extends Grouped>(members: readonly T[]) {
   return isSame ? { differ: 'faults' as const, members: [plain, faulty] } : null;
 }
 
-/** Returns the first `maxGroups` groups, skipping any group that is a subset of an earlier one. */
+/** Returns the first `maxGroups` groups. Skips a group if an earlier group already contains all its members. */
 export function mainGroups<T extends SimulationGroup<Grouped>>(
   groups: readonly T[],
   maxGroups: number,
@@ -144,15 +147,15 @@ export function groupTitle(
 }
 
 /**
- * Describes the conditions of each group: its faults, its other non-default settings, and how it differs from other
- * groups on the same graphs.
+ * Returns a caption for each group that describes the settings its members share. The caption names their faults, their
+ * other non-default settings, and any settings that distinguish the group from other groups on the same graphs.
  */
 export function describeGroupConditions<T extends SimulationGroup<Grouped>>(
   groups: readonly T[],
 ): ReadonlyMap<T, string> {
   const conditions = ({ members }: T) => {
     const [{ fields, seed, faults }] = members;
-    // A field that varies within the group is not one of its conditions.
+    // Describe only the fields that have the same value in all members of the group.
     const varied = [...STRATEGY_FIELDS, ...differingFields(members)];
     const fixed = Object.entries(fields).filter(([name]) => !varied.includes(name));
     const fixedFaults = varied.includes('faults') ? [] : faults;

@@ -1,6 +1,6 @@
 /** A parameter that a slider changes. */
 interface Slider {
-  /** The name in the `generate` field of Graph resources. */
+  /** The parameter's name in `spec.generate` of a Graph resource. */
   readonly name: string;
   readonly label: string;
   readonly low: number;
@@ -9,7 +9,7 @@ interface Slider {
   readonly defaultValue: number;
 }
 
-/** A graph family that the web UI can generate. `gossip generate` supports more families. */
+/** A graph family that the web UI can generate. The `gossip generate` command supports more families. */
 interface PageFamily {
   readonly name: string;
   readonly title: string;
@@ -40,7 +40,7 @@ const share = (
   defaultValue,
 });
 
-/** The families that the web UI offers. Values spread differently on each of them. */
+/** The graph families that the web UI offers. Gossip spreads differently in each family. */
 export const PAGE_FAMILIES: readonly PageFamily[] = [
   {
     name: 'holme-kim',
@@ -93,10 +93,10 @@ export const PAGE_FAMILIES: readonly PageFamily[] = [
   },
 ];
 
-/** A graph of a family, with all its parameters. */
+/** A generated graph, identified by its family and the values of all its parameters. */
 export interface GeneratedGraph {
   readonly kind: 'generated';
-  /** Includes the parameter values, so that the results of different graphs have different names. */
+  /** The graph's name. It includes the parameter values, so that the results for different graphs get different names. */
   readonly name: string;
   readonly family: string;
   /** The parameters of the family, and the seed. */
@@ -117,7 +117,8 @@ export function generatedGraph(
   const name = [family.name, ...values.map(([, value]) => value), ...(seed === 1 ? [] : [seed])];
   return {
     kind: 'generated',
-    // Each dot-separated segment of a name must begin and end with a letter or digit.
+    // Join with hyphens to get a valid resource name. In such a name, each dot-separated segment must begin and end
+    // with a letter or digit.
     name: name.join('-'),
     family: family.name,
     parameters: { ...Object.fromEntries(values), seed },

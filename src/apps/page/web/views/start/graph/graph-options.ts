@@ -33,7 +33,10 @@ export function graphOptions(
   };
 }
 
-/** Returns the selected graph, or the first available one if none is selected or its file was removed. */
+/**
+ * Returns the selected graph. Falls back to the first available graph if nothing is selected, or if the selected
+ * graph's file was removed.
+ */
 export function graphOrFirst(
   chosen: GraphChoice | null,
   { files, examples, stored }: GraphOptions,
@@ -44,8 +47,9 @@ export function graphOrFirst(
 }
 
 /**
- * Returns the graphs that Simulations in the files select by name but that no file contains, as far as they exist as
- * examples or stored graphs.
+ * Returns the graphs that must be supplied in addition to the opened files. These are graphs that a Simulation in the
+ * files selects by name, but that none of the files defines. Each name is looked up among the examples and the stored
+ * graphs, and is skipped if it is not found.
  */
 export function missingGraphs(
   contents: readonly Contents[],

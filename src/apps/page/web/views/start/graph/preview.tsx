@@ -10,7 +10,10 @@ import type { RequestFile } from '../check.ts';
 import { type GraphChoice, graphParam } from '../form.ts';
 import { generatedResource } from './generated.ts';
 
-/** The measures that the preview shows: the most useful ones before a graph has been simulated. */
+/**
+ * The graph measures that the preview shows. They are the most useful measures for judging a graph before simulating on
+ * it.
+ */
 const PREVIEW_MEASURES = [
   'nodeCount',
   'numEdges',
@@ -76,10 +79,11 @@ type Preview = Pick<PreviewGraphResponse, 'graph' | 'measures' | 'remarks'>;
 const DEBOUNCE_MS = 120;
 
 /**
- * Requests the layout and measures of the selected graph. The previous preview is kept until the next one arrives.
+ * Requests the layout and measures of the selected graph. The previous preview is kept until the new preview arrives.
  *
- * @param mayRead whether the server accepts graphs that are not stored
- * @param token the access token; the request is repeated when it changes
+ * @param mayRead whether the server can preview examples, uploaded files and generated graphs, in addition to stored
+ * graphs
+ * @param token the access token. The request is repeated when the token changes
  */
 export function usePreview(
   graph: GraphChoice | null,

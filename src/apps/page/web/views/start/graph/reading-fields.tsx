@@ -17,7 +17,7 @@ export interface FileReading {
   readonly file?: string;
   /** The options by field name, as the user typed them. */
   readonly texts: Texts;
-  /** The same options as command-line flags. */
+  /** The parsing options, formatted as command-line flags. */
   readonly flags: string;
   /** The graph's file with its parsing options. Other opened files are omitted, because they may need different options. */
   readonly files: readonly RequestFile[];
