@@ -235,7 +235,7 @@ timedTest('plays a simulation from the environment, and writes the published obj
       );
       await left;
       // Nodes are never reset more often than there are runs.
-      assert.not.ok(said.some((line) => line.startsWith('reset after')));
+      assert.not.ok(said.some((line) => line.startsWith('Reset was called after')));
     });
     const files = filesBelow(folder);
     const rows = ['exec-1/run-1', 'exec-1/run-2', 'exec-2/run-1', 'exec-2/run-2'];
@@ -300,7 +300,11 @@ test('rejects flags that need --hosts, and an invalid environment', async () => 
   const cases: [Record<string, string>, string[], RegExp][] = [
     [{}, [], /^gossip: there are no hosts to run on: use --hosts/],
     [environment, [], /^gossip: SIMULATION_ID is missing: .*\n +SERIES_SIMULATION is missing/],
-    [environment, [KARATE], /karate.yaml requires --hosts: without that flag, the environment/],
+    [
+      environment,
+      [KARATE],
+      /karate.yaml requires --hosts: without --hosts, the simulation is defined entirely by environment/,
+    ],
     [environment, ['--algorithm', 'default'], /--algorithm requires --hosts/],
     [environment, ['--nodes-per-host', '2'], /--nodes-per-host requires --hosts/],
     [

@@ -41,7 +41,7 @@ for (const { family, parameters, numbers } of cases) {
     const wrong = NAMES.map(
       (name) => `${name}: ${rankDistance(ours[name], numbers[name]).toFixed(1)}`,
     ).filter((line) => Math.abs(Number(line.split(' ')[1])) > LIMIT);
-    assert.equal(wrong, [], 'distance of the ranks, in standard deviations');
+    assert.equal(wrong, [], 'absolute difference between the ranks, in standard deviations');
   });
 }
 

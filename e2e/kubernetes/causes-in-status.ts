@@ -57,7 +57,7 @@ await check('a missing PriorityClass is named, and not reported as missing capac
 await check('gossip run reports a namespace without an operator', async () => {
   kubectl(['create', 'namespace', 'unprepared']);
   try {
-    return await saidByRun('unprepared', 'no operator has processed it');
+    return await saidByRun('unprepared', 'no operator has processed the Simulation');
   } finally {
     kubectl(['delete', 'namespace', 'unprepared']);
   }

@@ -75,7 +75,7 @@ await check(
   async () => {
     kubectl(['create', 'namespace', BARE]);
     kubectl(['label', 'namespace', BARE, `${LABEL}=true`]);
-    await until('it is named', SECONDS, () =>
+    await until('has the same name as the node', SECONDS, () =>
       said().includes(`namespace ${BARE} are not been run`),
     );
     kubectl(['apply', '-k', 'deploy/namespace']);

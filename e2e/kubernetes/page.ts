@@ -28,7 +28,7 @@ try {
     const [{ folder, graphs }] = simulations;
     const place = { folder, graph: graphs[0], execution: 1, run: 1 };
     const values = await ask('GetValues', { place, round: 1 });
-    console.log(`      ${simulations.length} simulations, of ${folder} the values of round 1`);
+    console.log(`      ${simulations.length} simulations, of ${folder} the node values of round 1`);
     return ((values.json.values ?? []) as number[]).length > 0 ? [] : [JSON.stringify(values.json)];
   });
   await check('it does not start simulations', async () => {

@@ -71,7 +71,7 @@ async function refused(): Promise<string[]> {
   const wrong: string[] = [];
   for (const [caller, { calls, frames }] of Object.entries(attempts())) {
     for (const [method, status] of Object.entries(calls))
-      if ((status === '200') !== (caller === 'its runner'))
+      if ((status === '200') !== (caller === 'the runner'))
         wrong.push(`${caller} calls ${method}: ${status}`);
     // The certificate of another host is accepted, but then the shared secret is missing.
     const expected = caller === 'a host' ? '0: refusal 1' : '';
@@ -126,7 +126,7 @@ function attempts(): Record<string, Answered> {
     const args = ['-n', NAMESPACE, 'exec', '-i', metadata.name, '--', ...program];
     return JSON.parse(kubectl(args, readFileSync('e2e/kubernetes/tls/stranger.ts', 'utf8')));
   };
-  const callers = { 'its runner': credentials('runner') };
+  const callers = { 'the runner': credentials('runner') };
   // The other calls of the runner would stop the Simulation.
   return { ...ask(asked), ...ask({ ...asked, callers, methods: DRIVE.slice(0, 1) }) };
 }

@@ -45,7 +45,7 @@ function* writeEdgeList({ graph }: GraphSource): Generator<string> {
   for (let node = 0; node < graph.nodeCount; node++) {
     if (degreeOf(graph, node) > 0) continue;
     throw inputError(
-      `node ${numberOf(graph, node)} has no neighbor, so it cannot be in an edge list: use .adjlist or .yaml`,
+      `node ${numberOf(graph, node)} has no neighbor, so it cannot be in an edge list: write a .adjlist or .yaml file instead`,
     );
   }
   for (const [source, target] of iterateEdges(graph)) yield `${source} ${target}\n`;

@@ -157,7 +157,7 @@ const interest = z.strictObject({
     .enum(['counter', 'coin'])
     .default('counter')
     .describe(
-      'lose interest after k counted exchanges (counter), or with probability 1 / k after each one (coin)',
+      'lose interest after k counted exchanges (counter), or with probability 1 / k after each counted exchange (coin)',
     ),
   k: z
     .int()
@@ -165,7 +165,7 @@ const interest = z.strictObject({
     .max(1_000_000)
     .default(1)
     .describe(
-      'number of counted exchanges until a node loses interest; with coin, the mean number',
+      'number of counted exchanges after which a node loses interest; with the coin rule, this is the average number',
     ),
 });
 
@@ -217,17 +217,17 @@ export const LIVE_REPETITIONS = 5;
 export const SETTINGS = {
   algorithm: {
     schema: text.default('default'),
-    help: "the strategy that chooses a node's partner; run gossip strategies for a list",
+    help: "the strategy that chooses a node's partner; run gossip strategies to list the available strategies",
     role: 'parameter',
   },
   repetitions: {
     schema: z.int().min(1).max(1_000_000).default(1),
     help: 'number of runs per graph and combination of parameters',
-    defaultText: `30, but 1 in a Simulation resource; ${LIVE_REPETITIONS} if live`,
+    defaultText: `30, but 1 in a Simulation resource; ${LIVE_REPETITIONS} for live runs`,
     role: 'other',
     column: null,
     singleValueReason:
-      'a larger number of repetitions includes the runs of a smaller one, so use the largest number',
+      'a simulation with more repetitions includes all runs of a simulation with fewer, so give only the largest number',
   },
   randomInitialization: {
     schema: z.boolean(),
@@ -240,38 +240,38 @@ export const SETTINGS = {
   },
   visualize: {
     schema: z.boolean().default(false),
-    help: 'write pictures of each run: every round as GEXF, all rounds as GIF and PNG',
+    help: 'write pictures of each run: a GEXF file for each round, and a GIF and a PNG that show all rounds',
     role: 'other',
     modes: ROUNDS,
     column: null,
-    singleValueReason: 'pictures do not change the runs',
+    singleValueReason: 'writing pictures does not affect the runs',
     isInStudy: false,
     isInLibrary: false,
   },
   factor: {
     schema: orOne(list(z.number().gt(0))),
-    help: 'weight of the favored neighbors (see favor); other neighbors have weight 1; multiple values define a sweep',
+    help: 'weight of the favored neighbors, which the favor setting selects; other neighbors have weight 1; multiple values define a sweep',
     assumed: 1.5,
     role: 'parameter',
     isInId: false,
   },
   priorPartnerFactor: {
     schema: orOne(list(z.number().min(0).max(1))),
-    help: 'for algorithms with memory, the factor from 0 to 1 that multiplies the weight of a previous partner; multiple values define a sweep',
+    help: 'for algorithms with memory, the weight of a previous partner is multiplied by this factor, from 0 to 1; multiple values define a sweep',
     assumed: 0.5,
     role: 'parameter',
     isInId: false,
   },
   weightingParamA: {
     schema: orOne(list(z.number().min(0).max(1))),
-    help: 'for strategies that mix weights, the share from 0 to 1 given to the community weights, with the rest given to the centrality; multiple values define a sweep',
+    help: 'for strategies that mix community-based weights with a centrality, the share of the community-based weights in the mix, from 0 to 1; multiple values define a sweep',
     assumed: 0.5,
     role: 'parameter',
     isInId: false,
   },
   favor: {
     schema: z.enum(['inside', 'outside']),
-    help: "whether factor applies to the neighbors inside or outside the node's community",
+    help: "which neighbors get the weight set by factor: the neighbors inside or outside the node's community",
     assumed: 'inside',
     role: 'parameter',
     isInId: false,
@@ -281,7 +281,7 @@ export const SETTINGS = {
     schema: createMapSchema(1000, z.union([...parameter.options, list(parameter)]), 100).default(
       {},
     ),
-    help: 'parameters of a custom strategy or a broadcast protocol, by name: a value, or a list of values to sweep',
+    help: 'parameters of a custom strategy or of a broadcast or membership protocol, by name: a value, or a list of values to sweep',
     role: 'parameter',
     isInId: false,
   },
@@ -308,7 +308,7 @@ export const SETTINGS = {
   },
   interest: {
     schema: interest,
-    help: 'when nodes that spread a rumor lose interest in it',
+    help: 'the rule by which nodes lose interest in a rumor and stop spreading it',
     defaultText: 'never',
     role: 'compared',
     modes: ROUNDS,
@@ -339,8 +339,8 @@ export const SETTINGS = {
   },
   connect: {
     schema: z.enum(CONNECT),
-    help: 'how to handle a disconnected graph: largest uses the largest connected component, or the component of a named source; edges joins the components with random edges; none uses the graph as it is',
-    defaultText: 'largest; none with a round limit or a membership protocol',
+    help: 'how to handle a disconnected graph: "largest" keeps only the largest connected component (or, if you name a source node, the component that contains it); "edges" joins the components with random edges; "none" uses the graph as it is',
+    defaultText: 'largest, or none if you set a round limit or use a membership protocol',
     role: 'other',
     isInId: false,
     flag: 'how',
@@ -348,28 +348,28 @@ export const SETTINGS = {
   },
   start: {
     schema: z.enum(['values', 'numbers', 'random', 'source']),
-    help: "the start values of the nodes: the graph's values (its valueList, or else the node attribute named value), the numeric node ids, random values, or a rumor at a source",
+    help: 'what the nodes start with: the values stored in the graph (in its valueList, or else in the node attribute named value), their numeric ids, random values, or a rumor that only the source nodes know',
     assumed: 'random',
     defaultText: 'values if the graph has a valueList, or else random',
     role: 'condition',
   },
   source: {
     schema: source,
-    help: 'with start: source, the nodes that know the rumor first: ids or names, such as ann,bob; an attribute, such as class=home; random; or max-degree',
+    help: 'with start: source, the nodes that know the rumor first: a list of ids or names (such as ann,bob), a selection by attribute (such as class=home), random, or max-degree',
     assumed: 'random',
     role: 'condition',
     flag: 'nodes',
   },
   sources: {
     schema: z.int().min(1),
-    help: 'with start: source, the number of nodes that know the rumor first; they are chosen at random unless source names them',
+    help: 'with start: source, the number of nodes that know the rumor first; they are chosen at random unless the source setting names them',
     default: 1,
     role: 'condition',
     modes: TURNS,
   },
   clock: {
     schema: clock,
-    help: 'with schedule: asynchronous, the clocks of the nodes',
+    help: 'with schedule: asynchronous, how often each node takes a turn',
     default: { rate: 1 },
     role: 'condition',
     modes: TURNS,
@@ -393,7 +393,7 @@ export const SETTINGS = {
   },
   communities: {
     schema: z.enum(['louvain', 'planted'], 'it must be louvain or planted'),
-    help: 'where communities come from: louvain detects them, planted uses those stored with the graph',
+    help: 'how to find the communities of the graph: "louvain" detects them with the Louvain method, and "planted" uses the communities stored with the graph',
     default: 'louvain',
     role: 'other',
     column: null,
@@ -401,7 +401,7 @@ export const SETTINGS = {
   seed: {
     schema: z.int().min(0).max(Number.MAX_SAFE_INTEGER),
     help: 'seed of all random numbers; the same seed gives the same runs',
-    defaultText: 'a random seed, which the results record',
+    defaultText: 'a random seed, which is saved with the results',
     role: 'other',
   },
   maxRounds: {
@@ -414,7 +414,7 @@ export const SETTINGS = {
   measureDecimals: {
     schema: z.int().min(1).max(15),
     help: 'number of decimal places to which graph measures are rounded',
-    defaultText: '4 up to 1,000 nodes, full precision above',
+    defaultText: '4 for graphs with up to 1,000 nodes; no rounding for larger graphs',
     role: 'other',
   },
   nodes: {
@@ -426,14 +426,14 @@ export const SETTINGS = {
   },
   nodeTable: {
     schema: z.string().min(1).max(MAX_NODE_TABLE_LENGTH, TOO_LONG),
-    help: 'a table of node attributes, such as region, latitude, longitude, upload or class. Without a graph, each row is a node, or a group of nodes if it has a count. Flags and studies take a file name; everywhere else, the value is the CSV text itself',
+    help: 'a table of node attributes, such as region, latitude, longitude, upload or class. Without a graph, each row defines one node, or several nodes if the row has a count. On the command line and in study files, give a file name; everywhere else, give the CSV text itself',
     role: 'condition',
     flag: 'file',
     text: (table?: string) => (table === undefined ? 'none' : tableName(table)),
   },
   peers: {
     schema: z.int().min(1).max(10_000),
-    help: 'number of neighbors per node in the random graph that is generated for a broadcast protocol if there is no graph file',
+    help: 'number of neighbors per node in the generated random graph; only applies to a broadcast protocol without a graph file',
     assumed: 20,
     defaultText: '20, or fewer in a small network',
     role: 'other',
@@ -442,26 +442,26 @@ export const SETTINGS = {
   latency: {
     ...time,
     schema: latency,
-    help: `the one-way delay of a message: a duration such as 50ms; a range such as 10ms..150ms, drawn for each pair of nodes; edges or edges:NAME, read from an edge attribute; distance, computed from the nodes' coordinates; regions, or a subset such as regions:east-us,west-europe (${SHIPPED_REGIONS.names.join(', ')}); or a file with a table of latencies between sites`,
+    help: `the one-way delay of a message. Use a duration such as 50ms; a range such as 10ms..150ms, to draw a delay for each pair of nodes; edges or edges:NAME, to read it from an edge attribute; distance, to compute it from the nodes' coordinates; regions, or a subset such as regions:east-us,west-europe, to use the built-in latencies between regions (${SHIPPED_REGIONS.names.join(', ')}); or a file with a table of latencies between sites`,
     defaultText:
-      'none, which simulates in rounds; 50ms for a broadcast protocol; 0ms with a period',
+      '50ms for a broadcast protocol; 0ms if a period is set; otherwise none, and the simulation runs in rounds',
     role: 'condition',
     flag: 'delay',
   },
   regions: {
     schema: regionsSpec,
-    help: 'a custom table of latencies between regions; setting it makes regions the default latency',
+    help: 'a custom table of latencies between regions; if it is set, the latency setting defaults to "regions"',
     defaultText: 'eight Azure regions',
     role: 'other',
     modes: TIME,
     flag: null,
     column: null,
-    singleValueReason: 'to compare several tables, list their files in latency',
+    singleValueReason: 'to compare several tables, list their files in the latency setting',
   },
   roundTrip: {
     schema: z.boolean(),
     help: 'whether the latencies in a table or an edge attribute are round-trip times, which are then halved',
-    defaultText: 'inferred from the header, title or name, or else false',
+    defaultText: 'inferred from the table header, table title or attribute name; otherwise false',
     role: 'condition',
     modes: TIME,
     singleValueReason: 'the latencies in a file are either one-way or round-trip times',
@@ -469,7 +469,7 @@ export const SETTINGS = {
   latencyUnit: {
     schema: z.enum(['s', 'ms', 'us', 'ns']),
     help: 'the unit of the latencies in a table or an edge attribute',
-    defaultText: 'inferred from the header, title or name, or else ms',
+    defaultText: 'inferred from the table header, table title or attribute name; otherwise ms',
     role: 'condition',
     modes: TIME,
     flag: 'unit',
@@ -477,13 +477,13 @@ export const SETTINGS = {
   },
   latencyColumn: {
     schema: text.min(1),
-    help: 'the table column that holds the latencies, by name or by position starting at 1; or the edge attribute that holds them',
+    help: 'where to read the latencies: the name or position (starting at 1) of a table column, or the name of an edge attribute',
     defaultText: 'the column whose name suggests a latency, a mean or a median',
     role: 'other',
     modes: TIME,
     column: null,
     singleValueReason:
-      'to compare edge attributes, list them in latency, as in edges:min,edges:max',
+      'to compare edge attributes, list them in the latency setting, as in edges:min,edges:max',
   },
   jitter: {
     ...time,
@@ -493,7 +493,7 @@ export const SETTINGS = {
   },
   upload: {
     schema: amountIn('rate', { least: 1, most: MAX_UPLOAD }, 'unlimited', 'nodes'),
-    help: "each node's upload bandwidth per second, such as 20Mbit; or nodes, to read it from the node attribute upload or host_bandwidth_up",
+    help: "each node's upload bandwidth per second, such as 20Mbit; the value nodes reads each node's bandwidth from its attribute upload or host_bandwidth_up",
     default: 'unlimited',
     role: 'condition',
     modes: TIME,
@@ -501,7 +501,7 @@ export const SETTINGS = {
   },
   uplink: {
     schema: z.enum(UPLINKS),
-    help: 'how a limited uplink is shared: fair gives each peer an equal share, fifo sends one message at a time',
+    help: 'how a node shares its limited upload bandwidth: "fair" gives each peer an equal share, and "fifo" sends one message at a time',
     default: 'fair',
     role: 'condition',
     modes: TIME,
@@ -509,7 +509,7 @@ export const SETTINGS = {
   },
   streams: {
     schema: z.enum(STREAMS),
-    help: 'the transport model for streams: tcp and quic have a congestion window and lose individual segments; retransmitted has no window and resends a lost message whole; reliable has no window and no random loss',
+    help: 'the transport model for streams: "tcp" and "quic" have a congestion window, and loss affects individual segments; "retransmitted" has no window, and resends the whole message after a loss; "reliable" has no window and no random loss',
     // `default` only applies to stored specs that lack this setting. For a new simulation, the planner always records
     // an explicit value (`assumed`, unless the user sets another).
     default: 'retransmitted',
@@ -520,7 +520,7 @@ export const SETTINGS = {
   },
   streamTimeout: {
     ...positiveTime,
-    help: 'how long a message on a stream is retransmitted before it times out',
+    help: 'how long a sender keeps retransmitting a message on a stream before it gives up',
     assumed: '10s',
     defaultText: "30s for gossipsub and flood; otherwise the protocol's default, or 10s",
     role: 'other',
@@ -528,7 +528,7 @@ export const SETTINGS = {
   },
   items: {
     schema: z.int().min(0).max(MAX_ITEMS),
-    help: 'number of items that are published in a run; 0 only with a membership protocol',
+    help: 'number of items that are published in a run; 0 is only allowed with a membership protocol',
     assumed: 20,
     defaultText: '20, or as many as fit into the duration; 0 with swim',
     role: 'other',
@@ -553,7 +553,7 @@ export const SETTINGS = {
   },
   warmUp: {
     ...time,
-    help: 'the initial period before items are published, faults start and outcomes are counted; all other times are relative to its end',
+    help: 'length of the initial period in which no items are published, no faults start and no outcomes are counted; all other times are measured from the end of this period',
     defaultText: 'set by the protocol',
     role: 'other',
   },
@@ -561,7 +561,7 @@ export const SETTINGS = {
     ...positiveTime,
     help: 'the length of a run after the warm-up; a run of an exchange protocol ends earlier if the surviving nodes agree',
     defaultText:
-      'the number of items times their interval, plus 10s; for a membership protocol, also enough time to react to the last fault; for an exchange protocol, 1000 periods after the last fault',
+      'the number of items multiplied by the item interval, plus 10s; a membership protocol also gets enough time to react to the last fault; an exchange protocol runs until 1000 periods after the last fault',
     role: 'other',
     // The name duration_ms is taken by the outcome that reports how long a run actually took.
     column: 'max_duration_ms',
@@ -570,23 +570,24 @@ export const SETTINGS = {
     ...positiveTime,
     help: 'for an exchange protocol, the time between two turns of a node',
     assumed: '200ms',
-    defaultText: 'none, which simulates in rounds; 200ms with a latency',
+    defaultText: '200ms if a latency is set; otherwise none, and the simulation runs in rounds',
     role: 'compared',
     modes: ['exchanges'],
   },
   preset: {
     schema: text,
-    help: 'a named set of parameter values for a broadcast protocol; run gossip protocols for a list',
+    help: 'a named set of parameter values for a broadcast or membership protocol; run gossip protocols for a list',
     role: 'compared',
     modes: BROADCASTS,
   },
   live: {
     schema: z.boolean(),
-    help: 'run on hosts with real timers and connections, and show the simulated prediction next to the measurement; requires processes or pods',
+    help: 'run the nodes with real timers and network connections, and show the measured results next to the results that a simulation predicts; the nodes must run in separate processes or pods',
     default: false,
     role: 'condition',
     modes: TIME,
-    singleValueReason: 'the results of a live simulation already show its prediction',
+    singleValueReason:
+      'the results of live runs already include the results that a simulation predicts, for comparison',
     isInStudy: false,
     isInLibrary: false,
   },
@@ -595,8 +596,8 @@ export const SETTINGS = {
       .string()
       .max(64)
       .regex(/^[a-z0-9-]{1,64}$/, 'it must be up to 64 lowercase letters, digits and hyphens'),
-    help: 'with live, a name that distinguishes repeated measurements; reusing a name resumes that measurement',
-    defaultText: 'a new name each time, which the results record',
+    help: 'a name for this set of live runs, to tell repeated measurements apart; reusing a name resumes that measurement',
+    defaultText: 'a new name each time, which is saved with the results',
     role: 'other',
     modes: TIME,
     flag: null,
@@ -610,7 +611,7 @@ export const SETTINGS = {
     role: 'other',
     flag: null,
     column: null,
-    singleValueReason: 'properties do not change the runs',
+    singleValueReason: 'simulation properties do not affect the runs',
     isInLibrary: false,
   },
 } as const satisfies Readonly<Record<string, Setting>>;
@@ -743,7 +744,7 @@ export const simulationSpec = z.strictObject({
     })
     .default({ matchLabels: {} })
     .describe(
-      'which Graphs to simulate: name: X selects the Graph named X, and series: X selects every Graph with that label; cannot be combined with nodes',
+      'which Graphs to simulate: the label "name: X" selects the Graph named X, and "series: X" selects every Graph in the series X; cannot be combined with the nodes setting',
     ),
   ...(Object.fromEntries(
     settingsWhere(() => true).map(([name, setting]) => {

@@ -375,7 +375,10 @@ function findMismatch(given: Setup): [path: string[], problem: string] | undefin
       nodes.some((source) => source >= nodeCount) ||
       start.count! > nodeCount
     ) {
-      return [['start'], `must have sources among the nodes of the graph, which has ${nodeCount}`];
+      return [
+        ['start'],
+        `must have sources among the nodes of the graph, which has ${nodeCount} nodes`,
+      ];
     }
   }
   const ticks = rates?.reduce((sum, rate) => sum + rate, 0) ?? 0;
@@ -397,11 +400,17 @@ function findMismatch(given: Setup): [path: string[], problem: string] | undefin
           ? nodes.count <= nodeCount
           : nodes.nodes.every((node) => node < nodeCount);
       if (fits) continue;
-      return [['faults', field, 'nodes'], `must be nodes of the graph, which has ${nodeCount}`];
+      return [
+        ['faults', field, 'nodes'],
+        `must be nodes of the graph, which has ${nodeCount} nodes`,
+      ];
     }
   }
   if ((faults?.join?.contact ?? 0) >= nodeCount) {
-    return [['faults', 'join', 'contact'], `must be a node of the graph, which has ${nodeCount}`];
+    return [
+      ['faults', 'join', 'contact'],
+      `must be a node of the graph, which has ${nodeCount} nodes`,
+    ];
   }
   return undefined;
 }

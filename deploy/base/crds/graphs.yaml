@@ -60,7 +60,7 @@ spec:
                   message: "remove this field: it is set automatically for a generated graph"
                   fieldPath: .origin
                 - rule: "!has(self.nodeLabels) || has(self.adjacencyList)"
-                  message: remove this field or add an adjacencyList; with spec.source, the labels come from the file
+                  message: remove this field or add an adjacencyList; if spec.source is set, the labels are read from the graph file
                   fieldPath: .nodeLabels
               properties:
                 adjacencyList:
@@ -78,7 +78,7 @@ spec:
                     type: string
                     maxLength: 1000
                 source:
-                  description: location of a graph that is too large for a resource (about 1.4 MiB)
+                  description: location of a graph file, for a graph that exceeds the size limit of a resource (about 1.4 MiB)
                   type: object
                   required:
                     - object
@@ -89,8 +89,8 @@ spec:
                       maxLength: 512
                       x-kubernetes-validations:
                         - rule: self.matches("^[A-Za-z0-9_-][A-Za-z0-9._-]*(/[A-Za-z0-9_-][A-Za-z0-9._-]*)*$")
-                          message: the key must consist of letters, digits, "-", "_", "." and "/", and no part may begin with "."
-                      description: key in the results storage, such as graphs/big.txt.gz
+                          message: the key must consist of letters, digits, "-", "_", "." and "/", and no path segment may begin with "."
+                      description: object key of the graph file in the results storage, such as graphs/big.txt.gz
                     nodes:
                       type: integer
                       minimum: 1
@@ -116,7 +116,7 @@ spec:
                         - json
                         - dot
                     columns:
-                      description: columns that contain the nodes, by name or by number from 1, such as 2,3; with more than two, the first is connected to each of the others
+                      description: columns that contain the nodes, by name or by number (starting at 1), such as 2,3; with more than two columns, the node in the first is connected to the nodes in the others
                       minimum: -9007199254740991
                       maximum: 9007199254740991
                       maxLength: 1000
@@ -133,14 +133,14 @@ spec:
                       minimum: 0
                       maximum: 1000000
                     separator:
-                      description: "what separates cells: tab, semicolon, comma, pipe, blank, or one character"
+                      description: "cell separator: tab, semicolon, comma, pipe, blank, or one character"
                       type: string
                       maxLength: 1000
                     comments:
-                      description: "whether a word such as #ann begins a comment"
+                      description: "whether a word such as #ann begins a comment instead of being a node label"
                       type: boolean
                     missing:
-                      description: cell values that stand for a missing node, such as NA,-1; none treats every value as a node
+                      description: cell values that stand for a missing node, such as NA,-1; set it to none to treat every value as a node
                       minimum: -9007199254740991
                       maximum: 9007199254740991
                       maxLength: 1000
@@ -149,19 +149,19 @@ spec:
                       maxProperties: 0
                       x-kubernetes-preserve-unknown-fields: true
                     direction:
-                      description: "which arcs become edges: any, or mutual for only those whose reverse is also listed"
+                      description: "which directed arcs become edges: any (all arcs) or mutual (only arcs that are listed in both directions)"
                       type: string
                       enum:
                         - any
                         - mutual
                     weight:
-                      description: column or attribute with the edge weights; count uses the number of times an edge is listed
+                      description: column or attribute with the edge weights; the special value count weights each edge by the number of times it is listed
                       minimum: -9007199254740991
                       maximum: 9007199254740991
                       maxLength: 1000
                       x-kubernetes-int-or-string: true
                 generate:
-                  description: generates a random graph of a family (gossip generate lists the families)
+                  description: generates a random graph from a graph family (run gossip generate to list the families)
                   type: object
                   required:
                     - family
@@ -200,7 +200,7 @@ spec:
                       minimum: 0
                       maximum: 9007199254740991
                     connect:
-                      description: "edges: join the connected components with random edges; none: leave the graph as it is (default: edges)"
+                      description: "how to handle a disconnected graph: edges (join its connected components with random edges) or none (leave it as it is) (default: edges)"
                       type: string
                       enum:
                         - edges
@@ -214,7 +214,7 @@ spec:
                       description: edges per new node; 1.4 means 1 edge, or 2 with probability 0.4
                       type: number
                     exponent:
-                      description: exponent of the power law of degrees
+                      description: exponent of the power-law degree distribution
                       type: number
                     averageDegree:
                       description: average degree of the nodes; or approximate average degree of the nodes
@@ -223,11 +223,11 @@ spec:
                       description: highest degree of a node
                       type: number
                     degrees:
-                      description: degree of each node, such as 3,3,2,2; replaces the other parameters
+                      description: degree of each node, such as 3,3,2,2; give this instead of the other parameters
                       type: string
                       maxLength: 10000
                     probability:
-                      description: probability of an edge between two nodes; or probability of a shortcut for each edge of the ring; or probability that an edge of the ring is rewired to a random node
+                      description: probability of an edge between two nodes; or for each edge of the ring, the probability of adding a shortcut to a random node; or probability that an edge of the ring is rewired to a random node
                       type: number
                     numEdges:
                       description: number of edges; replaces probability
@@ -248,7 +248,7 @@ spec:
                       description: join opposite borders
                       type: boolean
                     triangleProbability:
-                      description: probability that a new edge closes a triangle, except the first edge of each node
+                      description: probability that a new edge closes a triangle; does not apply to the first edge of each node
                       type: number
                     dimension:
                       description: number of dimensions; the graph has 2^dimension nodes
@@ -273,10 +273,10 @@ spec:
                       description: probability that an edge joins two existing nodes; or probability that an edge is within a community
                       type: number
                     gamma:
-                      description: probability that an edge leads from an existing node to a new one; alpha + beta + gamma must be 1; or strength of the preference for nodes of similar degree; negative prefers different degrees
+                      description: probability that an edge leads from an existing node to a new one; alpha + beta + gamma must be 1; or strength of the preference for nodes of similar degree; a negative value favors nodes of different degree
                       type: number
                     edgeMultiplier:
-                      description: number of scale-free graphs to merge; a fractional part adds that share of the edges of one more graph
+                      description: number of scale-free graphs to merge; 2.3 merges two graphs and about 30% of the edges of a third
                       type: number
                     branching:
                       description: children per node
@@ -294,16 +294,16 @@ spec:
                       minimum: 0
                       maximum: 9007199254740991
                     phi:
-                      description: added to the size of each community when a new node chooses one; high values make sizes similar
+                      description: constant added to each community size when a new node picks its community in proportion to size; high values make the sizes similar
                       type: number
                     epsilon:
-                      description: added to the number of common neighbors, so that nodes without any can be chosen
+                      description: constant added to the number of common neighbors, so that nodes with no common neighbors can also be chosen
                       type: number
                     b:
-                      description: probability of an extra edge to each neighbor of a new neighbor
+                      description: when a node gains a neighbor, the probability that it is also connected to each node adjacent to that neighbor
                       type: number
                     program:
-                      description: "follow the FARZ authors' implementation where it differs from the paper: a node picks among nodes with common neighbors (or at random if there are none), degrees are compared by the square of their difference, and epsilon is the probability of a random neighbor (default: false)"
+                      description: "follow the FARZ authors' implementation where it differs from the paper: a node connects only to nodes with which it shares a neighbor (or to a random node if there are none), degrees are compared by the square of their difference, and epsilon is the probability of connecting to a random node (default: false)"
                       type: boolean
                     numIntraCommunityEdges:
                       description: total number of edges within communities
@@ -316,10 +316,10 @@ spec:
                       minimum: 0
                       maximum: 9007199254740991
                     degreeExponent:
-                      description: exponent of the power law of degrees (tau 1)
+                      description: exponent of the power-law degree distribution (tau 1)
                       type: number
                     sizeExponent:
-                      description: exponent of the power law of community sizes (tau 2)
+                      description: exponent of the power-law distribution of community sizes (tau 2)
                       type: number
                     mixing:
                       description: share of each node's neighbors that are in other communities (mu)
@@ -352,7 +352,7 @@ spec:
                       description: probability of an edge between two nodes of different communities
                       type: number
                     equalSizedCommunities:
-                      description: "give all communities the same size; false: random sizes"
+                      description: give all communities the same size; if false, the sizes are random
                       type: boolean
                     sizes:
                       description: community sizes, separated by commas, such as 100,200,300
@@ -385,7 +385,7 @@ spec:
                     type: string
                     maxLength: 268435456
                 edgeAttributes:
-                  description: "numeric edge attributes that strategies can refer to, such as weight: each is a list with one number per edge, sorted by the smaller node of the edge and then by its larger one"
+                  description: "numeric edge attributes that strategies can refer to, such as weight: each is a list with one number per edge, with the edges sorted by their smaller node id and then by their larger node id"
                   type: object
                   maxProperties: 1000
                   x-kubernetes-validations:
@@ -395,7 +395,7 @@ spec:
                     type: string
                     maxLength: 268435456
                 origin:
-                  description: how gossip generate made the graph
+                  description: the settings with which the gossip generate command created the graph
                   type: object
                   required:
                     - family
@@ -430,14 +430,14 @@ spec:
                         - edges
                         - largest
                         - none
-                      description: what was done if the graph was disconnected
+                      description: "how a disconnected graph was handled: by adding edges, by keeping the largest connected component, or not at all"
                     generator:
                       type: integer
                       minimum: 1
                       maximum: 1000000
                       description: version of the generators; a different version may produce a different graph
                     near:
-                      description: "how this graph was selected among candidates: by a measure close to a target value"
+                      description: the measure and target value by which this graph was selected from several generated candidates
                       type: object
                       required:
                         - measure

@@ -65,7 +65,7 @@ spec:
               type: object
               x-kubernetes-validations:
                 - rule: has(self.nodes) || (has(self.graphSelector) && size(self.graphSelector.matchLabels) > 0)
-                  message: it must have a label, such as name or series, unless the spec has nodes
+                  message: it must have at least one label, such as name or series, unless the spec sets the field nodes
                   fieldPath: .graphSelector.matchLabels
                 - rule: "!has(self.nodes) || !(has(self.graphSelector) && size(self.graphSelector.matchLabels) > 0)"
                   message: "it cannot be combined with graphSelector: remove one of them"
@@ -80,7 +80,7 @@ spec:
                   message: "it is valid only with deployment: hosts"
                   fieldPath: .tls
                 - rule: "!has(self.parallelism) || (has(self.deployment) && self.deployment == 'memory')"
-                  message: "it is valid only with deployment: memory; with hosts, set nodesPerHost"
+                  message: "it is valid only with deployment: memory; with deployment: hosts, set nodesPerHost instead"
                   fieldPath: .parallelism
                 - rule: has(self.strategies) || !has(self.algorithm) || self.algorithm in ["default","default_memory","default_complex_memory","weighted_factor","weighted_factor_memory","weighted_factor_complex_memory","community_probabilities","community_probabilities_memory","community_probabilities_complex_memory","betweenness_weighted","betweenness_weighted_memory","betweenness_weighted_complex_memory","eigenvector_weighted","eigenvector_weighted_memory","eigenvector_weighted_complex_memory","hub_score_weighted","hub_score_weighted_memory","hub_score_weighted_complex_memory","betweenness_community_probabilities","betweenness_community_probabilities_memory","betweenness_community_probabilities_complex_memory","eigenvector_community_probabilities","eigenvector_community_probabilities_memory","eigenvector_community_probabilities_complex_memory","hub_score_community_probabilities","hub_score_community_probabilities_memory","hub_score_community_probabilities_complex_memory","community_based","community_label_propagation","community_label_propagation_memory","community_label_propagation_complex_memory","edge_weighted","edge_weighted_memory","edge_weighted_complex_memory"]
                   message: "unknown algorithm. For a custom one, name its ConfigMap in spec.strategies. Built-in algorithms: default, default_memory, default_complex_memory, weighted_factor, weighted_factor_memory, weighted_factor_complex_memory, community_probabilities, community_probabilities_memory, community_probabilities_complex_memory, betweenness_weighted, betweenness_weighted_memory, betweenness_weighted_complex_memory, eigenvector_weighted, eigenvector_weighted_memory, eigenvector_weighted_complex_memory, hub_score_weighted, hub_score_weighted_memory, hub_score_weighted_complex_memory, betweenness_community_probabilities, betweenness_community_probabilities_memory, betweenness_community_probabilities_complex_memory, eigenvector_community_probabilities, eigenvector_community_probabilities_memory, eigenvector_community_probabilities_complex_memory, hub_score_community_probabilities, hub_score_community_probabilities_memory, hub_score_community_probabilities_complex_memory, community_based, community_label_propagation, community_label_propagation_memory, community_label_propagation_complex_memory, edge_weighted, edge_weighted_memory, edge_weighted_complex_memory"
@@ -270,7 +270,7 @@ spec:
                   reason: FieldValueForbidden
               properties:
                 graphSelector:
-                  description: 'which Graphs to simulate: name: X selects the Graph named X, and series: X selects every Graph with that label; cannot be combined with nodes (default: {"matchLabels":{}})'
+                  description: 'which Graphs to simulate: the label "name: X" selects the Graph named X, and "series: X" selects every Graph in the series X; cannot be combined with the nodes setting (default: {"matchLabels":{}})'
                   type: object
                   required:
                     - matchLabels
@@ -286,7 +286,7 @@ spec:
                         type: string
                         maxLength: 1000
                 algorithm:
-                  description: "the strategy that chooses a node's partner; run gossip strategies for a list (default: default)"
+                  description: "the strategy that chooses a node's partner; run gossip strategies to list the available strategies (default: default)"
                   type: string
                   maxLength: 1000
                 repetitions:
@@ -298,10 +298,10 @@ spec:
                   description: "draw random start values from 0 to 100 (default: true if the graph has no valueList)"
                   type: boolean
                 visualize:
-                  description: "write pictures of each run: every round as GEXF, all rounds as GIF and PNG (default: false)"
+                  description: "write pictures of each run: a GEXF file for each round, and a GIF and a PNG that show all rounds (default: false)"
                   type: boolean
                 factor:
-                  description: "weight of the favored neighbors (see favor); other neighbors have weight 1; multiple values define a sweep (default: 1.5)"
+                  description: "weight of the favored neighbors, which the favor setting selects; other neighbors have weight 1; multiple values define a sweep (default: 1.5)"
                   minItems: 1
                   maxItems: 1000
                   type: array
@@ -310,7 +310,7 @@ spec:
                     minimum: 0
                     exclusiveMinimum: true
                 priorPartnerFactor:
-                  description: "for algorithms with memory, the factor from 0 to 1 that multiplies the weight of a previous partner; multiple values define a sweep (default: 0.5)"
+                  description: "for algorithms with memory, the weight of a previous partner is multiplied by this factor, from 0 to 1; multiple values define a sweep (default: 0.5)"
                   minItems: 1
                   maxItems: 1000
                   type: array
@@ -319,7 +319,7 @@ spec:
                     minimum: 0
                     maximum: 1
                 weightingParamA:
-                  description: "for strategies that mix weights, the share from 0 to 1 given to the community weights, with the rest given to the centrality; multiple values define a sweep (default: 0.5)"
+                  description: "for strategies that mix community-based weights with a centrality, the share of the community-based weights in the mix, from 0 to 1; multiple values define a sweep (default: 0.5)"
                   minItems: 1
                   maxItems: 1000
                   type: array
@@ -328,13 +328,13 @@ spec:
                     minimum: 0
                     maximum: 1
                 favor:
-                  description: "whether factor applies to the neighbors inside or outside the node's community (default: inside)"
+                  description: "which neighbors get the weight set by factor: the neighbors inside or outside the node's community (default: inside)"
                   type: string
                   enum:
                     - inside
                     - outside
                 parameters:
-                  description: "parameters of a custom strategy or a broadcast protocol, by name: a value, or a list of values to sweep"
+                  description: "parameters of a custom strategy or of a broadcast or membership protocol, by name: a value, or a list of values to sweep"
                   type: object
                   maxProperties: 100
                   additionalProperties:
@@ -361,7 +361,7 @@ spec:
                   minimum: 1
                   maximum: 1000
                 interest:
-                  description: "when nodes that spread a rumor lose interest in it (default: never)"
+                  description: "the rule by which nodes lose interest in a rumor and stop spreading it (default: never)"
                   type: object
                   properties:
                     after:
@@ -371,13 +371,13 @@ spec:
                         - feedback
                         - blind
                     by:
-                      description: "lose interest after k counted exchanges (counter), or with probability 1 / k after each one (coin) (default: counter)"
+                      description: "lose interest after k counted exchanges (counter), or with probability 1 / k after each counted exchange (coin) (default: counter)"
                       type: string
                       enum:
                         - counter
                         - coin
                     k:
-                      description: "number of counted exchanges until a node loses interest; with coin, the mean number (default: 1)"
+                      description: "number of counted exchanges after which a node loses interest; with the coin rule, this is the average number (default: 1)"
                       type: integer
                       minimum: 1
                       maximum: 1000000
@@ -404,14 +404,14 @@ spec:
                     - file
                     - name
                 connect:
-                  description: "how to handle a disconnected graph: largest uses the largest connected component, or the component of a named source; edges joins the components with random edges; none uses the graph as it is (default: largest; none with a round limit or a membership protocol)"
+                  description: 'how to handle a disconnected graph: "largest" keeps only the largest connected component (or, if you name a source node, the component that contains it); "edges" joins the components with random edges; "none" uses the graph as it is (default: largest, or none if you set a round limit or use a membership protocol)'
                   type: string
                   enum:
                     - edges
                     - largest
                     - none
                 start:
-                  description: "the start values of the nodes: the graph's values (its valueList, or else the node attribute named value), the numeric node ids, random values, or a rumor at a source (default: values if the graph has a valueList, or else random)"
+                  description: "what the nodes start with: the values stored in the graph (in its valueList, or else in the node attribute named value), their numeric ids, random values, or a rumor that only the source nodes know (default: values if the graph has a valueList, or else random)"
                   type: string
                   enum:
                     - values
@@ -419,18 +419,18 @@ spec:
                     - random
                     - source
                 source:
-                  description: "with start: source, the nodes that know the rumor first: ids or names, such as ann,bob; an attribute, such as class=home; random; or max-degree (default: random)"
+                  description: "with start: source, the nodes that know the rumor first: a list of ids or names (such as ann,bob), a selection by attribute (such as class=home), random, or max-degree (default: random)"
                   minimum: 0
                   maximum: 9007199254740991
                   maxLength: 10000
                   x-kubernetes-int-or-string: true
                 sources:
-                  description: "with start: source, the number of nodes that know the rumor first; they are chosen at random unless source names them (default: 1)"
+                  description: "with start: source, the number of nodes that know the rumor first; they are chosen at random unless the source setting names them (default: 1)"
                   type: integer
                   minimum: 1
                   maximum: 9007199254740991
                 clock:
-                  description: "with schedule: asynchronous, the clocks of the nodes (default: rate 1)"
+                  description: "with schedule: asynchronous, how often each node takes a turn (default: rate 1)"
                   type: object
                   required:
                     - rate
@@ -458,13 +458,13 @@ spec:
                       type: object
                       properties:
                         share:
-                          description: share of nodes affected, above 0 and at most 1; drawn at random for each run
+                          description: share of nodes affected, above 0 and at most 1; the nodes are drawn at random for each run
                           type: number
                           minimum: 0
                           exclusiveMinimum: true
                           maximum: 1
                         count:
-                          description: number of nodes affected; drawn at random for each run
+                          description: number of nodes affected; the nodes are drawn at random for each run
                           type: integer
                           minimum: 1
                           maximum: 9007199254740991
@@ -489,7 +489,7 @@ spec:
                           maxLength: 1000
                           x-kubernetes-int-or-string: true
                         rate:
-                          description: probability that a node crashes, per round (per second in a timed simulation); an alternative to the field at
+                          description: probability that a node crashes, per round (per second in a timed simulation); use this instead of setting a fixed crash time with "at"
                           type: number
                           minimum: 0.000001
                           maximum: 1
@@ -515,13 +515,13 @@ spec:
                         - pause
                       properties:
                         share:
-                          description: share of nodes affected, above 0 and at most 1; drawn at random for each run
+                          description: share of nodes affected, above 0 and at most 1; the nodes are drawn at random for each run
                           type: number
                           minimum: 0
                           exclusiveMinimum: true
                           maximum: 1
                         count:
-                          description: number of nodes affected; drawn at random for each run
+                          description: number of nodes affected; the nodes are drawn at random for each run
                           type: integer
                           minimum: 1
                           maximum: 9007199254740991
@@ -563,7 +563,7 @@ spec:
                                 - weibull
                                 - pareto
                             shape:
-                              description: shape of a Weibull distribution (from 0.5) or of a Pareto distribution (from 1.1)
+                              description: shape parameter of a Weibull distribution (at least 0.5) or of a Pareto distribution (at least 1.1)
                               type: number
                               minimum: 0.5
                               maximum: 100
@@ -591,7 +591,7 @@ spec:
                                 - weibull
                                 - pareto
                             shape:
-                              description: shape of a Weibull distribution (from 0.5) or of a Pareto distribution (from 1.1)
+                              description: shape parameter of a Weibull distribution (at least 0.5) or of a Pareto distribution (at least 1.1)
                               type: number
                               minimum: 0.5
                               maximum: 100
@@ -606,13 +606,13 @@ spec:
                         - until
                       properties:
                         share:
-                          description: share of nodes affected, above 0 and at most 1; drawn at random for each run
+                          description: share of nodes affected, above 0 and at most 1; the nodes are drawn at random for each run
                           type: number
                           minimum: 0
                           exclusiveMinimum: true
                           maximum: 1
                         count:
-                          description: number of nodes affected; drawn at random for each run
+                          description: number of nodes affected; the nodes are drawn at random for each run
                           type: integer
                           minimum: 1
                           maximum: 9007199254740991
@@ -631,7 +631,7 @@ spec:
                           type: string
                           maxLength: 10000
                         community:
-                          description: "the community that is cut off; requires communities: planted"
+                          description: 'the community that is cut off; requires the setting "communities: planted"'
                           minimum: 0
                           maximum: 9007199254740991
                           maxLength: 1000
@@ -658,7 +658,7 @@ spec:
                           description: "timed only: drop only datagrams, as if UDP were blocked"
                           type: boolean
                         peers:
-                          description: "timed only: the nodes on the other side, such as region=west-europe, or all, which includes the selected nodes (default: all other nodes)"
+                          description: 'timed only: the nodes on the other side of the partition, such as region=west-europe; the value "all" also cuts the selected nodes off from each other (default: all other nodes)'
                           type: string
                           maxLength: 10000
                     pause:
@@ -666,13 +666,13 @@ spec:
                       type: object
                       properties:
                         share:
-                          description: share of nodes affected, above 0 and at most 1; drawn at random for each run
+                          description: share of nodes affected, above 0 and at most 1; the nodes are drawn at random for each run
                           type: number
                           minimum: 0
                           exclusiveMinimum: true
                           maximum: 1
                         count:
-                          description: number of nodes affected; drawn at random for each run
+                          description: number of nodes affected; the nodes are drawn at random for each run
                           type: integer
                           minimum: 1
                           maximum: 9007199254740991
@@ -691,13 +691,13 @@ spec:
                           type: string
                           maxLength: 10000
                         length:
-                          description: "timed only: the length of each repeated pause; from and until can limit the period in which pauses occur"
+                          description: 'timed only: the length of each repeated pause; set "from" and "until" to limit the period in which pauses occur'
                           minimum: -9007199254740991
                           maximum: 9007199254740991
                           maxLength: 1000
                           x-kubernetes-int-or-string: true
                         every:
-                          description: "with length: the mean time between pauses, which is random"
+                          description: the mean time between repeated pauses, which occur at random intervals; requires "length"
                           minimum: -9007199254740991
                           maximum: 9007199254740991
                           maxLength: 1000
@@ -722,13 +722,13 @@ spec:
                         - until
                       properties:
                         share:
-                          description: share of nodes affected, above 0 and at most 1; drawn at random for each run
+                          description: share of nodes affected, above 0 and at most 1; the nodes are drawn at random for each run
                           type: number
                           minimum: 0
                           exclusiveMinimum: true
                           maximum: 1
                         count:
-                          description: number of nodes affected; drawn at random for each run
+                          description: number of nodes affected; the nodes are drawn at random for each run
                           type: integer
                           minimum: 1
                           maximum: 9007199254740991
@@ -765,13 +765,13 @@ spec:
                         - delay
                       properties:
                         share:
-                          description: share of nodes affected, above 0 and at most 1; drawn at random for each run
+                          description: share of nodes affected, above 0 and at most 1; the nodes are drawn at random for each run
                           type: number
                           minimum: 0
                           exclusiveMinimum: true
                           maximum: 1
                         count:
-                          description: number of nodes affected; drawn at random for each run
+                          description: number of nodes affected; the nodes are drawn at random for each run
                           type: integer
                           minimum: 1
                           maximum: 9007199254740991
@@ -814,13 +814,13 @@ spec:
                         - at
                       properties:
                         share:
-                          description: share of nodes affected, above 0 and at most 1; drawn at random for each run
+                          description: share of nodes affected, above 0 and at most 1; the nodes are drawn at random for each run
                           type: number
                           minimum: 0
                           exclusiveMinimum: true
                           maximum: 1
                         count:
-                          description: number of nodes affected; drawn at random for each run
+                          description: number of nodes affected; the nodes are drawn at random for each run
                           type: integer
                           minimum: 1
                           maximum: 9007199254740991
@@ -845,13 +845,13 @@ spec:
                           maxLength: 1000
                           x-kubernetes-int-or-string: true
                         over:
-                          description: start the nodes one by one at equal intervals, with this much time between the first and the last
+                          description: spread the starts of the nodes evenly over this length of time
                           minimum: -9007199254740991
                           maximum: 9007199254740991
                           maxLength: 1000
                           x-kubernetes-int-or-string: true
                         contact:
-                          description: "with a membership protocol: the node through which nodes join, by id or name (default: a random running node)"
+                          description: "with a membership protocol: the id or name of the node that new nodes contact in order to join (default: a random running node)"
                           minimum: 0
                           maximum: 9007199254740991
                           maxLength: 1000
@@ -889,13 +889,13 @@ spec:
                     - graph
                     - run
                 communities:
-                  description: "where communities come from: louvain detects them, planted uses those stored with the graph (default: louvain)"
+                  description: 'how to find the communities of the graph: "louvain" detects them with the Louvain method, and "planted" uses the communities stored with the graph (default: louvain)'
                   type: string
                   enum:
                     - louvain
                     - planted
                 seed:
-                  description: "seed of all random numbers; the same seed gives the same runs (default: a random seed, which the results record)"
+                  description: "seed of all random numbers; the same seed gives the same runs (default: a random seed, which is saved with the results)"
                   type: integer
                   minimum: 0
                   maximum: 9007199254740991
@@ -905,7 +905,7 @@ spec:
                   minimum: 1
                   maximum: 1000000000
                 measureDecimals:
-                  description: "number of decimal places to which graph measures are rounded (default: 4 up to 1,000 nodes, full precision above)"
+                  description: "number of decimal places to which graph measures are rounded (default: 4 for graphs with up to 1,000 nodes; no rounding for larger graphs)"
                   type: integer
                   minimum: 1
                   maximum: 15
@@ -915,23 +915,23 @@ spec:
                   minimum: 2
                   maximum: 10000000
                 nodeTable:
-                  description: a table with attributes of the nodes, as CSV with a header. With nodes, each row is a node, or a group of nodes if it has a count
+                  description: a table with attributes of the nodes, as CSV with a header. If the field nodes is set, each row describes one node, or a group of nodes if the row has a value in the column count
                   type: string
                   minLength: 1
                   maxLength: 32000
                 peers:
-                  description: "number of neighbors per node in the random graph that is generated for a broadcast protocol if there is no graph file (default: 20, or fewer in a small network)"
+                  description: "number of neighbors per node in the generated random graph; only applies to a broadcast protocol without a graph file (default: 20, or fewer in a small network)"
                   type: integer
                   minimum: 1
                   maximum: 10000
                 latency:
-                  description: "the one-way delay of a message: a duration such as 50ms; a range such as 10ms..150ms, drawn for each pair of nodes; edges or edges:NAME, read from an edge attribute; distance, computed from the nodes' coordinates; regions, or a subset such as regions:east-us,west-europe (East US, West US 2, Brazil South, West Europe, Central India, Southeast Asia, Japan East, Australia East); or a file with a table of latencies between sites (default: none, which simulates in rounds; 50ms for a broadcast protocol; 0ms with a period)"
+                  description: "the one-way delay of a message. Use a duration such as 50ms; a range such as 10ms..150ms, to draw a delay for each pair of nodes; edges or edges:NAME, to read it from an edge attribute; distance, to compute it from the nodes' coordinates; regions, or a subset such as regions:east-us,west-europe, to use the built-in latencies between regions (East US, West US 2, Brazil South, West Europe, Central India, Southeast Asia, Japan East, Australia East); or a file with a table of latencies between sites (default: 50ms for a broadcast protocol; 0ms if a period is set; otherwise none, and the simulation runs in rounds)"
                   minimum: -9007199254740991
                   maximum: 9007199254740991
                   maxLength: 1000
                   x-kubernetes-int-or-string: true
                 regions:
-                  description: "a custom table of latencies between regions; setting it makes regions the default latency (default: eight Azure regions)"
+                  description: 'a custom table of latencies between regions; if it is set, the latency setting defaults to "regions" (default: eight Azure regions)'
                   type: object
                   required:
                     - names
@@ -957,10 +957,10 @@ spec:
                           minimum: 0
                           maximum: 3600000
                 roundTrip:
-                  description: "whether the latencies in a table or an edge attribute are round-trip times, which are then halved (default: inferred from the header, title or name, or else false)"
+                  description: "whether the latencies in a table or an edge attribute are round-trip times, which are then halved (default: inferred from the table header, table title or attribute name; otherwise false)"
                   type: boolean
                 latencyUnit:
-                  description: "the unit of the latencies in a table or an edge attribute (default: inferred from the header, title or name, or else ms)"
+                  description: "the unit of the latencies in a table or an edge attribute (default: inferred from the table header, table title or attribute name; otherwise ms)"
                   type: string
                   enum:
                     - s
@@ -968,7 +968,7 @@ spec:
                     - us
                     - ns
                 latencyColumn:
-                  description: "the table column that holds the latencies, by name or by position starting at 1; or the edge attribute that holds them (default: the column whose name suggests a latency, a mean or a median)"
+                  description: "where to read the latencies: the name or position (starting at 1) of a table column, or the name of an edge attribute (default: the column whose name suggests a latency, a mean or a median)"
                   type: string
                   minLength: 1
                   maxLength: 1000
@@ -979,19 +979,19 @@ spec:
                   maxLength: 1000
                   x-kubernetes-int-or-string: true
                 upload:
-                  description: "each node's upload bandwidth per second, such as 20Mbit; or nodes, to read it from the node attribute upload or host_bandwidth_up (default: unlimited)"
+                  description: "each node's upload bandwidth per second, such as 20Mbit; the value nodes reads each node's bandwidth from its attribute upload or host_bandwidth_up (default: unlimited)"
                   minimum: -9007199254740991
                   maximum: 9007199254740991
                   maxLength: 1000
                   x-kubernetes-int-or-string: true
                 uplink:
-                  description: "how a limited uplink is shared: fair gives each peer an equal share, fifo sends one message at a time (default: fair)"
+                  description: 'how a node shares its limited upload bandwidth: "fair" gives each peer an equal share, and "fifo" sends one message at a time (default: fair)'
                   type: string
                   enum:
                     - fair
                     - fifo
                 streams:
-                  description: "the transport model for streams: tcp and quic have a congestion window and lose individual segments; retransmitted has no window and resends a lost message whole; reliable has no window and no random loss (default: tcp)"
+                  description: 'the transport model for streams: "tcp" and "quic" have a congestion window, and loss affects individual segments; "retransmitted" has no window, and resends the whole message after a loss; "reliable" has no window and no random loss (default: tcp)'
                   type: string
                   enum:
                     - tcp
@@ -999,13 +999,13 @@ spec:
                     - retransmitted
                     - reliable
                 streamTimeout:
-                  description: "how long a message on a stream is retransmitted before it times out (default: 30s for gossipsub and flood; otherwise the protocol's default, or 10s)"
+                  description: "how long a sender keeps retransmitting a message on a stream before it gives up (default: 30s for gossipsub and flood; otherwise the protocol's default, or 10s)"
                   minimum: -9007199254740991
                   maximum: 9007199254740991
                   maxLength: 1000
                   x-kubernetes-int-or-string: true
                 items:
-                  description: "number of items that are published in a run; 0 only with a membership protocol (default: 20, or as many as fit into the duration; 0 with swim)"
+                  description: "number of items that are published in a run; 0 is only allowed with a membership protocol (default: 20, or as many as fit into the duration; 0 with swim)"
                   type: integer
                   minimum: 0
                   maximum: 1000000
@@ -1022,32 +1022,32 @@ spec:
                   maxLength: 1000
                   x-kubernetes-int-or-string: true
                 warmUp:
-                  description: "the initial period before items are published, faults start and outcomes are counted; all other times are relative to its end (default: set by the protocol)"
+                  description: "length of the initial period in which no items are published, no faults start and no outcomes are counted; all other times are measured from the end of this period (default: set by the protocol)"
                   minimum: -9007199254740991
                   maximum: 9007199254740991
                   maxLength: 1000
                   x-kubernetes-int-or-string: true
                 duration:
-                  description: "the length of a run after the warm-up; a run of an exchange protocol ends earlier if the surviving nodes agree (default: the number of items times their interval, plus 10s; for a membership protocol, also enough time to react to the last fault; for an exchange protocol, 1000 periods after the last fault)"
+                  description: "the length of a run after the warm-up; a run of an exchange protocol ends earlier if the surviving nodes agree (default: the number of items multiplied by the item interval, plus 10s; a membership protocol also gets enough time to react to the last fault; an exchange protocol runs until 1000 periods after the last fault)"
                   minimum: -9007199254740991
                   maximum: 9007199254740991
                   maxLength: 1000
                   x-kubernetes-int-or-string: true
                 period:
-                  description: "for an exchange protocol, the time between two turns of a node (default: none, which simulates in rounds; 200ms with a latency)"
+                  description: "for an exchange protocol, the time between two turns of a node (default: 200ms if a latency is set; otherwise none, and the simulation runs in rounds)"
                   minimum: -9007199254740991
                   maximum: 9007199254740991
                   maxLength: 1000
                   x-kubernetes-int-or-string: true
                 preset:
-                  description: "a named set of parameter values for a broadcast protocol; run gossip protocols for a list (default: none)"
+                  description: "a named set of parameter values for a broadcast or membership protocol; run gossip protocols for a list (default: none)"
                   type: string
                   maxLength: 1000
                 live:
-                  description: "run on hosts with real timers and connections, and show the simulated prediction next to the measurement; requires processes or pods (default: false)"
+                  description: "run the nodes with real timers and network connections, and show the measured results next to the results that a simulation predicts; the nodes must run in separate processes or pods (default: false)"
                   type: boolean
                 measurement:
-                  description: "with live, a name that distinguishes repeated measurements; reusing a name resumes that measurement (default: a new name each time, which the results record)"
+                  description: "a name for this set of live runs, to tell repeated measurements apart; reusing a name resumes that measurement (default: a new name each time, which is saved with the results)"
                   type: string
                   maxLength: 64
                   pattern: ^[a-z0-9-]{1,64}$
@@ -1062,13 +1062,13 @@ spec:
                     type: string
                     maxLength: 1000
                 deployment:
-                  description: "hosts: nodes run in pods that communicate over the network; memory: each worker simulates whole runs in memory (default: hosts)"
+                  description: 'how to use the cluster: with "hosts", the nodes run in pods that communicate over the network; with "memory", each worker pod simulates whole runs in memory (default: hosts)'
                   type: string
                   enum:
                     - hosts
                     - memory
                 nodesPerHost:
-                  description: "with deployment: hosts, number of nodes per pod (default: 1; with live, the smallest number that needs at most 100 pods)"
+                  description: "with deployment: hosts, number of nodes per pod (default: 1; for live runs, just enough to fit all nodes into at most 100 pods)"
                   type: integer
                   minimum: 1
                   maximum: 10000000
@@ -1081,15 +1081,15 @@ spec:
                   description: "with deployment: hosts, encrypt all traffic between the pods (default: true)"
                   type: boolean
                 suspend:
-                  description: "true removes the pods and keeps finished runs; false resumes (default: false)"
+                  description: "set to true to suspend the simulation, which removes its pods but keeps the finished runs; set to false to resume (default: false)"
                   type: boolean
                 startDeadlineSeconds:
-                  description: "how many seconds the pods may take to start before they are all removed (default: 600, or 120 if no machine has room)"
+                  description: "how many seconds the pods may take to start before they are all removed (default: 600, or 120 if no machine has room for the pods)"
                   type: integer
                   minimum: 1
                   maximum: 86400
                 ttlSecondsAfterFinished:
-                  description: "delete the Simulation's Jobs and their logs this many seconds after its end (default: never)"
+                  description: "delete the Simulation's Jobs and their logs this many seconds after the Simulation ends (default: never)"
                   type: integer
                   minimum: 0
                   maximum: 31536000
@@ -1155,7 +1155,7 @@ spec:
                             type: string
                             maxLength: 317
                           operator:
-                            description: "Equal compares the values, Exists accepts any value (default: Equal)"
+                            description: "Equal only tolerates a taint with the same value; Exists tolerates any value (default: Equal)"
                             type: string
                             enum:
                               - Exists
@@ -1173,7 +1173,7 @@ spec:
                               - PreferNoSchedule
                               - NoExecute
                           tolerationSeconds:
-                            description: "with NoExecute, how long pods stay after the taint is added (default: forever)"
+                            description: "with the effect NoExecute, how many seconds pods keep running after the taint is added (default: forever)"
                             type: integer
                             minimum: 0
                             maximum: 9007199254740991
@@ -1197,7 +1197,7 @@ spec:
                             maxLength: 253
                             description: name of the Secret
                     resources:
-                      description: "resources of each host, or of each worker with deployment: memory"
+                      description: resource requests and limits of each host pod, or of each worker pod if deployment is memory
                       type: object
                       properties:
                         requests:
@@ -1309,7 +1309,7 @@ spec:
                   minimum: 0
                   maximum: 9007199254740991
                 measurement:
-                  description: "with live, the name of the measurement: from the spec, or one of this resource"
+                  description: for live runs, the name of the measurement; generated for this resource if the spec has none
                   type: string
                   maxLength: 64
                   pattern: ^[a-z0-9-]{1,64}$
@@ -1356,7 +1356,7 @@ spec:
                       maximum: 9007199254740991
                       description: total number
                 lateRuns:
-                  description: "with live, once complete: number of runs whose hosts were too busy to keep time"
+                  description: for a completed live Simulation, the number of runs whose hosts could not keep up with real time
                   type: integer
                   minimum: 0
                   maximum: 9007199254740991
@@ -1382,7 +1382,7 @@ spec:
                   type: string
                   maxLength: 2000
                 runner:
-                  description: what the runner or workers stored the results with, to fetch them without the Jobs
+                  description: the image and Secret that stored the results, so that they can be fetched after the Jobs are gone
                   type: object
                   required:
                     - image

@@ -65,14 +65,14 @@ spec:
                   additionalProperties:
                     maxLength: 268435456
                     type: string
-                  description: "numeric edge attributes that strategies can refer to, such as weight: each is a list with one number per edge, sorted by the smaller node of the edge and then by its larger one"
+                  description: "numeric edge attributes that strategies can refer to, such as weight: each is a list with one number per edge, with the edges sorted by their smaller node id and then by their larger node id"
                   maxProperties: 1000
                   type: object
                   x-kubernetes-validations:
                     - message: a key has at most 1000 characters
                       rule: self.all(key, size(key) <= 1000)
                 generate:
-                  description: generates a random graph of a family (gossip generate lists the families)
+                  description: generates a random graph from a graph family (run gossip generate to list the families)
                   properties:
                     alpha:
                       description: probability that an edge leads from a new node to an existing one; or strength of the preference for nodes with common neighbors
@@ -81,7 +81,7 @@ spec:
                       description: average degree of the nodes; or approximate average degree of the nodes
                       type: number
                     b:
-                      description: probability of an extra edge to each neighbor of a new neighbor
+                      description: when a node gains a neighbor, the probability that it is also connected to each node adjacent to that neighbor
                       type: number
                     beta:
                       description: probability that an edge joins two existing nodes; or probability that an edge is within a community
@@ -106,7 +106,7 @@ spec:
                       maxLength: 10000
                       type: string
                     connect:
-                      description: "edges: join the connected components with random edges; none: leave the graph as it is (default: edges)"
+                      description: "how to handle a disconnected graph: edges (join its connected components with random edges) or none (leave it as it is) (default: edges)"
                       enum:
                         - edges
                         - none
@@ -119,10 +119,10 @@ spec:
                       maxLength: 10000
                       type: string
                     degreeExponent:
-                      description: exponent of the power law of degrees (tau 1)
+                      description: exponent of the power-law degree distribution (tau 1)
                       type: number
                     degrees:
-                      description: degree of each node, such as 3,3,2,2; replaces the other parameters
+                      description: degree of each node, such as 3,3,2,2; give this instead of the other parameters
                       maxLength: 10000
                       type: string
                     dimension:
@@ -131,16 +131,16 @@ spec:
                       minimum: 0
                       type: integer
                     edgeMultiplier:
-                      description: number of scale-free graphs to merge; a fractional part adds that share of the edges of one more graph
+                      description: number of scale-free graphs to merge; 2.3 merges two graphs and about 30% of the edges of a third
                       type: number
                     epsilon:
-                      description: added to the number of common neighbors, so that nodes without any can be chosen
+                      description: constant added to the number of common neighbors, so that nodes with no common neighbors can also be chosen
                       type: number
                     equalSizedCommunities:
-                      description: "give all communities the same size; false: random sizes"
+                      description: give all communities the same size; if false, the sizes are random
                       type: boolean
                     exponent:
-                      description: exponent of the power law of degrees
+                      description: exponent of the power-law degree distribution
                       type: number
                     family:
                       description: family of the graph
@@ -171,7 +171,7 @@ spec:
                         - watts-strogatz
                       type: string
                     gamma:
-                      description: probability that an edge leads from an existing node to a new one; alpha + beta + gamma must be 1; or strength of the preference for nodes of similar degree; negative prefers different degrees
+                      description: probability that an edge leads from an existing node to a new one; alpha + beta + gamma must be 1; or strength of the preference for nodes of similar degree; a negative value favors nodes of different degree
                       type: number
                     m:
                       description: edges added per node, about half of the average degree
@@ -226,14 +226,14 @@ spec:
                       minimum: 0
                       type: integer
                     phi:
-                      description: added to the size of each community when a new node chooses one; high values make sizes similar
+                      description: constant added to each community size when a new node picks its community in proportion to size; high values make the sizes similar
                       type: number
                     probabilities:
                       description: "edge probabilities between communities: one row per community, rows separated by semicolons, such as 0.1,0.01;0.01,0.2"
                       maxLength: 10000
                       type: string
                     probability:
-                      description: probability of an edge between two nodes; or probability of a shortcut for each edge of the ring; or probability that an edge of the ring is rewired to a random node
+                      description: probability of an edge between two nodes; or for each edge of the ring, the probability of adding a shortcut to a random node; or probability that an edge of the ring is rewired to a random node
                       type: number
                     probabilityInterCommunityEdge:
                       description: probability of an edge between two nodes of different communities
@@ -242,7 +242,7 @@ spec:
                       description: probability of an edge between two nodes of the same community
                       type: number
                     program:
-                      description: "follow the FARZ authors' implementation where it differs from the paper: a node picks among nodes with common neighbors (or at random if there are none), degrees are compared by the square of their difference, and epsilon is the probability of a random neighbor (default: false)"
+                      description: "follow the FARZ authors' implementation where it differs from the paper: a node connects only to nodes with which it shares a neighbor (or to a random node if there are none), degrees are compared by the square of their difference, and epsilon is the probability of connecting to a random node (default: false)"
                       type: boolean
                     radius:
                       description: maximum distance between neighbors; the side of the square is 1
@@ -258,7 +258,7 @@ spec:
                       minimum: 0
                       type: integer
                     sizeExponent:
-                      description: exponent of the power law of community sizes (tau 2)
+                      description: exponent of the power-law distribution of community sizes (tau 2)
                       type: number
                     sizes:
                       description: community sizes, separated by commas, such as 100,200,300
@@ -268,7 +268,7 @@ spec:
                       description: join opposite borders
                       type: boolean
                     triangleProbability:
-                      description: probability that a new edge closes a triangle, except the first edge of each node
+                      description: probability that a new edge closes a triangle; does not apply to the first edge of each node
                       type: number
                   required:
                     - family
@@ -306,10 +306,10 @@ spec:
                   maxItems: 10000000
                   type: array
                 origin:
-                  description: how gossip generate made the graph
+                  description: the settings with which the gossip generate command created the graph
                   properties:
                     connect:
-                      description: what was done if the graph was disconnected
+                      description: "how a disconnected graph was handled: by adding edges, by keeping the largest connected component, or not at all"
                       enum:
                         - edges
                         - largest
@@ -325,7 +325,7 @@ spec:
                       minimum: 1
                       type: integer
                     near:
-                      description: "how this graph was selected among candidates: by a measure close to a target value"
+                      description: the measure and target value by which this graph was selected from several generated candidates
                       properties:
                         measure:
                           description: name of the measure
@@ -367,10 +367,10 @@ spec:
                     - generator
                   type: object
                 source:
-                  description: location of a graph that is too large for a resource (about 1.4 MiB)
+                  description: location of a graph file, for a graph that exceeds the size limit of a resource (about 1.4 MiB)
                   properties:
                     columns:
-                      description: columns that contain the nodes, by name or by number from 1, such as 2,3; with more than two, the first is connected to each of the others
+                      description: columns that contain the nodes, by name or by number (starting at 1), such as 2,3; with more than two columns, the node in the first is connected to the nodes in the others
                       maxItems: 100
                       maxLength: 1000
                       maxProperties: 0
@@ -379,10 +379,10 @@ spec:
                       minimum: -9007199254740991
                       x-kubernetes-preserve-unknown-fields: true
                     comments:
-                      description: "whether a word such as #ann begins a comment"
+                      description: "whether a word such as #ann begins a comment instead of being a node label"
                       type: boolean
                     direction:
-                      description: "which arcs become edges: any, or mutual for only those whose reverse is also listed"
+                      description: "which directed arcs become edges: any (all arcs) or mutual (only arcs that are listed in both directions)"
                       enum:
                         - any
                         - mutual
@@ -410,7 +410,7 @@ spec:
                         - dot
                       type: string
                     missing:
-                      description: cell values that stand for a missing node, such as NA,-1; none treats every value as a node
+                      description: cell values that stand for a missing node, such as NA,-1; set it to none to treat every value as a node
                       maxItems: 100
                       maxLength: 1000
                       maxProperties: 0
@@ -424,14 +424,14 @@ spec:
                       minimum: 1
                       type: integer
                     object:
-                      description: key in the results storage, such as graphs/big.txt.gz
+                      description: object key of the graph file in the results storage, such as graphs/big.txt.gz
                       maxLength: 512
                       type: string
                       x-kubernetes-validations:
-                        - message: the key must consist of letters, digits, "-", "_", "." and "/", and no part may begin with "."
+                        - message: the key must consist of letters, digits, "-", "_", "." and "/", and no path segment may begin with "."
                           rule: self.matches("^[A-Za-z0-9_-][A-Za-z0-9._-]*(/[A-Za-z0-9_-][A-Za-z0-9._-]*)*$")
                     separator:
-                      description: "what separates cells: tab, semicolon, comma, pipe, blank, or one character"
+                      description: "cell separator: tab, semicolon, comma, pipe, blank, or one character"
                       maxLength: 1000
                       type: string
                     skipLines:
@@ -440,7 +440,7 @@ spec:
                       minimum: 0
                       type: integer
                     weight:
-                      description: column or attribute with the edge weights; count uses the number of times an edge is listed
+                      description: column or attribute with the edge weights; the special value count weights each edge by the number of times it is listed
                       maxLength: 1000
                       maximum: 9007199254740991
                       minimum: -9007199254740991
@@ -464,7 +464,7 @@ spec:
                   message: "remove this field: it is set automatically for a generated graph"
                   rule: "!has(self.origin) || !has(self.generate)"
                 - fieldPath: .nodeLabels
-                  message: remove this field or add an adjacencyList; with spec.source, the labels come from the file
+                  message: remove this field or add an adjacencyList; if spec.source is set, the labels are read from the graph file
                   rule: "!has(self.nodeLabels) || has(self.adjacencyList)"
           required:
             - spec
@@ -541,11 +541,11 @@ spec:
                     - mean
                   type: string
                 algorithm:
-                  description: "the strategy that chooses a node's partner; run gossip strategies for a list (default: default)"
+                  description: "the strategy that chooses a node's partner; run gossip strategies to list the available strategies (default: default)"
                   maxLength: 1000
                   type: string
                 clock:
-                  description: "with schedule: asynchronous, the clocks of the nodes (default: rate 1)"
+                  description: "with schedule: asynchronous, how often each node takes a turn (default: rate 1)"
                   properties:
                     rate:
                       description: "each node's mean number of turns per round: 1, degree, or the name of a numeric node attribute in the graph's file"
@@ -559,32 +559,32 @@ spec:
                     - rate
                   type: object
                 communities:
-                  description: "where communities come from: louvain detects them, planted uses those stored with the graph (default: louvain)"
+                  description: 'how to find the communities of the graph: "louvain" detects them with the Louvain method, and "planted" uses the communities stored with the graph (default: louvain)'
                   enum:
                     - louvain
                     - planted
                   type: string
                 connect:
-                  description: "how to handle a disconnected graph: largest uses the largest connected component, or the component of a named source; edges joins the components with random edges; none uses the graph as it is (default: largest; none with a round limit or a membership protocol)"
+                  description: 'how to handle a disconnected graph: "largest" keeps only the largest connected component (or, if you name a source node, the component that contains it); "edges" joins the components with random edges; "none" uses the graph as it is (default: largest, or none if you set a round limit or use a membership protocol)'
                   enum:
                     - edges
                     - largest
                     - none
                   type: string
                 deployment:
-                  description: "hosts: nodes run in pods that communicate over the network; memory: each worker simulates whole runs in memory (default: hosts)"
+                  description: 'how to use the cluster: with "hosts", the nodes run in pods that communicate over the network; with "memory", each worker pod simulates whole runs in memory (default: hosts)'
                   enum:
                     - hosts
                     - memory
                   type: string
                 duration:
-                  description: "the length of a run after the warm-up; a run of an exchange protocol ends earlier if the surviving nodes agree (default: the number of items times their interval, plus 10s; for a membership protocol, also enough time to react to the last fault; for an exchange protocol, 1000 periods after the last fault)"
+                  description: "the length of a run after the warm-up; a run of an exchange protocol ends earlier if the surviving nodes agree (default: the number of items multiplied by the item interval, plus 10s; a membership protocol also gets enough time to react to the last fault; an exchange protocol runs until 1000 periods after the last fault)"
                   maxLength: 1000
                   maximum: 9007199254740991
                   minimum: -9007199254740991
                   x-kubernetes-int-or-string: true
                 factor:
-                  description: "weight of the favored neighbors (see favor); other neighbors have weight 1; multiple values define a sweep (default: 1.5)"
+                  description: "weight of the favored neighbors, which the favor setting selects; other neighbors have weight 1; multiple values define a sweep (default: 1.5)"
                   items:
                     exclusiveMinimum: true
                     minimum: 0
@@ -607,7 +607,7 @@ spec:
                           description: "nodes come back with their start value, instead of their last state (default: false)"
                           type: boolean
                         count:
-                          description: number of nodes affected; drawn at random for each run
+                          description: number of nodes affected; the nodes are drawn at random for each run
                           maximum: 9007199254740991
                           minimum: 1
                           type: integer
@@ -642,7 +642,7 @@ spec:
                               minimum: 0.1
                               x-kubernetes-preserve-unknown-fields: true
                             shape:
-                              description: shape of a Weibull distribution (from 0.5) or of a Pareto distribution (from 1.1)
+                              description: shape parameter of a Weibull distribution (at least 0.5) or of a Pareto distribution (at least 1.1)
                               maximum: 100
                               minimum: 0.5
                               type: number
@@ -670,7 +670,7 @@ spec:
                               minimum: 0.1
                               x-kubernetes-preserve-unknown-fields: true
                             shape:
-                              description: shape of a Weibull distribution (from 0.5) or of a Pareto distribution (from 1.1)
+                              description: shape parameter of a Weibull distribution (at least 0.5) or of a Pareto distribution (at least 1.1)
                               maximum: 100
                               minimum: 0.5
                               type: number
@@ -678,7 +678,7 @@ spec:
                             - mean
                           type: object
                         share:
-                          description: share of nodes affected, above 0 and at most 1; drawn at random for each run
+                          description: share of nodes affected, above 0 and at most 1; the nodes are drawn at random for each run
                           exclusiveMinimum: true
                           maximum: 1
                           minimum: 0
@@ -704,7 +704,7 @@ spec:
                           minimum: 1
                           x-kubernetes-int-or-string: true
                         count:
-                          description: number of nodes affected; drawn at random for each run
+                          description: number of nodes affected; the nodes are drawn at random for each run
                           maximum: 9007199254740991
                           minimum: 1
                           type: integer
@@ -719,7 +719,7 @@ spec:
                           minItems: 1
                           type: array
                         rate:
-                          description: probability that a node crashes, per round (per second in a timed simulation); an alternative to the field at
+                          description: probability that a node crashes, per round (per second in a timed simulation); use this instead of setting a fixed crash time with "at"
                           exclusiveMaximum: true
                           maximum: 1
                           minimum: 0.000001
@@ -735,7 +735,7 @@ spec:
                           minimum: 0.1
                           x-kubernetes-preserve-unknown-fields: true
                         share:
-                          description: share of nodes affected, above 0 and at most 1; drawn at random for each run
+                          description: share of nodes affected, above 0 and at most 1; the nodes are drawn at random for each run
                           exclusiveMinimum: true
                           maximum: 1
                           minimum: 0
@@ -755,13 +755,13 @@ spec:
                           minimum: -9007199254740991
                           x-kubernetes-int-or-string: true
                         contact:
-                          description: "with a membership protocol: the node through which nodes join, by id or name (default: a random running node)"
+                          description: "with a membership protocol: the id or name of the node that new nodes contact in order to join (default: a random running node)"
                           maxLength: 1000
                           maximum: 9007199254740991
                           minimum: 0
                           x-kubernetes-int-or-string: true
                         count:
-                          description: number of nodes affected; drawn at random for each run
+                          description: number of nodes affected; the nodes are drawn at random for each run
                           maximum: 9007199254740991
                           minimum: 1
                           type: integer
@@ -776,13 +776,13 @@ spec:
                           minItems: 1
                           type: array
                         over:
-                          description: start the nodes one by one at equal intervals, with this much time between the first and the last
+                          description: spread the starts of the nodes evenly over this length of time
                           maxLength: 1000
                           maximum: 9007199254740991
                           minimum: -9007199254740991
                           x-kubernetes-int-or-string: true
                         share:
-                          description: share of nodes affected, above 0 and at most 1; drawn at random for each run
+                          description: share of nodes affected, above 0 and at most 1; the nodes are drawn at random for each run
                           exclusiveMinimum: true
                           maximum: 1
                           minimum: 0
@@ -804,13 +804,13 @@ spec:
                       description: a split of the network into the selected nodes and the others
                       properties:
                         community:
-                          description: "the community that is cut off; requires communities: planted"
+                          description: 'the community that is cut off; requires the setting "communities: planted"'
                           maxLength: 1000
                           maximum: 9007199254740991
                           minimum: 0
                           x-kubernetes-int-or-string: true
                         count:
-                          description: number of nodes affected; drawn at random for each run
+                          description: number of nodes affected; the nodes are drawn at random for each run
                           maximum: 9007199254740991
                           minimum: 1
                           type: integer
@@ -840,11 +840,11 @@ spec:
                           description: "drop only messages from the selected nodes to the others (default: false)"
                           type: boolean
                         peers:
-                          description: "timed only: the nodes on the other side, such as region=west-europe, or all, which includes the selected nodes (default: all other nodes)"
+                          description: 'timed only: the nodes on the other side of the partition, such as region=west-europe; the value "all" also cuts the selected nodes off from each other (default: all other nodes)'
                           maxLength: 10000
                           type: string
                         share:
-                          description: share of nodes affected, above 0 and at most 1; drawn at random for each run
+                          description: share of nodes affected, above 0 and at most 1; the nodes are drawn at random for each run
                           exclusiveMinimum: true
                           maximum: 1
                           minimum: 0
@@ -867,12 +867,12 @@ spec:
                       description: nodes that are down for a while and keep their state
                       properties:
                         count:
-                          description: number of nodes affected; drawn at random for each run
+                          description: number of nodes affected; the nodes are drawn at random for each run
                           maximum: 9007199254740991
                           minimum: 1
                           type: integer
                         every:
-                          description: "with length: the mean time between pauses, which is random"
+                          description: the mean time between repeated pauses, which occur at random intervals; requires "length"
                           maxLength: 1000
                           maximum: 9007199254740991
                           minimum: -9007199254740991
@@ -884,7 +884,7 @@ spec:
                           minimum: 1
                           x-kubernetes-int-or-string: true
                         length:
-                          description: "timed only: the length of each repeated pause; from and until can limit the period in which pauses occur"
+                          description: 'timed only: the length of each repeated pause; set "from" and "until" to limit the period in which pauses occur'
                           maxLength: 1000
                           maximum: 9007199254740991
                           minimum: -9007199254740991
@@ -900,7 +900,7 @@ spec:
                           minItems: 1
                           type: array
                         share:
-                          description: share of nodes affected, above 0 and at most 1; drawn at random for each run
+                          description: share of nodes affected, above 0 and at most 1; the nodes are drawn at random for each run
                           exclusiveMinimum: true
                           maximum: 1
                           minimum: 0
@@ -920,7 +920,7 @@ spec:
                       description: "timed only: nodes that crash and come back without their state"
                       properties:
                         count:
-                          description: number of nodes affected; drawn at random for each run
+                          description: number of nodes affected; the nodes are drawn at random for each run
                           maximum: 9007199254740991
                           minimum: 1
                           type: integer
@@ -941,7 +941,7 @@ spec:
                           minItems: 1
                           type: array
                         share:
-                          description: share of nodes affected, above 0 and at most 1; drawn at random for each run
+                          description: share of nodes affected, above 0 and at most 1; the nodes are drawn at random for each run
                           exclusiveMinimum: true
                           maximum: 1
                           minimum: 0
@@ -964,7 +964,7 @@ spec:
                       description: "timed only: overloaded nodes, which handle messages late while their timers keep running"
                       properties:
                         count:
-                          description: number of nodes affected; drawn at random for each run
+                          description: number of nodes affected; the nodes are drawn at random for each run
                           maximum: 9007199254740991
                           minimum: 1
                           type: integer
@@ -991,7 +991,7 @@ spec:
                           minItems: 1
                           type: array
                         share:
-                          description: share of nodes affected, above 0 and at most 1; drawn at random for each run
+                          description: share of nodes affected, above 0 and at most 1; the nodes are drawn at random for each run
                           exclusiveMinimum: true
                           maximum: 1
                           minimum: 0
@@ -1011,13 +1011,13 @@ spec:
                       type: object
                   type: object
                 favor:
-                  description: "whether factor applies to the neighbors inside or outside the node's community (default: inside)"
+                  description: "which neighbors get the weight set by factor: the neighbors inside or outside the node's community (default: inside)"
                   enum:
                     - inside
                     - outside
                   type: string
                 graphSelector:
-                  description: 'which Graphs to simulate: name: X selects the Graph named X, and series: X selects every Graph with that label; cannot be combined with nodes (default: {"matchLabels":{}})'
+                  description: 'which Graphs to simulate: the label "name: X" selects the Graph named X, and "series: X" selects every Graph in the series X; cannot be combined with the nodes setting (default: {"matchLabels":{}})'
                   properties:
                     matchLabels:
                       additionalProperties:
@@ -1033,7 +1033,7 @@ spec:
                     - matchLabels
                   type: object
                 interest:
-                  description: "when nodes that spread a rumor lose interest in it (default: never)"
+                  description: "the rule by which nodes lose interest in a rumor and stop spreading it (default: never)"
                   properties:
                     after:
                       description: "which exchanges count toward losing interest: those in which the other node already knew the rumor (feedback), or all (blind) (default: feedback)"
@@ -1042,13 +1042,13 @@ spec:
                         - blind
                       type: string
                     by:
-                      description: "lose interest after k counted exchanges (counter), or with probability 1 / k after each one (coin) (default: counter)"
+                      description: "lose interest after k counted exchanges (counter), or with probability 1 / k after each counted exchange (coin) (default: counter)"
                       enum:
                         - counter
                         - coin
                       type: string
                     k:
-                      description: "number of counted exchanges until a node loses interest; with coin, the mean number (default: 1)"
+                      description: "number of counted exchanges after which a node loses interest; with the coin rule, this is the average number (default: 1)"
                       maximum: 1000000
                       minimum: 1
                       type: integer
@@ -1066,7 +1066,7 @@ spec:
                   minimum: -9007199254740991
                   x-kubernetes-int-or-string: true
                 items:
-                  description: "number of items that are published in a run; 0 only with a membership protocol (default: 20, or as many as fit into the duration; 0 with swim)"
+                  description: "number of items that are published in a run; 0 is only allowed with a membership protocol (default: 20, or as many as fit into the duration; 0 with swim)"
                   maximum: 1000000
                   minimum: 0
                   type: integer
@@ -1077,18 +1077,18 @@ spec:
                   minimum: -9007199254740991
                   x-kubernetes-int-or-string: true
                 latency:
-                  description: "the one-way delay of a message: a duration such as 50ms; a range such as 10ms..150ms, drawn for each pair of nodes; edges or edges:NAME, read from an edge attribute; distance, computed from the nodes' coordinates; regions, or a subset such as regions:east-us,west-europe (East US, West US 2, Brazil South, West Europe, Central India, Southeast Asia, Japan East, Australia East); or a file with a table of latencies between sites (default: none, which simulates in rounds; 50ms for a broadcast protocol; 0ms with a period)"
+                  description: "the one-way delay of a message. Use a duration such as 50ms; a range such as 10ms..150ms, to draw a delay for each pair of nodes; edges or edges:NAME, to read it from an edge attribute; distance, to compute it from the nodes' coordinates; regions, or a subset such as regions:east-us,west-europe, to use the built-in latencies between regions (East US, West US 2, Brazil South, West Europe, Central India, Southeast Asia, Japan East, Australia East); or a file with a table of latencies between sites (default: 50ms for a broadcast protocol; 0ms if a period is set; otherwise none, and the simulation runs in rounds)"
                   maxLength: 1000
                   maximum: 9007199254740991
                   minimum: -9007199254740991
                   x-kubernetes-int-or-string: true
                 latencyColumn:
-                  description: "the table column that holds the latencies, by name or by position starting at 1; or the edge attribute that holds them (default: the column whose name suggests a latency, a mean or a median)"
+                  description: "where to read the latencies: the name or position (starting at 1) of a table column, or the name of an edge attribute (default: the column whose name suggests a latency, a mean or a median)"
                   maxLength: 1000
                   minLength: 1
                   type: string
                 latencyUnit:
-                  description: "the unit of the latencies in a table or an edge attribute (default: inferred from the header, title or name, or else ms)"
+                  description: "the unit of the latencies in a table or an edge attribute (default: inferred from the table header, table title or attribute name; otherwise ms)"
                   enum:
                     - s
                     - ms
@@ -1096,7 +1096,7 @@ spec:
                     - ns
                   type: string
                 live:
-                  description: "run on hosts with real timers and connections, and show the simulated prediction next to the measurement; requires processes or pods (default: false)"
+                  description: "run the nodes with real timers and network connections, and show the measured results next to the results that a simulation predicts; the nodes must run in separate processes or pods (default: false)"
                   type: boolean
                 maxRounds:
                   description: "stop a run after this many rounds, even if it has not converged (default: 10000)"
@@ -1104,17 +1104,17 @@ spec:
                   minimum: 1
                   type: integer
                 measureDecimals:
-                  description: "number of decimal places to which graph measures are rounded (default: 4 up to 1,000 nodes, full precision above)"
+                  description: "number of decimal places to which graph measures are rounded (default: 4 for graphs with up to 1,000 nodes; no rounding for larger graphs)"
                   maximum: 15
                   minimum: 1
                   type: integer
                 measurement:
-                  description: "with live, a name that distinguishes repeated measurements; reusing a name resumes that measurement (default: a new name each time, which the results record)"
+                  description: "a name for this set of live runs, to tell repeated measurements apart; reusing a name resumes that measurement (default: a new name each time, which is saved with the results)"
                   maxLength: 64
                   pattern: ^[a-z0-9-]{1,64}$
                   type: string
                 nodeTable:
-                  description: a table with attributes of the nodes, as CSV with a header. With nodes, each row is a node, or a group of nodes if it has a count
+                  description: a table with attributes of the nodes, as CSV with a header. If the field nodes is set, each row describes one node, or a group of nodes if the row has a value in the column count
                   maxLength: 32000
                   minLength: 1
                   type: string
@@ -1124,7 +1124,7 @@ spec:
                   minimum: 2
                   type: integer
                 nodesPerHost:
-                  description: "with deployment: hosts, number of nodes per pod (default: 1; with live, the smallest number that needs at most 100 pods)"
+                  description: "with deployment: hosts, number of nodes per pod (default: 1; for live runs, just enough to fit all nodes into at most 100 pods)"
                   maximum: 10000000
                   minimum: 1
                   type: integer
@@ -1147,16 +1147,16 @@ spec:
                     minItems: 1
                     minProperties: 1
                     x-kubernetes-preserve-unknown-fields: true
-                  description: "parameters of a custom strategy or a broadcast protocol, by name: a value, or a list of values to sweep"
+                  description: "parameters of a custom strategy or of a broadcast or membership protocol, by name: a value, or a list of values to sweep"
                   maxProperties: 100
                   type: object
                 peers:
-                  description: "number of neighbors per node in the random graph that is generated for a broadcast protocol if there is no graph file (default: 20, or fewer in a small network)"
+                  description: "number of neighbors per node in the generated random graph; only applies to a broadcast protocol without a graph file (default: 20, or fewer in a small network)"
                   maximum: 10000
                   minimum: 1
                   type: integer
                 period:
-                  description: "for an exchange protocol, the time between two turns of a node (default: none, which simulates in rounds; 200ms with a latency)"
+                  description: "for an exchange protocol, the time between two turns of a node (default: 200ms if a latency is set; otherwise none, and the simulation runs in rounds)"
                   maxLength: 1000
                   maximum: 9007199254740991
                   minimum: -9007199254740991
@@ -1220,7 +1220,7 @@ spec:
                       minLength: 1
                       type: string
                     resources:
-                      description: "resources of each host, or of each worker with deployment: memory"
+                      description: resource requests and limits of each host pod, or of each worker pod if deployment is memory
                       properties:
                         limits:
                           additionalProperties:
@@ -1265,13 +1265,13 @@ spec:
                             maxLength: 317
                             type: string
                           operator:
-                            description: "Equal compares the values, Exists accepts any value (default: Equal)"
+                            description: "Equal only tolerates a taint with the same value; Exists tolerates any value (default: Equal)"
                             enum:
                               - Exists
                               - Equal
                             type: string
                           tolerationSeconds:
-                            description: "with NoExecute, how long pods stay after the taint is added (default: forever)"
+                            description: "with the effect NoExecute, how many seconds pods keep running after the taint is added (default: forever)"
                             maximum: 9007199254740991
                             minimum: 0
                             type: integer
@@ -1285,11 +1285,11 @@ spec:
                       type: array
                   type: object
                 preset:
-                  description: "a named set of parameter values for a broadcast protocol; run gossip protocols for a list (default: none)"
+                  description: "a named set of parameter values for a broadcast or membership protocol; run gossip protocols for a list (default: none)"
                   maxLength: 1000
                   type: string
                 priorPartnerFactor:
-                  description: "for algorithms with memory, the factor from 0 to 1 that multiplies the weight of a previous partner; multiple values define a sweep (default: 0.5)"
+                  description: "for algorithms with memory, the weight of a previous partner is multiplied by this factor, from 0 to 1; multiple values define a sweep (default: 0.5)"
                   items:
                     maximum: 1
                     minimum: 0
@@ -1316,7 +1316,7 @@ spec:
                     - run
                   type: string
                 regions:
-                  description: "a custom table of latencies between regions; setting it makes regions the default latency (default: eight Azure regions)"
+                  description: 'a custom table of latencies between regions; if it is set, the latency setting defaults to "regions" (default: eight Azure regions)'
                   properties:
                     ms:
                       description: "one-way latencies in milliseconds: one row per sending region, with one number per receiving region, in the order of the names"
@@ -1347,7 +1347,7 @@ spec:
                   minimum: 1
                   type: integer
                 roundTrip:
-                  description: "whether the latencies in a table or an edge attribute are round-trip times, which are then halved (default: inferred from the header, title or name, or else false)"
+                  description: "whether the latencies in a table or an edge attribute are round-trip times, which are then halved (default: inferred from the table header, table title or attribute name; otherwise false)"
                   type: boolean
                 schedule:
                   description: "the order in which nodes start their exchanges in a round (default: ascending)"
@@ -1359,7 +1359,7 @@ spec:
                     - asynchronous
                   type: string
                 seed:
-                  description: "seed of all random numbers; the same seed gives the same runs (default: a random seed, which the results record)"
+                  description: "seed of all random numbers; the same seed gives the same runs (default: a random seed, which is saved with the results)"
                   maximum: 9007199254740991
                   minimum: 0
                   type: integer
@@ -1374,18 +1374,18 @@ spec:
                     - message: a key has at most 1000 characters
                       rule: self.all(key, size(key) <= 1000)
                 source:
-                  description: "with start: source, the nodes that know the rumor first: ids or names, such as ann,bob; an attribute, such as class=home; random; or max-degree (default: random)"
+                  description: "with start: source, the nodes that know the rumor first: a list of ids or names (such as ann,bob), a selection by attribute (such as class=home), random, or max-degree (default: random)"
                   maxLength: 10000
                   maximum: 9007199254740991
                   minimum: 0
                   x-kubernetes-int-or-string: true
                 sources:
-                  description: "with start: source, the number of nodes that know the rumor first; they are chosen at random unless source names them (default: 1)"
+                  description: "with start: source, the number of nodes that know the rumor first; they are chosen at random unless the source setting names them (default: 1)"
                   maximum: 9007199254740991
                   minimum: 1
                   type: integer
                 start:
-                  description: "the start values of the nodes: the graph's values (its valueList, or else the node attribute named value), the numeric node ids, random values, or a rumor at a source (default: values if the graph has a valueList, or else random)"
+                  description: "what the nodes start with: the values stored in the graph (in its valueList, or else in the node attribute named value), their numeric ids, random values, or a rumor that only the source nodes know (default: values if the graph has a valueList, or else random)"
                   enum:
                     - values
                     - numbers
@@ -1393,7 +1393,7 @@ spec:
                     - source
                   type: string
                 startDeadlineSeconds:
-                  description: "how many seconds the pods may take to start before they are all removed (default: 600, or 120 if no machine has room)"
+                  description: "how many seconds the pods may take to start before they are all removed (default: 600, or 120 if no machine has room for the pods)"
                   maximum: 86400
                   minimum: 1
                   type: integer
@@ -1403,13 +1403,13 @@ spec:
                   minLength: 1
                   type: string
                 streamTimeout:
-                  description: "how long a message on a stream is retransmitted before it times out (default: 30s for gossipsub and flood; otherwise the protocol's default, or 10s)"
+                  description: "how long a sender keeps retransmitting a message on a stream before it gives up (default: 30s for gossipsub and flood; otherwise the protocol's default, or 10s)"
                   maxLength: 1000
                   maximum: 9007199254740991
                   minimum: -9007199254740991
                   x-kubernetes-int-or-string: true
                 streams:
-                  description: "the transport model for streams: tcp and quic have a congestion window and lose individual segments; retransmitted has no window and resends a lost message whole; reliable has no window and no random loss (default: tcp)"
+                  description: 'the transport model for streams: "tcp" and "quic" have a congestion window, and loss affects individual segments; "retransmitted" has no window, and resends the whole message after a loss; "reliable" has no window and no random loss (default: tcp)'
                   enum:
                     - tcp
                     - quic
@@ -1417,7 +1417,7 @@ spec:
                     - reliable
                   type: string
                 suspend:
-                  description: "true removes the pods and keeps finished runs; false resumes (default: false)"
+                  description: "set to true to suspend the simulation, which removes its pods but keeps the finished runs; set to false to resume (default: false)"
                   type: boolean
                 tls:
                   description: "with deployment: hosts, encrypt all traffic between the pods (default: true)"
@@ -1430,7 +1430,7 @@ spec:
                   minimum: 0
                   type: number
                 ttlSecondsAfterFinished:
-                  description: "delete the Simulation's Jobs and their logs this many seconds after its end (default: never)"
+                  description: "delete the Simulation's Jobs and their logs this many seconds after the Simulation ends (default: never)"
                   maximum: 31536000
                   minimum: 0
                   type: integer
@@ -1461,28 +1461,28 @@ spec:
                       type: integer
                   type: object
                 uplink:
-                  description: "how a limited uplink is shared: fair gives each peer an equal share, fifo sends one message at a time (default: fair)"
+                  description: 'how a node shares its limited upload bandwidth: "fair" gives each peer an equal share, and "fifo" sends one message at a time (default: fair)'
                   enum:
                     - fair
                     - fifo
                   type: string
                 upload:
-                  description: "each node's upload bandwidth per second, such as 20Mbit; or nodes, to read it from the node attribute upload or host_bandwidth_up (default: unlimited)"
+                  description: "each node's upload bandwidth per second, such as 20Mbit; the value nodes reads each node's bandwidth from its attribute upload or host_bandwidth_up (default: unlimited)"
                   maxLength: 1000
                   maximum: 9007199254740991
                   minimum: -9007199254740991
                   x-kubernetes-int-or-string: true
                 visualize:
-                  description: "write pictures of each run: every round as GEXF, all rounds as GIF and PNG (default: false)"
+                  description: "write pictures of each run: a GEXF file for each round, and a GIF and a PNG that show all rounds (default: false)"
                   type: boolean
                 warmUp:
-                  description: "the initial period before items are published, faults start and outcomes are counted; all other times are relative to its end (default: set by the protocol)"
+                  description: "length of the initial period in which no items are published, no faults start and no outcomes are counted; all other times are measured from the end of this period (default: set by the protocol)"
                   maxLength: 1000
                   maximum: 9007199254740991
                   minimum: -9007199254740991
                   x-kubernetes-int-or-string: true
                 weightingParamA:
-                  description: "for strategies that mix weights, the share from 0 to 1 given to the community weights, with the rest given to the centrality; multiple values define a sweep (default: 0.5)"
+                  description: "for strategies that mix community-based weights with a centrality, the share of the community-based weights in the mix, from 0 to 1; multiple values define a sweep (default: 0.5)"
                   items:
                     maximum: 1
                     minimum: 0
@@ -1493,7 +1493,7 @@ spec:
               type: object
               x-kubernetes-validations:
                 - fieldPath: .graphSelector.matchLabels
-                  message: it must have a label, such as name or series, unless the spec has nodes
+                  message: it must have at least one label, such as name or series, unless the spec sets the field nodes
                   rule: has(self.nodes) || (has(self.graphSelector) && size(self.graphSelector.matchLabels) > 0)
                 - fieldPath: .nodes
                   message: "it cannot be combined with graphSelector: remove one of them"
@@ -1508,7 +1508,7 @@ spec:
                   message: "it is valid only with deployment: hosts"
                   rule: "!has(self.tls) || !has(self.deployment) || self.deployment == 'hosts'"
                 - fieldPath: .parallelism
-                  message: "it is valid only with deployment: memory; with hosts, set nodesPerHost"
+                  message: "it is valid only with deployment: memory; with deployment: hosts, set nodesPerHost instead"
                   rule: "!has(self.parallelism) || (has(self.deployment) && self.deployment == 'memory')"
                 - fieldPath: .algorithm
                   message: "unknown algorithm. For a custom one, name its ConfigMap in spec.strategies. Built-in algorithms: default, default_memory, default_complex_memory, weighted_factor, weighted_factor_memory, weighted_factor_complex_memory, community_probabilities, community_probabilities_memory, community_probabilities_complex_memory, betweenness_weighted, betweenness_weighted_memory, betweenness_weighted_complex_memory, eigenvector_weighted, eigenvector_weighted_memory, eigenvector_weighted_complex_memory, hub_score_weighted, hub_score_weighted_memory, hub_score_weighted_complex_memory, betweenness_community_probabilities, betweenness_community_probabilities_memory, betweenness_community_probabilities_complex_memory, eigenvector_community_probabilities, eigenvector_community_probabilities_memory, eigenvector_community_probabilities_complex_memory, hub_score_community_probabilities, hub_score_community_probabilities_memory, hub_score_community_probabilities_complex_memory, community_based, community_label_propagation, community_label_propagation_memory, community_label_propagation_complex_memory, edge_weighted, edge_weighted_memory, edge_weighted_complex_memory"
@@ -1823,12 +1823,12 @@ spec:
                     - total
                   type: object
                 lateRuns:
-                  description: "with live, once complete: number of runs whose hosts were too busy to keep time"
+                  description: for a completed live Simulation, the number of runs whose hosts could not keep up with real time
                   maximum: 9007199254740991
                   minimum: 0
                   type: integer
                 measurement:
-                  description: "with live, the name of the measurement: from the spec, or one of this resource"
+                  description: for live runs, the name of the measurement; generated for this resource if the spec has none
                   maxLength: 64
                   pattern: ^[a-z0-9-]{1,64}$
                   type: string
@@ -1846,7 +1846,7 @@ spec:
                   maxLength: 2000
                   type: string
                 runner:
-                  description: what the runner or workers stored the results with, to fetch them without the Jobs
+                  description: the image and Secret that stored the results, so that they can be fetched after the Jobs are gone
                   properties:
                     image:
                       description: image of the pods

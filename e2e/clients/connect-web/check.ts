@@ -157,7 +157,7 @@ try {
       ],
     );
     console.log(
-      `${PROTOCOLS[index]}: the values of ${watched.length} rounds are the same as in memory`,
+      `${PROTOCOLS[index]}: the node values of ${watched.length} rounds are the same as in memory`,
     );
   }
   while (fate!() === null) await sleep(20);

@@ -235,7 +235,10 @@ async function words(): Promise<string[]> {
       () => cluster.apply(CONFIG_MAP, { metadata: { namespace: 'none-such', name: 'a' } }),
       /^cannot patch configmaps "a" in the namespace "none-such": there is no such namespace/,
     ],
-    [() => cluster.list(nobody, namespace), /if the kind is not installed, install it$/],
+    [
+      () => cluster.list(nobody, namespace),
+      /if its kind is not installed in the cluster, install the kind$/,
+    ],
     [
       () => cluster.apply(CONFIG_MAP, { metadata: { namespace, name: 'A' } }),
       /metadata\.name: Invalid value: "A"/,

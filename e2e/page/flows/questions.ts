@@ -78,7 +78,7 @@ export function broadcastQuestion(stage: Stage): Promise<string[]> {
     wrong.push(...(await differences(stage, page)), ...(await lookAt(tab, 'question-mesh')));
     await page.waitForURL(/mesh=8%2C4/);
     await page.reload();
-    if ((await answer(page, mesh)) !== said) wrong.push('its link has another answer');
+    if ((await answer(page, mesh)) !== said) wrong.push('its link was issued for another answer');
 
     await page.goto(`${stage.url}#/ask?question=broadcast&nodes=30&size=200&upload=2&loss=5`);
     await answer(page, /No protocol kept up with the load/);

@@ -32,7 +32,7 @@ export async function token(stage: Stage): Promise<string[]> {
   try {
     const wrong = await inTab(stage, served.url + FORM, async (tab) => {
       const { page } = tab;
-      await page.getByText('Enter the token of this server.').waitFor();
+      await page.getByText('Enter the access token for this server.').waitFor();
       const seen = await lookAt(tab, 'token');
       const field = page.getByLabel('Token');
       await field.fill(`${TOKEN}?`);

@@ -44,7 +44,7 @@ async function rumor(tab: Tab): Promise<string[]> {
   await page.getByRole('heading', { name: 'Default strategy · seed 4821…' }).waitFor();
   await page.getByText('4 asked 10: neither knows').first().waitFor();
   await page.getByText('This node does not know the rumor.').waitFor();
-  await page.getByText(/The preview and other seeds may find more or fewer/).waitFor();
+  await page.getByText(/The graph preview and other seeds may find more or fewer/).waitFor();
   await openValues(page);
   const values = await page.locator('details.values td.number').allTextContents();
   const menu = await page.locator('.beside option').allTextContents();
@@ -122,7 +122,7 @@ async function form(tab: Tab): Promise<string[]> {
   }
   // Churn needs both lengths.
   await page.getByLabel('Mean rounds up').fill('20');
-  await page.getByLabel('Mean rounds down').fill('2');
+  await page.getByLabel('Mean rounds and up for').fill('2');
   await page.getByLabel('Also run without faults').check();
   await page.locator('.jobs-to-be li').nth(1).waitFor();
   return [...wrong, ...(await lookAt(tab, 'settings'))];

@@ -58,7 +58,7 @@ test('an algorithm with fewer than 5 runs has no rank and is not in the answer',
   assert.equal([rows[0].algorithm, rows[0].ranks, fastest], ['hasty', null, [1, 2]]);
   assert.match(
     conclusionsOf(comparison)[0],
-    /^On ring, among those with a value in each of at least 5 runs, fast and alike/,
+    /^On ring, among the rows with a value in each of at least 5 runs, fast and alike/,
   );
 });
 
@@ -77,7 +77,7 @@ test('names algorithms with unpaired, missing or identical runs', () => {
   const twin = rows.get('twin')!.contrast!;
   assert.equal([twin.isSame, twin.probability, twin.interval], [true, null, null]);
   const text = [...warningsOf(comparison), ...captionOf(comparison)].join('\n');
-  assert.match(text, /seeded.* and later.*: runs are not paired with those of default/);
+  assert.match(text, /seeded.* and later.*: runs are compared with those of default/);
   assert.match(text, 'begun: only 8 of 30 runs are finished');
   assert.match(text, 'twin: runs are identical to those of default');
 });
@@ -114,7 +114,7 @@ test('over several graphs, each graph counts as one value, and intervals need 5 
   assert.is(rows[0].isHeterogeneous, true);
   const few = over(3);
   assert.equal([few.series[0].rows[0].interval, few.series[0].rows[0].ranks], [null, null]);
-  assert.match(conclusionsOf(few)[0], '3 graphs are too few for conclusions about other graphs');
+  assert.match(conclusionsOf(few)[0], '3 graphs are too few to generalize to other graphs');
   assert.match(warningsOf(few).join('\n'), 'need at least 5 graphs');
   const alike = compare(
     ['a', 'b', 'c', 'd', 'e'].flatMap((graph) =>
@@ -157,7 +157,7 @@ test('rejects missing runs, an unknown baseline and too many samples', () => {
     /--baseline none: .* choose one of default, fast/,
   );
   const many = Array.from({ length: 12_000 }, () => THREE[0]);
-  assert.throws(() => compare(many), /ring: too many to compare/);
+  assert.throws(() => compare(many), /ring: too many results to compare/);
 });
 
 const having = (spec) => ({ behavior: behaviorTexts(spec), settings: settingValues(spec) });
@@ -357,7 +357,7 @@ test('rumors can be ranked by their residue, but no runs by an outcome that they
   assert.ok(rows.every(({ ranks, contrast }) => ranks === null && contrast === null));
   assert.throws(
     () => compare(THREE, { rankedBy: OUTCOME.useful }),
-    /neither less nor more is better/,
+    /neither lower nor higher values of this outcome are better/,
   );
 });
 

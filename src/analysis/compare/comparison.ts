@@ -220,6 +220,6 @@ function checkComparisonSize(group: readonly Sample[]): void {
   const runs = Math.max(...group.map((sample) => sample.runs.length));
   if (group.length ** 2 * runs <= MAX_COMPARISON_WORK) return;
   throw inputError(
-    `${group[0].conditions.graph}: too many to compare: ${group.length} combinations of algorithm and parameters, with up to ${runs} runs each. Select some with --algorithm or --simulation`,
+    `${group[0].conditions.graph}: too many results to compare: ${group.length} combinations of algorithm and parameters, with up to ${runs} runs each. Select fewer with --algorithm or --simulation`,
   );
 }

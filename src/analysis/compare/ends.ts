@@ -75,6 +75,6 @@ export function limitHints(rows: readonly (RunCounts & EndFields)[]): string[] {
   if (!rows.some((row) => countStoppedAtLimit(row) > 0 && inferCutOffRule(row) === 'go on'))
     return [];
   return [
-    'Crashes may have cut nodes off from each other in the runs that did not converge: the earlier version of Gossip that started them let such runs continue to the maximum number of rounds. Simulations in a new results folder end such runs once no value can change.',
+    'In the runs that did not converge, crashes may have cut nodes off from each other. These results come from an earlier version of Gossip, which let such runs continue to the maximum number of rounds. Simulate again in a new results folder to end such runs once no value can change.',
   ];
 }

@@ -44,9 +44,11 @@ export function leavingOutLate<Result>(
   const count = live.filter((run) => run.is_late).length;
   if (count === 0) return compare(samples) as Result & {};
   const onTime = samples.flatMap(withoutLate);
-  const late = `Left out, since hosts were too busy to keep time: ${count} of ${live.length} live runs.`;
+  const late = `Left out ${count} of ${live.length} live runs, since their hosts were too busy to keep up with real time.`;
   if (onTime.length === 0)
-    throw inputError('there is nothing to compare: in all runs, hosts were too busy to keep time');
+    throw inputError(
+      'there is nothing to compare: in all runs, hosts were too busy to keep up with real time',
+    );
   try {
     return { ...compare(onTime), late };
   } catch (error) {

@@ -64,7 +64,9 @@ export function comparisonMessage(samples: readonly Sample[], requestedBaseline:
         other === key && row.folder === sample.folder && row.execution === sample.execution,
     );
     if (index === -1)
-      throw inputError(`${sample.folder} cannot be ranked: its hosts were too busy to keep time`);
+      throw inputError(
+        `${sample.folder} cannot be ranked: its hosts were too busy to keep up with real time`,
+      );
     const { row, isReach } = rows[index];
     const control = rows.find((other) => other.key === key && other.row.isBaseline)?.row;
     return {

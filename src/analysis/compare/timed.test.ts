@@ -59,7 +59,7 @@ test('a choice says what the cheapest leaves undelivered, and a limit on that ex
   assert.is(loose.choice.cost.name, 'bytes_per_item');
   assert.match(conclusionsOf(loose)[0], 'No verdict for hasty: 60 % were delivered');
   const lenient = compare([HASTY, THOROUGH], { require: ['p99_ms<=1s', 'delivered>=0.2'] });
-  assert.match(saidOf(lenient), /hasty meets .* The choice delivered 60 %/);
+  assert.match(saidOf(lenient), /hasty meets .* The chosen combination delivered 60 %/);
   assert.equal(
     tablesOf(loose)[0].rows.map((cells) => cells[1]),
     ['60 %', '100 %'],

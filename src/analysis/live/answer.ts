@@ -38,7 +38,8 @@ import {
 } from './summary.ts';
 
 /** A caption sentence for tables and figures that show differences for late runs. */
-export const LATE_DIFFERENCE = "For late runs, the difference includes the hosts' lateness.";
+export const LATE_DIFFERENCE =
+  'For late runs, the difference from the prediction includes delays caused by overloaded hosts.';
 
 /** Returns the title of a row's table, such as "flood: 4 runs" or "flood: 1 late run". */
 export function rowTitle({ name, runs, isLate }: LiveRow): string {
@@ -94,7 +95,7 @@ function describeMainOutcome({ row, sample }: LivePart): string | false {
     row.outcomes[statistic.name as OutcomeName]!;
   const beside =
     difference === null ? '' : `, against a prediction of ${formatValue(predicted!, statistic)}`;
-  const runs = `${row.runs} run${row.runs === 1 ? '' : 's'} that kept time`;
+  const runs = `${row.runs} on-time run${row.runs === 1 ? '' : 's'}`;
   return (
     measuredRuns === row.runs &&
     `In ${runs}, ${row.name} has a ${statistic.label} of ${formatValue(measured!, statistic)}${beside}.`
@@ -144,13 +145,13 @@ function createLiveTable(part: LivePart): Table {
     column(
       'predicted',
       (outcome, name) => meanCell(outcome.predicted, outcome.predictedRuns, name),
-      'the same runs in the event engine, with the latencies measured in each run',
+      'the same runs simulated with the latencies that were measured in each run',
     ),
     {
       ...column(
         'difference',
         (outcome, name) => differenceCell(outcome, name, row.runs),
-        "measured - predicted, with its 95 % confidence interval (Welch's) for further runs on the same hosts",
+        "measured minus predicted. Its 95 % confidence interval (Welch's method) generalizes to further runs on the same hosts",
       ),
       hint: '95 % CI',
     },
@@ -203,9 +204,9 @@ export function lateSentences({ parts }: LiveSummary): string[] {
   if (late.length === 0) return [];
   const countRuns = (rows: readonly LiveRow[]) => rows.reduce((sum, { runs }) => sum + runs, 0);
   return [
-    `${lateText(countRuns(late), countRuns(all))}: hosts were too busy to keep time.`,
-    `Late runs reflect the load on the hosts as well as the protocol, so they are excluded from rankings, trends and choices. In these runs, ${latenessText(late)}; the limits are ${MAX_LATENESS.p99} ms and ${MAX_LATENESS.max} ms.`,
-    'To keep time, stop other programs, use more cores or machines, give each host a dedicated core, use fewer nodes per host, or send fewer or smaller items.',
+    `${lateText(countRuns(late), countRuns(all))}: hosts were too busy to keep up with real time.`,
+    `Late runs reflect the load on the hosts as well as the protocol, so they are excluded from rankings, trends and choices. In these runs, ${latenessText(late)}; the limits for an on-time run are ${MAX_LATENESS.p99} ms and ${MAX_LATENESS.max} ms, respectively.`,
+    'To avoid late runs, stop other programs, use more cores or machines, give each host a dedicated core, use fewer nodes per host, or send fewer or smaller items.',
   ];
 }
 
@@ -219,7 +220,7 @@ function formatMaxMs(
 }
 
 function latenessText(rows: readonly LiveRow[]): string {
-  return `99 % of a host's timers fired at most ${formatMaxMs(rows, 'latenessP99Ms')} late, and all at most ${formatMaxMs(rows, 'latenessMaxMs')}`;
+  return `99 % of a host's timers fired at most ${formatMaxMs(rows, 'latenessP99Ms')} late, and none more than ${formatMaxMs(rows, 'latenessMaxMs')} late`;
 }
 
 /** A clock uncertainty above this many milliseconds distorts measured times more than the timer resolution does. */
@@ -261,12 +262,12 @@ export function hostSentences({ parts }: LiveSummary, isVerbose = true): string[
       emulated.length > 0 ? `Emulated on top: ${emulated.join('; ')}.` : 'Nothing was emulated.',
       ...(isVerbose || rows.some((row) => row.clockUncertaintyMs > NOTABLE_CLOCKS_MS)
         ? [
-            `Clocks differed by at most ${formatMaxMs(rows, 'clockUncertaintyMs')} after correction.`,
+            `The hosts' clocks differed by at most ${formatMaxMs(rows, 'clockUncertaintyMs')} after correction.`,
           ]
         : []),
       ...(!isVerbose || onTime.length === 0
         ? []
-        : [`In the runs that kept time, ${latenessText(onTime)}.`]),
+        : [`In the on-time runs, ${latenessText(onTime)}.`]),
     ].join(' ');
   });
   const hasDatagrams = all.some(({ outcomes }) => outcomes.datagrams_per_s?.measured);
@@ -298,7 +299,7 @@ function tableNotes(parts: readonly LivePart[]): Note[] {
     ...warnings(
       'prediction',
       rows.some(({ outcomes }) => (outcomes.mean_ms?.predicted ?? SHORT_MS) < SHORT_MS) &&
-        'The prediction leaves out the time that hosts take to handle messages, which can dominate times of a few milliseconds.',
+        'The prediction leaves out the time that hosts take to handle messages. That time can dominate when delivery takes only a few milliseconds.',
     ),
     ...warnings('late', rows.some(({ isLate }) => isLate) && LATE_DIFFERENCE),
     ...warnings(
@@ -308,9 +309,9 @@ function tableNotes(parts: readonly LivePart[]): Note[] {
     ),
     ...warnings(
       'partial',
-      isPartial('delivered') && 'Times count only the nodes that got an item.',
+      isPartial('delivered') && 'Delivery times include only the nodes that received the item.',
       isPartial('detected') &&
-        'Each time excludes the crashes that did not reach that stage of detection.',
+        'The time for each detection stage covers only the crashes that reached that stage.',
       shown.some(({ row, measuredRuns, predictedRuns }) =>
         [measuredRuns, predictedRuns].some((runs) => runs > 0 && runs < row.runs),
       ) && 'Where only some runs have a value, no difference is computed.',

@@ -39,11 +39,13 @@ export function latencyTable(
   if (groups.size > 1) {
     const folders = listText([...new Set(selected.map(({ sample }) => sample.folder))]);
     notice(
-      `--save-latency: the runs may have had different hosts, so the table has only the latencies from ${folders}; for other folders, use gossip compare FOLDER --save-latency FILE`,
+      `--save-latency: the runs may have had different hosts, so the table has only the latencies from ${folders}; for other folders, run gossip compare FOLDER --save-latency FILE`,
     );
   }
   if (onTime.length === 0)
-    notice('--save-latency: no run kept time, so the latencies may be too high');
+    notice(
+      '--save-latency: all runs were late because their hosts were too busy, so the latencies may be too high',
+    );
   const lines = medianLatencies(onTime.length > 0 ? onTime : selected).flatMap((row, from) =>
     row.map((ms, to) => `host-${from + 1},host-${to + 1},${ms.toFixed(3)}\n`),
   );

@@ -242,7 +242,7 @@ test('a report shows one figure and one table, and folds the rest within a limit
   assert.is(tables.filter(isShown).length, 1);
   assert.is(document.querySelectorAll('.ranking table').length, 40);
   assert.ok(figures.length < 90);
-  assert.match(document.body.textContent, '--all-figures writes the figures of this table');
+  assert.match(document.body.textContent, '--all-figures to the command');
 });
 
 test('the methods of a trend name the tests and intervals that it used', async () => {

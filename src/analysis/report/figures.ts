@@ -194,8 +194,9 @@ function hasSpeedUps(table: ComparedGraph): boolean {
 /** Returns a caption sentence that defines the speed-ups of the given tables. */
 function ratioText([table]: readonly ComparedGraph[], baseline: string): string {
   const { subject, label } = rankedStatistic(table);
-  const caveat = subject === 'delivery time' ? ' Times leave out what was never delivered.' : '';
-  return `The ${label} of ${baseline} divided by that of the row.${caveat}`;
+  const caveat =
+    subject === 'delivery time' ? ' Times exclude items that were never delivered.' : '';
+  return `The speed-up of a row is the ${label} of ${baseline} divided by the ${label} of that row.${caveat}`;
 }
 
 /**
@@ -285,7 +286,7 @@ function createSeriesFigures(
     {
       name,
       title: `Speed-up over ${place}`,
-      caption: `${ratioText(tables, baseline)} Large dots: one per graph. Small dot: geometric mean${rows.some(({ interval }) => interval) ? ' with its 95 % confidence interval for further graphs' : ''}.`,
+      caption: `${ratioText(tables, baseline)} Large dots: one per graph. Small dot: geometric mean${rows.some(({ interval }) => interval) ? ' with its 95 % confidence interval, which generalizes to other graphs of the same kind' : ''}.`,
       draw: (canvas) => drawOverGraphs(canvas, { ...comparison, baseline }, graphSeries, named),
     },
     measured.length > 0 && {
@@ -296,7 +297,7 @@ function createSeriesFigures(
         graphs.length >= MIN_GRAPHS_FOR_FIT &&
           'Lines: least-squares fits with 95 % confidence bands.',
         rows.length > MAX_NON_BASELINE_ROWS + 1 &&
-          `Shown are ${baseline} and the ${MAX_NON_BASELINE_ROWS} fastest others of ${rows.length} ${isTimed ? 'combinations' : 'algorithms'}.`,
+          `The figure shows only ${baseline} and the ${MAX_NON_BASELINE_ROWS} fastest of the rest, out of ${rows.length} ${isTimed ? 'combinations' : 'algorithms'} in total.`,
       ]
         .filter(Boolean)
         .join(' '),
@@ -328,7 +329,7 @@ function createGraphFigures(
         name: file('rounds'),
         title: `Rounds on ${place}`,
         caption:
-          'Disc area: number of runs with about this number of rounds. Box: quartiles and median. Thin line: minimum to maximum. Dot: mean with its 95 % confidence interval.',
+          'Disc area: how many runs took about this many rounds. Box: quartiles and median. Thin line: minimum to maximum. Dot: mean with its 95 % confidence interval.',
         draw: (canvas) => drawDistribution(canvas, graph, rowName),
       },
       hasSpeedUps(graph) &&
@@ -341,20 +342,20 @@ function createGraphFigures(
       panels.length > 0 && {
         name: file('curves'),
         title: `How the value spreads on ${place}`,
-        caption: `Solid line: median of the runs. Band: 10th to 90th percentile. A run keeps its last value after its end.${panels[0].spread.kind === 'spread' ? ' The axis is logarithmic, and a range of 0 is drawn at the smallest positive range.' : ''}`,
+        caption: `Solid line: median of the runs. Band: 10th to 90th percentile. After a run has ended, its curve stays at its last value.${panels[0].spread.kind === 'spread' ? ' The axis is logarithmic, so a range of 0 is drawn as the smallest positive range in the data.' : ''}`,
         draw: (canvas) => drawCurves(canvas, panels, conditions.nodes, rowName),
       },
       costs.length > 1 &&
         !rows.every(({ behavior }) => isPlain(behavior)) && {
           name: file('messages'),
           title: `${isReach ? 'Nodes reached' : 'Rounds'} against messages on ${place}`,
-          caption: `Means of the runs. Vertical lines: 95 % confidence intervals. ${isReach ? 'Higher' : 'Lower'} is better, and further left is cheaper.${costs.length < rows.length ? ` ${rows.length - costs.length} of ${rows.length} combinations have no dot, since one of their means is unknown.` : ''}`,
+          caption: `Means of the runs. Vertical lines: 95 % confidence intervals. ${isReach ? 'Higher' : 'Lower'} is better, and further left is cheaper.${costs.length < rows.length ? ` ${rows.length - costs.length} of ${rows.length} combinations have no dot, because the mean for one of the two axes is unknown.` : ''}`,
           draw: (canvas) => drawCosts(canvas, costs, isReach),
         },
       rows.some(({ maxLoad }) => maxLoad !== null) && {
         name: file('load'),
         title: `Load of the busiest node on ${place}`,
-        caption: `Mean over the runs. Algorithms are ordered ${isReach ? 'by the nodes that they reach' : 'from fastest to slowest'}.`,
+        caption: `Mean over the runs. Algorithms are ordered ${isReach ? 'by the number of nodes that they reach' : 'from fastest to slowest'}.`,
         draw: (canvas) => drawLoad(canvas, graph, rowName),
       },
     ],

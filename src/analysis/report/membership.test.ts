@@ -63,7 +63,7 @@ test('a rate without events is drawn at its upper bound, with an arrow, in every
     assert.is(Math.min(...dots.map((dot) => valueAt(dot, '.y-ticks text', 1, isLog))), BOUND);
   for (const { all, figure } of [alarms, trend, choice]) {
     assert.is(all('.bounds path').length, 1);
-    assert.match(figure.caption, 'A point with an arrow had no events');
+    assert.match(figure.caption, 'An arrow means that no events');
   }
   assert.is(trend.all('.line path').at(-1).getAttribute('d').match(/,/g).length, 2);
 });

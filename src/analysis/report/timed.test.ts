@@ -123,7 +123,7 @@ test('a report in time never speaks of rounds, and credits only the table that i
   const shipped = await textOf('regions');
   assert.not.match(shipped, /\bround(?![ -]trip)|converge/i);
   assert.match(shipped, /Azure.*CC BY 4\.0.*The model does not include queue overflows/);
-  assert.not.match(await textOf('table:3fa9c1d2'), /Azure|Jitter|Loss is drawn/);
+  assert.not.match(await textOf('table:3fa9c1d2'), /Azure|Jitter|On streams with/);
 });
 
 test('one report has the runs in rounds and those in time', async () => {

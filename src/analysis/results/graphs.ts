@@ -53,7 +53,7 @@ export async function loadManifestGraphs(
   const flags = readingFlags(reading);
   if (flags !== '' && paths.length === 0) {
     throw inputError(
-      `${flags} only applies to graph files that you pass: pass the file, or omit the option, since the manifest records how its graphs were read`,
+      `${flags} only applies to graph files on the command line, and none was given: add the graph file, or omit the option to read the graphs as recorded in the manifest`,
     );
   }
   const warnings: string[] = [];
@@ -248,7 +248,7 @@ function rejectChangedGraph(
   const other = given.find((source) => source.name === name);
   if (other === undefined) return;
   throw inputError(
-    `${other.file}: the graph ${name} does not match the graph of ${place}: its SHA-256 differs`,
+    `${other.file}: the graph ${name} is not the graph that was simulated in ${place}: their SHA-256 hashes differ`,
   );
 }
 

@@ -92,7 +92,7 @@ async function createComparer(
   const manifest = parseManifest(await readObject(storage, key), place);
   if (rulesOf(manifest) > LATEST_RULES) {
     notice(
-      `${folder} was run by gossip ${manifest.versions.gossip}; this version (${VERSION.gossip}) has different simulation rules, so the ${manifest.spec.live ? 'outcomes may' : 'runs'} differ`,
+      `${folder} was run by gossip ${manifest.versions.gossip}; this version (${VERSION.gossip}) has different simulation rules, so the ${manifest.spec.live ? 'recomputed outcomes may' : 'repeated runs'} differ from the stored results`,
     );
   }
   const { plan, executionOf } = await rebuildSimulation(storage, folder, manifest, options);
@@ -127,7 +127,7 @@ function asInputError(error: unknown): GossipError {
 }
 
 function unplanned({ key }: StoredRun): Difference {
-  return { key, where: '', stored: 'a run', played: 'nothing: its manifest has no such run' };
+  return { key, where: '', stored: 'a run', played: 'nothing: the manifest lists no such run' };
 }
 
 /**
@@ -228,13 +228,13 @@ async function createCompareRow(
   const last = records.length - 1;
   return (record, row) => {
     if (records[last] === null && record >= last) {
-      const stored = 'a quote or the end of the line is missing';
+      const stored = 'an incomplete line: a closing quote or the line break is missing';
       return { key, where: `line ${lines[last]}`, stored, played: 'a run' };
     }
     const wrongHeader = lineDifference(key, 1, names, records[0] ?? null, names);
     if (wrongHeader !== null) return wrongHeader;
     if (records.length > wholeTable) {
-      const repeated = 'nothing: its manifest has no such run';
+      const repeated = 'nothing: the manifest lists no such run';
       return { key, where: `line ${lines[wholeTable]}`, stored: 'a run', played: repeated };
     }
     const text = runsCsvLine({ ...row, ...cellsOf(row.graph, row.execution) }, names);

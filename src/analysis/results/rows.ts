@@ -95,7 +95,8 @@ async function* readRunsCsv(
   };
   for (const row of parseRunsCsv(bytes, place, resolveRowForm(manifest))) {
     const wanted = expected.next().value;
-    if (wanted === undefined) throw editedFileError('there are more runs than in its manifest');
+    if (wanted === undefined)
+      throw editedFileError('the file has more runs than the manifest lists');
     if (
       row.graph !== wanted.graph ||
       row.execution !== wanted.execution ||
@@ -108,7 +109,9 @@ async function* readRunsCsv(
   }
   const missing = expected.next().value;
   if (missing !== undefined) {
-    throw editedFileError(`this line and all later lines are missing: ${describeRun(missing)}`);
+    throw editedFileError(
+      `the file ends early, and the runs from ${describeRun(missing)} onward are missing`,
+    );
   }
 }
 

@@ -132,7 +132,9 @@ export function withMeasures(
   const existing = [...RUN_COLUMNS, ...table.columns.map(({ name }) => name)];
   const duplicate = names.find((name) => existing.includes(name));
   if (duplicate !== undefined)
-    throw inputError(`these runs already have a column ${duplicate}; rename the measure`);
+    throw inputError(
+      `these runs already have a column named ${duplicate}; give the measure a different name`,
+    );
   const known = new Map<string, Promise<Readonly<Record<string, number | null>>>>();
   /** Measures a graph. As in the table's rows, the graph is identified by its name and a prefix of its hash. */
   async function measure(graphName: string, hash: string) {

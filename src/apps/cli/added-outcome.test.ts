@@ -45,8 +45,8 @@ test('results from before it are compared, verified and resumed without it', () 
     assert.not.match(ask(`run ${flags} --resume --results`, folder, graph), 'tail');
     assert.not.match(ask('compare', folder), 'tail');
     assert.match(ask('verify --jobs 1', join(folder, 'calls-default-c8fc32f5')), '5 of 5 equal');
-    const { stderr } = gossip('compare --outcome tail_ms', folder);
-    assert.match(stderr, 'these runs are older than this outcome');
+    const { stderr } = gossip('compare by --outcome tail_ms', folder);
+    assert.match(stderr, 'these runs were stored before Gossip recorded this outcome');
   }));
 
 test('a counter of a custom protocol keeps the name', () => {

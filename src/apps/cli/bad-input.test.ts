@@ -138,7 +138,7 @@ refusesFile(
 refusesFile('an empty edge list', 'nothing.txt', '# nothing\n', 'empty');
 refusesFile('an empty file', 'nothing.yaml', '', 'the file is empty');
 refuses(
-  'an empty YAML file for it alongside others',
+  'an empty YAML file for this Simulation alongside others',
   { 'graph.yaml': GRAPH, 'nothing.yaml': '---\n# nothing\n' },
   ['.'],
   'nothing.yaml',
@@ -196,7 +196,7 @@ refusesFile(
   '"two"',
 );
 refusesFile(
-  'a value that is too large for a sum',
+  'a value that exceeds the size limit of a sum',
   'graph.yaml',
   graphYaml('triangle', TRIANGLE, 'valueList: "1,1e308,1e308"'),
   'valueList',
@@ -237,7 +237,7 @@ refuses(
   'graph.doc',
   'a binary file',
 );
-refuses('no path', {}, [], 'no graphs: pass');
+refuses('no path', {}, [], 'no graphs were given: pass');
 refuses(
   'results below a file',
   { 'graph.yaml': GRAPH, plain: '' },

@@ -22,7 +22,7 @@ export function certificatesCommand(): Command {
     .option('--days <n>', 'number of days until the certificates expire', integerFlag(1, 3650), 90)
     .option(
       '--name <name,…>',
-      'DNS names and IP addresses under which browsers reach the hosts',
+      'DNS names and IP addresses that browsers use to connect to the hosts',
       namesFlag,
       ['localhost'],
     )

@@ -55,7 +55,7 @@ test('does not pair runs of the published system, which have no manifest', () =>
     }
     const { code, stdout, stderr } = await gossip('compare', folder, '--explain');
     assert.is(code, 0, stderr);
-    assert.match(stdout, 'runs are not paired with those of default');
+    assert.match(stdout, 'runs are compared with those of default');
     assert.match(stdout, 'karate: some results have no manifest');
   }));
 
@@ -63,7 +63,10 @@ test('rejects flags that contradict the arguments', () =>
   inFolder({}, async (folder) => {
     assert.is((await gossip('run', KARATE, '--repetitions', '5', '--results', folder)).code, 0);
     const cases: [string[], string][] = [
-      [[folder, KARATE], `${KARATE} has no results, but other arguments do`],
+      [
+        [folder, KARATE],
+        `${KARATE} contains no results, but the other arguments include stored results`,
+      ],
       [[folder, '--repetitions', '9'], '--repetitions applies to new runs only'],
       [[folder, '--algorithm', 'none'], 'there is no simulation with none'],
       [[folder, '--baseline', 'none'], '--baseline none'],
@@ -106,7 +109,7 @@ test('does not promise that further runs reach all nodes if 30 runs did', () => 
     const { stdout } = await gossip('compare', ...flags);
     assert.match(stdout, 'reaches all nodes in 30 of 30 runs (88.4 to 100 %)');
     assert.match(stdout, '0.0000 (all alike)');
-    assert.match(stdout, 'at most 11.6 % of further runs differ');
+    assert.match(stdout, 'at most 11.6 % of further runs may still differ');
     assert.not.match(stdout, 'also apply');
     assert.match((await gossip('run', ...flags)).stdout, '100 % (88.4 to 100)');
   });
@@ -124,7 +127,7 @@ test('takes requirements as flags and from a study, and checks them before any r
     ]) {
       const { code, stderr } = await gossip(...words, '--results', results);
       assert.is(code, 2);
-      assert.match(stderr, '"rounds=12": write one outcome');
+      assert.match(stderr, '"rounds=12": write an outcome');
     }
     assert.not.ok(readdirSync(folder).includes('results'));
     const answer = 'With 95 % confidence, push-pull meets rounds<=12 and reached_all>=0.9, with';

@@ -67,8 +67,12 @@ export function compareCommand(done: (code: number) => void): Command {
       'results to compare (folders or s3://bucket[/prefix]), or graphs to simulate first, as with gossip run',
       [DEFAULT_RESULTS],
     )
-    .option('--simulation <a,b,…>', 'only stored simulations with these names', listFlag)
-    .option('--graph <a,b,…>', 'only stored runs on these graphs', listFlag)
+    .option(
+      '--simulation <a,b,…>',
+      'compare only the stored simulations with these names',
+      listFlag,
+    )
+    .option('--graph <a,b,…>', 'compare only the stored runs on these graphs', listFlag)
     .examples(
       'gossip compare results --baseline default',
       'gossip compare results --outcome rounds:p90 --by loss --figures figures',
@@ -93,7 +97,7 @@ export function compareCommand(done: (code: number) => void): Command {
         if (results.length === 0) return runAndCompare(where, flags, given);
         if (results.length < places.length) {
           throw inputError(
-            `${where[places.indexOf(null)]} has no results, but other arguments do: pass either results or graphs, not both`,
+            `${where[places.indexOf(null)]} contains no results, but the other arguments include stored results: pass either results or graphs, not both`,
           );
         }
         const wrong = given.find((flag) => !STORED_RESULTS_FLAGS.includes(flag));
@@ -155,6 +159,6 @@ function requireInMemory(plans: readonly SimulationPlan[], flags: CompareFlags):
   if (live === undefined) return null;
   const results = shellWord(flags.results ?? DEFAULT_RESULTS);
   throw inputError(
-    `${flags.live ? '--live' : `${live.name} is live and`} needs hosts, but gossip compare runs in memory: measure with gossip run ${flags.live ? '--live ' : ''}--on processes, then use gossip compare ${results}`,
+    `${flags.live ? '--live' : `${live.name} is live and`} needs hosts, but gossip compare only simulates in memory: first measure with gossip run ${flags.live ? '--live ' : ''}--on processes, then compare the results with gossip compare ${results}`,
   );
 }

@@ -173,7 +173,10 @@ for (const [name, flags] of OUTDATED) {
         if (/runs(\.csv|-2-2\.jsonl)$/.test(key)) rmSync(join(folder, key));
       const { code, stderr } = await runIn(folder, '--resume');
       assert.is(code, 0, stderr);
-      assert.match(stderr, /continues as it was started, with \w+ \w.*1 of 2 runs/s);
+      assert.match(
+        stderr,
+        /was started by an earlier version of Gossip and continues with its original settings, namely \w+ \w.*1 of 2 runs/s,
+      );
       assert.equal(objectsIn(folder), objectsIn(before));
     }));
 
@@ -205,7 +208,7 @@ test('a study from before the window continues as it began, and is then run anew
       if (/gossipsub|push-pull/.test(name)) rmSync(join(folder, name), { recursive: true });
     const study = () =>
       gossip('study', join(INPUTS, 'blocks.yaml'), '--results', folder, '--explain');
-    assert.match((await study()).stderr, /an earlier version started this study.*2 of 6 runs/s);
+    assert.match((await study()).stderr, /an earlier version of Gossip.*2 of 6 runs/s);
     const outcomesIn = (results) =>
       Object.entries(objectsIn(results)).filter(([key]) => /runs\.csv$|study\.json$/.test(key));
     assert.equal(outcomesIn(folder), outcomesIn(whole));
@@ -236,7 +239,10 @@ test('a comparison with results from before the window names all that differs', 
     join(TESTING, 'format-2', `time-${group}-blocks`),
   );
   const { stdout, stderr } = await gossip('compare', ...folders, '--explain');
-  assert.match(stderr, 'was recorded before streams had a congestion window');
+  assert.match(
+    stderr,
+    'was recorded before congestion windows were simulated for streams, and such a window',
+  );
   assert.match(stdout, 'gossipsub (streams retransmitted)');
   assert.match(stdout, 'ones: stream timeout, outbound queue');
 });

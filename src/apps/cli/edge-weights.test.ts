@@ -143,7 +143,10 @@ for (const [what, text, message, flags = []] of REFUSED) {
 
 test('advises no flags for a Graph resource, on which they have no effect', async () => {
   const { stderr } = await gossip('plan', KARATE, ...WEIGHTED);
-  assert.match(stderr, /have no numbers: list it in edgeAttributes of a Graph resource\n$/);
+  assert.match(
+    stderr,
+    /have no numbers: add the missing attribute to edgeAttributes in a Graph resource\n$/,
+  );
 });
 
 test('weights of 0 play if values can get around them, or with a limit of rounds; sums are noted', () => {
@@ -155,7 +158,7 @@ test('weights of 0 play if values can get around them, or with a limit of rounds
     const flags = [...WEIGHTED, '--results', join(folder, 'results')];
     const { stderr } = await succeed('run', join(folder, 'leaf.csv'), ...flags);
     assert.match(stderr, '1 of 2 edges are listed more than once');
-    assert.match(stderr, 'all weights are 0 at 1 of 3 nodes');
+    assert.match(stderr, 'all neighbor weights are 0 at 1 of 3 nodes');
     const cut = await gossip('run', join(folder, 'cut.csv'), ...flags, '--max-rounds', '5');
     assert.match(cut.stderr, 'values may never reach all nodes');
     assert.match(cut.stdout, '≥5.00 (30 of 30 did not converge');

@@ -244,7 +244,7 @@ test('rejects invalid arguments and writes no file', async () => {
       'density=0',
     ],
     [
-      /--near assortativity=0: none of the graphs has this measure/,
+      /--near assortativity=0: this measure has no value for any of the generated graphs/,
       'ring',
       '--node-count',
       '5..6',
@@ -253,7 +253,7 @@ test('rejects invalid arguments and writes no file', async () => {
       '--near',
       'assortativity=0',
     ],
-    [/--count 0: use N for N graphs/, 'ring', '--node-count', '5', '--count', '0'],
+    [/--count 0: it must be N \(N graphs/, 'ring', '--node-count', '5', '--count', '0'],
     [/has 2 values for 3 parameter sets/, 'ring', '--node-count', '5,6', '--count', '3x1'],
     [/give either probability or numEdges/, 'erdos-renyi', '--node-count', '5'],
     [/nodes \* degree must be even/, 'random-regular', '--node-count', '5', '--degree', '3'],

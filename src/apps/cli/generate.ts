@@ -57,7 +57,10 @@ interface GenerateFlags extends Destination, NamingFlags {
 export function generateCommand(done: (code: number) => void): Command {
   const command = new DocumentedCommand('generate')
     .description('generate graphs of a family, such as barabasi-albert')
-    .argument('[family]', 'graph family; gossip generate FAMILY --help lists its parameters')
+    .argument(
+      '[family]',
+      'graph family; to list the parameters of a family, run gossip generate FAMILY --help',
+    )
     .option(
       '--check <file>',
       'regenerate the graphs in this file and check that they match the file',
@@ -97,7 +100,7 @@ function familyCommand(name: string, family: Family): Command {
     )
     .option(
       '--near <measure=value>',
-      'keep the graph whose measure is nearest to this value, as in transitivity=0.3; with --count 2/10, keep the 2 nearest of 10 graphs',
+      'of the generated graphs, keep only the one whose measure is nearest to this value, such as transitivity=0.3; with --count 2/10, generate 10 graphs and keep the 2 nearest',
     )
     .option(...MEASURES_FLAG)
     .addOption(
@@ -108,8 +111,11 @@ function familyCommand(name: string, family: Family): Command {
       ).default('edges'),
     )
     .option('--name <name>', 'name of the graph (default: derived from the parameters)')
-    .option('--series <label>', 'series label, by which Simulations can select the graphs')
-    .option('--values', 'add start values, drawn from 1 to the number of nodes')
+    .option(
+      '--series <label>',
+      'give the graphs this series label, so that a Simulation can select them as a group',
+    )
+    .option('--values', 'give each node a random start value between 1 and the number of nodes')
     .optionsGroup('Output:')
     .option(
       '--output <path>',
@@ -143,7 +149,7 @@ function familyCommand(name: string, family: Family): Command {
       const { addedEdges, removedNodes, graphs } = tally;
       if (addedEdges > 0)
         notice(
-          `added ${formatCountWithNoun(addedEdges, 'edge')} to connect the graphs (--connect none adds no edges)`,
+          `added ${formatCountWithNoun(addedEdges, 'edge')} to make each graph connected (to add no edges, use --connect none)`,
         );
       if (removedNodes > 0)
         notice(`removed ${removedNodes} nodes that are not connected to the largest component`);
@@ -248,7 +254,10 @@ async function checkOrigins(path: string): Promise<number> {
  */
 function checkOrigin({ origin, graph }: GraphSource): { isSame: boolean; said: string } {
   if (origin === undefined)
-    return { isSame: false, said: 'has no origin, so it cannot be generated again' };
+    return {
+      isSame: false,
+      said: 'has no record of how it was generated, so it cannot be generated again',
+    };
   try {
     const made = regenerate(origin, graph);
     const isSame = made !== null && Buffer.from(contentHash(made.graph)).equals(contentHash(graph));

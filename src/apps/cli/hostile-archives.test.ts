@@ -126,7 +126,7 @@ const HOSTILE: Readonly<Record<string, [make: () => Promise<Uint8Array>, says: s
     'an invalid manifest': [() => changed('manifest.json', () => '{}'), 'is not a manifest'],
     'a manifest of another folder': [
       () => inManifest(/"id": "\w+"/, '"id": "01234567"'),
-      'its folder is',
+      'the folder in the archive is',
     ],
     'a path as the name of the simulation': [
       () => inManifest('"ring-first"', '"../ring-first"'),
@@ -136,7 +136,7 @@ const HOSTILE: Readonly<Record<string, [make: () => Promise<Uint8Array>, says: s
       () => inManifest('"name": "ring"', '"name": ".."'),
       'name: it must be a name',
     ],
-    'a strategy with the name of another file': [
+    'a strategy with the same name as another file': [
       () => inManifest('first.js', '.bashrc'),
       'strategy.file',
     ],
@@ -167,16 +167,19 @@ const HOSTILE: Readonly<Record<string, [make: () => Promise<Uint8Array>, says: s
     ],
     'names of several megabytes': [
       () => more([{ name: `${top}/x`, pax: { comment: 'x'.repeat(3e6) } }]),
-      'too much data outside of its files',
+      'too much data that belongs to none of its files',
     ],
     'data after its end': [
       async () => gzipSync(Buffer.concat([gunzipSync(await more()), Buffer.alloc(3e6)])),
-      'too much data outside of its files',
+      'too much data that belongs to none of its files',
     ],
-    'a missing end': [async () => (await more()).subarray(0, -100), 'is not a complete archive'],
+    'a missing end': [
+      async () => (await more()).subarray(0, -100),
+      'is incomplete, or was not created by the command',
+    ],
     'the content of a script': [
       async () => Buffer.from('#!/bin/sh\n'),
-      'is not a complete archive',
+      'is incomplete, or was not created by the command',
     ],
   };
 

@@ -44,9 +44,9 @@ const HOSTILE: Readonly<Record<string, [make: () => string, says: string, flags?
     '/dev/zero is missing or has changed',
     mine,
   ],
-  'a seed that does not match its id': [
+  'a seed that does not match the id computed from its id': [
     replaced(/"seed": 1/g, '"seed": 2'),
-    'does not match its content',
+    'does not match the id computed from its content',
     mine,
   ],
   'a million executions': [
@@ -55,12 +55,12 @@ const HOSTILE: Readonly<Record<string, [make: () => string, says: string, flags?
   ],
   'a million factors': [
     replaced('"repetitions"', `"factor": [${million('"x"')}], "repetitions"`),
-    'it has more values than a manifest can have',
+    'it exceeds the size limit for manifests',
   ],
-  'deeply nested lists': [() => '['.repeat(3e6), 'it has more values than a manifest can have'],
+  'deeply nested lists': [() => '['.repeat(3e6), 'it exceeds the size limit for manifests'],
   'megabytes of spaces': [
     () => ' '.repeat(65 * 2 ** 20),
-    'it has more values than a manifest can have',
+    'it exceeds the size limit for manifests',
   ],
 };
 

@@ -61,33 +61,35 @@ timedTest('describes a host that is not configured or has not started a run', ()
   }),
 );
 
-timedTest('prints nodes with values, weights and last exchanges as a table and as JSON', () =>
-  afterRounds(
-    2,
-    async (address) => {
-      const table = await gossip('inspect', address);
-      assert.is(table.code, 0, table.stderr);
-      assert.match(table.stdout, 'epoch 1, repetition 1, round 2; 34 of 34 nodes');
-      const lines = table.stdout.split('\n');
-      assert.match(
-        lines[3],
-        /^node +value +participations +weights of its neighbors +last exchange$/,
-      );
-      assert.is(lines.filter((line) => /^m\d+ +\d+ +\d+ +m\d+: [\d.]+/.test(line)).length, 34);
-      assert.match(table.stdout, /^m34 .* … 9 more +round 2, picked m\d+, \d+ to \d+$/m);
-      const json = await gossip('inspect', address, '--format', 'json');
-      const { version, peerPort, nodeCount, ...held } = JSON.parse(json.stdout);
-      assert.equal([version, nodeCount], ['1.2.3', 34]);
-      assert.ok(peerPort > 0);
-      const { nodes } = fromJson(InspectResponseSchema, held);
-      assert.equal(
-        nodes.map(({ name }) => name),
-        NAMES,
-      );
-      assert.ok(nodes.some(({ neighbors }) => neighbors.some(({ weight }) => weight === 0.5)));
-    },
-    TOKEN,
-  ),
+timedTest(
+  'prints nodes with values, neighbor weights and last exchanges as a table and as JSON',
+  () =>
+    afterRounds(
+      2,
+      async (address) => {
+        const table = await gossip('inspect', address);
+        assert.is(table.code, 0, table.stderr);
+        assert.match(table.stdout, 'epoch 1, repetition 1, round 2; 34 of 34 nodes');
+        const lines = table.stdout.split('\n');
+        assert.match(
+          lines[3],
+          /^node +value +participations +weights of its neighbors +last exchange$/,
+        );
+        assert.is(lines.filter((line) => /^m\d+ +\d+ +\d+ +m\d+: [\d.]+/.test(line)).length, 34);
+        assert.match(table.stdout, /^m34 .* … 9 more +round 2, picked m\d+, \d+ to \d+$/m);
+        const json = await gossip('inspect', address, '--format', 'json');
+        const { version, peerPort, nodeCount, ...held } = JSON.parse(json.stdout);
+        assert.equal([version, nodeCount], ['1.2.3', 34]);
+        assert.ok(peerPort > 0);
+        const { nodes } = fromJson(InspectResponseSchema, held);
+        assert.equal(
+          nodes.map(({ name }) => name),
+          NAMES,
+        );
+        assert.ok(nodes.some(({ neighbors }) => neighbors.some(({ weight }) => weight === 0.5)));
+      },
+      TOKEN,
+    ),
 );
 
 timedTest('after a runner has ended, shows its last run at the end of that run', () =>
@@ -142,7 +144,7 @@ timedTest('--why prints the weights, the draw and the chosen neighbor', () =>
     assert.is(explained.draws.length, 1);
     const nobody = await gossip('inspect', address, '--why', '33');
     assert.is(nobody.code, 2);
-    assert.match(nobody.stderr, 'this host does not have node 33; it has m1, m2, m3, m4, m5, …');
+    assert.match(nobody.stderr, 'this host has no node 33; it has m1, m2, m3, m4, m5, …');
   }),
 );
 
@@ -202,7 +204,7 @@ timedTest('shows a live run, once or each second until the host stops', () =>
     assert.is(why.code, 2);
     assert.match(
       why.stderr,
-      '--why explains partner choices in round-based runs, but this host executes live runs',
+      '--why only works for round-based runs, but this host executes live runs',
     );
     await until(() => watchers.every(({ lines }) => lines().length >= 2));
     await run.end();
@@ -240,7 +242,7 @@ test('names the warm-up of a live run, and marks a host that is late', () => {
     isLate: true,
   });
   assert.is(liveLine(late), `run 1, 1 of 5 s: ${facts} p99 7.1 ms (max 12.3 ms); LATE`);
-  assert.match(liveText(late), 'This host is late');
+  assert.match(liveText(late), 'This host is falling behind');
   assert.not.match(liveText(early), 'is late');
 });
 

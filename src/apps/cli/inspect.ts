@@ -37,13 +37,13 @@ export function inspectCommand(done: (code: number) => void): Command {
   const command = new DocumentedCommand('inspect')
     .summary('show the nodes of a running host')
     .description(
-      'show the nodes of a running host: values, weights and last exchanges; for a live run, its time, its messages and how far it lags behind the clock\n\nIf the host requires a token, set GOSSIP_TOKEN.',
+      'show the nodes of a running host, with their values, neighbor weights and last exchanges; during a live run, show the elapsed time, the messages, and how far the host lags behind the clock\n\nIf the host requires a token, set GOSSIP_TOKEN.',
     )
     .argument('<address>', 'address of the host, as host:port')
     .addOption(
       new Option(
         '--watch',
-        'print every round, or every second of a live run, until the host stops',
+        'print a line after every round (once per second in a live run), until the host stops',
       ).conflicts('why'),
     )
     .option('--why <node>', 'explain why this node chose its last partner (round-based runs only)')
@@ -89,7 +89,7 @@ async function explain(
   const { nodes, live } = await inspector.inspect();
   if (live !== undefined) {
     throw inputError(
-      '--why explains partner choices in round-based runs, but this host executes live runs, which do not record them: remove it, or use --watch',
+      '--why only works for round-based runs, but this host executes live runs, which do not record partner choices: remove --why, or use --watch instead',
     );
   }
   const node = nodes.find((node) => node.name === name)?.node;
@@ -103,7 +103,7 @@ function describeUnknownNode(name: string, nodes: InspectResponse['nodes']): str
   if (nodes.length === 0) return 'the host has not started a run yet: try again during a run';
   const shown = nodes.slice(0, 5).map(({ name }) => name);
   const more = nodes.length > shown.length ? `, … (${nodes.length} in total)` : '';
-  return `this host does not have node ${name}; it has ${shown.join(', ')}${more}`;
+  return `this host has no node named ${name}; its nodes are ${shown.join(', ')}${more}`;
 }
 
 /**

@@ -40,11 +40,14 @@ export function logsCommand(done: (code: number) => void): Command {
   return new DocumentedCommand('logs')
     .summary('print the logs of a Simulation in a cluster')
     .description(
-      'print the logs of a Simulation in a cluster\n\nPrints the logs of its runners or workers in the order of the graphs, including those of failed pods.',
+      'print the logs of a Simulation in a cluster\n\nPrints the logs of the runner or worker pods, including failed pods, sorted by the graph that each pod works on.',
     )
     .argument('<name>', 'name of the Simulation')
     .option('--follow', 'keep printing new lines until the Simulation finishes')
-    .option('--hosts', 'print the logs of its hosts, which exist only while it runs')
+    .option(
+      '--hosts',
+      'print the logs of the host pods instead; these pods exist only while the Simulation runs',
+    )
     .option('--namespace <name>', "namespace of the Simulation (default: the context's namespace)")
     .option(...CONTEXT_FLAG)
     .examples('gossip logs karate --namespace gossip --follow')
@@ -271,5 +274,5 @@ function explainMissingLogs(
   }
   if (pods.length > 0) return null;
   if (state === 'Complete') return `${name} is complete; its pods were deleted with their logs`;
-  return `${name} has no pods yet: it is ${state || 'not processed yet'} (${progress}); wait for them with --follow`;
+  return `${name} has no pods yet: it is ${state || 'not processed yet'} (${progress}); use --follow to wait for its pods`;
 }

@@ -70,7 +70,7 @@ export function measureCommand(): Command {
     .addOption(
       new Option(
         '--published',
-        'write Graph resources with the measures in graphProperties',
+        'write each graph as a Graph resource (YAML), with its measures in the graphProperties field',
       ).conflicts(['nodes', 'format']),
     )
     .addOption(
@@ -78,7 +78,7 @@ export function measureCommand(): Command {
         '--format <format>',
         'output format',
         ['table', 'json', 'csv'],
-        'table in a terminal, or else json',
+        'table in a terminal, otherwise json',
       ),
     )
     .addOption(
@@ -92,12 +92,16 @@ export function measureCommand(): Command {
     .option(...OUTPUT_FLAG)
     .option(
       '--seed <n>',
-      'random seed for communities and samples',
+      'random seed for community detection and for sampling nodes',
       integerFlag(0, Number.MAX_SAFE_INTEGER),
       0,
     )
-    .option('--exact', 'compute exact values for graphs of any size')
-    .option('--sample <k>', 'estimate distances and betweenness from k nodes', integerFlag(2, 1e9))
+    .option('--exact', 'compute exact values instead of estimates, even for large graphs')
+    .option(
+      '--sample <k>',
+      'estimate distances and betweenness from a sample of k nodes',
+      integerFlag(2, 1e9),
+    )
     .addOption(createJobsOption());
   command.examples(
     'gossip measure graph.txt --only density,diameter',

@@ -39,13 +39,13 @@ interface NodeFlags extends TlsFlags, CodeFlags {
 export function nodeCommand(done: (code: number) => void): Command {
   const port = integerFlag(0, 65535);
   const command = new DocumentedCommand('node')
-    .summary('serve a host for a runner to configure')
+    .summary('start a host process for a runner to use')
     .description(
-      'serve a host: a process that holds the nodes that a runner assigns to it (gossip runner --hosts)\n\nIf the environment describes a node of the original Python implementation (HOSTNAME, NEIGHBORS, ALGORITHM …), this command serves that node instead. GRPC_PORT (default: 50051) sets its port for the runner, on all addresses. PEER_PORT (default: 90) sets its port for exchanges, on the address of HOSTNAME.',
+      'start a host, which is a process that runs some of the nodes of a simulation; a runner assigns nodes to it (see gossip runner --hosts)\n\nIf the environment variables of the original Python implementation are set (HOSTNAME, NEIGHBORS, ALGORITHM …), this command instead starts the single node that they describe. That node listens for the runner on GRPC_PORT (default: 50051), on all addresses. It listens for exchanges with other nodes on PEER_PORT (default: 90), on the address of HOSTNAME.',
     )
     .option(
       '--port <n>',
-      `port for the runner: gRPC, gRPC-web and Connect (default: ${HOST_PORT})`,
+      `port that the runner connects to, using gRPC, gRPC-web or Connect (default: ${HOST_PORT})`,
       port,
     )
     .option(
@@ -62,7 +62,10 @@ export function nodeCommand(done: (code: number) => void): Command {
     .option(...STRATEGIES_FLAG)
     .option(...PROTOCOLS_FLAG)
     .option('--no-token', 'allow anyone who can reach this host to control it')
-    .option('--with-parent', 'print the ports, and exit when standard input closes')
+    .option(
+      '--with-parent',
+      'run as a child process: print the ports when ready, and exit when standard input closes',
+    )
     .examples('gossip node', 'gossip node --port 50061 --peer-port 50062');
   return tlsOptions(command).action(async (flags: NodeFlags) => done(await serve(flags)));
 }
@@ -98,13 +101,13 @@ function isPublishedNode(): boolean {
 async function publishedNode({ allowOrigin: allowOrigins, ...flags }: NodeFlags) {
   if (flags.tlsCert ?? flags.tlsKey ?? flags.tlsCa) {
     throw inputError(
-      'the environment describes a node of the original Python implementation (ALGORITHM, NEIGHBORS), which does not support TLS: remove --tls-cert, --tls-key and --tls-ca',
+      'ALGORITHM or NEIGHBORS is set, so this process acts as a node of the original Python implementation, which does not support TLS: remove --tls-cert, --tls-key and --tls-ca',
     );
   }
   const [flag] = codeArguments(flags);
   if (flag !== undefined) {
     throw inputError(
-      `the environment describes a node of the original Python implementation, which does not support ${flag}: set STRATEGY_DIR for custom strategies`,
+      `ALGORITHM or NEIGHBORS is set, so this process acts as a node of the original Python implementation, which does not support ${flag}: to load custom strategies, set STRATEGY_DIR instead`,
     );
   }
   const { readNodeEnvironment, serveNode } = await import('../../cluster/published/node/index.ts');
@@ -117,7 +120,7 @@ async function host(flags: NodeFlags) {
   const credentials = await loadCredentials(flags);
   if (token === '' && credentials === undefined && !isLoopback(host) && flags.token) {
     throw inputError(
-      `everyone who can reach ${host} could control this host: set GOSSIP_TOKEN, use --tls-cert, --tls-key and --tls-ca, or allow it with --no-token`,
+      `everyone who can reach ${host} could control this host: require authentication with GOSSIP_TOKEN or with TLS (--tls-cert, --tls-key and --tls-ca), or allow open access with --no-token`,
     );
   }
   guardToken({ token, addresses: [{ host }], credentials }, flags, jsonLog);

@@ -42,15 +42,18 @@ export function operatorCommand(done: (code: number) => void): Command {
     )
     .option(
       '--namespace-selector <label=value>',
-      'also run Simulations in namespaces with this label (requires deploy/cluster-reader)',
+      'also run Simulations in namespaces with this label (requires the permissions in deploy/cluster-reader)',
       parseLabelFlag,
     )
     .option(
       '--deployment <name>',
-      "name of the operator's own Deployment, whose image the pods use",
+      "name of the operator's own Deployment; simulation pods use the same container image",
       'gossip-operator',
     )
-    .option('--image <image>', "image of the pods (default: the operator's own image)")
+    .option(
+      '--image <image>',
+      "container image of the simulation pods (default: the operator's own image)",
+    )
     .option(
       '--simulations-at-once <n>',
       'number of concurrent Simulations; others are queued',
@@ -70,7 +73,7 @@ export function operatorCommand(done: (code: number) => void): Command {
     .option('--results <place>', 'where to store results', parseResultsFlag, 's3://simulations')
     .option(
       '--storage-secret <name>',
-      'Secret in each namespace that holds the environment variables for the storage (MINIO_… or AWS_…)',
+      'name of a Secret, present in each namespace, with the environment variables for accessing the results storage (MINIO_… or AWS_…)',
       'gossip-storage',
     )
     .option('--port <n>', 'port for /metrics, /healthz and /readyz', integerFlag(0, 65535), 8080)
@@ -116,7 +119,7 @@ function parseNamespacesFlag(text: string, before: readonly string[] = []): stri
 function parseLabelFlag(text: string): string {
   if (LABEL.test(text)) return text;
   throw inputError(
-    `--namespace-selector: ${JSON.stringify(text.slice(0, 100))} is not a valid label: use one such as gossip.io/simulations=true`,
+    `--namespace-selector: ${JSON.stringify(text.slice(0, 100))} is not a valid label: use a label such as gossip.io/simulations=true`,
   );
 }
 

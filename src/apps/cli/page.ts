@@ -128,7 +128,7 @@ async function findExportableFolders(
   }
   if (timedFolders.size === 0) return [...folders];
   const which = timedFolders.size === 1 ? [...timedFolders][0] : `${timedFolders.size} simulations`;
-  const text = `an exported page cannot show timed simulations (${which}): use gossip serve, gossip results or gossip compare`;
+  const text = `an exported page cannot show timed simulations (${which}): to view them, run gossip serve, gossip results or gossip compare`;
   if (folders.size === 0) throw inputError(text);
   notice(text);
   return [...folders];

@@ -101,7 +101,7 @@ test('estimates the number of stored objects exactly', async () => {
 test('counts pods on Kubernetes, and reports what does not fit', async () => {
   const fits = await gossip(...ON_KUBERNETES, '--nodes-per-host', '10');
   assert.is(fits.code, 0);
-  assert.match(lineOf(fits.stdout, 'hosts'), / 4 pods {2}10 nodes each; /);
+  assert.match(lineOf(fits.stdout, 'hosts'), / 4 pods {2}10 nodes on each; /);
   assert.match(
     lineOf(fits.stdout, 'API objects'),
     /5 Pods, 2 Jobs, 1 Service, 1 EndpointSlice, 1 Secret, 1 NetworkPolicy$/,
@@ -144,7 +144,7 @@ test('counts processes with --on processes', async () => {
 
 test('rejects flags that have no effect on a plan', async () => {
   const rows: [string[], RegExp][] = [
-    [[], /no graphs: pass/],
+    [[], /no graphs were given: pass/],
     [[KARATE, '--resume'], /--resume is not supported by gossip plan/],
     [[KARATE, '--format', 'csv'], /--format csv is not supported by gossip plan/],
     [[KARATE, '--most-pods', '3'], /--most-pods requires --on kubernetes/],

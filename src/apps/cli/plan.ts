@@ -35,7 +35,7 @@ export function planCommand(done: (code: number) => void): Command {
   const command = new DocumentedCommand('plan')
     .summary('estimate the time, memory and pods that simulations need')
     .description(
-      'estimate the time, memory and pods that simulations need\n\nTakes the arguments and flags of gossip run, but stores nothing.',
+      'estimate the time, memory and pods that simulations need\n\nAccepts the same arguments and flags as gossip run, but stores no results.',
     )
     .argument('[path...]', 'files and folders, as for gossip run')
     .examples(
@@ -112,7 +112,9 @@ async function resolvePlanned(paths: readonly string[], flags: PlanFlags): Promi
 /** Rejects flags that have no effect here or contradict each other. */
 function checkPlanFlags(flags: PlanFlags, isGiven: (flag: string) => boolean): void {
   if (flags.resume)
-    throw inputError('--resume is not supported by gossip plan, which estimates whole simulations');
+    throw inputError(
+      '--resume is not supported by gossip plan, because it always estimates a simulation from the start',
+    );
   if (flags.format === 'csv')
     throw inputError('--format csv is not supported by gossip plan: use table or json');
   checkKubernetesFlags(flags, isGiven, CLUSTER_FLAGS);

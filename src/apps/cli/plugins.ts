@@ -54,7 +54,7 @@ export function strategiesCommand(done: (code: number) => void): Command {
     name: 'strategies',
     help: {
       command: 'list all algorithms, or check a custom strategy',
-      list: 'list all algorithms with their parameters and what each node must know',
+      list: 'list all algorithms, with their parameters and how much each node must know about the graph',
       check:
         'check that a strategy gives every neighbor a finite, non-negative and reproducible weight',
       file: 'strategy file (.ts, .js)',
@@ -94,7 +94,7 @@ export function protocolsCommand(done: (code: number) => void): Command {
     name: 'protocols',
     help: {
       command: 'list all protocols, or check a custom one',
-      list: 'list all protocols with what they compute and support, or their parameters and presets',
+      list: 'list all protocols: exchange protocols with the aggregates and flags that they support, and timed protocols with their parameters and presets',
       check: 'run a protocol on small graphs, and report the rules that it violates',
       file: 'protocol file (.ts, .js)',
       exampleFile: 'protocols/hear-twice.ts',
@@ -113,7 +113,7 @@ export function protocolsCommand(done: (code: number) => void): Command {
       {
         columns: {
           'timed protocol': 24,
-          'what it does; its parameters with their defaults; its presets': TIMED_WIDTH + 2,
+          'description, parameters (with defaults), and presets': TIMED_WIDTH + 2,
         },
         cellsOf: ({ name, summary, timed }) =>
           timed && !timed.membership ? [name, [summary, ...timedLines(timed)].join('\n')] : null,
@@ -121,12 +121,12 @@ export function protocolsCommand(done: (code: number) => void): Command {
       {
         columns: {
           'membership protocol': 24,
-          'what it does; its parameters with their defaults; its presets; its flag defaults':
+          'description, parameters (with defaults), presets, and default values of flags':
             TIMED_WIDTH + 2,
         },
         cellsOf: ({ name, summary, timed }) =>
           timed?.membership ? [name, [summary, ...timedLines(timed)].join('\n')] : null,
-        note: 'A broadcast protocol runs on top of a membership protocol with +, as in --protocol plumtree+hyparview. It has the\nparameters of both.',
+        note: 'To run a broadcast protocol on top of a membership protocol, join their names with +, as in\n--protocol plumtree+hyparview. The combination accepts the parameters of both.',
       },
     ],
     check: async (file) =>
@@ -176,7 +176,7 @@ function createCommand<Row>(
     .command('check')
     .argument('<file>', help.file)
     .description(
-      `${help.check} (stops code that is stuck for ${CHECK_TIMEOUT_SECONDS} s of CPU time)`,
+      `${help.check} (the check is aborted if the code hangs for ${CHECK_TIMEOUT_SECONDS} s of CPU time)`,
     )
     .action(async (file: string) => {
       const findings = await check(file);

@@ -43,7 +43,7 @@ for (const name of NAMES) {
   test(`study init and its file say how to run ${shown}`, () =>
     within({}, async () => {
       const { stderr } = await gossip('study', 'init', '--', `${name}.yaml`);
-      const [, said] = /run it with (.*), or estimate/s.exec(stderr)!;
+      const [, said] = /run it with (.*), or add/s.exec(stderr)!;
       const [, written] = /^# Run this study with (.*)\. Run it again/.exec(
         readFileSync(`${name}.yaml`, 'utf8'),
       )!;

@@ -30,7 +30,7 @@ export function runProcess(main: (args: readonly string[]) => Promise<number>): 
   process.on('exit', (code) => {
     if (mayExit || code !== 0) return;
     console.error(
-      'gossip: the process ended before its command did: a strategy must not call process.exit, or await a promise that never settles; run gossip strategies check',
+      'gossip: the process exited before the command had finished: a custom strategy must neither call process.exit nor await a promise that never settles; to test a strategy, run gossip strategies check',
     );
     process.exitCode = 2;
   });

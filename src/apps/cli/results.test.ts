@@ -146,7 +146,10 @@ test('--with-measures prints notices of measures, and adds each measure once', (
     const measured = ['--format', 'csv', '--with-measures', 'assortativity,assortativity'];
     const { stdout, stderr } = await gossip('results', results, ...measured);
     assert.is(stdout.split('\n')[0].match(/assortativity/g)?.length, 1);
-    assert.match(stderr, /^gossip: ring-6: assortativity needs neighbors of different degrees\n$/);
+    assert.match(
+      stderr,
+      /^gossip: ring-6: assortativity is undefined, because all nodes with edges have the same degree\n$/,
+    );
   }));
 
 test('escapes control characters in messages about a damaged table', () =>

@@ -45,7 +45,7 @@ function printCodeAdvice(place: string, manifest: Manifest): void {
     const file = codeKey(place, code);
     const how = existsSync(file)
       ? `review ${file}${code.imports ? ' and its imports' : ''}, then run it with\n  ${words.map(shellWord).join(' ')}`
-      : `review it, then pass its folder with ${flag}`;
+      : `to run it, review the code, then pass the folder that contains it with ${flag}`;
     notice(`the simulation has a custom ${kind}, which was not run (SHA-256 ${sha256}): ${how}`);
   }
 }
@@ -63,12 +63,11 @@ export function resultsCommand(done: (code: number) => void): Command {
   choiceOptions(command)
     .option('--graph <a,b,…>', 'only these graphs', listFlag)
     .addOption(
-      createChoiceOption('--format <format>', 'print all runs instead of the simulations', [
-        'table',
-        'csv',
-        'json',
-        'parquet',
-      ]),
+      createChoiceOption(
+        '--format <format>',
+        'instead of listing the simulations, print all their runs in this format',
+        ['table', 'csv', 'json', 'parquet'],
+      ),
     )
     .option('--with-measures <a,b,…>', 'add columns with these measures of the graphs', listFlag)
     .option(...MEASURES_FLAG)
@@ -94,7 +93,7 @@ export function resultsCommand(done: (code: number) => void): Command {
     .argument('<where>', LOCATION_ARGUMENT)
     .argument('[simulation]', 'name or folder of the simulation, if there are several')
     .option('--output <file>', 'file to write, or - for standard output (default: FOLDER.tar.gz)')
-    .option('--without-graphs', 'leave out graph files that the results do not contain')
+    .option('--without-graphs', 'do not add the graph files that are stored outside of the results')
     .action((where: string, name: string | undefined, flags: ExportFlags) =>
       (flags.output === '-' ? runStoppable : runInterruptible)(done, async (signal) => {
         const location = await openLocation(where, signal);
@@ -118,7 +117,7 @@ export function resultsCommand(done: (code: number) => void): Command {
   command
     .command('import')
     .description('unpack an exported simulation; existing files are not overwritten')
-    .argument('<file>', 'file written by gossip results export')
+    .argument('<file>', 'archive created by the command gossip results export')
     .option('--results <where>', 'results folder or s3://bucket[/prefix]', DEFAULT_RESULTS)
     .option('--most, --max-size <gb>', 'maximum unpacked size, in GB', numberFlag, 10)
     .action((file: string, { results, maxSize }: { results: string; maxSize: number }) =>

@@ -74,11 +74,11 @@ export function runCommand(done: (code: number) => void): Command {
   runOptions(command)
     .option(
       '--trace <file>',
-      'in a timed simulation, write each message of the first run to this file, as JSON Lines',
+      'in a timed simulation, log every message sent during the first run to this file, as JSON Lines',
     )
     .option(
       '--overlay <file>',
-      'with hyparview, write the overlay at the end of the first run to this graph file (.yaml, .adjlist, .txt)',
+      "with hyparview, write the overlay (the graph of each node's peers) at the end of the first run to this file (.yaml, .adjlist, .txt)",
     );
   return whereOptions(command).action(async (paths: string[], flags: RunFlags & WhereFlags) => {
     checkKubernetesFlags(flags, (flag) => command.getOptionValueSource(flag) === 'cli');
@@ -87,7 +87,9 @@ export function runCommand(done: (code: number) => void): Command {
       // Skip this error if --live is set. The planner then reports a more helpful error, which says where live runs
       // store their traces.
       if (flag !== undefined && !flags.live) {
-        throw inputError(`--${flag} requires --on memory, where the same seed gives the same runs`);
+        throw inputError(
+          `--${flag} requires --on memory: with the same --seed, you get the same runs there as in the cluster`,
+        );
       }
       const { runOnKubernetes } = await import('./run/on-kubernetes.ts');
       return done(await runOnKubernetes(await planFromFlags(paths, flags), flags));
@@ -113,12 +115,12 @@ export function whereOptions(command: Command): Command {
     )
     .option(
       '--nodes-per-host <n>',
-      'nodes per host, on processes and kubernetes (default: 1)',
+      'with --on processes or --on kubernetes, the number of nodes per host (default: 1)',
       integerFlag(1, 2 ** 32),
     )
     .option(
       '--processes <p>',
-      'with --on processes, the number of processes that share the hosts (default: one per host; with --live and without --nodes-per-host, one per core, and at least 2)',
+      'with --on processes, the number of processes to spread the hosts over (default: one per host; for --live without --nodes-per-host, one per core but at least 2)',
       integerFlag(1, 1024),
     )
     .option(...RUNS_AT_ONCE_FLAG, integerFlag(1, MAX_RUNS_AT_ONCE))

@@ -72,7 +72,7 @@ export function runnerCommand(done: (code: number) => void): Command {
   const command = new DocumentedCommand('runner')
     .summary('run simulations on running hosts')
     .description(
-      'run simulations on running hosts (gossip node)\n\nWithout --hosts, this command acts as the runner of the original Python implementation. The environment (SIMULATION, NODES, ADJ_LIST …) then defines the simulation and its nodes.',
+      'run simulations on hosts that were started with gossip node\n\nWithout --hosts, this command acts as the runner of the original Python implementation. Environment variables (SIMULATION, NODES, ADJ_LIST …) then define the simulation and its nodes.',
     )
     .argument('[path...]', 'files and folders, as for gossip run')
     .examples('gossip runner graph.txt --hosts localhost:50051,localhost:50061')
@@ -88,22 +88,25 @@ export function runnerCommand(done: (code: number) => void): Command {
     .optionsGroup('Hosts:')
     .option(
       '--hosts <host:port,…>',
-      'addresses of running hosts; GOSSIP_TOKEN is their token',
+      'addresses of running hosts; if they require a token, set GOSSIP_TOKEN',
       listFlag,
     )
     .option(
       '--nodes-per-host <n>',
-      'nodes per host; an address can serve several hosts (default: nodes are divided evenly)',
+      'nodes per host; if this needs more hosts than there are addresses, an address serves several hosts (default: nodes are divided evenly among the addresses)',
       integerFlag(1, 2 ** 32),
     )
     .option(...RUNS_AT_ONCE_FLAG, integerFlag(1, MAX_RUNS_AT_ONCE))
     .option(...RETRIES_FLAG, integerFlag(0, 100))
     .option('--stop', 'stop the hosts after a successful simulation')
     .optionsGroup('Without --hosts:')
-    .option('--assignment <file>', 'run the assignment of an operator (set in its runner pods)')
+    .option(
+      '--assignment <file>',
+      'run the work described in this file; the Kubernetes operator sets this flag in the runner pods that it starts',
+    )
     .option(
       '--port <n>',
-      'port for the nodes that NODES lists without a port (default: 50051); with --assignment: port for /progress, /metrics and /healthz (default: 8080)',
+      'port to use for entries of the NODES variable that have no port (default: 50051); with --assignment, the port on which to serve /progress, /metrics and /healthz (default: 8080)',
       integerFlag(1, 65535),
     );
   return tlsOptions(command).action(async (paths: string[], flags: RunnerFlags) =>
@@ -144,7 +147,9 @@ async function onHosts(paths: readonly string[], flags: RunnerFlags): Promise<nu
   if (twice !== undefined)
     throw inputError(`--hosts: ${twice} is given twice: list each host once`);
   if (flags.port !== undefined)
-    throw inputError('--port cannot be combined with --hosts, whose addresses have ports');
+    throw inputError(
+      '--port cannot be combined with --hosts: give the port in each address instead, as host:port',
+    );
   const token = process.env.GOSSIP_TOKEN ?? '';
   const identity: Identity = { token, credentials: await loadCredentials(flags) };
   guardToken({ ...identity, addresses: hosts.map(parseAddress) }, flags, notice);
@@ -193,13 +198,13 @@ function onPublished(paths: readonly string[], flags: RunnerFlags): Promise<numb
   const [wrong] = [...paths, ...simulationFlags({ ...flags, maxRounds: undefined }), ...others];
   if (wrong !== undefined) {
     throw inputError(
-      `${wrong} requires --hosts: without that flag, the environment defines the simulation`,
+      `${wrong} requires --hosts: without --hosts, the simulation is defined entirely by environment variables`,
     );
   }
   const { maxRounds = null, port = PUBLISHED_PORT, format } = flags;
   if (typeof maxRounds === 'object' && maxRounds !== null)
     throw inputError(
-      '--max-rounds takes one value without --hosts, since the environment defines one simulation',
+      '--max-rounds can only have several values with --hosts: without --hosts, the environment variables define a single simulation',
     );
   // The runner of the original Python implementation always writes to this bucket.
   const results =

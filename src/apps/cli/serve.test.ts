@@ -82,7 +82,7 @@ test('rejects invalid flags before it serves anything', async () => {
       process.env.GOSSIP_TOKEN = token;
       const { code, stderr } = await gossip('serve', '--allow-start');
       assert.is(code, 2);
-      assert.match(stderr, '--allow-start requires GOSSIP_TOKEN with at least 16');
+      assert.match(stderr, '--allow-start requires GOSSIP_TOKEN to be set to at least 16');
     }
   } finally {
     if (GOSSIP_TOKEN === undefined) delete process.env.GOSSIP_TOKEN;
@@ -104,7 +104,7 @@ test('rejects the folder of a single simulation', () =>
   inFolder({ 'club-1a2b3c4d/manifest.json': '{}' }, async (folder) => {
     const { code, stderr } = await gossip('serve', '--results', join(folder, 'club-1a2b3c4d'));
     assert.is(code, 2);
-    assert.match(stderr, `is the folder of one simulation: use ${folder}`);
+    assert.match(stderr, `is the folder of a single simulation: use ${folder}`);
   }));
 
 test('waits for a storage that starts later', async () => {

@@ -54,10 +54,10 @@ export function serveCommand(done: (code: number) => void): Command {
   const command = new DocumentedCommand('serve')
     .summary('show and start simulations in a browser')
     .description(
-      'show and start simulations in a browser\n\nThe web UI and its gRPC service share one port. On addresses other than loopback they are read-only, unless --allow-start is given.',
+      'show and start simulations in a browser\n\nThe web UI and its gRPC service share one port. If the server listens on an address other than loopback, both are read-only unless --allow-start is given.',
     )
     .option('--results <where>', 'results folder or s3://bucket[/prefix]', DEFAULT_RESULTS)
-    .option('--port <n>', 'port to listen on; 0: any free port', integerFlag(0, 65535), 8080)
+    .option('--port <n>', 'port to listen on; 0 picks a free port', integerFlag(0, 65535), 8080)
     .option('--host <address>', 'address to listen on', '127.0.0.1')
     .option(
       '--public-url <url…>',
@@ -70,17 +70,17 @@ export function serveCommand(done: (code: number) => void): Command {
     )
     .option(
       '--most-nodes, --max-nodes <n>',
-      `maximum number of nodes per graph in a simulation that users start; 0: no limit (default: ${LIMITS.nodes}, or 0 on loopback)`,
+      `maximum number of nodes per graph in a simulation that users start; 0 means no limit (default: ${LIMITS.nodes}, or no limit if only this machine can reach the server)`,
       limit,
     )
     .option(
       '--most-runs, --max-runs <n>',
-      `maximum number of runs in a simulation that users start; 0: no limit (default: ${LIMITS.runs}, or 0 on loopback)`,
+      `maximum number of runs in a simulation that users start; 0 means no limit (default: ${LIMITS.runs}, or no limit if only this machine can reach the server)`,
       limit,
     )
     .option(
       '--most-waiting, --max-waiting <n>',
-      `maximum number of queued simulations; 0: no limit (default: ${LIMITS.waiting}, or 0 on loopback)`,
+      `maximum number of queued simulations; 0 means no limit (default: ${LIMITS.waiting}, or no limit if only this machine can reach the server)`,
       limit,
     )
     .option(
@@ -93,13 +93,13 @@ export function serveCommand(done: (code: number) => void): Command {
     .option(...PROTOCOLS_FLAG)
     .option(
       '--hosts <host:port,…>',
-      'show these hosts while a runner uses them; GOSSIP_HOSTS_TOKEN is their token',
+      'show the state of these hosts in the web UI while a runner uses them; if they require a token, set GOSSIP_HOSTS_TOKEN',
       listFlag,
     )
     .examples('gossip serve', 'gossip serve --results s3://simulations --port 9000');
   return tlsOptions(
     command,
-    'certificate authority of the hosts in --hosts; with it, --tls-cert is also presented to those hosts',
+    'certificate authority that issued the certificates of the hosts in --hosts; if set, this server also authenticates to those hosts with --tls-cert',
   ).action((flags: ServeFlags) => runInterruptible(done, (signal) => serve(flags, signal)));
 }
 
@@ -113,7 +113,7 @@ async function serve(flags: ServeFlags, signal: AbortSignal): Promise<number> {
   const place = await openResults(results, (name) => openWithRetries(name, { notice, signal }));
   if (place.folder !== null) {
     throw inputError(
-      `--results ${results} is the folder of one simulation: use ${shellPath(place.storage.describe())}`,
+      `--results ${results} is the folder of a single simulation: use its parent folder, ${shellPath(place.storage.describe())}`,
     );
   }
   const server = await serveSimulations({
@@ -137,7 +137,9 @@ async function serve(flags: ServeFlags, signal: AbortSignal): Promise<number> {
   const url = `${credentials === undefined ? 'http' : 'https'}://${formatAddress({ host: here, port: server.port })}/`;
   console.log(`Gossip is at ${publicUrl[0] ?? url}`);
   if (!server.mayStart)
-    notice('the web UI is read-only; --allow-start lets users with a token start simulations');
+    notice(
+      'the web UI is read-only; to let users who have the token start simulations, add --allow-start',
+    );
   if (!signal.aborted) await once(signal, 'abort');
   await server.stop(STOP_DEADLINE_MS);
   return exitCodeOf(signal);
@@ -185,7 +187,7 @@ function validateToken(token = ''): string {
   // The token is sent in an HTTP header, so it must consist of visible ASCII characters.
   if (token.length >= MIN_TOKEN_LENGTH && /^[\x21-\x7e]+$/.test(token)) return token;
   throw inputError(
-    `--allow-start requires GOSSIP_TOKEN with at least ${MIN_TOKEN_LENGTH} ASCII characters and no spaces; create one with openssl rand -hex 16`,
+    `--allow-start requires GOSSIP_TOKEN to be set to at least ${MIN_TOKEN_LENGTH} ASCII characters, without spaces; to create a token, run openssl rand -hex 16`,
   );
 }
 

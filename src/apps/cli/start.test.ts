@@ -158,7 +158,10 @@ test('reports how many nodes pick uniformly because all their weights are 0', ()
       '0',
     );
     assert.is(code, 0, stderr);
-    assert.match(stderr, 'star: all weights are 0 at 1 of 31 nodes, which pick uniformly');
+    assert.match(
+      stderr,
+      'star: all neighbor weights are 0 at 1 of 31 nodes, so these nodes pick their partners uniformly',
+    );
     assert.not.match(stderr, 'favor');
   });
 });
@@ -167,7 +170,7 @@ test('warns about the default of favor if factor is given without it', () =>
   inFolder({}, async (folder) => {
     const run = ['run', KARATE, '--results', folder, '--algorithm', 'weighted_factor'];
     const silent = await gossip(...run, '--repetitions', '1');
-    assert.match(silent.stderr, 'favor is not given, so factor favors partners inside');
+    assert.match(silent.stderr, 'favor is not set, so the parameter factor favors partners inside');
     for (const more of [
       ['--favor', 'inside'],
       ['--favor', 'outside'],

@@ -110,7 +110,7 @@ repetitions: 5
     assert.ok(manifest, stderr);
     assert.is(JSON.parse(files[manifest]).graphs[0].communities, parts.join(' '));
     const louvain = await study(folder, `${text}communities: louvain\n`);
-    assert.match(louvain.stderr, /line 4: communities: .* but it is only used with planted/);
+    assert.match(louvain.stderr, /line 4: communities: .* but they are used only if the study has/);
   }));
 
 test('continues an interrupted study and writes the same bytes', () =>
@@ -178,13 +178,13 @@ test('until adds repetitions for the requested accuracy, with the same results a
       'repetitions: 8',
       'until: {ratioCI: 0.1 %, atLeast: 20, atMost: 25}',
     );
-    assert.match((await study(folder, short)).stderr, /25 repetitions, the maximum \(atMost\)/);
+    assert.match((await study(folder, short)).stderr, /25 repetitions, the maximum that atMost\)/);
     const endless = await study(folder, `${short}maxRounds: 1\n`);
     assert.match(endless.stderr, /there are no speed-ups, because runs did not converge/);
     const alone = short.replace('[default, default_memory]', 'default');
     assert.match(
       (await study(folder, alone)).stderr,
-      /because nothing is compared under the same conditions/,
+      /because no other combination ran under the same conditions/,
     );
   }));
 
@@ -295,7 +295,7 @@ test('reports errors of a study with line, field and fix', () =>
       ['algorithm: default\nuntil: {ratioCI: 2}', /until\.ratioCI: write it with %, such as 2 %/],
       [
         'algorithm: default\nrepetitions: 3\nuntil: {ratioCI: 2 %}',
-        /repetitions: until already determines the number/,
+        /repetitions: until field already determines the number/,
       ],
       ['algorithm: default\nsource: 3', /source 3 is given, but start is .*add start: source/],
       ['algorithm: [default, default]', /default is given twice/],
@@ -322,7 +322,10 @@ test('reports errors of a study with line, field and fix', () =>
       ],
       ['[{generate: {family: ring}}]', /nodeCount: this field is missing/],
       ['[]', /graphs: the list is empty/],
-      ['[{communities: a.csv}]', /graphs\[0\]: it must have either file or generate/],
+      [
+        '[{communities: a.csv}]',
+        /graphs\[0\]: it must have exactly one of the fields file and generate/,
+      ],
       [`[{file: ${KARATE}, communities: club.yaml}]`, /club\.yaml, line \d: /],
     ];
     for (const [text, message] of graphs) {
@@ -330,7 +333,7 @@ test('reports errors of a study with line, field and fix', () =>
       assert.is(code, 2, text);
       assert.match(stderr, message);
     }
-    assert.match((await gossip('study', KARATE)).stderr, /this is not a study/);
+    assert.match((await gossip('study', KARATE)).stderr, /this file is not a study/);
     assert.match((await gossip('run', join(folder, 'club.yaml'))).stderr, /gossip study/);
   }));
 
@@ -409,7 +412,7 @@ test('a study that cannot run where it is asked to writes nothing', () =>
   inFolder({}, async (folder) => {
     const [file, results] = [join(folder, 'timed.yaml'), join(folder, 'results')];
     for (const [field, flags, message] of [
-      ['live: true', [], 'measure with gossip run --live'],
+      ['live: true', [], 'use gossip run --live'],
       ['', ['--on', 'processes'], 'remove --on processes'],
       ['', ['--processes', '2'], 'require --on processes'],
     ] as const) {

@@ -63,7 +63,7 @@ export function studyCommand(done: (code: number) => void): Command {
       .action(async (file: string) => {
         await initStudy(file, terminalStreams());
         notice(
-          `created ${file}; run it with ${studyCommandLine(file)}, or estimate its time with --dry-run`,
+          `created ${file}; run it with ${studyCommandLine(file)}, or add --dry-run to that command to estimate how long it takes`,
         );
         // Plan the study to report invalid answers now, instead of on the first run.
         await planStudy(file, openCustomCode({}));
@@ -80,7 +80,7 @@ export function studyCommand(done: (code: number) => void): Command {
         if (flags.dryRun) throw inputError('--dry-run requires the YAML file of a study');
         if (flags.sample !== undefined)
           throw inputError(
-            '--sample requires the YAML file of a study: a manifest already determines the sample',
+            '--sample requires the YAML file of a study: when a study is repeated from its manifest, the recorded sample size is used',
           );
         if (flags.on === 'kubernetes')
           throw inputError('--on kubernetes requires the YAML file of a study, not its manifest');

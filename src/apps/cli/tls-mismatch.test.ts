@@ -20,14 +20,22 @@ const CASES: Record<string, [host: Shown, caller: Shown, message: RegExp | null]
   'matching certificates': [ours.host, ours.runner, null],
   'no certificates': [ours.host, undefined, /uses TLS: add --tls-cert, --tls-key and --tls-ca/],
   'a host without TLS': [undefined, ours.runner, /does not use TLS: remove --tls-cert/],
-  'another authority': [ours.host, other.runner, /certificate that --tls-ca does not verify \(\w+/],
+  'another authority': [
+    ours.host,
+    other.runner,
+    /certificate that cannot be verified with --tls-ca \(\w+/,
+  ],
   'a wrong name': [ours.runner, ours.runner, /without the name host\.gossip\.internal: start it/],
   'an expired host': [old.host, ours.runner, /certificate that expired at \d{4}-.*: create new/],
-  'a caller with the role of a host': [ours.host, ours.host, /has another role; use runner\.pem/],
+  'a caller with the role of a host': [
+    ours.host,
+    ours.host,
+    /was issued for another role; use runner\.pem/,
+  ],
   'a caller from another authority': [
     ours.host,
     { ...other.runner, ca: ours.runner.ca },
-    /issued by the authority in the server's --tls-ca/,
+    /issued by the authority that the server was given with --tls-ca/,
   ],
 };
 
@@ -66,11 +74,14 @@ timedTest("if a host only closes the connection, the caller's own certificate is
       const cause = (caller: Required<Credentials>, ca = ours.runner.ca) =>
         findTlsMismatch(`127.0.0.1:${port}`, { ...caller, ca });
       assert.is(await cause(ours.runner), null);
-      assert.match((await cause(other.runner))!, /--tls-cert must be valid now and be signed by/);
+      assert.match(
+        (await cause(other.runner))!,
+        /--tls-cert must be currently valid, and signed by/,
+      );
       const both = `${ours.runner.ca}\n${old.runner.ca}`;
       assert.match(
         (await cause(old.runner, both))!,
-        /--tls-cert must be valid now and be signed by/,
+        /--tls-cert must be currently valid, and signed by/,
       );
     },
     { credentials: ours.host, version: VERSION.gossip },

@@ -183,7 +183,7 @@ test('reports the line of a damaged runs.csv, and runs without objects', () =>
     rmSync(join(results, block));
     const { code, stdout, stderr } = await gossip('verify', results);
     assert.equal([code, stdout], [1, '15 of 15 equal\n']);
-    assert.match(stderr, '1 of 16 runs exist only in runs.csv');
+    assert.match(stderr, '1 of 16 runs are listed in runs.csv');
   }));
 
 test('runs a custom strategy only if its folder is named', () =>
@@ -212,7 +212,10 @@ test('reports edited manifests, unknown seeds and missing runs', () =>
     spoil(results, /manifest/, (text) => text.replace(/"seed": 3/g, '"seed": 4'));
     const { code, stderr } = await gossip('verify', results);
     assert.is(code, 2);
-    assert.match(stderr, /manifest\.json: its id \w+ does not match its content/);
+    assert.match(
+      stderr,
+      /manifest\.json: its id \w+ does not match the id computed from its content/,
+    );
   }));
 
 test.run();

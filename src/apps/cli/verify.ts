@@ -50,7 +50,7 @@ export function verifyCommand(done: (code: number) => void): Command {
     .option('--sample <n>', 'number of runs to check', integerFlag(1, 1e6), 20)
     .option(
       '--seed <n>',
-      'random seed that selects the runs (default: random)',
+      'random seed for choosing which runs to check (default: random)',
       integerFlag(0, Number.MAX_SAFE_INTEGER),
     )
     .option(...STRATEGIES_FLAG)
@@ -150,11 +150,11 @@ async function* findRepeatableRuns(
     if (found < simulation.finished) {
       const { folder, finished } = simulation;
       const advice = live.has(folder)
-        ? 'gossip run --resume restores the runs that have a trace, and measures the others again'
-        : 'gossip run --resume repeats them';
+        ? 'rerun the original command with --resume to restore them from their traces, or to measure them again if they have no trace'
+        : 'rerun the original command with --resume to repeat them';
       failed.add(
         inputError(
-          `${folder}: ${finished - found} of ${finished} runs exist only in runs.csv; ${advice}`,
+          `${folder}: ${finished - found} of ${finished} runs are listed in runs.csv, but their stored records are missing; ${advice}`,
         ),
       );
     }

@@ -46,7 +46,9 @@ export function withNodeData(
   }
   if (values !== undefined) {
     if (start !== 'values')
-      throw inputError(`values cannot be combined with start: ${start}: remove one of them`);
+      throw inputError(
+        `values cannot be combined with start: ${start}: remove one of the two options`,
+      );
     add(
       'values',
       typeof values === 'string'

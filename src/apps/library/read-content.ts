@@ -25,7 +25,8 @@ export async function readContent(
     });
   }
   const unused = found.simulations.map(
-    ({ name }) => `${file}: the Simulation ${name} is not used: pass its fields as options`,
+    ({ name }) =>
+      `${file}: the Simulation ${name} is not used: pass its fields as options of simulate or compare instead`,
   );
   return {
     ...graph,

@@ -52,7 +52,9 @@ async function toGraphSource(
   const usable = isGraphology ? ['direction', 'weight'] : [];
   const field = Object.keys(reading).find((option) => !usable.includes(option));
   if (field !== undefined)
-    throw inputError(`reading: ${field}: it applies only to the content of a file`);
+    throw inputError(
+      `reading: ${field}: it applies only when the graph is given as the content of a file`,
+    );
   if (isGraphology) return withFieldNameHints(async () => readGraphology(input, name, reading));
   // Recognize a GraphSource by `graph.offsets`. The field `graph` alone is not enough, because networkx node-link
   // objects have it too.

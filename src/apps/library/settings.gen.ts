@@ -2,15 +2,15 @@
 
 /** The options of `simulate` that are settings of a Simulation. */
 export interface SettingOptions {
-  /** number of runs per graph and combination of parameters (default: 30, but 1 in a Simulation resource; 5 if live) */
+  /** number of runs per graph and combination of parameters (default: 30, but 1 in a Simulation resource; 5 for live runs) */
   readonly repetitions?: number;
-  /** weight of the favored neighbors (see favor); other neighbors have weight 1; multiple values define a sweep (default: 1.5) */
+  /** weight of the favored neighbors, which the favor setting selects; other neighbors have weight 1; multiple values define a sweep (default: 1.5) */
   readonly factor?: number | readonly (number)[];
-  /** for algorithms with memory, the factor from 0 to 1 that multiplies the weight of a previous partner; multiple values define a sweep (default: 0.5) */
+  /** for algorithms with memory, the weight of a previous partner is multiplied by this factor, from 0 to 1; multiple values define a sweep (default: 0.5) */
   readonly priorPartnerFactor?: number | readonly (number)[];
-  /** for strategies that mix weights, the share from 0 to 1 given to the community weights, with the rest given to the centrality; multiple values define a sweep (default: 0.5) */
+  /** for strategies that mix community-based weights with a centrality, the share of the community-based weights in the mix, from 0 to 1; multiple values define a sweep (default: 0.5) */
   readonly weightingParamA?: number | readonly (number)[];
-  /** whether factor applies to the neighbors inside or outside the node's community (default: inside) */
+  /** which neighbors get the weight set by factor: the neighbors inside or outside the node's community (default: inside) */
   readonly favor?: "inside" | "outside";
   /** how the two nodes of an exchange combine their values (default: minimum) */
   readonly aggregate?: "minimum" | "maximum" | "mean";
@@ -18,13 +18,13 @@ export interface SettingOptions {
   readonly protocol?: string;
   /** number of partners that a node chooses per turn (default: 1) */
   readonly fanOut?: number;
-  /** when nodes that spread a rumor lose interest in it (default: never) */
+  /** the rule by which nodes lose interest in a rumor and stop spreading it (default: never) */
   readonly interest?: {
     /** which exchanges count toward losing interest: those in which the other node already knew the rumor (feedback), or all (blind) (default: feedback) */
     readonly after?: "feedback" | "blind";
-    /** lose interest after k counted exchanges (counter), or with probability 1 / k after each one (coin) (default: counter) */
+    /** lose interest after k counted exchanges (counter), or with probability 1 / k after each counted exchange (coin) (default: counter) */
     readonly by?: "counter" | "coin";
-    /** number of counted exchanges until a node loses interest; with coin, the mean number (default: 1) */
+    /** number of counted exchanges after which a node loses interest; with the coin rule, this is the average number (default: 1) */
     readonly k?: number;
   };
   /** with aggregate: mean, a run has converged when the spread of the values (max - min) has fallen to this fraction of the initial spread (default: 0.001) */
@@ -33,15 +33,15 @@ export interface SettingOptions {
   readonly schedule?: "ascending" | "shuffled" | "random" | "synchronous" | "asynchronous";
   /** how to order nodes that have text labels: as in the file, or sorted by name (default: file) */
   readonly orderNodes?: "file" | "name";
-  /** how to handle a disconnected graph: largest uses the largest connected component, or the component of a named source; edges joins the components with random edges; none uses the graph as it is (default: largest; none with a round limit or a membership protocol) */
+  /** how to handle a disconnected graph: "largest" keeps only the largest connected component (or, if you name a source node, the component that contains it); "edges" joins the components with random edges; "none" uses the graph as it is (default: largest, or none if you set a round limit or use a membership protocol) */
   readonly connect?: "edges" | "largest" | "none";
-  /** the start values of the nodes: the graph's values (its valueList, or else the node attribute named value), the numeric node ids, random values, or a rumor at a source (default: values if the graph has a valueList, or else random) */
+  /** what the nodes start with: the values stored in the graph (in its valueList, or else in the node attribute named value), their numeric ids, random values, or a rumor that only the source nodes know (default: values if the graph has a valueList, or else random) */
   readonly start?: "values" | "numbers" | "random" | "source";
-  /** with start: source, the nodes that know the rumor first: ids or names, such as ann,bob; an attribute, such as class=home; random; or max-degree (default: random) */
+  /** with start: source, the nodes that know the rumor first: a list of ids or names (such as ann,bob), a selection by attribute (such as class=home), random, or max-degree (default: random) */
   readonly source?: number | string | readonly (number | string)[];
-  /** with start: source, the number of nodes that know the rumor first; they are chosen at random unless source names them (default: 1) */
+  /** with start: source, the number of nodes that know the rumor first; they are chosen at random unless the source setting names them (default: 1) */
   readonly sources?: number;
-  /** with schedule: asynchronous, the clocks of the nodes (default: rate 1) */
+  /** with schedule: asynchronous, how often each node takes a turn (default: rate 1) */
   readonly clock?: {
     /** each node's mean number of turns per round: 1, degree, or the name of a numeric node attribute in the graph's file */
     readonly rate: 1 | string;
@@ -52,9 +52,9 @@ export interface SettingOptions {
     readonly loss?: number;
     /** nodes that stop */
     readonly crash?: {
-      /** share of nodes affected, above 0 and at most 1; drawn at random for each run */
+      /** share of nodes affected, above 0 and at most 1; the nodes are drawn at random for each run */
       readonly share?: number;
-      /** number of nodes affected; drawn at random for each run */
+      /** number of nodes affected; the nodes are drawn at random for each run */
       readonly count?: number;
       /** the affected nodes, by id or name */
       readonly nodes?: number | string | readonly (number | string)[];
@@ -62,7 +62,7 @@ export interface SettingOptions {
       readonly where?: string;
       /** the round or time at which the nodes go down */
       readonly at?: number | string;
-      /** probability that a node crashes, per round (per second in a timed simulation); an alternative to the field at */
+      /** probability that a node crashes, per round (per second in a timed simulation); use this instead of setting a fixed crash time with "at" */
       readonly rate?: number;
       /** mean number of rounds, or mean time, until a node is up again (default: never) */
       readonly recover?: number | string;
@@ -71,9 +71,9 @@ export interface SettingOptions {
     };
     /** nodes that repeatedly leave and come back (default: all nodes) */
     readonly churn?: {
-      /** share of nodes affected, above 0 and at most 1; drawn at random for each run */
+      /** share of nodes affected, above 0 and at most 1; the nodes are drawn at random for each run */
       readonly share?: number;
-      /** number of nodes affected; drawn at random for each run */
+      /** number of nodes affected; the nodes are drawn at random for each run */
       readonly count?: number;
       /** the affected nodes, by id or name */
       readonly nodes?: number | string | readonly (number | string)[];
@@ -85,7 +85,7 @@ export interface SettingOptions {
         readonly mean: number | string;
         /** distribution of the lengths (default: exponential) */
         readonly distribution?: "exponential" | "weibull" | "pareto";
-        /** shape of a Weibull distribution (from 0.5) or of a Pareto distribution (from 1.1) */
+        /** shape parameter of a Weibull distribution (at least 0.5) or of a Pareto distribution (at least 1.1) */
         readonly shape?: number;
       };
       /** how long a node is down each time */
@@ -94,7 +94,7 @@ export interface SettingOptions {
         readonly mean: number | string;
         /** distribution of the lengths (default: exponential) */
         readonly distribution?: "exponential" | "weibull" | "pareto";
-        /** shape of a Weibull distribution (from 0.5) or of a Pareto distribution (from 1.1) */
+        /** shape parameter of a Weibull distribution (at least 0.5) or of a Pareto distribution (at least 1.1) */
         readonly shape?: number;
       };
       /** nodes come back with their start value, instead of their last state (default: false) */
@@ -102,15 +102,15 @@ export interface SettingOptions {
     };
     /** a split of the network into the selected nodes and the others */
     readonly partition?: {
-      /** share of nodes affected, above 0 and at most 1; drawn at random for each run */
+      /** share of nodes affected, above 0 and at most 1; the nodes are drawn at random for each run */
       readonly share?: number;
-      /** number of nodes affected; drawn at random for each run */
+      /** number of nodes affected; the nodes are drawn at random for each run */
       readonly count?: number;
       /** the affected nodes, by id or name */
       readonly nodes?: number | string | readonly (number | string)[];
       /** the affected nodes, by attribute, such as class=home or region=east-us+west-europe; != inverts the selection */
       readonly where?: string;
-      /** the community that is cut off; requires communities: planted */
+      /** the community that is cut off; requires the setting "communities: planted" */
       readonly community?: number | string;
       /** the round or time at which the links between the two sides fail */
       readonly from: number | string;
@@ -122,22 +122,22 @@ export interface SettingOptions {
       readonly inbound?: boolean;
       /** timed only: drop only datagrams, as if UDP were blocked */
       readonly datagrams?: boolean;
-      /** timed only: the nodes on the other side, such as region=west-europe, or all, which includes the selected nodes (default: all other nodes) */
+      /** timed only: the nodes on the other side of the partition, such as region=west-europe; the value "all" also cuts the selected nodes off from each other (default: all other nodes) */
       readonly peers?: string;
     };
     /** nodes that are down for a while and keep their state */
     readonly pause?: {
-      /** share of nodes affected, above 0 and at most 1; drawn at random for each run */
+      /** share of nodes affected, above 0 and at most 1; the nodes are drawn at random for each run */
       readonly share?: number;
-      /** number of nodes affected; drawn at random for each run */
+      /** number of nodes affected; the nodes are drawn at random for each run */
       readonly count?: number;
       /** the affected nodes, by id or name */
       readonly nodes?: number | string | readonly (number | string)[];
       /** the affected nodes, by attribute, such as class=home or region=east-us+west-europe; != inverts the selection */
       readonly where?: string;
-      /** timed only: the length of each repeated pause; from and until can limit the period in which pauses occur */
+      /** timed only: the length of each repeated pause; set "from" and "until" to limit the period in which pauses occur */
       readonly length?: number | string;
-      /** with length: the mean time between pauses, which is random */
+      /** the mean time between repeated pauses, which occur at random intervals; requires "length" */
       readonly every?: number | string;
       /** the round or time at which the nodes go down */
       readonly from?: number | string;
@@ -146,9 +146,9 @@ export interface SettingOptions {
     };
     /** timed only: nodes that crash and come back without their state */
     readonly restart?: {
-      /** share of nodes affected, above 0 and at most 1; drawn at random for each run */
+      /** share of nodes affected, above 0 and at most 1; the nodes are drawn at random for each run */
       readonly share?: number;
-      /** number of nodes affected; drawn at random for each run */
+      /** number of nodes affected; the nodes are drawn at random for each run */
       readonly count?: number;
       /** the affected nodes, by id or name */
       readonly nodes?: number | string | readonly (number | string)[];
@@ -161,9 +161,9 @@ export interface SettingOptions {
     };
     /** timed only: overloaded nodes, which handle messages late while their timers keep running */
     readonly slow?: {
-      /** share of nodes affected, above 0 and at most 1; drawn at random for each run */
+      /** share of nodes affected, above 0 and at most 1; the nodes are drawn at random for each run */
       readonly share?: number;
-      /** number of nodes affected; drawn at random for each run */
+      /** number of nodes affected; the nodes are drawn at random for each run */
       readonly count?: number;
       /** the affected nodes, by id or name */
       readonly nodes?: number | string | readonly (number | string)[];
@@ -178,9 +178,9 @@ export interface SettingOptions {
     };
     /** timed only: nodes that are absent at first, and start later without knowing any peers */
     readonly join?: {
-      /** share of nodes affected, above 0 and at most 1; drawn at random for each run */
+      /** share of nodes affected, above 0 and at most 1; the nodes are drawn at random for each run */
       readonly share?: number;
-      /** number of nodes affected; drawn at random for each run */
+      /** number of nodes affected; the nodes are drawn at random for each run */
       readonly count?: number;
       /** the affected nodes, by id or name */
       readonly nodes?: number | string | readonly (number | string)[];
@@ -188,9 +188,9 @@ export interface SettingOptions {
       readonly where?: string;
       /** the time at which the nodes start */
       readonly at: number | string;
-      /** start the nodes one by one at equal intervals, with this much time between the first and the last */
+      /** spread the starts of the nodes evenly over this length of time */
       readonly over?: number | string;
-      /** with a membership protocol: the node through which nodes join, by id or name (default: a random running node) */
+      /** with a membership protocol: the id or name of the node that new nodes contact in order to join (default: a random running node) */
       readonly contact?: number | string;
     };
   };
@@ -207,62 +207,62 @@ export interface SettingOptions {
   };
   /** draw start values once per graph, or again for each run (default: graph) */
   readonly redraw?: "graph" | "run";
-  /** where communities come from: louvain detects them, planted uses those stored with the graph (default: louvain) */
+  /** how to find the communities of the graph: "louvain" detects them with the Louvain method, and "planted" uses the communities stored with the graph (default: louvain) */
   readonly communities?: "louvain" | "planted";
-  /** seed of all random numbers; the same seed gives the same runs (default: a random seed, which the results record) */
+  /** seed of all random numbers; the same seed gives the same runs (default: a random seed, which is saved with the results) */
   readonly seed?: number;
   /** stop a run after this many rounds, even if it has not converged (default: 10000) */
   readonly maxRounds?: number;
-  /** number of decimal places to which graph measures are rounded (default: 4 up to 1,000 nodes, full precision above) */
+  /** number of decimal places to which graph measures are rounded (default: 4 for graphs with up to 1,000 nodes; no rounding for larger graphs) */
   readonly measureDecimals?: number;
   /** simulate this many nodes, without a graph file (default: the nodes of the graph) */
   readonly nodes?: number;
-  /** a table of node attributes, such as region, latitude, longitude, upload or class. Without a graph, each row is a node, or a group of nodes if it has a count. Flags and studies take a file name; everywhere else, the value is the CSV text itself (default: none) */
+  /** a table of node attributes, such as region, latitude, longitude, upload or class. Without a graph, each row defines one node, or several nodes if the row has a count. On the command line and in study files, give a file name; everywhere else, give the CSV text itself (default: none) */
   readonly nodeTable?: string;
-  /** number of neighbors per node in the random graph that is generated for a broadcast protocol if there is no graph file (default: 20, or fewer in a small network) */
+  /** number of neighbors per node in the generated random graph; only applies to a broadcast protocol without a graph file (default: 20, or fewer in a small network) */
   readonly peers?: number;
-  /** the one-way delay of a message: a duration such as 50ms; a range such as 10ms..150ms, drawn for each pair of nodes; edges or edges:NAME, read from an edge attribute; distance, computed from the nodes' coordinates; regions, or a subset such as regions:east-us,west-europe (East US, West US 2, Brazil South, West Europe, Central India, Southeast Asia, Japan East, Australia East); or a file with a table of latencies between sites (default: none, which simulates in rounds; 50ms for a broadcast protocol; 0ms with a period) */
+  /** the one-way delay of a message. Use a duration such as 50ms; a range such as 10ms..150ms, to draw a delay for each pair of nodes; edges or edges:NAME, to read it from an edge attribute; distance, to compute it from the nodes' coordinates; regions, or a subset such as regions:east-us,west-europe, to use the built-in latencies between regions (East US, West US 2, Brazil South, West Europe, Central India, Southeast Asia, Japan East, Australia East); or a file with a table of latencies between sites (default: 50ms for a broadcast protocol; 0ms if a period is set; otherwise none, and the simulation runs in rounds) */
   readonly latency?: number | string;
-  /** a custom table of latencies between regions; setting it makes regions the default latency (default: eight Azure regions) */
+  /** a custom table of latencies between regions; if it is set, the latency setting defaults to "regions" (default: eight Azure regions) */
   readonly regions?: {
     /** names of the regions */
     readonly names: string | readonly (string)[];
     /** one-way latencies in milliseconds: one row per sending region, with one number per receiving region, in the order of the names */
     readonly ms?: number | readonly (number)[] | readonly (number | readonly (number)[])[];
-    /** replaces ms in results with more than 100 regions: the same numbers in microseconds, as unsigned 32-bit little-endian integers in base64 */
+    /** the latencies in microseconds, as base64-encoded unsigned 32-bit little-endian integers; stored results use this field instead of the field ms if there are more than 100 regions */
     readonly packed?: string;
-    /** set in results if each node is placed in the region that it is named after */
+    /** true in stored results if each node was placed in the region that has the same name as the node */
     readonly byName?: true;
   };
-  /** whether the latencies in a table or an edge attribute are round-trip times, which are then halved (default: inferred from the header, title or name, or else false) */
+  /** whether the latencies in a table or an edge attribute are round-trip times, which are then halved (default: inferred from the table header, table title or attribute name; otherwise false) */
   readonly roundTrip?: boolean;
-  /** the unit of the latencies in a table or an edge attribute (default: inferred from the header, title or name, or else ms) */
+  /** the unit of the latencies in a table or an edge attribute (default: inferred from the table header, table title or attribute name; otherwise ms) */
   readonly latencyUnit?: "s" | "ms" | "us" | "ns";
-  /** the table column that holds the latencies, by name or by position starting at 1; or the edge attribute that holds them (default: the column whose name suggests a latency, a mean or a median) */
+  /** where to read the latencies: the name or position (starting at 1) of a table column, or the name of an edge attribute (default: the column whose name suggests a latency, a mean or a median) */
   readonly latencyColumn?: string;
   /** mean of the random extra delay added to each message (default: 0ms) */
   readonly jitter?: number | string;
-  /** each node's upload bandwidth per second, such as 20Mbit; or nodes, to read it from the node attribute upload or host_bandwidth_up (default: unlimited) */
+  /** each node's upload bandwidth per second, such as 20Mbit; the value nodes reads each node's bandwidth from its attribute upload or host_bandwidth_up (default: unlimited) */
   readonly upload?: number | string;
-  /** how a limited uplink is shared: fair gives each peer an equal share, fifo sends one message at a time (default: fair) */
+  /** how a node shares its limited upload bandwidth: "fair" gives each peer an equal share, and "fifo" sends one message at a time (default: fair) */
   readonly uplink?: "fair" | "fifo";
-  /** the transport model for streams: tcp and quic have a congestion window and lose individual segments; retransmitted has no window and resends a lost message whole; reliable has no window and no random loss (default: tcp) */
+  /** the transport model for streams: "tcp" and "quic" have a congestion window, and loss affects individual segments; "retransmitted" has no window, and resends the whole message after a loss; "reliable" has no window and no random loss (default: tcp) */
   readonly streams?: "tcp" | "quic" | "retransmitted" | "reliable";
-  /** how long a message on a stream is retransmitted before it times out (default: 30s for gossipsub and flood; otherwise the protocol's default, or 10s) */
+  /** how long a sender keeps retransmitting a message on a stream before it gives up (default: 30s for gossipsub and flood; otherwise the protocol's default, or 10s) */
   readonly streamTimeout?: number | string;
-  /** number of items that are published in a run; 0 only with a membership protocol (default: 20, or as many as fit into the duration; 0 with swim) */
+  /** number of items that are published in a run; 0 is only allowed with a membership protocol (default: 20, or as many as fit into the duration; 0 with swim) */
   readonly items?: number;
   /** the payload size of an item, or the message size of an exchange protocol (default: 200B; 8B with swim) */
   readonly itemSize?: number | string;
   /** the time between two items (default: 3s) */
   readonly itemInterval?: number | string;
-  /** the initial period before items are published, faults start and outcomes are counted; all other times are relative to its end (default: set by the protocol) */
+  /** length of the initial period in which no items are published, no faults start and no outcomes are counted; all other times are measured from the end of this period (default: set by the protocol) */
   readonly warmUp?: number | string;
-  /** the length of a run after the warm-up; a run of an exchange protocol ends earlier if the surviving nodes agree (default: the number of items times their interval, plus 10s; for a membership protocol, also enough time to react to the last fault; for an exchange protocol, 1000 periods after the last fault) */
+  /** the length of a run after the warm-up; a run of an exchange protocol ends earlier if the surviving nodes agree (default: the number of items multiplied by the item interval, plus 10s; a membership protocol also gets enough time to react to the last fault; an exchange protocol runs until 1000 periods after the last fault) */
   readonly duration?: number | string;
-  /** for an exchange protocol, the time between two turns of a node (default: none, which simulates in rounds; 200ms with a latency) */
+  /** for an exchange protocol, the time between two turns of a node (default: 200ms if a latency is set; otherwise none, and the simulation runs in rounds) */
   readonly period?: number | string;
-  /** a named set of parameter values for a broadcast protocol; run gossip protocols for a list (default: none) */
+  /** a named set of parameter values for a broadcast or membership protocol; run gossip protocols for a list (default: none) */
   readonly preset?: string;
 }
 

@@ -163,7 +163,8 @@ export async function runPlanning(
     if (plan.timedKind !== undefined) warnAboutProblems(plan, rows.slice(first), notice);
   }
   const cutOff = rows.filter((row) => row.cut_off).length;
-  if (cutOff > 0) notice(`${cutOffText(cutOff, rows.length)}; their rows have cut_off above 0`);
+  if (cutOff > 0)
+    notice(`${cutOffText(cutOff, rows.length)}; in the row of such a run, cut_off is above 0`);
   const simulation = {
     rows,
     read: summarizeReadGraphs(graphs, plans).join(''),

@@ -251,7 +251,10 @@ test('readGraph takes a reading, checks it, and names the fields of flags', asyn
   assert.match(await refusal({ colums: [2, 3] }), 'did you mean columns?');
   assert.match(await refusal({ skipLines: -1 }), 'reading: skipLines: it must be an integer');
   assert.match(await refusal({ columns: [2, 3], weight: 'cost' }), '--weight is the field weight');
-  assert.match(await refusal({ header: true }, await readGraph('1 2')), 'only to the content');
+  assert.match(
+    await refusal({ header: true }, await readGraph('1 2')),
+    'only when the graph is given as the content',
+  );
 });
 
 test('a signal stops it, and warnings are those of the graph and the plan', async () => {

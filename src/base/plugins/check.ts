@@ -129,7 +129,7 @@ const KEEPS_RUNNING_MESSAGE =
 function describeEarlyExit(step: Step, functions: string): string {
   if (step === 'load') return 'exits the process while it loads: remove process.exit';
   return step === 'idle'
-    ? 'never finishes loading: remove the top-level await that does not settle'
+    ? 'never finishes loading: remove the top-level await whose promise never settles'
     : // The message names both causes, because on Deno a call to process.exit is indistinguishable from running out of
       // memory.
       `exits the process in ${functions}: remove process.exit, or use less than ${MAX_MEGABYTES} MB of memory`;
@@ -139,7 +139,7 @@ function describeEarlyExit(step: Step, functions: string): string {
 function describeTimeout(step: Step, functions: string, seconds: number): string {
   return step === 'check'
     ? `is still running ${functions} after ${seconds} s: look for an endless loop`
-    : `has not finished loading after ${seconds} s: look for an endless loop or an await that does not settle`;
+    : `has not finished loading after ${seconds} s: look for an endless loop or an await whose promise never settles`;
 }
 
 function describeFailure(error: unknown, noun: string, functions: string): string {

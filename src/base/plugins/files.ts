@@ -61,7 +61,7 @@ export function findPluginFiles(
       }
       const other = files.get(base);
       if (other !== undefined) {
-        throw inputError(`${file} and ${other} are both called ${base}; rename one of them`);
+        throw inputError(`${file} and ${other} are both called ${base}; rename one of the files`);
       }
       files.set(base, file);
     }

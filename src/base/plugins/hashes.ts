@@ -50,12 +50,12 @@ export function findMismatch(
     typeof expected === 'string' || expected === null ? { sha256: expected } : expected;
   if (sha256 !== actual.sha256) {
     return typeof expected === 'string' && actual.imports !== undefined
-      ? `it or one of its imports (${Object.keys(actual.imports).join(', ')}) is not the expected version: use the files that the simulation started with`
+      ? `the file or one of its imports (${Object.keys(actual.imports).join(', ')}) is not the expected version: use the files that the simulation started with`
       : `its SHA-256 is ${actual.sha256}, but ${sha256 ?? `a built-in ${noun}`} was expected`;
   }
   if (imports === undefined) return null;
   const found = actual.imports ?? {};
   const path = Object.keys({ ...imports, ...found }).find((key) => found[key] !== imports[key]);
   if (path === undefined) return null;
-  return `its import ${path} ${path in found ? 'has changed' : 'is missing'}: restore it, or use the copy of the ${noun} in the simulation's _gossip folder`;
+  return `its import ${path} ${path in found ? 'has changed' : 'is missing'}: restore the imported file, or use the copy of the ${noun} in the simulation's _gossip folder`;
 }

@@ -117,7 +117,7 @@ export function createRegistry<Code>(
       const sha256 = typeof expected === 'string' ? expected : expected?.sha256;
       if (typeof sha256 === 'string') {
         throw inputError(
-          `${name} is a built-in ${noun}, but a file with SHA-256 ${sha256} is expected`,
+          `${name} is a built-in ${noun}, but a custom file with SHA-256 ${sha256} is expected`,
         );
       }
       return { code: builtin[name], file, sha256: null };

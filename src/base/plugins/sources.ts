@@ -61,7 +61,7 @@ export async function readSources(file: string): Promise<Sources> {
         : decodeURIComponent(url!.pathname);
       if ((sources.get(path) ?? source).url !== source.url) {
         throw inputError(
-          `${file} imports two files as ${path} through symbolic links: rename one of them`,
+          `${file} imports two different files that both have the path ${path} because of symbolic links: rename one of the files`,
         );
       }
       sources.set(path, source);

@@ -78,7 +78,9 @@ function compile(base64: string, constants: readonly number[]): WebAssembly.Modu
 }
 
 function constant(): never {
-  throw new Error('a constant of the kernel was not replaced');
+  throw new Error(
+    'a constant of the kernel was not replaced with its value before the WebAssembly module was compiled',
+  );
 }
 
 function createKernel<Functions>(module: WebAssembly.Module): Kernel<Functions> {

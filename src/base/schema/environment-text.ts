@@ -32,13 +32,15 @@ export function nameList(text: string, context: z.RefinementCtx): string[] {
   const names = text.split(',').map((name) => name.trim());
   const invalid = names.find((name) => !isName(name));
   if (invalid !== undefined) {
-    context.addIssue(`contains ${quoteInput(invalid)}: it must be node names, separated by commas`);
+    context.addIssue(
+      `contains ${quoteInput(invalid)}: it must be a list of node names, separated by commas`,
+    );
     return z.NEVER;
   }
   const seen = new Set<string>();
   const duplicate = names.find((name) => seen.size === seen.add(name).size);
   if (duplicate !== undefined) {
-    context.addIssue(`names ${quoteInput(duplicate)} twice: it must name each neighbor once`);
+    context.addIssue(`lists ${quoteInput(duplicate)} twice: it must name each neighbor once`);
     return z.NEVER;
   }
   return names;

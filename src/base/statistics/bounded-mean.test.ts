@@ -15,7 +15,7 @@ test('rejects a true mean at the limit with at most the level, also for rare eve
     };
     let ones = 0;
     while (probabilityOf(ones) <= 0.05) ones++;
-    assert.ok(ones > 0, 'it rejects if there is no event at all');
+    assert.ok(ones > 0, 'it rejects without a event at all');
     assert.ok(1 - binomialTail(ones, count, share) <= 0.05);
   }
 });

@@ -49,7 +49,7 @@ function listenProblem(
       return `cannot listen on ${where}: ports below 1024 need a privilege (root, or CAP_NET_BIND_SERVICE); grant the privilege, or choose port 1024 or higher (${setting})`;
     case 'EADDRNOTAVAIL':
     case 'EINVAL': // Deno's code for the same error
-      return `cannot listen on ${where}: the address does not belong to this machine; choose one of its addresses (--host)`;
+      return `cannot listen on ${where}: the address does not belong to this machine; choose one of this machine's addresses (--host)`;
     default:
       return `cannot listen on ${where}: ${error.message}`;
   }

@@ -108,7 +108,7 @@ export function toRemoteProcess(
   if (version !== VERSION.gossip) {
     throw new GossipError(
       'failed',
-      `the host at ${client.address} runs gossip ${version || 'before 0.1.0'}, but this runner is ${VERSION.gossip}: use the same version for both`,
+      `the host at ${client.address} runs gossip ${version || 'before 0.1.0'}, but this runner is version ${VERSION.gossip}: use the same version for both`,
     );
   }
   const { host } = parseAddress(client.address);

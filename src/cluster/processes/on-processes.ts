@@ -33,7 +33,7 @@ export function validatePlansForProcesses(
   for (const plan of plans) {
     rejectTimedOnHosts(
       plan,
-      'add --live to measure it with real clocks, or use gossip run without --on processes, --nodes-per-host and --hosts',
+      'add --live to measure it with real clocks, or simulate it in memory by running gossip run without --on processes, --nodes-per-host and --hosts',
     );
     if (plan.spec.live) validateLiveSharing(plan, settings);
   }
@@ -41,7 +41,7 @@ export function validatePlansForProcesses(
     const isFixed = algorithm.memory === 'none' && algorithm.strategy.learning === undefined;
     if (schedule === 'synchronous' && aggregate === 'mean' && !isFixed) {
       throw inputError(
-        `${name}: hosts in several processes cannot run ${algorithm.name} with schedule synchronous and aggregate mean: its choice of partners depends on earlier contacts, so no single host can count the contacts in a round. Choose another schedule or aggregate, or --on memory`,
+        `${name}: hosts in several processes cannot run ${algorithm.name} with schedule synchronous and aggregate mean: this algorithm picks partners based on earlier contacts, so no single host can work out how many contacts each node has in a round. Choose another schedule or aggregate, or use --on memory`,
       );
     }
     for (const { source } of graphs) {
@@ -63,7 +63,7 @@ function validateLiveSharing({ name, graphs }: SimulationPlan, settings: Process
     if (count <= MAX_LIVE_HOSTS) continue;
     const fix = start ? 'list fewer --hosts' : `use --processes ${MAX_LIVE_HOSTS} or fewer`;
     throw inputError(
-      `${name} would have ${count} processes, but a live run has at most ${MAX_LIVE_HOSTS}: ${fix}`,
+      `${name} would have ${count} processes, but a live run can have at most ${MAX_LIVE_HOSTS}: ${fix}`,
     );
   }
 }

@@ -209,8 +209,8 @@ const FEWER_PROCESSES_HINT = 'use fewer processes (--processes)';
  * The hint to show if a process aborts or hangs without an error message. Some runtimes do that when they cannot start
  * threads.
  */
-const EXHAUSTION_HINT = `threads (ulimit -u) or memory may be exhausted: raise the limit, or ${FEWER_PROCESSES_HINT}`;
-const NO_THREADS = `this user cannot start more processes or threads: raise the limit (ulimit -u, or the container's), or ${FEWER_PROCESSES_HINT}`;
+const EXHAUSTION_HINT = `the process may have reached the thread limit (ulimit -u) or the memory limit: raise the limit, or ${FEWER_PROCESSES_HINT}`;
+const NO_THREADS = `this user cannot start more processes or threads: raise the limit (ulimit -u, or the container's process limit), or ${FEWER_PROCESSES_HINT}`;
 const NO_MEMORY = `out of memory: raise the limit (ulimit -v, NODE_OPTIONS=--max-old-space-size=…), or ${FEWER_PROCESSES_HINT}`;
 
 /** Explanations for the system error codes that indicate an exhausted resource. */

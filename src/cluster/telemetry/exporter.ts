@@ -120,11 +120,13 @@ function checkHeaders(
     : [/^[\w!#$%&'*+.^`|~-]+$/, /^[\t -~\x80-\xff]+$/];
   if (headers.some(([key, text]) => !names.test(key) || !texts.test(text))) {
     throw inputError(
-      `${name} contains a character that is not allowed in headers: write name=value,…`,
+      `${name} contains a character that is not allowed in headers: use the form name=value,…`,
     );
   }
   if (headers.length < entries.length) {
-    notice(`${name} is partly ignored: each entry must be name=value, with %2C for a comma`);
+    notice(
+      `${name} is partly ignored: each entry must be name=value, and a comma within a value must be written as %2C`,
+    );
   }
 }
 

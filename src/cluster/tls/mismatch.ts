@@ -47,13 +47,13 @@ export async function findTlsMismatch(
 
   if (credentials === undefined) {
     return describe(
-      `uses TLS: add ${FLAGS}, with runner.pem, runner-key.pem and ca.pem from the folder of its certificates`,
+      `uses TLS: add ${FLAGS}, and set them to runner.pem, runner-key.pem and ca.pem from the folder that contains the host's certificates`,
     );
   }
   const [from, to] = [new Date(certificate.valid_from), new Date(certificate.valid_to)];
   if (Date.now() > to.getTime()) {
     return describe(
-      `has a certificate that expired at ${to.toISOString()}: create new ones with gossip certificates, and use them both for the host and for this command`,
+      `has a certificate that expired at ${to.toISOString()}: run gossip certificates to create new certificates, and use them for both the host and this command`,
     );
   }
   if (Date.now() < from.getTime()) {
@@ -63,19 +63,19 @@ export async function findTlsMismatch(
   }
   if (!authorized) {
     return describe(
-      `has a certificate that --tls-ca does not verify (${authorizationError}): use ca.pem, runner.pem and runner-key.pem from the folder of its certificates`,
+      `has a certificate that cannot be verified with --tls-ca (${authorizationError}): use ca.pem, runner.pem and runner-key.pem from the folder that contains the host's certificates`,
     );
   }
   if (checkServerIdentity(ROLE_NAMES.host, certificate) !== undefined) {
     return describe(
-      `has a certificate without the name ${ROLE_NAMES.host}: start it with host.pem and host-key.pem as --tls-cert and --tls-key`,
+      `has a certificate without the name ${ROLE_NAMES.host}: start the host with host.pem as --tls-cert and host-key.pem as --tls-key`,
     );
   }
   // Finally, check our own client certificate. If it is invalid, the host may have closed the connection without
   // sending an error response.
   if (isVerified(credentials)) return null;
   return describe(
-    'does not answer; --tls-cert must be valid now and be signed by the authority in the --tls-ca of the server: use runner.pem and runner-key.pem from the folder of its certificates',
+    "does not answer; the certificate in --tls-cert must be currently valid, and signed by the certificate authority that the host trusts (its --tls-ca): use runner.pem and runner-key.pem from the folder that contains the host's certificates",
   );
 }
 

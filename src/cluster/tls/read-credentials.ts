@@ -54,7 +54,9 @@ function parseCertificate(flag: string, file: string, text: string): X509Certifi
   const { validFrom, validTo } = certificate;
   const now = Date.now();
   if (now > Date.parse(validTo)) {
-    throw inputError(`${flag} ${file} expired at ${validTo}: create a new one, and restart`);
+    throw inputError(
+      `${flag} ${file} expired at ${validTo}: create a new certificate, and restart this command`,
+    );
   }
   if (now < Date.parse(validFrom)) {
     throw inputError(
@@ -75,7 +77,7 @@ function parsePrivateKey(file: string, text: string): KeyObject {
 function notPemError(flag: string, file: string, what: string, cause: unknown): GossipError {
   const begin = `-----BEGIN ${what.toUpperCase()}-----`;
   return inputError(
-    `${flag} ${file} has no ${what}: it must be a PEM file without a password, with a line ${begin}`,
+    `${flag} ${file} has no ${what}: it must be a PEM file that has no password and contains the line ${begin}`,
     { cause },
   );
 }

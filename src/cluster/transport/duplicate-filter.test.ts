@@ -54,7 +54,7 @@ test('a refused exchange does not replace the last one', () => {
     refused('unknown-node', 'no such round'),
   );
   assert.is(short(far), 'unknown-node');
-  assert.is(answer({ round: 1 }), 1, 'the repeat is answered as before');
+  assert.is(answer({ round: 1 }), 1, 'the repeat is answered (started by another node) before');
   assert.is(answer({ round: 2 }), 2, 'the next community is not stale');
 });
 

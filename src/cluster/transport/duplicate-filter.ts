@@ -99,7 +99,7 @@ export function createDuplicateFilter(): DuplicateFilter {
       if (order < 0) {
         return refused(
           'stale',
-          `node ${request.initiator} has made a later exchange than ${request.repetition}/${request.round}/${request.turn}`,
+          `node ${request.initiator} has made a later exchange than ${request.repetition}/${request.round}/${request.turn} (repetition/round/turn)`,
         );
       }
       if (order === 0 && entry.reply !== null) return entry.reply;

@@ -78,7 +78,11 @@ export function createIncoming(
 ): Incoming {
   const silent = new Set<FrameConnection>(); // connections that have not sent a hello yet, oldest first
   const greeted = new Map<FrameConnection, Responder>();
-  const helloTimeoutError = new TransportError('closed', 'no hello was received in time', false);
+  const helloTimeoutError = new TransportError(
+    'closed',
+    'the peer did not send its hello frame before the deadline',
+    false,
+  );
   const createReassembler = createReassemblerFactory(
     (message) => onMessage!(message),
     limits.unfinished,

@@ -229,7 +229,7 @@ tcpTest(
     assert.is(losses[0].refusal, 'overloaded');
     assert.is(
       losses[0].message,
-      `more than 256 MiB are waiting to be sent, most of them to ${deaf.address}`,
+      `more than 256 MiB of messages are waiting to be sent; the peer with the largest backlog is ${deaf.address}`,
     );
     sender.dropMessages();
     assert.is(sender.queued(), 0);

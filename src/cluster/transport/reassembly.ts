@@ -41,7 +41,12 @@ export function createReassemblerFactory(
 
     function drop(): void {
       clear();
-      onDropped(refused('overloaded', `more than ${maxBytes / 2 ** 20} MiB are arriving at once`));
+      onDropped(
+        refused(
+          'overloaded',
+          `the partially received messages exceed ${maxBytes / 2 ** 20} MiB in total`,
+        ),
+      );
     }
 
     return {

@@ -101,7 +101,7 @@ export function createTcp(settings: TcpSettings = {}): TcpTransport {
 
   function overloaded(): TransportError {
     const [[slowest]] = [...peers].sort(([, a], [, b]) => b.queued() - a.queued());
-    const text = `more than ${MAX_QUEUED / 2 ** 20} MiB are waiting to be sent, most of them to ${slowest}`;
+    const text = `more than ${MAX_QUEUED / 2 ** 20} MiB of messages are waiting to be sent; the peer with the largest backlog is ${slowest}`;
     return refused('overloaded', text);
   }
 

@@ -37,7 +37,9 @@ export interface Beliefs {
 export function createFullBeliefs(founders: Uint8Array): Beliefs {
   const count = founders.length;
   if (count > MAX_FULL_VIEW_NODES) {
-    throw new Error(`full views allow at most ${MAX_FULL_VIEW_NODES} nodes, not ${count}`);
+    throw new Error(
+      `a membership protocol with full views supports at most ${MAX_FULL_VIEW_NODES} nodes, but this run has ${count}`,
+    );
   }
   const pairs = new Uint8Array(count * count);
   const clear = (node: number) => void pairs.fill(UNKNOWN, node * count, (node + 1) * count);

@@ -124,7 +124,7 @@ export function createDeliveries(nodeCount: number, faults: TimedFaults): Delive
     if (!(path > 0)) {
       if (path !== 0 || from === node) {
         throw new Error(
-          `deliver(${item}, ${from}) must name the sender, which is another node from 0 to ${nodeCount - 1}`,
+          `deliver(${item}, ${from}) has an invalid sender: the second argument must be the index of another node, from 0 to ${nodeCount - 1}`,
         );
       }
       hasPaths = false;
@@ -142,7 +142,7 @@ export function createDeliveries(nodeCount: number, faults: TimedFaults): Delive
     publish(sources, published) {
       if (unfinished.size * nodeCount > MAX_UNFINISHED) {
         throw new Error(
-          `${unfinished.size} items have not reached all nodes, which is the limit with ${nodeCount} nodes: use fewer items`,
+          `${unfinished.size} items have not yet reached all nodes, and no more can be tracked at once with ${nodeCount} nodes: use fewer items`,
         );
       }
       const hops = new Uint32Array(nodeCount);

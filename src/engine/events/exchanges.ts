@@ -131,7 +131,7 @@ export function createExchanges(
   }
 
   const protocol: TimedProtocol<number, Datagram, number> = {
-    summary: 'nodes take turns of an exchange protocol',
+    summary: 'nodes take turns to start exchanges with their neighbors',
     kinds: EXCHANGE_KINDS,
     drawing: { timerName: () => 'turn' },
     start(node) {
@@ -205,7 +205,9 @@ function createCompleteGraphPartners({ configuration }: RunContext, fanOut: numb
     behavior?.createLearner ||
     behavior?.protocol.numbers.neighbor
   ) {
-    throw new Error('per-neighbor state requires a graph that lists its edges');
+    throw new Error(
+      'an algorithm or protocol that keeps state for each neighbor requires a graph with an explicit edge list',
+    );
   }
   const offsets = Uint32Array.of(0, graph.nodeCount - 1);
   const neighbors = new Uint32Array(graph.nodeCount - 1);

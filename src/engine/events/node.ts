@@ -113,7 +113,10 @@ export function createNodeView(
     deliver: (item, from) => deliver(current.id, item, from, current.time),
     count(counter, amount = 1) {
       const total = counters.get(counter);
-      if (total === undefined) throw new Error(`${counter} is not among the protocol's counters`);
+      if (total === undefined)
+        throw new Error(
+          `the counter ${counter} is not declared in the counters field of the protocol`,
+        );
       if (!Number.isFinite(amount)) throw new Error(`count needs a finite number, not ${amount}`);
       const isMeasured = current.time >= time.warmUp && faults.goneAt[current.id] === Infinity;
       if (isMeasured) counters.set(counter, total + amount);

@@ -153,7 +153,9 @@ export function createPost(
     const kind = (message as { readonly kind?: string } | null)?.kind;
     const index = kind === undefined || kinds.length === 0 ? 0 : kinds.indexOf(kind);
     if (index !== -1) return index;
-    throw new Error(`a message has the kind ${kind}, which is not among the protocol's kinds`);
+    throw new Error(
+      `a message has the kind ${kind}, which is not listed in the kinds field of the protocol`,
+    );
   }
 
   function throwInvalidSend(from: number, to: number, bytes: number): never {

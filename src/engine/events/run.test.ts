@@ -215,11 +215,14 @@ test('a wrong call says what would be right', () => {
     [(node) => node.send(1, 0), 'the size of a message is undefined'],
     [(node) => node.send(1, new Set(), 1), 'contains an object of the class Set'],
     [(node) => node.send(1, circle, 1), 'contains itself'],
-    [(node) => node.send(1, { kind: 'b' }, 1), "kind b, which is not among the protocol's kinds"],
+    [
+      (node) => node.send(1, { kind: 'b' }, 1),
+      'kind b, which is not listed in the kinds field of the protocol',
+    ],
     [(node) => node.setTimer(Number.NaN, 0), 'must be a non-negative number of milliseconds'],
     [(node) => node.has(1), '1 is not the index of a published item'],
-    [(node) => node.count('x'), "not among the protocol's counters"],
-    [(node) => node.pick(), '() requires picks: true'],
+    [(node) => node.count('x'), 'not declared in the counters field of the protocol'],
+    [(node) => node.pick(), '() can be called only if the protocol definition sets picks: true'],
   ];
   for (const [publish, words] of cases) {
     assert.match(errorOf({ publish, kinds: ['a'], timeout() {} }), words);
@@ -232,7 +235,7 @@ test('a wrong call says what would be right', () => {
 
 test('a protocol that runs away is stopped', () => {
   const again = (node) => node.setTimer(0, 0);
-  assert.match(errorOf({ publish: again, timeout: again }), 'time stands still');
+  assert.match(errorOf({ publish: again, timeout: again }), 'the simulation cannot advance');
   const receive = (node) => {
     for (const copy of [1, 2]) node.send(1 - node.id, { copy }, 1);
   };

@@ -86,7 +86,7 @@ export function hold({ queue }: Scheduler, objects: number): void {
 
 function throwTooManyWaiting(): never {
   throw new Error(
-    `more than ${MAX_PENDING_WEIGHT} messages and timers are waiting (each one that carries an object counts as ${OBJECT_WEIGHT}): make sure that nodes stop sending, or use fewer nodes or items at a time`,
+    `more than ${MAX_PENDING_WEIGHT} messages and timers are waiting (a message or timer that carries an object counts as ${OBJECT_WEIGHT} toward this limit): make sure that nodes stop sending, or use fewer nodes or items at a time`,
   );
 }
 
@@ -100,6 +100,6 @@ function countAtOnce(scheduler: Scheduler): void {
   scheduler.instant = now;
   if (++scheduler.atOnce <= MAX_EVENTS_PER_INSTANT) return;
   throw new Error(
-    `more than ${MAX_EVENTS_PER_INSTANT} events were added at one instant, so time stands still: give timers and messages a delay above 0, and make sure that nodes stop sending`,
+    `more than ${MAX_EVENTS_PER_INSTANT} events were added at the same simulated time, so the simulation cannot advance: give timers and messages a delay above 0, and make sure that nodes stop sending`,
   );
 }

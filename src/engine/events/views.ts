@@ -99,7 +99,9 @@ export function createViews(run: RunContext, isFull: boolean): Views {
     believe(node, peer, name, time) {
       const belief = BELIEFS.indexOf(name);
       if (belief === -1)
-        throw new Error(`a belief is ${name}, but must be one of ${BELIEFS.join(', ')}`);
+        throw new Error(
+          `the belief passed to believe() is ${name}, but must be one of ${BELIEFS.join(', ')}`,
+        );
       const before = beliefs.get(node, checkPeer(node, peer));
       if (belief === before) return;
       if (belief === DEAD) onDeath(peer, time);

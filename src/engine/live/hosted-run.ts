@@ -224,7 +224,9 @@ function recordDeliveries(
 }
 
 function throwJudgeOnly(): never {
-  throw new Error('a host sees only the deliveries to its own nodes');
+  throw new Error(
+    'this operation is not available on a host, because a host sees only the deliveries to its own nodes',
+  );
 }
 
 function recordViews({ record }: Recorder): typeof createViews {

@@ -229,11 +229,11 @@ test('a fact that cannot have happened is refused', () => {
     [[Infinity, FACT.deliver, 1, 0, 0, 0], /after the run/],
     [[9e5, FACT.deliver, 4, 0, 0, 0], /the graph has 4 nodes/],
     [[9e5, FACT.deliver, 1, 0, 1, 0], /1 is not the index of a published item/],
-    [[9e5, FACT.stream, 1, 0, 9, 200], /kind of fact/],
-    [[9e5, FACT.stream, 1, 0, 0, -1], /kind of fact/],
-    [[9e5, FACT.stream, 1, 0, 0, Infinity], /kind of fact/],
-    [[9e5, FACT.believe, 1, 0, 0, 0], /kind of fact/],
-    [[9e5, FACT.change, 1, 0, 0, 0], /kind of fact/],
+    [[9e5, FACT.stream, 1, 0, 9, 200], /kind of recorded event/],
+    [[9e5, FACT.stream, 1, 0, 0, -1], /kind of recorded event/],
+    [[9e5, FACT.stream, 1, 0, 0, Infinity], /kind of recorded event/],
+    [[9e5, FACT.believe, 1, 0, 0, 0], /kind of recorded event/],
+    [[9e5, FACT.change, 1, 0, 0, 0], /kind of recorded event/],
   ]) {
     const facts = [...trace.facts, Float64Array.from(fact)];
     assert.throws(() => judgeTrace(configuration, 1, { ...trace, facts }), problem, `${fact}`);

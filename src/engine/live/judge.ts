@@ -178,7 +178,10 @@ function createMeters(configuration: HostConfiguration, repetition: number, obse
 
   function add(...[now, type, node, peer, detail, amount]: Fact): boolean {
     const isInOrder = Number.isInteger(now) && now >= driver.now() && now <= last;
-    if (!isInOrder) throw new Error('its time is out of order, or after the run');
+    if (!isInOrder)
+      throw new Error(
+        'the time of this recorded event is out of order, or is after the end of the run',
+      );
     if (!isBelow(node, graph.nodeCount) || !isBelow(peer, graph.nodeCount)) {
       throw new Error(`the graph has ${graph.nodeCount} nodes`);
     }
@@ -199,7 +202,7 @@ function createMeters(configuration: HostConfiguration, repetition: number, obse
       agreement.values[node] = amount;
       if (type === FACT.restart) agreement.restart(node);
       else agreement.hear(node, detail, type === FACT.change);
-    } else throw new Error('this kind of fact cannot occur in this simulation');
+    } else throw new Error('this kind of recorded event cannot occur in this simulation');
     return true;
   }
 

@@ -87,11 +87,11 @@ export function explainPick(
     const rest = scaled - Math.floor(scaled);
     const keep = tables!.keep[column];
     const slot = pickByAlias(tables!, begin, degree, drawn);
-    const share = `${drawn} x ${degree} neighbors = ${scaled}: ${nameSlot(column)} of the alias table, with remainder ${rest}`;
+    const share = `${drawn} x ${degree} neighbors = ${scaled}: the integer part selects ${nameSlot(column)} of the alias table, and the remainder ${rest}`;
     steps.push(
       rest < keep
-        ? `${share} below ${keep}: this place is kept`
-        : `${share} not below ${keep}: its alias is ${nameSlot(slot)}`,
+        ? `${share} is below the threshold ${keep}: this place is kept`
+        : `${share} is not below the threshold ${keep}: the pick goes to the alias, ${nameSlot(slot)}`,
     );
     return slot;
   }
@@ -103,7 +103,7 @@ export function explainPick(
     for (const weight of weights) sum += weight;
     steps.push(
       sum > 0
-        ? `${drawn} x ${sum}, the sum of the weights, = ${drawn * sum}: the running sum of the weights exceeds it at ${nameSlot(slot)}`
+        ? `${drawn} x ${sum} (the sum of the weights) = ${drawn * sum}: the running sum of the weights first exceeds this number at ${nameSlot(slot)}`
         : `all weights are 0, so the pick is uniform: ${drawn} x ${degree} = ${drawn * degree}: ${nameSlot(slot)}`,
     );
     return slot;
@@ -117,7 +117,7 @@ export function explainPick(
       const weight = weights[slot - begin];
       const taken = drawn * start < weight;
       steps.push(
-        `${drawn} x its start weight ${start} is ${taken ? '' : 'not '}below its weight ${weight}: ${taken ? 'accepted' : 'rejected, drawn again'}`,
+        `${drawn} x this neighbor's start weight ${start} is ${taken ? '' : 'not '}below its current weight ${weight}: ${taken ? 'accepted' : 'rejected, drawn again'}`,
       );
       if (taken) return slot;
     }
@@ -144,7 +144,7 @@ export function explainPick(
       const sum = left.reduce((all, weight) => all + weight, 0);
       slot = begin + place;
       steps.push(
-        `${drawn} x ${sum}, the sum of the weights that are left, = ${drawn * sum}: the running sum exceeds it at ${nameSlot(slot)}`,
+        `${drawn} x ${sum} (the total weight of the neighbors not picked yet) = ${drawn * sum}: the running sum of these weights first exceeds this number at ${nameSlot(slot)}`,
       );
       chosen.add(place);
       left[place] = 0;

@@ -70,7 +70,7 @@ async function compareExplanations(configuration: HostConfiguration, rounds: num
   const { graph } = configuration;
   const ranges = [{ first: 0, end: graph.nodeCount }];
   const link = {
-    exchange: () => assert.unreachable('all nodes are in one place'),
+    exchange: () => assert.unreachable('all nodes are copied into one place'),
     announce: (_: unknown, __: unknown, onTold: () => void) => queueMicrotask(onTold),
   };
   const shards = createShards({ ...configuration, ranges }, link);
@@ -160,7 +160,7 @@ test('explains a pick like hosts do for every configuration', async () => {
 
 for (const [name, graph] of [
   ['a star', star(80)],
-  ['a complete graph', complete(70)],
+  ['complete graphs are limited to', complete(70)],
 ] as const) {
   test(`records and explains the same on ${name}, with large degrees`, async () => {
     for (const schedule of SCHEDULES) {

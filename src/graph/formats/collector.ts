@@ -252,6 +252,6 @@ function zeroWarning(
     ) ?? [];
   if (name === undefined) return [];
   return [
-    `${quoted(name)} is 0 for some edges. If this means that there is no edge, remove them from the file.`,
+    `${quoted(name)} is 0 for some edges. If 0 means that there is no edge, remove those edges from the file.`,
   ];
 }

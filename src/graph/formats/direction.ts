@@ -52,7 +52,7 @@ export function buildUndirected(
   const share = `${oneWay} of ${formatCount(2 * graph.edgeCount - oneWay, 'arc')}`;
   if (isArc !== null && oneWay > 0 && direction === undefined) {
     warn(
-      `the graph is directed. Its arcs were read as edges, although ${share} had no reverse; --direction mutual drops these.`,
+      `the graph is directed. Its arcs were read as undirected edges, although ${share} had no reverse arc; --direction mutual drops such one-way arcs.`,
     );
   } else if (isArc !== null) {
     details.push(
@@ -60,7 +60,7 @@ export function buildUndirected(
     );
   } else if (oneWay > 0 && oneWay < graph.edgeCount) {
     details.push(
-      `${formatCount(oneWay, 'edge')} listed one way only (--direction mutual drops these)`,
+      `${formatCount(oneWay, 'edge')} listed in one direction only (--direction mutual drops such edges)`,
     );
   }
   return { graph, edges: listed, details };

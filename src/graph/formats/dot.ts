@@ -58,7 +58,7 @@ export async function readDot(
   function getOrAddNode({ value: id, quoted }: LiteralASTNode, defaults: Attributes, place: Place) {
     if (!quoted && KEYWORD.test(id))
       throw inputError(
-        `"${id}" is a keyword of DOT: put it in quotes if it is a node, or write a subgraph at the end of an edge as {a b}`,
+        `"${id}" is a keyword of DOT: if it is a node name, put it in quotes. To use a subgraph as an endpoint of an edge, write it as {a b}`,
         { place },
       );
     if (!nodes.has(id)) nodes.set(id, { id, values: mergeAttributes(place, defaults), place });
@@ -149,7 +149,7 @@ async function parseDot(file: string, text: string): Promise<DotASTNode> {
         : 'the file ends too early and may be incomplete'
       : message.split(/\.\s/)[0].slice(0, 200);
     throw inputError(
-      `cannot read this DOT file: ${reason}. If Graphviz reads it, simplify it with: dot -Tcanon`,
+      `cannot read this DOT file: ${reason}. If Graphviz can read the file, convert it to simpler DOT by running: dot -Tcanon`,
       { place: location ? { file, line: location.start.line } : file, cause },
     );
   }

@@ -91,7 +91,7 @@ test('rejects invalid files with their line', async () => {
     [`graph [ ${nodes} ] ]`, /line 2: invalid GML: \] is unexpected/],
     ['graph [ node [ id "1 ] ]', /line 1: invalid GML: a quoted string has no closing/],
     ['<?xml version="1.0"?>', /line 1: invalid GML: found "<\?xml" instead of a key/],
-    ['graph [ ] graph [ ]', /one "graph \[ … \]", but this one has 2/],
+    ['graph [ ] graph [ ]', /one "graph \[ … \]", but this file has 2/],
     ['graph [ ]', /the graph is empty/],
   ] as const) {
     assert.match(await refused(content), message);

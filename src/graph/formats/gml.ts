@@ -19,9 +19,12 @@ export async function readGml(
   const top = parseGml(file, await wholeText(chunks, into, MAX_BYTES));
   const graphs = findLists(top, 'graph');
   if (graphs.length !== 1) {
-    throw inputError(`a GML file must have one "graph [ … ]", but this one has ${graphs.length}`, {
-      place: file,
-    });
+    throw inputError(
+      `a GML file must have exactly one "graph [ … ]", but this file has ${graphs.length}`,
+      {
+        place: file,
+      },
+    );
   }
   const [{ pairs }] = graphs;
   const isArc = [...top, ...pairs].some(({ key, value }) => key === 'directed' && value !== '0');
@@ -31,7 +34,7 @@ export async function readGml(
   );
   if (skipped !== undefined) {
     into.warn(
-      `skipped ${quoted(skipped.key)} in line ${skipped.line}: only "node [ … ]" and "edge [ … ]" directly in the graph are read.`,
+      `skipped ${quoted(skipped.key)} in line ${skipped.line}: only "node [ … ]" and "edge [ … ]" entries directly inside "graph [ … ]" are read.`,
     );
   }
 
@@ -44,7 +47,7 @@ export async function readGml(
   const take = ({ values, place }: ReturnType<typeof items>[0], what: string, key: string) => {
     const text = getString(values, key);
     if (text === undefined)
-      throw inputError(`this ${what} has no ${key}, or more than one`, { place });
+      throw inputError(`this ${what} must have exactly one ${key}`, { place });
     values.delete(key);
     return text;
   };

@@ -45,10 +45,10 @@ const OTHER_FILES: readonly (readonly [RegExp, string])[] = [
     'a binary file, or UTF-16 without a byte order mark: save it as CSV in UTF-8, or as .xlsx',
   ],
   [/^version https:\/\/git-lfs/, 'a Git LFS pointer instead of the file: run "git lfs pull"'],
-  [/^\s*<(!doctype html|html|head|body)\b/i, 'a web page: download the file itself'],
+  [/^\s*<(!doctype html|html|head|body)\b/i, 'a web page: download the raw graph file instead'],
   [
     /^\s*<(\?xml|!--|!doctype)\b/i,
-    'XML, but neither GraphML nor GEXF: export the graph as one of these',
+    'XML, but neither GraphML nor GEXF: export the graph in one of these two formats',
   ],
   [
     /^\s*dl(\s+|,\s*)(n|nr|nm|format)\b/i,

@@ -84,7 +84,7 @@ export function checkSimilarLabels(file: string, labels: readonly string[] | nul
       label.split('\u00a0').some((part) => part && all.has(part) && part !== label.trim());
     if (isJoined || (parts.length > 1 && parts.every((part) => all.has(part)))) {
       return [
-        `${file}: ${JSON.stringify(label.slice(0, 60))} is read as one node. If it is a list of nodes, write one line for each.`,
+        `${file}: ${JSON.stringify(label.slice(0, 60))} is read as one node. If it is a list of nodes, write a separate line for each node.`,
       ];
     }
     const simple = simplify(label);
@@ -93,7 +93,7 @@ export function checkSimilarLabels(file: string, labels: readonly string[] | nul
       const [a, b] = [other, label].map((text) => JSON.stringify(text.slice(0, 60)));
       const why = other.toLowerCase() === label.toLowerCase() ? 'differ only in case, and ' : '';
       return [
-        `${file}: ${a} and ${b} ${why}are read as two nodes. If they are the same node, spell it the same everywhere.`,
+        `${file}: ${a} and ${b} ${why}are read as two nodes. If they are the same node, use the same spelling everywhere.`,
       ];
     }
     seen.set(simple, label);

@@ -66,7 +66,7 @@ test('reads numbers in links as positions if ids are texts, as in d3', async () 
   const both = { nodes: [{ id: '2' }, { id: '1' }, { id: '0' }], links };
   assert.match(
     await refused(both),
-    /links\[0\]\.source: 2 is both the id of one node and the position of another/,
+    /links\[0\]\.source: 2 is both the id of one node and the list index of another/,
   );
 });
 
@@ -88,7 +88,7 @@ test('rejects other JSON with the field', async () => {
     [{ nodes: ['a', 'b'], links: [] }, /nodes\[0\]: a node must be an object/],
     [
       { nodes: [1, 2] },
-      /this JSON is neither a graph nor a resource: a graph has "nodes" and "links"/,
+      /this JSON is neither a graph nor a resource: a graph must have "nodes" and "links"/,
     ],
     ['[[0, 1], [1, 0]]', /this JSON is neither a graph/],
     ['[[0, 1, 1], [1, 0, 0], [1, 0, 0]]', /this JSON is neither a graph/],

@@ -42,9 +42,12 @@ export async function readJson(
 ): Promise<FileMetadata> {
   const about = collectJson(await wholeText(chunks, into, MAX_BYTES), into);
   if (about !== null) return about;
-  throw inputError(`this file is a Kubernetes resource; use the graph's own file`, {
-    place: into.file,
-  });
+  throw inputError(
+    `this file is a Kubernetes resource; use a plain graph file, such as an edge list, instead`,
+    {
+      place: into.file,
+    },
+  );
 }
 
 /**
@@ -220,7 +223,7 @@ function findLists(json: UnknownRecord, file: string): Lists {
     return { ...plain, edges: objects };
   }
   throw inputError(
-    'this JSON is neither a graph nor a resource: a graph has "nodes" and "links" (networkx: node_link_data), a resource has an apiVersion',
+    'this JSON is neither a graph nor a resource: a graph must have "nodes" and "links", as written by node_link_data in networkx, and a resource must have an apiVersion',
     { place: file },
   );
 }
@@ -313,7 +316,7 @@ function* readEdges(
       hasPositions && typeof edge[end] === 'number' ? nodes[Number(id)]?.id : undefined;
     if (atPosition === undefined || atPosition === id || !ids.has(id)) return atPosition ?? id;
     throw inputError(
-      `${id} is both the id of one node and the position of another: put ids in quotes`,
+      `${id} is ambiguous, because it is both the id of one node and the list index of another: put ids in quotes`,
       {
         place: within(place, end),
       },

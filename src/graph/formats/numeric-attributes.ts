@@ -74,7 +74,7 @@ function parseEdgeAttributes(
     const cells = text === '' && graph.edgeCount === 0 ? [] : text.split(',');
     if (cells.length !== graph.edgeCount) {
       throw inputError(
-        `the list has ${cells.length} entries, but the graph has ${graph.edgeCount} edges: give each edge one number, sorted by its smaller node and then by its larger one`,
+        `the list has ${cells.length} entries, but the graph has ${graph.edgeCount} edges: give one number per edge, with the edges sorted by their smaller node id and then by their larger node id`,
         { place },
       );
     }

@@ -134,7 +134,7 @@ function readSection(word: string, place: Place): string {
   if ([...NETWORK_SECTIONS, ...VERTEX_VALUE_SECTIONS, ...SKIPPED_SECTIONS].includes(section))
     return section;
   throw inputError(
-    `*${name.slice(0, 60)} is not supported; a network has *Vertices, and *Edges, *Arcs or *Matrix`,
+    `*${name.slice(0, 60)} is not supported; a Pajek network must have a *Vertices section, followed by *Edges, *Arcs or *Matrix`,
     { place },
   );
 }
@@ -153,7 +153,7 @@ function readVertex(word: string, count: number, place: Place): number {
   const number = /^\d+$/.test(word) ? Number(word) : 0;
   if (number >= 1 && number <= count) return number - 1;
   throw inputError(
-    `found ${quoted(word)} instead of a vertex from 1 to ${count}, the number after *Vertices`,
+    `found ${quoted(word)} instead of a vertex from 1 to ${count} (the count declared after *Vertices)`,
     { place },
   );
 }

@@ -20,7 +20,7 @@ const items = z
     Array.isArray(value) ? value : `${value}`.split(',').map((item) => item.trim()),
   );
 
-const COLUMN = `a column is a name, or a number from 1 to ${MAX_COLUMNS}`;
+const COLUMN = `a column must be a name, or a number from 1 to ${MAX_COLUMNS}`;
 const parseColumn = (value: string | number) =>
   /^-?\d+$/.test(`${value}`) ? Number(value) : value;
 const isColumn = (value: string | number) =>
@@ -48,7 +48,7 @@ export const readingSpec = z.strictObject(
       )
       .optional()
       .describe(
-        'columns that contain the nodes, by name or by number from 1, such as 2,3; with more than two, the first is connected to each of the others',
+        'columns that contain the nodes, by name or by number (starting at 1), such as 2,3; with more than two columns, the node in the first is connected to the nodes in the others',
       ),
     header: yesOrNo.optional().describe('whether the first row has the names of the columns'),
     skipLines: z
@@ -62,31 +62,33 @@ export const readingSpec = z.strictObject(
       .max(MAX_STRING_LENGTH)
       .refine(
         (text) => Object.hasOwn(SEPARATORS, text) || /^[\t !#-/:-~]$/.test(text),
-        `it must be ${NAMED}, or one ASCII character other than " and digits`,
+        `it must be ${NAMED}, or one ASCII character other than a double quote or a digit`,
       )
       .optional()
-      .describe(`what separates cells: ${NAMED}, or one character`),
-    comments: yesOrNo.optional().describe('whether a word such as #ann begins a comment'),
+      .describe(`cell separator: ${NAMED}, or one character`),
+    comments: yesOrNo
+      .optional()
+      .describe('whether a word such as #ann begins a comment instead of being a node label'),
     missing: items
       .transform((all) => all.map(String))
       .refine((all) => all.length > 0, 'it must list at least one value, or be none')
       .refine((all) => all.length <= MAX_ITEMS, `it must list at most ${MAX_ITEMS} values`)
       .optional()
       .describe(
-        'cell values that stand for a missing node, such as NA,-1; none treats every value as a node',
+        'cell values that stand for a missing node, such as NA,-1; set it to none to treat every value as a node',
       ),
     direction: z
       .enum(['any', 'mutual'], 'it must be any or mutual')
       .optional()
       .describe(
-        'which arcs become edges: any, or mutual for only those whose reverse is also listed',
+        'which directed arcs become edges: any (all arcs) or mutual (only arcs that are listed in both directions)',
       ),
     weight: cell
       .transform(parseColumn)
       .refine(isColumn, COLUMN)
       .optional()
       .describe(
-        'column or attribute with the edge weights; count uses the number of times an edge is listed',
+        'column or attribute with the edge weights; the special value count weights each edge by the number of times it is listed',
       ),
   },
   { error: ({ code }) => (code === 'invalid_type' ? 'it must be an object' : undefined) },

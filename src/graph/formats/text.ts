@@ -97,7 +97,7 @@ function hasMoreLegacy(byByte: string): boolean {
 
 function mixedError(file: string): Error {
   return inputError(
-    'part of the file is UTF-8 and part is not, so one name could become two nodes: save the whole file as UTF-8',
+    'part of the file is UTF-8 and part is not, so the same name could be read as two different nodes: save the whole file as UTF-8',
     { place: file },
   );
 }

@@ -63,7 +63,8 @@ export function createGrowingNeighbors(nodeCount: number, expected: number): Gro
   /** Moves a row with `length` neighbors to the end of the array, and reserves `capacity` entries for it. */
   const move = (node: number, length: number, capacity: number) => {
     if (used + capacity > all.length) {
-      if (used + capacity >= 2 ** 32) throw inputError('too many nodes and edges for this family');
+      if (used + capacity >= 2 ** 32)
+        throw inputError('too many nodes and edges for this graph family');
       const larger = new Uint32Array(Math.min(2 ** 32, Math.ceil(1.5 * (used + capacity))));
       larger.set(all);
       all = larger;

@@ -12,7 +12,7 @@ export interface PowerLaw {
 /** Creates the schemas for the `PowerLaw` parameters. */
 export function powerLaw() {
   return {
-    exponent: real(1.5, 10, 'exponent of the power law of degrees'),
+    exponent: real(1.5, 10, 'exponent of the power-law degree distribution'),
     averageDegree: real(0.001, 1_000_000, 'average degree of the nodes'),
     maximumDegree: real(1, 1_000_000_000, 'highest degree of a node'),
   };

@@ -43,7 +43,7 @@ export const generateSpec = z.strictObject({
     .enum(['edges', 'none'], 'it must be edges or none')
     .default('edges')
     .describe(
-      'edges: join the connected components with random edges; none: leave the graph as it is',
+      'how to handle a disconnected graph: edges (join its connected components with random edges) or none (leave it as it is)',
     ),
   ...parameters,
 });

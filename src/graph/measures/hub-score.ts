@@ -20,8 +20,8 @@ export function hubScore(graph: Graph, leading: Scores = eigenvector(graph)): Sc
     return {
       scores: null,
       reason:
-        'hub scores are not unique: the graph (or the connected component that carries the leading eigenvector) is bipartite, ' +
-        'so the largest eigenvalue of the squared adjacency matrix is double',
+        'hub scores are not unique: the graph (or the connected component on which the leading eigenvector is nonzero) is bipartite, ' +
+        'so the largest eigenvalue of the squared adjacency matrix is repeated',
     };
   }
   const sum = leading.scores.reduce((total, score) => total + score, 0);

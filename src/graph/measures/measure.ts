@@ -43,7 +43,7 @@ export async function measureBy<Name extends string>(
   const remarks = new Set(found.map(({ remark }) => remark).filter((remark) => remark !== null));
   if (found.some(({ error }) => error > 0)) {
     remarks.add(
-      `values shown with an error are estimated from ${computations.pivots} of ${graph.nodeCount} nodes; with 95 % probability, the actual error is smaller than the one shown`,
+      `values shown with an error bound are estimated from ${computations.pivots} of ${graph.nodeCount} nodes; with 95 % probability, the actual error is smaller than that bound`,
     );
   }
   return { findings, remarks: [...remarks] };

@@ -19,7 +19,7 @@ export const NODE_MEASURES = {
   degree: integer((of) => all(of.degrees())),
   betweenness: real(async (of) => {
     const { scores, errorBound } = await of.betweenness();
-    const estimated = `betweenness is estimated from ${of.pivots} nodes: with 95 % probability, the error of every node is at most ${errorBound.toPrecision(2)}`;
+    const estimated = `betweenness is estimated from ${of.pivots} nodes: with 95 % probability, the error in every node's score is at most ${errorBound.toPrecision(2)}`;
     return { scores, reason: errorBound > 0 ? estimated : null };
   }),
   closeness: real((of) => ifAllNodesArePivots(of, () => all(of.closeness()))),
@@ -88,6 +88,6 @@ function ifAllNodesArePivots(of: Computations, scores: () => NodeScores): NodeSc
   return {
     scores: null,
     reason:
-      'closeness and eccentricity were not computed, because they are slow on this graph; gossip measure --exact computes them',
+      'closeness and eccentricity were not computed, because they are slow on this graph; to compute them, run gossip measure --exact',
   };
 }

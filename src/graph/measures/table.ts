@@ -30,7 +30,7 @@ export interface Measure {
 export const MEASURES = {
   nodeCount: count('number of nodes', (of) => exactly(of.graph.nodeCount)),
   numEdges: count('number of edges', (of) => exactly(of.graph.edgeCount)),
-  density: measure('share of node pairs that are edges', ({ graph }) =>
+  density: measure('share of node pairs that are joined by an edge', ({ graph }) =>
     exactly(
       undirectedDensity(graph.nodeCount, graph.edgeCount),
       'density needs at least two nodes',
@@ -40,7 +40,10 @@ export const MEASURES = {
     exactly(transitivity(of.graph, of.triangles())),
   ),
   assortativity: measure('correlation between the degrees of neighbors', (of) =>
-    exactly(assortativity(of.graph), 'assortativity needs neighbors of different degrees'),
+    exactly(
+      assortativity(of.graph),
+      'assortativity is undefined, because all nodes with edges have the same degree',
+    ),
   ),
   diameter: count('longest distance between two nodes', findDiameter),
   averagePathLength: measure('mean distance between two nodes', (of) =>
@@ -58,8 +61,10 @@ export const MEASURES = {
   ...averageAndStdev('NeighborsDegree', "the average degree of a node's neighbors", (of) =>
     all(of.neighborDegrees()),
   ),
-  ...averageAndStdev('DegreeCentrality', 'the share of other nodes that are neighbors', (of) =>
-    all(of.degrees().map((degree) => degree / Math.max(1, of.graph.nodeCount - 1))),
+  ...averageAndStdev(
+    'DegreeCentrality',
+    "a node's degree divided by the number of other nodes",
+    (of) => all(of.degrees().map((degree) => degree / Math.max(1, of.graph.nodeCount - 1))),
   ),
   averageBetweennessCentrality: measure(
     'mean of the share of shortest paths through a node',
@@ -82,26 +87,28 @@ export const MEASURES = {
   ),
   ...averageAndStdev('PageRank', 'PageRank with damping 0.85', (of) => all(of.pageRank())),
   ...averageAndStdev('HubScore', 'hub scores (HITS)', (of) => of.hubScores()),
-  ...averageAndStdev('AuthorityScore', 'authority scores (HITS), here equal to hub scores', (of) =>
-    of.hubScores(),
+  ...averageAndStdev(
+    'AuthorityScore',
+    'authority scores (HITS), which equal hub scores in an undirected graph',
+    (of) => of.hubScores(),
   ),
   ...averageAndStdev('Eccentricity', 'the longest distance from a node to any other', (of) =>
     of.eccentricities(),
   ),
   averageRichClubCoefficient: measure(
-    'mean over k of the density among nodes with more than k neighbors',
+    'edge density among the nodes with more than k neighbors, averaged over all k',
     (of) => computeMeanFinding(all(of.richClub()), 0),
   ),
   stdevRichClubCoefficient: measure(
-    'standard deviation over k of the density among nodes with more than k neighbors',
+    'standard deviation, across all k, of the edge density among the nodes with more than k neighbors',
     (of) => computeDeviationFinding(all(of.richClub()), 0),
   ),
   overallAverageCommunityClustering: measure(
-    "mean of the share of a node's neighbor pairs that are joined by an edge",
+    "mean clustering coefficient (the share of a node's neighbor pairs joined by an edge)",
     (of) => computeMeanFinding(all(of.clustering()), 0),
   ),
   overallStdevCommunityClustering: measure(
-    "standard deviation of the share of a node's neighbor pairs that are joined by an edge",
+    "standard deviation of the clustering coefficient (the share of a node's neighbor pairs joined by an edge)",
     (of) => computeDeviationFinding(all(of.clustering()), 0),
   ),
   modularity: measure('modularity of the communities (Louvain)', (of) =>
@@ -119,7 +126,7 @@ export const MEASURES = {
   estimatedPowerLawExponent: measure('exponent of the power law that fits the degrees best', (of) =>
     exactly(of.powerLaw()?.exponent ?? Number.NaN, FEW_DEGREES),
   ),
-  lowerBoundPowerLawRegion: measure('lowest degree that the fitted power law describes', (of) =>
+  lowerBoundPowerLawRegion: measure('lowest degree to which the fitted power law applies', (of) =>
     exactly(of.powerLaw()?.from ?? Number.NaN, FEW_DEGREES),
   ),
 } as const satisfies Record<string, Measure>;

@@ -65,7 +65,7 @@ export function withCommunityAttribute(
   attribute = findCommunityAttribute(
     source.attributes?.keys() ?? [],
     source.file,
-    ', or name it: --communities NAME',
+    ', or select it with --communities NAME',
   ),
 ): CompletedGraph | null {
   const { name, file } = source;
@@ -110,7 +110,7 @@ export function findCommunityAttribute(
   if (found.includes('community')) return 'community';
   if (found.length < 2) return found[0];
   throw inputError(
-    `several attributes may be communities: ${found.join(', ')}. Rename the right one to "community"${otherFix}`,
+    `several attributes may hold the communities: ${found.join(', ')}. Rename the correct attribute to "community"${otherFix}`,
     { place: file },
   );
 }
@@ -171,7 +171,7 @@ function describeSimilarNames(texts: Iterable<string>): string {
     const other = seen.get(simple);
     if (other !== undefined) {
       const [a, b] = [other, text].map((name) => JSON.stringify(excerpt(name)));
-      return `. ${a} and ${b} are read as two communities; if they are the same community, spell it the same everywhere`;
+      return `. ${a} and ${b} are read as two communities; if they are the same community, use the same spelling everywhere`;
     }
     seen.set(simple, text);
   }

@@ -51,7 +51,7 @@ export function cellsFor(whole: Columns, source: GraphSource, quantity: Quantity
     const texts = columns[chosen.cell].slice(first);
     if (texts.length !== nodeCount) {
       throw inputError(
-        `the file has ${texts.length} ${plural}, but the graph ${name} has ${nodeCount} nodes: write one ${noun} per line, or a node and its ${noun}`,
+        `the file has ${texts.length} ${plural}, but the graph ${name} has ${nodeCount} nodes: write one ${noun} per line in node order, or a node and its ${noun} on each line`,
         { place: file },
       );
     }
@@ -166,7 +166,7 @@ function columnsFor(
     chosen !== undefined ? names.indexOf(chosen) : columns.length === 2 ? 1 - (called[0] ?? 0) : -1;
   if (cell < 0) {
     throw inputError(
-      `no column has the name "${noun}": use that name for one of the columns ${excerpt(names.join(', '))}`,
+      `no column has the name "${noun}": give that name to one of the columns ${excerpt(names.join(', '))}`,
       { place },
     );
   }

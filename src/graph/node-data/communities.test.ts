@@ -78,7 +78,7 @@ test('requires exactly one community for each node', async () => {
   assert.match(await refused('d,1,2\nb,1,2\na,1,2\n'), /line 1: the first line must have column n/);
   assert.match(
     await refused('node,club,block\nd,1,2\n'),
-    /may be communities: club, block\. Rename/,
+    /may hold the communities: club, block\. Rename/,
   );
   assert.match(await refused('node,x,y\nd,1,2\n'), /no column has the name "community"/);
   assert.match(await refused('{"d": 1,\n"b": [1]}'), /line 2: expected JSON such as/);
@@ -140,7 +140,10 @@ test('rejects ambiguous attributes, but prefers the name community', async () =>
     /node "1" of graph g has no community/,
   );
   const json = JSON.stringify({ nodes: [{ id: 1, club: 'a', block: 1 }], links: [] });
-  assert.match(await messageOf(ofAttributes('g.json', json)), /may be communities: club, block/);
+  assert.match(
+    await messageOf(ofAttributes('g.json', json)),
+    /may hold the communities: club, block/,
+  );
 });
 
 test.run();

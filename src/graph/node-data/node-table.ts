@@ -28,7 +28,7 @@ const MAX_COLUMNS = 100;
  */
 export const MAX_NODE_TABLE_LENGTH = 2 ** 24;
 /** The error message for a table that exceeds `MAX_NODE_TABLE_LENGTH`. */
-export const TOO_LONG = `a node table can have at most ${MAX_NODE_TABLE_LENGTH} characters: remove the columns that are not used, or group nodes with count`;
+export const TOO_LONG = `a node table can have at most ${MAX_NODE_TABLE_LENGTH} characters: remove the columns that are not used, or merge similar nodes into one row with a count column`;
 
 /** A table whose rows are nodes, or groups of nodes. */
 export interface NodeTable {
@@ -81,7 +81,7 @@ export function createNodeTable({
     throw tableError(`the table has more than ${MAX_COLUMNS} columns: remove some`);
   if (lines.length === 0 || columns.size === 0)
     throw tableError(
-      'the table has no rows below its header: write one for each node, or for each group with its count',
+      'the table has no rows below its header: write a row for each node, or a row for each group of nodes with its size in a count column',
     );
   const names = [...columns.keys()];
   const [nodeColumn] = NODE_COLUMNS.flatMap((pattern) =>
@@ -98,7 +98,7 @@ export function createNodeTable({
   const nodeCount = counts?.reduce((sum, count) => sum + Number(count), 0) ?? lines.length;
   if (nodeCount > MAX_TABLE_NODES)
     throw tableError(
-      `the table has ${nodeCount} nodes, but the limit is ${MAX_TABLE_NODES}: use fewer`,
+      `the table has ${nodeCount} nodes, but the limit is ${MAX_TABLE_NODES}: use fewer nodes`,
     );
   return { file, columns, lines, nodeColumn, countColumn, nodeCount };
 }
@@ -225,7 +225,7 @@ export function withNamedRows(
   const nodeColumn = table.nodeColumn ?? [...table.columns].slice(0, 1).find(hasNodes)?.[0];
   if (nodeColumn === undefined || table.countColumn !== undefined) {
     throw tableError(
-      `with the graph ${name}, each row must be one of its nodes: list them in a column "node", without a column "count"; or omit the graph to create the nodes from the table`,
+      `with the graph ${name}, each row must be one of its nodes: name the nodes in a "node" column and remove any "count" column. Alternatively, omit the graph to create the nodes from the table`,
     );
   }
   const rows = new Map<string, number>();

@@ -42,7 +42,10 @@ export function findRoundsSchema(field: z.core.$ZodType): z.ZodNumber | undefine
 }
 
 const moment = orDuration(
-  z.int().min(1, 'rounds count from 1; in a timed simulation, write 0s').max(MAX_ROUND),
+  z
+    .int()
+    .min(1, 'rounds count from 1; for the start of a timed simulation, write 0s')
+    .max(MAX_ROUND),
   0,
 );
 /**
@@ -75,12 +78,14 @@ const selection = {
     .gt(0)
     .max(1)
     .optional()
-    .describe('share of nodes affected, above 0 and at most 1; drawn at random for each run'),
+    .describe(
+      'share of nodes affected, above 0 and at most 1; the nodes are drawn at random for each run',
+    ),
   count: z
     .int()
     .min(1)
     .optional()
-    .describe('number of nodes affected; drawn at random for each run'),
+    .describe('number of nodes affected; the nodes are drawn at random for each run'),
   nodes: orOne(z.array(name).min(1).max(MAX_LIST_LENGTH))
     .optional()
     .describe('the affected nodes, by id or name'),
@@ -103,7 +108,9 @@ const lengths = z.strictObject({
     .min(0.5)
     .max(100)
     .optional()
-    .describe('shape of a Weibull distribution (from 0.5) or of a Pareto distribution (from 1.1)'),
+    .describe(
+      'shape parameter of a Weibull distribution (at least 0.5) or of a Pareto distribution (at least 1.1)',
+    ),
 });
 
 const amnesia = z
@@ -129,7 +136,7 @@ export const faultSpec = z.strictObject({
         .lt(1)
         .optional()
         .describe(
-          'probability that a node crashes, per round (per second in a timed simulation); an alternative to the field at',
+          'probability that a node crashes, per round (per second in a timed simulation); use this instead of setting a fixed crash time with "at"',
         ),
       recover: length
         .optional()
@@ -152,7 +159,7 @@ export const faultSpec = z.strictObject({
       ...selection,
       community: name
         .optional()
-        .describe('the community that is cut off; requires communities: planted'),
+        .describe('the community that is cut off; requires the setting "communities: planted"'),
       from: moment.describe('the round or time at which the links between the two sides fail'),
       until: moment.describe('the round or time at which the links work again'),
       oneWay: z
@@ -170,7 +177,7 @@ export const faultSpec = z.strictObject({
       peers: selectionText('all')
         .optional()
         .describe(
-          'timed only: the nodes on the other side, such as region=west-europe, or all, which includes the selected nodes (default: all other nodes)',
+          'timed only: the nodes on the other side of the partition, such as region=west-europe; the value "all" also cuts the selected nodes off from each other (default: all other nodes)',
         ),
     })
     .optional()
@@ -181,11 +188,13 @@ export const faultSpec = z.strictObject({
       length: durationAbove0
         .optional()
         .describe(
-          'timed only: the length of each repeated pause; from and until can limit the period in which pauses occur',
+          'timed only: the length of each repeated pause; set "from" and "until" to limit the period in which pauses occur',
         ),
       every: durationAbove0
         .optional()
-        .describe('with length: the mean time between pauses, which is random'),
+        .describe(
+          'the mean time between repeated pauses, which occur at random intervals; requires "length"',
+        ),
       from: moment.optional().describe('the round or time at which the nodes go down'),
       until: moment.optional().describe('the round or time at which the nodes are up again'),
     })
@@ -218,13 +227,11 @@ export const faultSpec = z.strictObject({
       at: duration.describe('the time at which the nodes start'),
       over: duration
         .optional()
-        .describe(
-          'start the nodes one by one at equal intervals, with this much time between the first and the last',
-        ),
+        .describe('spread the starts of the nodes evenly over this length of time'),
       contact: name
         .optional()
         .describe(
-          'with a membership protocol: the node through which nodes join, by id or name (default: a random running node)',
+          'with a membership protocol: the id or name of the node that new nodes contact in order to join (default: a random running node)',
         ),
     })
     .optional()

@@ -223,5 +223,7 @@ function mergeDisjoint<Entry>(
 ): Record<string, Entry> {
   const shared = Object.keys(upper).find((name) => Object.hasOwn(lower, name));
   if (shared === undefined) return { ...upper, ...lower };
-  throw new Error(`both protocols have a ${noun} ${shared}: rename it in one of their files`);
+  throw new Error(
+    `both protocols have a ${noun} ${shared}: rename this ${noun} in one of the two protocol files`,
+  );
 }

@@ -51,16 +51,16 @@ const exchangeShape = z.object(
       "it must be 'both', 'initiator' or 'partner'",
     ),
     aggregates: z
-      .array(aggregate, 'it must be a list of minimum, maximum and mean')
+      .array(aggregate, 'it must be a list whose entries are minimum, maximum or mean')
       .min(1, 'it must have at least one entry'),
     keepsMean: flag.optional(),
     supports: z.object(
       { synchronous: flag, fanOut: flag, interest: flag },
-      'it must be an object with synchronous, fanOut and interest',
+      'it must be an object with the fields synchronous, fanOut and interest',
     ),
     numbers: z.object(
       { message: count(1), node: count(0), neighbor: count(0) },
-      'it must be an object with message, node and neighbor',
+      'it must be an object with the fields message, node and neighbor',
     ),
     sum: z
       .object(
@@ -69,7 +69,7 @@ const exchangeShape = z.object(
           sent: method('request').optional(),
           repaired: method('request, reply').optional(),
         },
-        'it must be an object with held',
+        'it must be an object with a function named held',
       )
       .optional(),
     begin: method('node').optional(),
@@ -77,7 +77,7 @@ const exchangeShape = z.object(
     hear: method('node, message'),
     isNews: method('node, message'),
   },
-  'it must be a protocol: an object with summary, speakers, aggregates, supports, numbers, say, hear and isNews, or with summary, publish and receive',
+  'it must be a protocol: an object with the fields summary, speakers, aggregates, supports, numbers, say, hear and isNews (for an exchange protocol), or with the fields summary, publish and receive (for a timed protocol)',
 );
 
 /** The plugin definition for protocols. */
@@ -163,7 +163,7 @@ function validateNameParts(parts: readonly string[], isCustom: (name: string) =>
   }
   if (!parts.every(isCustom)) return;
   throw inputError(
-    `${name} joins two custom protocols, but a simulation can load only one custom protocol file: write a file that imports both and exports onMembership(broadcast, membership), using onMembership from the gossip package`,
+    `${name} joins two custom protocols, but a simulation can load only one custom protocol file: write a single file that imports both protocols and exports onMembership(broadcast, membership); import onMembership from the gossip package`,
   );
 }
 
@@ -187,7 +187,10 @@ export function withFlooding(protocol: TimedProtocol): TimedProtocol {
   return Object.assign(flooded, { defaults, description, libraryLimits: protocol.libraryLimits });
 }
 
-const FLOODING = { text: 'Items are flooded over the views.', when: { items: true } };
+const FLOODING = {
+  text: 'Items are flooded: each node forwards a new item to the peers in its membership view.',
+  when: { items: true },
+};
 
 /**
  * Placeholders for the custom protocol in a combination such as `a+b`, used when custom code is not loaded. They

@@ -136,7 +136,7 @@ export function timedExecutions(
         });
     if (all.length * values.length > maxExecutions) {
       throw inputError(
-        `the parameters of ${named.name} result in more than ${maxExecutions} executions; use shorter lists`,
+        `the combinations of parameter values for ${named.name} result in more than ${maxExecutions} executions; list fewer values`,
         { field },
       );
     }

@@ -105,7 +105,7 @@ const fields = z.object({
     .array(column, 'it must be a list of names')
     .min(1, 'it must have at least one entry')
     .max(MAX_ENTRIES, `it must have at most ${MAX_ENTRIES} entries`)
-    .refine((kinds) => new Set(kinds).size === kinds.length, 'it must name each kind once')
+    .refine((kinds) => new Set(kinds).size === kinds.length, 'it must not list the same kind twice')
     .optional(),
   counters: byName(column, line).optional(),
   picks: z.boolean('it must be true or false').optional(),
@@ -156,7 +156,7 @@ export function createTimedProtocolSchema(code: unknown): z.ZodType {
       const check = (key: string, value: unknown, path: string[]) => {
         const message = Object.hasOwn(parameters, key)
           ? parameterProblem(parameters[key], value)
-          : 'it must be one of the parameters';
+          : 'it must be the name of a parameter that the protocol declares';
         if (message !== null) context.addIssue({ code: 'custom', path, message });
       };
       const names = new Set([...STRATEGY_PARAMETERS, ...Object.keys(parameters)]);

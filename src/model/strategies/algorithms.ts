@@ -24,7 +24,7 @@ export const STRATEGY: PluginKind<Strategy> = {
     'has up to 63 lower case letters, digits and _, begins with a letter, and does not end in _memory or _complex',
   whyReserved: (name) =>
     /^[a-z][a-z0-9_]*_(memory|complex)$/.test(name)
-      ? "a strategy's name cannot end in _memory or _complex. Every strategy also exists with memory, so remove the suffix"
+      ? "a strategy's name cannot end in _memory or _complex. The versions with memory are created automatically, so remove the suffix"
       : null,
 };
 

@@ -64,17 +64,20 @@ export function simulateLearning(
     try {
       use(Object.freeze({ ...view, node: Object.freeze({ ...node }) }));
     } catch (thrown) {
-      report('runs', `${name} throws "${thrown}"; it must accept every valid view`);
+      report('runs', `${name} throws "${thrown}"; it must not throw for any valid view argument`);
     }
     const isSame = (a: ArrayLike<number>, b: ArrayLike<number>) =>
       Array.from(a).every((value, i) => Object.is(value, b[i]));
     if (!isSame(node.neighbors, before.neighbors) || !isSame(node.lastMet, before.lastMet)) {
-      report('view unchanged', `${name} changes neighbors or lastMet; it must only read them`);
+      report(
+        'view unchanged',
+        `${name} changes neighbors or lastMet; it must treat these arrays as read-only`,
+      );
     }
     if (name === 'tell' && !isSame(keptBefore, [...node.kept, ...node.keptForNeighbors])) {
       report(
         'view unchanged',
-        'tell changes kept or keptForNeighbors; only begin and hear may do that',
+        'tell changes kept or keptForNeighbors; only the functions begin and hear may modify these arrays',
       );
     }
     const arrays = { kept: node.kept, keptForNeighbors: node.keptForNeighbors, told };
@@ -93,7 +96,7 @@ export function simulateLearning(
       if (!values.subarray(count).every((value) => Object.is(value, guardValue))) {
         report(
           'writes within its arrays',
-          `${name} writes beyond the ${count} entries of ${array}; learning.numbers must declare enough entries for everything it stores and sends`,
+          `${name} writes beyond the ${count} entries of ${array}; learning.numbers must declare enough entries for everything that the strategy stores and sends`,
         );
       }
     }

@@ -109,22 +109,28 @@ function attempt(strategy: Strategy, testCase: StrategyCase, fill: Fill): Outcom
     const view = Object.freeze({ ...seen, node: learned?.node }) as View;
     strategy.weigh(view, Object.freeze({ ...parameters }), out);
   } catch (thrown) {
-    problems.set('runs', `weigh throws "${thrown}"; it must accept every valid view`);
+    problems.set('runs', `weigh throws "${thrown}"; it must not throw for any valid view argument`);
   }
   if (kept().some((value, i) => !Object.is(value, keptBefore[i]))) {
     problems.set(
       'view unchanged',
-      'weigh changes kept or keptForNeighbors; only begin and hear may do that',
+      'weigh changes kept or keptForNeighbors; only the functions begin and hear may modify these arrays',
     );
   }
   for (const measure of strategy.measures) {
     if (!same(given[measure]!, padded(node.measures[measure], fill.beyond))) {
-      problems.set('view unchanged', `weigh changes ${measure}; it must write only to out`);
+      problems.set(
+        'view unchanged',
+        `weigh changes ${measure}; it must write only to out, the array of weights`,
+      );
     }
   }
   for (const [name, values] of [attributes, edgeAttributes].flatMap(Object.entries)) {
     if (!same(values, padded(node.measures.degree, fill.beyond))) {
-      problems.set('view unchanged', `weigh changes ${name}; it must write only to out`);
+      problems.set(
+        'view unchanged',
+        `weigh changes ${name}; it must write only to out, the array of weights`,
+      );
     }
   }
   if (!out.subarray(node.degree).every((value) => Object.is(value, fill.out))) {
@@ -163,7 +169,7 @@ function compare(degree: number, first: Outcome, second: Outcome): Map<Check, st
     } else if (!Object.is(weight, second.out[k])) {
       problems.set(
         'deterministic',
-        `out[${k}] is ${weight}, but ${second.out[k]} when weigh is called again; it must depend only on the parameters and on the view's first view.degree entries, not on other calls or random numbers`,
+        `out[${k}] is ${weight}, but ${second.out[k]} when weigh is called again; the weight must depend only on the parameters and on the first view.degree entries of the view's arrays, not on other calls or random numbers`,
       );
     }
   }
@@ -175,7 +181,7 @@ function compare(degree: number, first: Outcome, second: Outcome): Map<Check, st
 
 function unlisted(key: string): string {
   return MEASURES.includes(key as Measure)
-    ? `weigh reads ${key}, which is not in measures; it must be listed there`
+    ? `weigh reads ${key}, which is not in measures; add it to the strategy's measures list`
     : `weigh reads ${key}, which is not a measure; it must be one of ${MEASURES.join(', ')}`;
 }
 

@@ -32,8 +32,8 @@ export interface DescribedStrategy {
 
 const MEMORY_SUMMARIES: Readonly<Record<MemoryKind, string>> = {
   none: '',
-  plain: '; previous partners weigh less',
-  complex: "; previous partners weigh less until the node's value changes",
+  plain: '; previous partners get a lower weight',
+  complex: "; previous partners get a lower weight until the node's value changes",
 };
 
 /**

@@ -2,7 +2,8 @@ import type { Measure, ParameterSchema, Strategy } from './strategy.ts';
 
 const weightingParamA = {
   type: 'number',
-  description: 'share of the community-based weight; the centrality has the rest',
+  description:
+    'share of the community-based weight in the mix; the rest of the weight comes from the centrality',
   default: 0.5,
   minimum: 0,
   maximum: 1,

@@ -22,7 +22,7 @@ export function parseAlgorithmName(name: string): AlgorithmName {
   const base = name.slice(0, name.length - suffix.length);
   if (!isBaseName(base)) {
     throw inputError(
-      `${quoted(name)} is not a valid algorithm name. Use up to 63 lower case letters, digits and _, beginning with a letter. It may end in _memory or _complex_memory (once), but not in _complex`,
+      `${quoted(name)} is not a valid algorithm name. Use up to 63 lower case letters, digits and _, beginning with a letter. The name may have one suffix, _memory or _complex_memory, but it must not end in _complex`,
     );
   }
   return { base, memory };

@@ -109,7 +109,7 @@ export function executions(
     const values = resolveValues(algorithm, name, list);
     if (product.length * values.length > MAX_EXECUTIONS) {
       throw inputError(
-        `the parameters of ${algorithm.name} result in more than ${MAX_EXECUTIONS} executions; use shorter lists`,
+        `the combinations of parameter values for ${algorithm.name} result in more than ${MAX_EXECUTIONS} executions; list fewer values`,
         { field: name },
       );
     }

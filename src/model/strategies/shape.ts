@@ -71,13 +71,13 @@ const learning = z.object(
   {
     numbers: z.object(
       { told: count, node: count, neighbor: count },
-      'it must be an object with told, node and neighbor',
+      'it must be an object with the fields told, node and neighbor',
     ),
     begin: hook('view, parameters'),
     tell: hook('view, parameters, told'),
     hear: hook('view, parameters, neighbor, told'),
   },
-  'it must be an object with numbers, begin, tell and hear',
+  'it must be an object with the fields numbers, begin, tell and hear',
 );
 
 function attributeNames(kindWithArticle: string, kind: string) {
@@ -95,11 +95,13 @@ export const strategyShape = z.object(
       .regex(/^[^\r\n]+$/, 'it must be a single-line string'),
     parameters: z.record(parameterName, parameter, {
       error: (issue) =>
-        issue.code === 'invalid_type' ? 'it must be an object, {} for none' : undefined,
+        issue.code === 'invalid_type'
+          ? 'it must be an object; use {} if there are no parameters'
+          : undefined,
     }),
     measures: z.array(
       z.enum(MEASURES, `it must be one of ${MEASURES.join(', ')}`),
-      'it must be a list of measures, [] for none',
+      'it must be a list of measures; use [] if the strategy reads no measures',
     ),
     weigh: z.custom(
       (value) => typeof value === 'function',
@@ -109,5 +111,5 @@ export const strategyShape = z.object(
     edgeAttributes: attributeNames('an edge', 'edge'),
     learning: learning.optional(),
   },
-  'it must be a strategy: an object with summary, parameters, measures and weigh',
+  'it must be a strategy: an object with the fields summary, parameters, measures and weigh',
 );

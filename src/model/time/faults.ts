@@ -222,7 +222,7 @@ function drawChanges(
       time += Math.max(1, next(outage.up));
       if (times.length <= MAX_CHANGES) continue;
       throw inputError(
-        `faults: nodes stop and come back more than ${MAX_CHANGES} times in a run: use longer times in faults, or a shorter duration`,
+        `faults: nodes stop and come back more than ${MAX_CHANGES} times in a run: make nodes stay up or down for longer, or use a shorter run duration`,
       );
     }
     offsets[node + 1] = times.length;

@@ -38,7 +38,7 @@ function createRegionsSchema(max: number, error?: string) {
 /** The schema of a Simulation resource's `regions` field. */
 export const resourceRegionsSpec = createRegionsSchema(
   MAX_LISTED_REGIONS,
-  `a Simulation resource has at most ${MAX_LISTED_REGIONS} regions: use fewer, or run up to ${MAX_REGIONS} without Kubernetes, with --latency FILE`,
+  `a Simulation resource has at most ${MAX_LISTED_REGIONS} regions: use fewer regions, or run without Kubernetes, where --latency FILE allows up to ${MAX_REGIONS} regions`,
 );
 
 /** The schema of the `regions` setting. */
@@ -49,12 +49,14 @@ export const regionsSpec = createRegionsSchema(MAX_REGIONS)
       .string()
       .optional()
       .describe(
-        `replaces ms in results with more than ${MAX_LISTED_REGIONS} regions: the same numbers in microseconds, as unsigned 32-bit little-endian integers in base64`,
+        `the latencies in microseconds, as base64-encoded unsigned 32-bit little-endian integers; stored results use this field instead of the field ms if there are more than ${MAX_LISTED_REGIONS} regions`,
       ),
     byName: z
       .literal(true)
       .optional()
-      .describe('set in results if each node is placed in the region that it is named after'),
+      .describe(
+        'true in stored results if each node was placed in the region that has the same name as the node',
+      ),
   });
 
 /**
@@ -136,7 +138,7 @@ const ROUND_TRIPS = {
 
 /** The attribution that the built-in table's license requires. Reports include it. */
 export const REGIONS_CREDIT =
-  'Latencies between regions are halves of the median round trips in Microsoft\'s "Azure network round-trip latency statistics" for the 30 days up to July 2, 2026 (CC BY 4.0), with 1 ms inside a region.';
+  'Latencies between regions are half the median round-trip times in Microsoft\'s "Azure network round-trip latency statistics" for the 30 days up to July 2, 2026 (CC BY 4.0). The latency within a region is 1 ms.';
 
 /**
  * The built-in table of latencies between regions. Each simulation stores a copy of the entries that it uses, so this

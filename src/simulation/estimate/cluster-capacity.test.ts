@@ -62,7 +62,7 @@ const ROWS: [
     219,
     {},
     [machine(110), machine(110, { taints: [NOT_READY] })],
-    /the 1 machine that its pods may use can hold 109/,
+    /the 1 machine available to the simulation can hold 109/,
   ],
   [
     'PreferNoSchedule does not exclude a machine',
@@ -104,7 +104,7 @@ const ROWS: [
     250,
     { pod: { nodeSelector: { disk: 'hdd' } } },
     [SSD, machine(10)],
-    /none of the 2 machines .*: change nodeSelector or tolerations/,
+    /none of the 2 machines .*: change spec\.pod\.nodeSelector or/,
   ],
   ['CPU', 30, asks({ cpu: '100m' }), [small('2', '64Gi')], /can hold 19 if/],
   [

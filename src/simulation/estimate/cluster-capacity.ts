@@ -31,14 +31,15 @@ export function checkClusterCapacity(
   const machines = usableMachines(all, deployment.pod);
   const room = { machines: machines.length, problems: [], notes: [] };
   if (machines.length === 0) {
-    const why = `its pods cannot be scheduled on any of the ${formatCountWithNoun(all.length, 'machine')} of the cluster`;
-    const fix = 'change nodeSelector or tolerations of spec.pod, or wait until a machine is ready';
+    const why = `the simulation's pods cannot be scheduled on any of the ${formatCountWithNoun(all.length, 'machine')} of the cluster`;
+    const fix =
+      'change spec.pod.nodeSelector or spec.pod.tolerations, or wait until a machine is ready';
     return { ...room, problems: [`${why}: ${fix}`] };
   }
   const { holders, runner } = clusterNeeds(sizes, deployment);
   const fitting = podsThatFit(machines, holders, runner);
   const word = runner === null ? 'worker' : 'host';
-  const where = `the ${formatCountWithNoun(machines.length, 'machine')} that its pods may use`;
+  const where = `the ${formatCountWithNoun(machines.length, 'machine')} available to the simulation`;
   if (fitting === 0) {
     const { cpu, memory } = holders.requests;
     const requestText = `a ${word} requests ${cpu} CPU and ${memory} memory`;

@@ -139,7 +139,7 @@ function warnAboutWorkerMemory(sizes: SimulationSizes, { holders }: ClusterNeeds
   const bytes = sizes.views || sizes.live ? 0 : (estimateTimedBytes(sizes, 1) ?? 0);
   if (bytes <= (parseQuantity(holders.limits.memory ?? '') ?? Number.POSITIVE_INFINITY)) return [];
   return [
-    `a worker may need up to ${bytesText(bytes)} of memory, but its limit is ${holders.limits.memory}: set spec.pod.resources.limits.memory`,
+    `a worker may need up to ${bytesText(bytes)} of memory, but its limit is ${holders.limits.memory}: set spec.pod.resources.limits.memory to a higher value`,
   ];
 }
 
@@ -251,7 +251,7 @@ function computeHostSizes(
 function checkMemoryLimit(memory: number, limits: Limits): string[] {
   if (limits.memory === undefined || memory <= limits.memory) return [];
   return [
-    `it needs about ${bytesText(memory)} of memory, but the limit is ${bytesText(limits.memory)}`,
+    `the simulation needs about ${bytesText(memory)} of memory, but the limit is ${bytesText(limits.memory)}`,
   ];
 }
 
@@ -262,7 +262,7 @@ function collectClusterNotes(
   const notes: string[] = [];
   if (graphBytes > MAX_GRAPH_BYTES) {
     notes.push(
-      `a graph needs ${bytesText(graphBytes)}, but a Kubernetes resource is limited to 1.4 MiB: upload its file to the storage, and name it in spec.source of the Graph`,
+      `a graph needs ${bytesText(graphBytes)}, but a Kubernetes resource is limited to 1.4 MiB: upload the graph file to the storage, and refer to that file in spec.source of the Graph`,
     );
   } else if (graphBytes > MAX_APPLY_BYTES) {
     notes.push(
@@ -271,13 +271,13 @@ function collectClusterNotes(
   }
   if (machines > 1 && given === undefined && cluster === undefined) {
     notes.push(
-      `this assumes ${formatCountWithNoun(machines, 'machine')} with 110 pods each, the default limit of Kubernetes`,
+      `this assumes ${formatCountWithNoun(machines, 'machine')} with 110 pods each, which is the default limit of Kubernetes`,
     );
   }
   for (const { name, hard, scoped = false } of quotas) {
     if (scoped || cpu !== null || hard['limits.cpu'] === undefined) continue;
     notes.push(
-      `the ResourceQuota ${name} requires limits.cpu for every pod: set spec.pod.resources.limits.cpu, or create a LimitRange with a default`,
+      `the ResourceQuota ${name} requires limits.cpu for every pod: set spec.pod.resources.limits.cpu, or create a LimitRange with a default CPU limit`,
     );
   }
   return notes;

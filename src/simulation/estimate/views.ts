@@ -181,7 +181,7 @@ export function threadsFor(sizes: ViewSizes, nodes: number, jobs: number, memory
 
 /** Explains why fewer threads are used than were requested. */
 export function fewerThreadsText(threads: number, jobs: number): string {
-  return `there is only enough memory for ${formatCountWithNoun(threads, 'thread')}, not ${jobs}`;
+  return `there is only enough memory for ${formatCountWithNoun(threads, 'thread')} instead of ${jobs}`;
 }
 
 /** Estimates the work of a run that lasts `duration` seconds after a warm-up of `warmUp` seconds. */
@@ -228,7 +228,7 @@ function findExceededLimit(
     return 'is expected to exceed the limit on pending messages and timers';
   const live = objects * VIEWS.liveShare;
   if (live <= heap) return null;
-  return `needs about ${bytesText(live)} for JavaScript objects, but their limit (NODE_OPTIONS=--max-old-space-size=…, in MB) is ${bytesText(heap)}`;
+  return `needs about ${bytesText(live)} for JavaScript objects, but the heap limit (set in MB with NODE_OPTIONS=--max-old-space-size=…) is ${bytesText(heap)}`;
 }
 
 /**
@@ -255,7 +255,11 @@ export function findViewsProblem(
     ...(findExceededLimit({ ...sizes, faults: {} }, nodes, room) === null
       ? ['faults that affect fewer nodes']
       : []),
-    ...(isFull ? [`${TYPICAL_PROTOCOLS.partialViews}, whose nodes know only a few others`] : []),
+    ...(isFull
+      ? [
+          `the protocol ${TYPICAL_PROTOCOLS.partialViews}, in which each node knows only a few other nodes`,
+        ]
+      : []),
   ];
   return `a run of ${sizes.protocol} on ${countText(nodes)} nodes ${excess}: use ${fixes.join(', or ')}`;
 }

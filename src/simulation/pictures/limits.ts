@@ -34,7 +34,7 @@ export function describeSkippedPictures(name: string, graph: Graph): string | nu
   const size = `the graph ${name} has ${graph.nodeCount} nodes and ${graph.edgeCount} edges`;
   const rounds = maxPicturedRounds(graph);
   if (rounds === 0) {
-    return `visualize has no effect: ${size}, but the GEXF files of a run can have at most ${MAX_ELEMENTS} nodes and edges over all rounds`;
+    return `visualize has no effect: ${size}, but the GEXF files of a run (one per round) can have at most ${MAX_ELEMENTS} nodes and edges in total`;
   }
   if (isDrawn(graph)) return null;
   return `${size}, so its rounds are written as GEXF only: GIF and PNG support up to ${MAX_NODES} nodes and ${MAX_EDGES} edges`;
@@ -42,5 +42,5 @@ export function describeSkippedPictures(name: string, graph: Graph): string | nu
 
 /** Returns the notice for runs that took too many rounds to get pictures. */
 export function tooManyRounds(name: string, graph: Graph): string {
-  return `runs on ${name} that took more than ${maxPicturedRounds(graph)} rounds have no GEXF and no pictures`;
+  return `runs on ${name} that took more than ${maxPicturedRounds(graph)} rounds have no GEXF files and no pictures`;
 }

@@ -24,12 +24,12 @@ export async function claim(storage: Storage, folder: string, wanted: Manifest):
   rejectNewerRules(found, place);
   if (!isSameSimulation(found, wanted)) {
     throw inputError(
-      `${storage.describe()}/${folder} holds results of another simulation; choose another --results or --name`,
+      `${storage.describe()}/${folder} holds results of another simulation; choose another --results folder or another --name`,
     );
   }
   if (endsCutOff(found) === endsCutOff(wanted)) return found;
   throw inputError(
-    `${storage.describe()}/${folder} holds the same simulation with a different stopping rule: its runs ${endsCutOff(found) ? 'end' : 'continue'} when nodes are permanently cut off; choose another --results`,
+    `${storage.describe()}/${folder} holds the same simulation with a different stopping rule: its runs ${endsCutOff(found) ? 'end' : 'continue'} when nodes are permanently cut off; choose another --results folder`,
   );
 }
 
@@ -56,7 +56,7 @@ export async function withStoredCutOffRule(
   const earlier = plans.find((plan) => stored.get(plan) === false);
   if (earlier === undefined) return plans;
   notice(
-    `${earlier.name} was started by an earlier version and keeps that version's stopping rule: runs whose nodes are permanently cut off continue until maxRounds. With another --results, such runs end once no value can change`,
+    `${earlier.name} was started by an earlier version and keeps that version's stopping rule: runs whose nodes are permanently cut off continue until maxRounds. To end such runs as soon as no value can change, start again with another --results folder`,
   );
   return plans.map((plan) =>
     plan.endsCutOff && !stored.get(plan) ? { ...plan, endsCutOff: false } : plan,
@@ -68,7 +68,7 @@ export function rejectNewerRules(manifest: Manifest, place: string): void {
   const rules = rulesOf(manifest);
   if (rules <= LATEST_RULES) return;
   throw inputError(
-    `gossip ${manifest.versions.gossip} ran this simulation with rules ${rules}, but this version (${VERSION.gossip}) only supports rules up to ${LATEST_RULES}: use a version with rules ${rules}, or choose another --results to start again`,
+    `gossip ${manifest.versions.gossip} ran this simulation with revision ${rules} of the simulation rules, but this version (${VERSION.gossip}) only supports revisions up to ${LATEST_RULES}: use a newer version that supports revision ${rules}, or choose another --results folder to start again`,
     { place },
   );
 }

@@ -169,7 +169,7 @@ function describeShared(
   return flags.length === 0
     ? []
     : [
-        `${protocol.name} runs with ${flags.join(' ')}, to do the same work as the other listed protocols`,
+        `${protocol.name} runs with ${flags.join(' ')}, so that it does the same work as the other listed protocols`,
       ];
 }
 
@@ -197,7 +197,7 @@ function rejectTooMany(lists: Lists, groups: readonly Overrides[], simulations: 
     [simulations, 'Simulations'],
   ].filter(([length]) => length !== 1);
   throw inputError(
-    `the lists result in more than ${MAX_COMBINATIONS} simulations (${factors.map(([length, of]) => `${of}: ${length}`).join(', ')}): use fewer values`,
+    `the combinations of the listed values result in more than ${MAX_COMBINATIONS} simulations (${factors.map(([length, of]) => `${of}: ${length}`).join(', ')}): use fewer values`,
   );
 }
 

@@ -88,7 +88,9 @@ const pod = z.strictObject({
           operator: z
             .enum(['Exists', 'Equal'])
             .optional()
-            .describe('Equal compares the values, Exists accepts any value (default: Equal)'),
+            .describe(
+              'Equal only tolerates a taint with the same value; Exists tolerates any value (default: Equal)',
+            ),
           value: label.optional().describe("the taint's value"),
           effect: z
             .enum(['NoSchedule', 'PreferNoSchedule', 'NoExecute'])
@@ -99,7 +101,7 @@ const pod = z.strictObject({
             .min(0)
             .optional()
             .describe(
-              'with NoExecute, how long pods stay after the taint is added (default: forever)',
+              'with the effect NoExecute, how many seconds pods keep running after the taint is added (default: forever)',
             ),
         }),
       )
@@ -121,7 +123,9 @@ const pod = z.strictObject({
       limits: quantities.optional().describe('maximum resources that the container may use'),
     })
     .optional()
-    .describe('resources of each host, or of each worker with deployment: memory'),
+    .describe(
+      'resource requests and limits of each host pod, or of each worker pod if deployment is memory',
+    ),
 });
 
 /** The fields of a Simulation's spec that only matter on a cluster. Results do not depend on them. */
@@ -130,7 +134,7 @@ export const deploymentSpec = z.strictObject({
     .enum(['hosts', 'memory'])
     .optional()
     .describe(
-      'hosts: nodes run in pods that communicate over the network; memory: each worker simulates whole runs in memory (default: hosts)',
+      'how to use the cluster: with "hosts", the nodes run in pods that communicate over the network; with "memory", each worker pod simulates whole runs in memory (default: hosts)',
     ),
   nodesPerHost: z
     .int()
@@ -138,7 +142,7 @@ export const deploymentSpec = z.strictObject({
     .max(10_000_000)
     .optional()
     .describe(
-      `with deployment: hosts, number of nodes per pod (default: 1; with live, the smallest number that needs at most ${MAX_LIVE_HOSTS} pods)`,
+      `with deployment: hosts, number of nodes per pod (default: 1; for live runs, just enough to fit all nodes into at most ${MAX_LIVE_HOSTS} pods)`,
     ),
   parallelism: z
     .int()
@@ -154,14 +158,16 @@ export const deploymentSpec = z.strictObject({
   suspend: z
     .boolean()
     .optional()
-    .describe('true removes the pods and keeps finished runs; false resumes (default: false)'),
+    .describe(
+      'set to true to suspend the simulation, which removes its pods but keeps the finished runs; set to false to resume (default: false)',
+    ),
   startDeadlineSeconds: z
     .int()
     .min(1)
     .max(86_400)
     .optional()
     .describe(
-      'how many seconds the pods may take to start before they are all removed (default: 600, or 120 if no machine has room)',
+      'how many seconds the pods may take to start before they are all removed (default: 600, or 120 if no machine has room for the pods)',
     ),
   ttlSecondsAfterFinished: z
     .int()
@@ -169,7 +175,7 @@ export const deploymentSpec = z.strictObject({
     .max(31_536_000)
     .optional()
     .describe(
-      "delete the Simulation's Jobs and their logs this many seconds after its end (default: never)",
+      "delete the Simulation's Jobs and their logs this many seconds after the Simulation ends (default: never)",
     ),
   strategies: name
     .optional()
@@ -194,7 +200,7 @@ export function deploymentFor(spec: SimulationSpec, requested: DeploymentSpec): 
   if (spec.live) {
     if (requested.deployment !== 'memory' && requested.parallelism === undefined) return requested;
     throw inputError(
-      'live runs execute on hosts, one at a time, not on workers: remove deployment (--deployment) and parallelism (--parallelism); nodesPerHost (--nodes-per-host) determines the number of pods',
+      'live runs execute on hosts, one run at a time, and cannot use workers: remove deployment (--deployment) and parallelism (--parallelism); to control the number of pods, set nodesPerHost (--nodes-per-host)',
     );
   }
   const isUnspecified =
@@ -236,7 +242,8 @@ export const deploymentRules: readonly Rule<Pick<SimulationSpec, 'live'> & Deplo
   },
   {
     field: 'parallelism',
-    message: 'it is valid only with deployment: memory; with hosts, set nodesPerHost',
+    message:
+      'it is valid only with deployment: memory; with deployment: hosts, set nodesPerHost instead',
     holds: ({ parallelism, deployment }) => parallelism === undefined || deployment === 'memory',
     cel: "!has(self.parallelism) || (has(self.deployment) && self.deployment == 'memory')",
   },

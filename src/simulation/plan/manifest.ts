@@ -174,7 +174,7 @@ const format2 = z
   })
   .refine(({ history, runsPerBlock }) => history === 'none' || runsPerBlock === null, {
     path: ['runsPerBlock'],
-    error: 'it must be null if there are histories',
+    error: 'it must be null if the simulation stores histories',
   })
   .refine(({ timedKind, runsPerBlock }) => timedKind === undefined || runsPerBlock !== null, {
     path: ['runsPerBlock'],
@@ -216,7 +216,7 @@ export function manifestText(manifest: Manifest): string {
 export function parseManifest(bytes: Uint8Array, place: string): Manifest {
   const refuse = (why: string, cause?: unknown) =>
     inputError(`${place} is not a manifest: ${why}`, { cause });
-  const tooMuch = 'it has more values than a manifest can have';
+  const tooMuch = 'it exceeds the size limit for manifests';
   if (bytes.length > MAX_MANIFEST_BYTES || hasMoreValuesThan(bytes, MAX_VALUES))
     throw refuse(tooMuch);
   let json: { readonly spec?: unknown } | null;
@@ -282,10 +282,11 @@ export function describeOutdated(manifest: Manifest): string | null {
     parseAmount(itemSize, 'size')! > SEGMENT_BYTES;
   const reasons = [
     problems.length > 0 && `with rules ${rulesOf(manifest)}: ${problems.join(', and ')}`,
-    lacksWindow && `before streams had a congestion window, which can slow items of ${itemSize}`,
+    lacksWindow &&
+      `before congestion windows were simulated for streams, and such a window can slow down items of ${itemSize}`,
   ].filter(Boolean);
   if (reasons.length === 0) return null;
-  return `${manifest.simulation}-${manifest.id} was recorded ${reasons.join('; and ')}. For current results, run its command again, without --resume or --from`;
+  return `${manifest.simulation}-${manifest.id} was recorded ${reasons.join('; and ')}. For up-to-date results, run the original command again, without --resume or --from`;
 }
 
 /** Checks whether a manifest's runs stop when nodes are permanently cut off. */

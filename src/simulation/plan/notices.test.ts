@@ -24,14 +24,14 @@ const CASES: [spec: object, ...warnings: string[]][] = [
   [{ tolerance: 0.1 }, 's: tolerance has no effect, since aggregate is minimum, not mean'],
   [
     { until: { among: 'all' }, faults: { crash: { count: 1, at: 2 } } },
-    's: until waits for all nodes, but crashed nodes never come back, so runs may never converge: remove until (--until), or add recover to the crash',
+    's: until waits for all nodes to agree, but crashed nodes never recover, so runs may never converge: remove until (--until), or add the field recover to the crash',
   ],
   [{ until: { among: 'all' }, faults: { crash: { count: 1, at: 2, recover: 3 } } }],
   [{ redraw: 'run' }],
   [{ redraw: 'run', start: 'source' }],
   ...[{ start: 'numbers' }, { start: 'source', source: '1' }].map((start): [object, string] => [
     { redraw: 'run', ...start },
-    's: redraw: run has no effect, since the start is not random',
+    's: redraw: run has no effect, since neither the start values nor the source is random',
   ]),
   [{ ...weighted, factor: [1, 2], weightingParamA: [0.5, 1] }],
   [{ ...weighted, factor: [2], weightingParamA: [0, 1], priorPartnerFactor: [0, 1] }],

@@ -47,7 +47,7 @@ export function collectNotices(plan: Planned): string[] {
 }
 
 const FILE_ORDER =
-  'nodes take turns in the order in which the file lists them, so the order of its lines affects the rounds; to sort nodes by name instead, set orderNodes: name (--order-nodes name)';
+  'nodes take turns in the order in which the file lists them, so reordering the file can change the results; to sort nodes by name instead, set orderNodes: name (--order-nodes name)';
 
 /** Checks whether nodes take turns in the order of the graph's file, so that the order of its lines affects the results. */
 export function runsInFileOrder({ graph }: GraphSource, spec: SimulationSpec): boolean {
@@ -76,7 +76,7 @@ function orderNotices({ graphs, spec }: Planned): string[] {
   if (named.length > 0) notices.push(`${formatGraphNames(named)}: ${FILE_ORDER}`);
   if (numbered.length > 0 && spec.orderNodes !== undefined) {
     notices.push(
-      `${formatGraphNames(numbered)}: orderNodes has no effect: the labels are integers, so nodes take turns in ascending order`,
+      `${formatGraphNames(numbered)}: orderNodes has no effect: the node labels are integers, so nodes take turns in ascending order`,
     );
   }
   return notices;
@@ -86,7 +86,7 @@ function unusedEdges({ graphs, protocol }: Planned): string[] {
   const listed = graphs.filter(({ source }) => source.graph.edgeCount > 0);
   if (listed.length === 0 || !isMembership(protocol.protocol)) return [];
   return [
-    `${formatGraphNames(listed)}: ${protocol.name} uses the nodes, but not the edges, since its nodes find their peers themselves`,
+    `${formatGraphNames(listed)}: ${protocol.name} ignores the edges of the graph, because in this protocol nodes find their peers themselves`,
   ];
 }
 
@@ -103,15 +103,15 @@ function unusedAttributes({ graphs, spec }: Planned): string[] {
   return [
     spec.upload !== 'nodes' &&
       withUploads.length > 0 &&
-      `${formatGraphNames(withUploads)}: the node attribute ${findUploadAttribute(withUploads[0].source)} is not used; --upload nodes gives each node its uplink`,
+      `${formatGraphNames(withUploads)}: the node attribute ${findUploadAttribute(withUploads[0].source)} is not used; to use it as each node's upload rate, pass --upload nodes`,
     kind === undefined &&
       places.length > 0 &&
-      `the node table says where nodes are, but the latency is ${spec.latency}; --latency ${places[0]} uses their locations`,
+      `the node table has node locations, but the latency ${spec.latency} ignores them; to use the locations, pass --latency ${places[0]}`,
     kind === 'regions' &&
       spec.nodes !== undefined &&
       spec.nodeTable !== undefined &&
       !(inTable(REGION) || spec.regions?.byName) &&
-      'the node table has no column region, so the regions get equal shares of the nodes in the order of its rows',
+      'the node table has no column named region, so the nodes are divided evenly among the regions, in row order',
   ].filter((notice) => typeof notice === 'string');
 }
 
@@ -133,7 +133,9 @@ function ineffectiveFields({ spec, given, graphs, protocol }: Planned): string[]
     notices.push(`tolerance has no effect, since aggregate is ${aggregate}, not mean`);
   }
   if (redraw === 'run' && !isDrawn && graphs.length > 0) {
-    notices.push('redraw: run has no effect, since the start is not random');
+    notices.push(
+      'redraw: run has no effect, since neither the start values nor the source is random',
+    );
   }
   for (const field of ['source', 'itemInterval'] as const) {
     if (spec.items === 0 && given[field] !== undefined)
@@ -150,7 +152,7 @@ function ineffectiveFields({ spec, given, graphs, protocol }: Planned): string[]
   }
   if (until?.among === 'all' && crash !== undefined && crash.recover === undefined) {
     notices.push(
-      'until waits for all nodes, but crashed nodes never come back, so runs may never converge: remove until (--until), or add recover to the crash',
+      'the setting until waits for all nodes to agree, but crashed nodes never recover, so runs may never converge: remove until (--until), or add the field recover to the crash',
     );
   }
   return notices;
@@ -175,7 +177,7 @@ function lateFaults({ spec: { faults, duration } }: Planned): string[] {
     .map(({ field, value }) => {
       const when = field.endsWith('.over') ? `faults.join lasts until` : `${field} is`;
       const never = field.startsWith('faults.join')
-        ? `nodes that are due after that never join`
+        ? `nodes that are scheduled to join later never join`
         : 'this fault never happens';
       return `${when} ${value}, but runs end at ${duration}, so ${never}: raise duration (--duration)`;
     });
@@ -208,6 +210,6 @@ function defaultFavorNotice({ spec, algorithm, executions }: Planned): string[] 
   );
   if (algorithm.parameters.favor === undefined || spec.favor !== undefined || !isSided) return [];
   return [
-    'favor is not given, so factor favors partners inside the community; the published runs favored those outside (favor: outside)',
+    'favor is not set, so the parameter factor favors partners inside the same community; the published experiments favored partners outside it (favor: outside)',
   ];
 }

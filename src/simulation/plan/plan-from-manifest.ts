@@ -66,7 +66,7 @@ export async function planFromManifest(
   const folder = simulationFolder(plan.name, id);
   if (id === manifest.id) return { ...plan, id, folder, endsCutOff: endsCutOff(manifest) };
   throw inputError(
-    `its id ${manifest.id} does not match its content (${id}): someone edited the file, or gossip ${manifest.versions.gossip} computes ids differently. Restore the file, or use that version`,
+    `the id ${manifest.id} in the manifest does not match the id computed from its content (${id}): someone edited the file, or gossip ${manifest.versions.gossip} computes ids differently. Restore the file, or use that version`,
     { place },
   );
 }
@@ -106,7 +106,7 @@ export function rejectUnavailableCode(
   const found = [codeKey(results, missing), file].find((path) => existsSync(path));
   const folder = found === undefined ? '<its folder>' : shellWord(dirname(found));
   throw inputError(
-    `${results}: ${name} is a custom ${kind}, whose code runs only with your permission: read ${found ?? file} (SHA-256 ${sha256})${imports ? ' and its imports' : ''}, then add ${flag} ${folder}`,
+    `${results}: ${name} is a custom ${kind}, whose code runs only with your permission: review ${found ?? file} (SHA-256 ${sha256})${imports ? ' and its imports' : ''}, then add ${flag} ${folder}`,
   );
 }
 

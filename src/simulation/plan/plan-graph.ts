@@ -145,7 +145,7 @@ export async function planGraph(
   const start = withComponentHint(simulated, () => resolveStart(selectable, spec, warnings));
   if (source.hasAddedValues && storedValues(source, context.graphCount) === undefined) {
     warnings.push(
-      `${source.name}: its start values are too long for the manifest, so gossip verify and --from work only if the graph is small enough to be stored; values with fewer digits take less room`,
+      `${source.name}: its start values are too long for the manifest, so the command gossip verify and the flag --from will work only if the graph itself is small enough to be stored; to shorten the values, write them with fewer digits`,
     );
   }
   const communities = parsePlantedCommunities(source, spec);
@@ -226,7 +226,7 @@ export function withSelectedCounts(
     const field = name === 'source' ? name : `faults.${name}`;
     if (other !== undefined) {
       throw inputError(
-        `${field} selects ${count} nodes of ${graphs[0].source.name}, but ${other.selected[name]} of ${other.source.name}: run these graphs one by one`,
+        `${field} selects ${count} nodes in ${graphs[0].source.name}, but ${other.selected[name]} in ${other.source.name}, and the number must be the same for all graphs: simulate each graph separately`,
         { field: `spec.${field}` },
       );
     }

@@ -136,7 +136,7 @@ export async function planResources(request: PlanRequest): Promise<Planning> {
     await attempt(given, async () => {
       if (overrides.fields.nodes !== undefined && graphs.length > 0) {
         throw inputError(
-          `${overrides.written('nodes')} generates a graph, but the graph ${graphs[0].name} is given: remove one of them`,
+          `${overrides.written('nodes')} generates a graph, but the graph ${graphs[0].name} is also given: remove either that option or the graph`,
           { field: 'spec.nodes' },
         );
       }
@@ -234,7 +234,7 @@ async function loadSimulationCode(
 }
 
 function createDuplicateError({ name }: SimulationPlan): GossipError {
-  return inputError(`${name} is given twice: name each algorithm and Simulation once`, {
+  return inputError(`${name} is given twice: list each algorithm and each Simulation only once`, {
     field: 'metadata.name',
   });
 }

@@ -317,7 +317,7 @@ function withFields(plan: SimulationPlan, fields: Partial<SimulationSpec>): Simu
 function rejectLongName(name: string, place: Place | string): void {
   if (name.length <= MAX_SIMULATION_NAME_LENGTH) return;
   throw inputError(
-    `the simulation's name, including the algorithm, has ${name.length} characters, but file name limits allow at most ${MAX_SIMULATION_NAME_LENGTH}: choose a shorter one (--name)`,
+    `the simulation's name, including the algorithm, has ${name.length} characters, but file name limits allow at most ${MAX_SIMULATION_NAME_LENGTH}: choose a shorter name (--name)`,
     { place, field: 'metadata.name' },
   );
 }
@@ -326,7 +326,7 @@ function checkVisualizable({ name, graph, file }: GraphSource): string[] {
   if (name.length > MAX_VISUALIZED_NAME_LENGTH) {
     throw graphError(
       file,
-      `the name of the graph has ${name.length} characters, but the file names that visualize writes allow at most ${MAX_VISUALIZED_NAME_LENGTH}`,
+      `the name of the graph has ${name.length} characters, but the limit is ${MAX_VISUALIZED_NAME_LENGTH} if visualize is set, because picture files are named after the graph`,
       { field: 'spec.visualize' },
     );
   }

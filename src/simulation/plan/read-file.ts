@@ -100,7 +100,9 @@ export async function readInputFile(
 export function unusedReading(reading: Reading, graphs: readonly GraphSource[]): string[] {
   const flags = readingFlags(reading);
   if (flags === '' || graphs.some((graph) => graph.reading !== undefined)) return [];
-  return [`${flags} has no effect: it applies to graph files, not to resources`];
+  return [
+    `${flags} has no effect: it applies only to plain graph files, not to Graph or Simulation resources`,
+  ];
 }
 
 async function* encodeAsChunks(text: string): AsyncGenerator<Uint8Array> {

@@ -95,7 +95,7 @@ async function* limitTotalBytes(
     left.bytes -= chunk.length;
     if (left.bytes < 0) {
       throw inputError(
-        `all files together have more than ${Math.floor(maxBytes / 2 ** 20)} MiB after decompression, which is the limit here`,
+        `the total size of the files after decompression exceeds the limit of ${Math.floor(maxBytes / 2 ** 20)} MiB`,
         { place: file },
       );
     }
@@ -205,7 +205,7 @@ function unreadable(path: string, error: unknown): unknown {
         : code === 'EACCES'
           ? 'no permission to read it'
           : code === 'ELOOP'
-            ? 'this is a link that leads back to itself'
+            ? 'this path has a loop of symbolic links'
             : message;
   return inputError(reason, { place: path, cause: error });
 }

@@ -46,7 +46,7 @@ export const CORRECTIONS = {
   },
   updates: {
     revision: 2,
-    problem: 'its runs do not distinguish superseded updates from lost ones',
+    problem: 'its runs do not distinguish updates that were superseded from updates that were lost',
     affects: ({ spec }) => spec.protocol === 'swim' && spec.items! > 1,
   },
 } as const satisfies Record<string, Correction>;

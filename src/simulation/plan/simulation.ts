@@ -40,11 +40,11 @@ const nodeTable = z
   .min(1)
   .max(
     MAX_NODE_TABLE_LENGTH,
-    `a node table in a Simulation resource has at most ${MAX_NODE_TABLE_LENGTH} characters: group nodes with count, or put the attributes into nodeAttributes of a Graph`,
+    `a node table in a Simulation resource is limited to ${MAX_NODE_TABLE_LENGTH} characters: use the column count to describe many nodes in one row, or put the attributes into nodeAttributes of a Graph resource`,
   )
   .optional()
   .describe(
-    'a table with attributes of the nodes, as CSV with a header. With nodes, each row is a node, or a group of nodes if it has a count',
+    'a table with attributes of the nodes, as CSV with a header. If the field nodes is set, each row describes one node, or a group of nodes if the row has a value in the column count',
   );
 const regions = resourceRegionsSpec.optional().describe(formatSettingHelp(SETTINGS.regions));
 
@@ -64,7 +64,8 @@ export const simulationResource = z.strictObject({
     [
       {
         field: 'graphSelector.matchLabels',
-        message: 'it must have a label, such as name or series, unless the spec has nodes',
+        message:
+          'it must have at least one label, such as name or series, unless the spec sets the field nodes',
         holds: (spec) => spec.nodes !== undefined || hasLabels(spec),
         cel: `has(self.nodes) || ${HAS_LABELS}`,
       },

@@ -42,9 +42,9 @@ const STARTS = {
 } as const;
 
 const NONDETERMINISTIC_MESSAGE =
-  'the same exchanges give different values when they are repeated; the protocol must depend only on the arguments of its functions, and may read node.said only if the node has spoken';
+  'the same exchanges give different values when they are repeated; the functions of the protocol must depend only on their arguments, and may read node.said only if the node has sent a message in this exchange';
 const ORDER_DEPENDENT_MESSAGE =
-  'the outcome depends on the order in which nodes speak; make sure that say does not change state that the node uses for its next messages, or set supports.synchronous to false';
+  'the outcome depends on the order in which nodes send their messages; make sure that say() does not change state that the node uses for its next messages, or set supports.synchronous to false';
 
 /** The largest spread of values that counts as agreement on a mean, as a fraction of the initial spread. */
 const TOLERANCE = 1e-3;
@@ -127,9 +127,12 @@ async function runCase(protocol: Protocol, testCase: Case, filler: number, isRev
       const isClear = aggregate !== 'mean' || round === 1;
       if (schedule === 'synchronous') useful += Number(isNews);
       else if (change > noise && !isNews) {
-        report('news', 'hear changes value, but isNews returns false for the same message');
+        report(
+          'news',
+          'hear() changes node.value, but isNews() returns false for the same message',
+        );
       } else if (change <= noise && isNews && isClear) {
-        report('news', 'isNews returns true, but hear does not change value');
+        report('news', 'isNews() returns true, but hear() does not change node.value');
       }
     },
   });
@@ -139,7 +142,10 @@ async function runCase(protocol: Protocol, testCase: Case, filler: number, isRev
     await host.reset(1);
     for (; round <= ROUNDS; round++) await host.play(round);
   } catch (thrown) {
-    report('runs', `it throws "${thrown}"; it must accept every message of another node`);
+    report(
+      'runs',
+      `the protocol throws "${thrown}"; it must accept every message that another node can send`,
+    );
   }
   return { values: await host.values(), useful, problems };
 }
@@ -200,7 +206,7 @@ function checkValues(
     if (low === expected && high === expected) return;
     problems.set(
       'agreement',
-      `after many rounds, the values are ${low} to ${high}; all must be the ${aggregate}, ${expected}`,
+      `after many rounds, the values range from ${low} to ${high}; all must equal the ${aggregate}, ${expected}`,
     );
     return;
   }
@@ -208,12 +214,12 @@ function checkValues(
   if (high - low > TOLERANCE * width) {
     problems.set(
       'agreement',
-      `after many rounds, the values are still ${low} to ${high}; they must approach each other`,
+      `after many rounds, the values still range from ${low} to ${high}; they must converge to a common value`,
     );
   } else if (keepsMean && Math.abs(low - expected) > EXACT * width) {
     problems.set(
       'mean kept',
-      `the nodes agree on ${low}, but the mean of their start values is ${expected}; correct it, or remove keepsMean`,
+      `the nodes agree on ${low}, but the mean of their start values is ${expected}; make the protocol preserve the mean, or remove keepsMean`,
     );
   }
 }

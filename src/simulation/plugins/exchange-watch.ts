@@ -82,7 +82,7 @@ export function watchExchanges(protocol: Protocol, watch: Watch): Protocol {
       set value(next) {
         value = +next;
         if (method === 'hear') node.value = value;
-        else report('input unchanged', `${method} changes value; only hear may change it`);
+        else report('input unchanged', `${method}() changes node.value; only hear() may change it`);
       },
     });
     return (): unknown => {
@@ -91,7 +91,11 @@ export function watchExchanges(protocol: Protocol, watch: Watch): Protocol {
       const changed = READ_ONLY_ARRAYS[method].find(
         (part, index) => !isSame(before[index], parts[part]),
       );
-      if (changed) report('input unchanged', `${method} changes ${changed}; it must only read it`);
+      if (changed)
+        report(
+          'input unchanged',
+          `${method}() changes the array ${changed}, which is read-only in that function`,
+        );
       return result;
     };
   }

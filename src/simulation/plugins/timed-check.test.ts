@@ -65,9 +65,9 @@ let copies = 0;
 /** Protocols that break one rule. */
 const WRONG: [what: string, check: string, message: RegExp, changes: object][] = [
   [
-    'a counter with the name of another column',
+    'a counter with the same name as another result column',
     'runs',
-    /^the counter hops has the name of another column/,
+    /^the counter hops has the same name as another result column/,
     { counters: { hops: 'mine', copies: 'mine' } },
   ],
   [
@@ -104,7 +104,12 @@ const WRONG: [what: string, check: string, message: RegExp, changes: object][] =
       node.state = 1;
     }),
   ],
-  ['defaults that settle rejects', 'runs', /settle rejects .*: never/, { settle: () => 'never' }],
+  [
+    'defaults that settle() rejects',
+    'runs',
+    /settle\(\) rejects .*: never/,
+    { settle: () => 'never' },
+  ],
   [
     'onTimeout',
     'handlers called',
@@ -237,7 +242,7 @@ const WRONG_MEMBERSHIP = [
   [
     'a newcomer that is ignored',
     'views',
-    /not all nodes that are up have each other/,
+    /some running nodes are missing from the views of other/,
     {
       ...heartbeat,
       receive: (node, from, named) =>
@@ -260,7 +265,7 @@ const WRONG_MEMBERSHIP = [
   [
     'shared state',
     'own state',
-    /acts differently/,
+    /behaves differently/,
     {
       ...heartbeat,
       timeout(node) {

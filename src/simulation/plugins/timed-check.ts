@@ -147,7 +147,7 @@ export function checkTimedProtocol(
     add(
       `counter ${name}`,
       'runs',
-      `the counter ${name} has the name of another column: rename it`,
+      `the counter ${name} has the same name as another result column: rename the counter`,
       'all cases',
     );
   }
@@ -207,7 +207,7 @@ function listSettingsToCheck(protocol: TimedProtocol, file: string): [string, Se
       parameters = `it throws ${error}`;
     }
     if (typeof parameters === 'string') {
-      return [name, `settle rejects the protocol's own values: ${parameters}`];
+      return [name, `settle() rejects the protocol's own parameter values: ${parameters}`];
     }
     try {
       const { afterFaults = 0 } = resolveProtocolDefaults(
@@ -302,7 +302,7 @@ function runCase(
     if (isEchoing) {
       report(
         'ends',
-        `nodes still answer each other's messages ${QUIET_SECONDS - 1} s after the last timer; forward an item only if node.deliver returns true`,
+        `nodes still answer each other's messages ${QUIET_SECONDS - 1} s after the last timer fired; forward an item only if node.deliver returns true`,
       );
     } else if (
       spread.delivered < spread.pairs &&
@@ -311,7 +311,7 @@ function runCase(
     ) {
       report(
         'delivery',
-        `without any fault, only ${spread.delivered} of ${spread.pairs} deliveries happen, though timers run for ${BUSY_SECONDS - ITEMS + 1} s after the last item; nodes must call node.deliver, and pass items on until all have them`,
+        `even without faults, only ${spread.delivered} of the ${spread.pairs} expected deliveries happen, although timers keep firing for ${BUSY_SECONDS - ITEMS + 1} s after the last item; nodes must call node.deliver, and forward items until every node has them`,
       );
     }
     return true;
@@ -336,15 +336,16 @@ function findViewsProblem(
 ): string | null {
   const staleNode = views.findIndex((view) => view?.some((peer) => views[peer] === null));
   if (staleNode !== -1) {
-    return `node ${staleNode} has a crashed node in its view, though timers ran for ${seconds} s; nodes must declare a silent peer dead within the afterFaults time that defaults returns`;
+    return `node ${staleNode} has a crashed node in its view, although timers ran for ${seconds} s; nodes must declare an unresponsive peer dead within the time afterFaults, as returned by the protocol's defaults()`;
   }
   const fix = 'nodes must join through node.contact, and mark their peers as alive';
   if (!isWhole && overlay !== null) {
     return `the views connect only ${overlay.largestPart} of ${overlay.nodes} nodes; ${fix}`;
   }
-  if (!isWhole) return `not all nodes that are up have each other in their views; ${fix}`;
+  if (!isWhole)
+    return `some running nodes are missing from the views of other running nodes; ${fix}`;
   if (falseDeaths === 0) return null;
-  return 'a running node is declared dead, though no message to it is lost; wait longer for its replies';
+  return 'a running node is declared dead, although no message to it is lost; wait longer for its replies';
 }
 
 /** Returns the engine's error message without the file name, which already precedes each finding. */
@@ -434,13 +435,13 @@ function findUnusedHandlers(
   if (!isComplete) return problems.filter((problem) => problem.endsWith('?'));
   if (timeout !== undefined && !used.has('setTimer')) {
     problems.push(
-      'timeout is never called, because no node sets a timer; call node.setTimer, such as in start',
+      'the handler timeout is never called, because no node sets a timer; call node.setTimer, for example in the handler start',
     );
   }
   for (const [name, handler] of Object.entries({ unreachable, reachable })) {
     if (handler === undefined || used.has('send') || used.has('dial')) continue;
     problems.push(
-      `${name} is never called, because no node writes to a stream, and a lost datagram goes unnoticed; use node.send, or a timer`,
+      `the handler ${name} is never called, because it reports only on streams, and no node writes to a stream; use node.send, or detect lost datagrams with a timer`,
     );
   }
   return problems;

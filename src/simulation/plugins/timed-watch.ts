@@ -106,7 +106,7 @@ export function watchProtocol(
     const second = Math.floor(node.now / 1000);
     if (second !== load.second) Object.assign(load, { second, events: 0 });
     if (++load.events > MAX_EVENTS_PER_SECOND) {
-      const problem = `the nodes send more than ${MAX_EVENTS_PER_SECOND.toLocaleString('en-US')} messages or set as many timers within a second`;
+      const problem = `the nodes create more than ${MAX_EVENTS_PER_SECOND.toLocaleString('en-US')} messages or timers within one simulated second`;
       report(
         'ends',
         `${problem}; forward an item only if node.deliver returns true, and do not repeat a timer with a delay of 0`,
@@ -140,7 +140,7 @@ export function watchProtocol(
     if (handler === 'receive' && isRecorded && !isDeepStrictEqual(call.given, given)) {
       report(
         'message changed',
-        'receive changes the message; that is harmless, but it has its own copy, so the sender and other receivers will not see that',
+        'the handler receive modifies the message; this is harmless, but each receiver gets its own copy, so the sender and other receivers will not see the change',
       );
     }
   }
@@ -159,7 +159,7 @@ export function watchProtocol(
       const { handler, facts } = differing;
       report(
         'own state',
-        `${handler} of node ${facts.id} at ${facts.now} ms acts differently when that node's events are replayed without the other nodes; keep all mutable data in the state that start returns, not in module variables`,
+        `the handler ${handler} of node ${facts.id} at ${facts.now} ms behaves differently when that node's events are replayed without the other nodes; keep all mutable data in the state that start returns, not in module variables`,
       );
     },
   };
@@ -203,7 +203,9 @@ function callHandler(
       throw new Error('node was kept');
     },
     set(_, name) {
-      throw new Error(`node.${String(name)} cannot be set; change the object that start returns`);
+      throw new Error(
+        `node.${String(name)} cannot be set; keep your data in the state object that the handler start returns`,
+      );
     },
   });
   const passed = handler === 'timeout' ? [kept.timers.get(given[0])] : given;
@@ -215,7 +217,7 @@ function callHandler(
     result.catch(() => {});
     report(
       'deterministic',
-      `${handler} is async, but a handler must be done when it returns; wait with node.setTimer`,
+      `${handler} is async, but handlers must be synchronous; to wait, use node.setTimer`,
     );
   }
 }

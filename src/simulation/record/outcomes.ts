@@ -156,7 +156,7 @@ const partOfSum = (part: 'up' | 'down' | 'missing', definition: string) =>
     isDetail: true,
     exists: (spec: SimulationSpec, builtIn: Protocol | undefined) =>
       spec.faults !== undefined && spec.aggregate === 'mean' && builtIn?.sum !== undefined,
-    existsWith: '`faults`, `mean` and a built-in protocol that keeps the sum',
+    existsWith: '`faults`, `mean` and a built-in protocol that conserves the sum of all values',
     of: (run: Measurements) => run.sums![part],
   }) as const;
 
@@ -186,7 +186,7 @@ const TABLE = {
     label: 'useful exchanges',
     unit: 'exchanges',
     definition:
-      'exchanges in which a node hears a better value than it had (for a mean, a different one) before the exchange or, in a synchronous round, before the round',
+      'exchanges in which a node receives a better value than its own (when computing a mean, any different value); in a synchronous round, the comparison is with its value at the start of the round',
     lessIsBetter: null,
     of: (run) => run.counts.useful,
   },
@@ -199,7 +199,7 @@ const TABLE = {
     label: 'load of the busiest node',
     subject: 'load',
     unit: 'exchanges per round',
-    definition: 'exchanges per round of the busiest node, as initiator or partner',
+    definition: 'exchanges per round that the busiest node takes part in, as initiator or partner',
     of: (run) => run.maxLoad,
     summary: { kind: 'mean', decimals: 1 },
     priority: 3,
@@ -243,7 +243,7 @@ const TABLE = {
     ...MESSAGES,
     heading: 'traffic',
     unit: 'messages per node',
-    definition: 'messages with the rumor, per node',
+    definition: 'messages that carry the rumor, per node',
     isDetail: true,
     ...WITH_INTEREST,
     of: (run) => run.counts.rumors / run.nodes,
@@ -299,19 +299,19 @@ const TABLE = {
   sum_down: partOfSum('down', 'part of the sum of all values that is held by nodes that are down'),
   sum_missing: partOfSum(
     'missing',
-    'amount that faults removed from the sum; negative if they added to it',
+    'amount that faults removed from the sum of all values; negative if they added to it',
   ),
   cut_off: {
     ...SHARE,
     heading: 'cut off',
     label: 'share of nodes cut off',
     definition:
-      'share of all nodes that have crashed or are outside the largest connected component, in a run that was cut off; 0 in other runs',
+      'in a run that ended because nodes were permanently unreachable, the share of all nodes that have crashed or are outside the largest connected component; 0 in other runs',
     // Keep enough decimal places that a single node in a million is not rounded to 0.
     storedDecimals: 12,
     exists: (_spec, _builtIn, _isPlain, endsCutOff) => endsCutOff,
     existsWith:
-      '`crash` without `recover`, or a disconnected graph that is simulated as is, with the default `maxRounds`; not with `fixed`',
+      '`crash` without `recover`, or a disconnected graph that is simulated unchanged and with the default `maxRounds`; in both cases, not with `until.fixed`',
     of: (run) => run.cutOff / run.nodes,
     implied: ({ converged }) => (converged ? 0 : null),
   },

@@ -98,7 +98,7 @@ const time = (name: keyof NonNullable<Spread['times']>, what: string) =>
     label: `${name} time`,
     subject: 'delivery time',
     missing: IF_DELIVERED,
-    definition: `${what} from publishing to first delivery, among the nodes that an item reached; the mean over items`,
+    definition: `${what} from publishing an item to its first delivery at a node, computed over the nodes that the item reached and then averaged over items`,
     isNullable: true,
     of: ({ spread }: TimedMeasurements) => spread.times?.[name] ?? null,
     summary: interval(1),
@@ -137,7 +137,7 @@ const detection = (name: keyof Membership['times'], heading: string, until: stri
       isUnfinished: ({ detected }: EndedRun) => (detected ?? 1) < 1,
       isMoot: ({ crashes }: EndedRun) => crashes === 0,
     },
-    definition: `time from a crash until ${until}; the mean over the crashes for which that happened`,
+    definition: `time from a crash until ${until}, averaged over the crashes for which that happened`,
     isNullable: true,
     of: ({ membership }: TimedMeasurements) => membership!.times[name],
     summary: interval(0),
@@ -193,7 +193,7 @@ const UPDATE_OUTCOME = {
   ...SHARE,
   unit: 'share of pairs',
   exists: ({ hasUpdates }: TimedKind) => hasUpdates === true,
-  existsWith: 'several items of a protocol whose items supersede each other',
+  existsWith: 'more than one item, and a protocol in which newer items supersede older items',
   summary: interval(1),
 } as const;
 
@@ -215,7 +215,7 @@ export const TIMED_OUTCOMES = {
     ...TIME,
     heading: 'duration',
     definition:
-      'length of the run after the warm-up; exchanges end when the nodes that are up agree',
+      'length of the run after the warm-up; with an exchange protocol, the run ends when all running nodes agree',
     lessIsBetter: null,
     isDetail: true,
     of: (run) => run.duration,
@@ -229,7 +229,7 @@ export const TIMED_OUTCOMES = {
     priority: 1,
     unit: 'share of pairs',
     definition:
-      'share of the pairs of an item and a surviving node other than its source that were delivered. With exchanges, the item is the final value, which nodes that are down at the end may lack; a mean counts as delivered to all nodes at once, when they agree',
+      'share of the expected deliveries that happened; one is expected for each item at each surviving node other than its source. With an exchange protocol, the only item is the final value, and nodes that are down at the end may lack it. A mean counts as delivered to all nodes at the moment when they agree',
     lessIsBetter: false,
     // With no (item, node) pairs, nothing was missed and the share is 1, unless no node survived.
     of: ({ spread: { pairs, delivered }, liveNodes }) =>
@@ -247,14 +247,14 @@ export const TIMED_OUTCOMES = {
     heading: 'duplicates',
     subject: 'item cost',
     priority: 3,
-    definition: 'duplicate copies that a surviving node gets of an item',
+    definition: 'duplicate copies that a surviving node gets per item',
     of: (run) => perNode(run, run.spread.duplicates) / run.spread.items,
   },
   first_duplicates: {
     ...COPIES,
     ...WITH_BROADCASTS,
     heading: 'duplicates of the first item',
-    definition: 'duplicate copies that a surviving node gets of the first item',
+    definition: 'duplicate copies of the first item that a surviving node gets',
     isDetail: true,
     of: (run) => perNode(run, run.spread.firstDuplicates),
   },
@@ -263,7 +263,7 @@ export const TIMED_OUTCOMES = {
     ...WITH_BROADCASTS,
     heading: 'duplicates of later items',
     subject: 'item cost',
-    definition: 'duplicate copies that a surviving node gets of an item after the first',
+    definition: 'duplicate copies that a surviving node gets per item, excluding the first item',
     isNullable: true,
     isDetail: true,
     of: (run) => {
@@ -275,14 +275,15 @@ export const TIMED_OUTCOMES = {
     ...HOPS,
     heading: 'hops',
     definition:
-      'mean length of the paths of first deliveries; the mean over items. Empty if a node got an item from a relay that lacked it',
+      'mean number of hops that an item travels until its first delivery at a node, averaged over items. Empty if a node got an item from a relay that had not delivered the item itself',
     of: ({ spread }) => spread.hops?.mean ?? null,
     summary: interval(2),
   },
   max_hops: {
     ...HOPS,
     heading: 'max hops',
-    definition: 'longest path of a first delivery; the mean over items',
+    definition:
+      'largest number of hops that an item travels until its first delivery at a node, averaged over items',
     of: ({ spread }) => spread.hops?.max ?? null,
     summary: interval(1),
   },
@@ -293,7 +294,8 @@ export const TIMED_OUTCOMES = {
     label: 'bytes per item',
     subject: 'item cost',
     priority: 2,
-    definition: 'all bytes that a surviving node sends, for each item, without transport headers',
+    definition:
+      'all bytes that a surviving node sends, excluding transport headers, divided by the number of items',
     of: (run) => perNode(run, run.traffic.bytes) / run.spread.items,
     summary: interval(0),
   },
@@ -317,7 +319,7 @@ export const TIMED_OUTCOMES = {
   busiest_bytes_per_s: {
     ...rate(
       'busiest node',
-      'bytes per second of the surviving node that sends most',
+      'bytes sent per second by the surviving node that sends the most',
       (run) => run.traffic.busiestBytes,
     ),
     label: 'bytes per second of the busiest node',
@@ -341,7 +343,7 @@ export const TIMED_OUTCOMES = {
     dimension: 'share',
     unit: 'share of the range',
     definition:
-      'distance of the mean of the nodes that are up at the end from the mean at the start, as a share of max - min at the start',
+      'absolute difference between the mean of the start values and the mean over the nodes that are up at the end, as a share of the range of the start values (max - min)',
     storedDecimals: 12,
     exists: ({ isMean }) => isMean,
     existsWith: '`aggregate: mean`',
@@ -357,7 +359,8 @@ export const TIMED_OUTCOMES = {
     ...WITH_MEMBERSHIP,
     heading: 'crashes',
     unit: 'crashes',
-    definition: 'crashes of nodes that were in the view of another node that stayed up',
+    definition:
+      'number of crashes; a crash counts only if the crashed node was in the view of a node that stayed up',
     of: ({ membership }) => membership!.crashes,
   },
   detected: {
@@ -369,7 +372,7 @@ export const TIMED_OUTCOMES = {
     priority: 1,
     unit: 'share of crashes',
     definition:
-      'share of the crashes after which the node left the views of all nodes that were up, before it came back or the run ended',
+      'share of the crashes that were detected; a crash is detected if all running nodes remove the crashed node from their views before it recovers or the run ends',
     lessIsBetter: false,
     isNullable: true,
     of: ({ membership }) =>
@@ -377,16 +380,16 @@ export const TIMED_OUTCOMES = {
     summary: { ...interval(1), omittedAt: 1 },
   },
   first_suspect_ms: {
-    ...detection('firstSuspect', 'first suspected', 'one node suspects it'),
+    ...detection('firstSuspect', 'first suspected', 'the first node suspects the crashed node'),
     ...withViews('full'),
     priority: 4,
   },
   first_dead_ms: {
-    ...detection('firstDead', 'first dead', 'one node declares it dead'),
+    ...detection('firstDead', 'first dead', 'the first node declares the crashed node dead'),
     priority: 3,
   },
   all_dead_ms: {
-    ...detection('allDead', 'dead for all', 'no node that is up has it in its view'),
+    ...detection('allDead', 'dead for all', 'no running node has the crashed node in its view'),
     priority: 1,
   },
   node_hours: {
@@ -405,7 +408,7 @@ export const TIMED_OUTCOMES = {
     ...alarms(
       'falseSuspicions',
       'false suspicions',
-      'failed probes of nodes that are up, counted by the prober alone',
+      'failed probes whose target is actually up; each is counted once, at the node that sent the probe',
     ),
     priority: 3,
   },
@@ -413,7 +416,7 @@ export const TIMED_OUTCOMES = {
     ...alarms(
       'falseDeaths',
       'false deaths',
-      'times that a node that is up is declared dead while no other node already considers it dead',
+      'number of times that a running node is declared dead; a declaration counts only if no other node already considers that node dead',
     ),
     priority: 1,
   },
@@ -421,7 +424,7 @@ export const TIMED_OUTCOMES = {
     ...alarms(
       'healthyDeaths',
       'healthy deaths',
-      'false deaths of nodes that are affected by no fault other than message loss during the run',
+      'false deaths of healthy nodes, that is, nodes that no fault other than message loss affects during the run',
     ),
     label: 'false deaths of healthy nodes',
     priority: 1,
@@ -447,7 +450,7 @@ export const TIMED_OUTCOMES = {
     label: 'share of wrong entries',
     unit: 'share of pairs',
     definition:
-      'share of the other nodes that are in a view although they are down, or missing from it although they are up; the mean over the run',
+      'share of the other nodes that a view gets wrong, averaged over the run; a view is wrong if it includes a node that is down or omits a node that is up',
     of: ({ membership }) => membership!.wrongShare,
     summary: interval(3),
   },
@@ -458,7 +461,7 @@ export const TIMED_OUTCOMES = {
     subject: 'overlay',
     priority: 3,
     unit: 'nodes',
-    definition: 'neighbors that are up, for each node that is up at the end',
+    definition: 'mean number of running neighbors that a running node has at the end of the run',
     lessIsBetter: null,
     of: ({ membership }) => share(membership!.overlay!.links, membership!.overlay!.nodes),
     summary: interval(2),
@@ -472,7 +475,7 @@ export const TIMED_OUTCOMES = {
     priority: 4,
     unit: 'share of links',
     definition:
-      'share of the running neighbors of a node that do not have that node in their own view',
+      'share of the links between running nodes that are one-sided: one node has the other in its view, but not the reverse',
     of: ({ membership }) => share(membership!.overlay!.oneSided, membership!.overlay!.links),
     summary: { ...interval(1), omittedAt: 0 },
   },
@@ -485,7 +488,7 @@ export const TIMED_OUTCOMES = {
     priority: 1,
     unit: 'share of nodes',
     definition:
-      'share of the nodes that are up at the end that are in the largest connected component of the overlay',
+      'size of the largest connected component of the overlay at the end of the run, as a share of all running nodes',
     lessIsBetter: false,
     of: ({ membership }) => share(membership!.overlay!.largestPart, membership!.overlay!.nodes),
     summary: interval(1),
@@ -497,13 +500,13 @@ export const TIMED_OUTCOMES = {
     heading: 'late',
     unit: '0 or 1',
     definition:
-      'whether a host was too busy to keep time: more than 1 % of the timers of its nodes, or of its own timers, fired more than 5 ms late, or any timer fired more than 100 ms late',
+      'whether a host was too busy to fire timers on schedule. This is the case if any timer fired more than 100 ms late. It is also the case if more than 1 % of the timers fired more than 5 ms late, counted separately for the timers of the nodes and those of the host itself',
     of: (run) => +run.timekeeping!.isLate,
   },
   lateness_p99_ms: timekeeping(
     'latenessP99',
     'p99 lateness',
-    '99th percentile of how late timers fired, at the host where it is highest',
+    '99th percentile of how late timers fired, computed for each host; the highest of these values is reported',
   ),
   lateness_max_ms: timekeeping(
     'latenessMax',
@@ -513,16 +516,16 @@ export const TIMED_OUTCOMES = {
   clock_uncertainty_ms: timekeeping(
     'clockUncertainty',
     'uncertainty of clocks',
-    'largest possible difference between the corrected clocks of two hosts, before or after the run',
+    'largest possible difference between the clocks of two hosts once their offsets are corrected, as measured before and after the run',
   ),
   backlog_bytes: {
     ...BYTES,
     heading: 'backlog',
     priority: 1,
     definition:
-      "bytes of the messages that still wait for a surviving node's uplink or congestion windows when the run ends",
+      'bytes that a surviving node has not yet sent when the run ends, because they are waiting for its uplink or a congestion window',
     exists: ({ hasBacklog }) => hasBacklog === true,
-    existsWith: '`upload`, or the streams `tcp` or `quic`; not with `live`',
+    existsWith: '`upload`, or `streams` set to `tcp` or `quic`; not with `live`',
     of: (run) => perNode(run, run.traffic.backlogBytes ?? 0),
     summary: interval(0),
   },
@@ -530,14 +533,15 @@ export const TIMED_OUTCOMES = {
     ...UPDATE_OUTCOME,
     heading: 'superseded',
     definition:
-      'share of the pairs of an item and a node that were not delivered, but whose node has a newer item of the same source',
+      'share of the expected deliveries (one per item and node) that did not happen, but for which the node has a newer item from the same source',
     of: ({ spread }) => share(spread.updates!.superseded, spread.pairs),
   },
   newest_delivered: {
     ...UPDATE_OUTCOME,
     heading: 'newest delivered',
     subject: 'delivery share',
-    definition: 'share delivered of the newest item of each source',
+    definition:
+      'share of the expected deliveries that happened, counting only the newest item of each source',
     lessIsBetter: false,
     of: ({ spread, liveNodes }) => {
       const { newestPairs, newestDelivered } = spread.updates!;
@@ -556,7 +560,7 @@ export function outcomesOfProtocol(
   for (const kind of kinds) {
     outcomes[`bytes_per_s_${kind}`] = rate(
       `bytes per second of ${kind}`,
-      `bytes that a surviving node sends in messages of the kind ${kind} per second of the run`,
+      `bytes per second that a surviving node sends in messages of the kind ${kind}`,
       (run) => perNode(run, run.traffic.bytesByKind[kind]),
     );
   }

@@ -111,8 +111,8 @@ test('names the line that is invalid, also under a correct hash', async () => {
     [/\n/g, '\r\n', /line 2: it must be time_us,fact,node,peer,detail,amount and a line feed$/],
     [/^/, '\ufeff', /line 1: it must be # and a JSON object$/],
     ['"format":1', '"format":2', /line 1: format: /],
-    ['"first":5', '"first":6', /line 1: hosts: they must hold the nodes in order/],
-    ['[250,250]', '[250]', /line 1: hosts: .* a latency to each host$/],
+    ['"first":5', '"first":6', /line 1: hosts: the hosts must hold consecutive ranges of nodes/],
+    ['[250,250]', '[250]', /line 1: hosts: .* a latency per host$/],
     ['[250,250]', '[250,-1]', /line 1: hosts\.0\.latencies\.1: /],
     [',215', `,${'1'.repeat(100)}`, /line 3: it has more than 96 bytes$/],
     ...[',', ', ', ',abc', ',0x10', ',215,1', ',215\r', ''].map((to): [string, string, RegExp] => [

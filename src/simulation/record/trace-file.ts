@@ -53,7 +53,7 @@ const head = z.strictObject({
           ({ first, end, latencies }, at) =>
             first === (hosts[at - 1]?.end ?? 0) && end > first && latencies.length === hosts.length,
         ),
-      'they must hold the nodes in order, and have a latency to each host',
+      'the hosts must hold consecutive ranges of nodes, and each host must list one latency per host',
     ),
   clockUncertainty: time,
 });
@@ -108,7 +108,8 @@ export async function readTraceFile(
     if (line.length > maxLineLength()) throw new Error(`it has more than ${maxLineLength()} bytes`);
     if (number === 1) found = parseHead(line);
     else if (number === 2) {
-      if (line !== FIELDS.join()) throw new Error(`it must be ${FIELDS.join()} and a line feed`);
+      if (line !== FIELDS.join())
+        throw new Error(`it must be ${FIELDS.join()}, followed by a line feed`);
     } else if (line.startsWith(HASH)) {
       isWhole = line === HASH + hash.digest('hex');
       if (isWhole) return;
@@ -155,7 +156,9 @@ const ROW = /^(\d{1,15}),([a-z]+),(\d{1,10}),(\d{1,10}),(\d{1,10}),(.+)$/;
 function addFact(row: string, facts?: FactList): void {
   const [, time, type, node, peer, detail, amount] = ROW.exec(row) ?? [];
   if (!Object.hasOwn(FACT, type) || amountText(+amount) !== amount) {
-    throw new Error(`it must have ${FIELDS.join()}: a known fact, and numbers`);
+    throw new Error(
+      `it must have the fields ${FIELDS.join()}, with a known event type in the second field and numbers in the others`,
+    );
   }
   facts?.add(+time, FACT[type as keyof typeof FACT], +node, +peer, +detail, +amount);
 }

@@ -61,7 +61,10 @@ test('an invalid trace is not replaced, and the error says what to do', () =>
     const storage = await openStorage(folder, {});
     await storage.put(traceKey(place), 'damaged');
     const { message } = await storeTrace(storage, place, host, one).catch((error) => error);
-    assert.match(message, /gz is not a valid trace: .*; remove the file to measure its run again$/);
+    assert.match(
+      message,
+      /gz is not a valid trace: .*; remove the file, so that the live run is executed again$/,
+    );
     assert.is(new TextDecoder().decode((await storage.get(traceKey(place)))!), 'damaged');
   }));
 

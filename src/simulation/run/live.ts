@@ -26,7 +26,9 @@ export async function storeTrace(
   if (isNew) return result;
   return evaluateStoredTrace(storage, place, configuration).catch((cause) => {
     if (!(cause instanceof GossipError) || cause.code !== 'input') throw cause;
-    throw inputError(`${cause.message}; remove the file to measure its run again`, { cause });
+    throw inputError(`${cause.message}; remove the file, so that the live run is executed again`, {
+      cause,
+    });
   });
 }
 

@@ -106,7 +106,7 @@ export function announceBetweenness(
   const seconds = estimate(graph, jobs, anew);
   if (seconds > MAX_SECONDS_WITHOUT_EXACT && !exact) {
     throw inputError(
-      `${name}: exact betweenness of ${graph.nodeCount} nodes would take about ${duration(seconds)}; give --exact to wait for it, or --sample K to estimate it from K nodes`,
+      `${name}: exact betweenness of ${graph.nodeCount} nodes would take about ${duration(seconds)}; pass --exact to compute it anyway, or --sample K to estimate it from a sample of K nodes`,
     );
   }
   if (seconds >= NOTABLE_SECONDS)

@@ -63,7 +63,7 @@ test('swim plays all parts of a graph, and is exported beside runs with items', 
     );
     const args = ['run', graph, '--results', results, '--repetitions', '1', '--seed', '1'];
     const { stderr } = await gossip(...args, '--name', 'a', '--protocol', 'swim', '--trace', trace);
-    assert.match(stderr, 'swim uses the nodes, but not the edges');
+    assert.match(stderr, 'swim ignores the edges');
     assert.match(readFileSync(trace, 'utf8'), /"from":"a","to":"e","kind":"ping"/);
     const [header] = (await output('results', results, '--format', 'csv')).split('\n');
     assert.not.match(header, /,(delivered|source|item_interval_ms|peers),/);

@@ -44,7 +44,7 @@ export function estimateNotice(
   errorBound: number,
 ): string {
   const { nodeCount } = graph;
-  return `${name}: betweenness is estimated from ${Math.min(sample, nodeCount)} of ${nodeCount} nodes; no node's error exceeds ${errorBound.toPrecision(2)} with 95 % probability`;
+  return `${name}: betweenness is estimated from ${Math.min(sample, nodeCount)} of ${nodeCount} nodes; with 95 % probability, no node's error exceeds ${errorBound.toPrecision(2)}`;
 }
 
 /** Returns the scores of a graph's nodes. Throws GossipError `input` if the measure is not defined on the graph. */

@@ -42,7 +42,7 @@ export async function createRunSetup(
         );
   if (fallbacks > 0) {
     options.notice(
-      `${plan.name} on ${source.name}: all weights are 0 at ${fallbacks} of ${source.graph.nodeCount} nodes, which pick uniformly`,
+      `${plan.name} on ${source.name}: all neighbor weights are 0 at ${fallbacks} of ${source.graph.nodeCount} nodes, so these nodes pick their partners uniformly`,
     );
   }
   const graph = share ? shareGraph(source.graph) : source.graph;

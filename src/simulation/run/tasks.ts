@@ -78,7 +78,9 @@ export async function* generateTasks(
     const manifest = await claim(storage, plan.folder, wanted);
     await recordCode(storage, plan, manifest);
     if (options.history !== null && options.history !== manifest.history) {
-      notice(`${plan.name} was started with --history ${manifest.history} and continues with it`);
+      notice(
+        `${plan.name} was started with --history ${manifest.history}, so that setting is kept for the remaining runs`,
+      );
     }
     const size = runsPerBlockOf(manifest);
     const part = partsOf === undefined ? alignPart(plan, partOf(plan), size) : partOfAllRuns(plan);

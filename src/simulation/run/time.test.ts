@@ -229,7 +229,7 @@ test('what only rounds have is refused by name, before anything is stored', () =
       assert.match(stderr, problem);
     }
     const { stderr } = await gossip(...onPath(folder, '--trace', join(folder, 'trace')));
-    assert.match(stderr, /--trace writes the messages of a timed run: add --latency/);
+    assert.match(stderr, /--trace only works for timed simulations: add --latency/);
     assert.equal(filesBelow(folder), FILES);
   }));
 

@@ -149,18 +149,18 @@ export function directoryError(
     case 'ENOSPC':
     case 'EDQUOT':
       return inputError(
-        `${cannot}: the disk or its quota is full (${code}); free some space or choose another folder, then start again: finished objects are kept`,
+        `${cannot}: the disk or its quota is full (${code}); free some space or choose another folder, then run the command again: results that were already stored are kept`,
         cause,
       );
     case 'EFBIG':
       return inputError(
-        `${cannot}: the file is larger than the file system allows (EFBIG); store less, or choose another folder`,
+        `${cannot}: the file is larger than the file system allows (EFBIG); store less data, or choose a folder on another file system`,
         cause,
       );
     case 'EACCES':
     case 'EPERM':
       return inputError(
-        `${cannot}: permission denied (${code}); change the folder's permissions or choose another`,
+        `${cannot}: permission denied (${code}); change the folder's permissions or choose another folder`,
         cause,
       );
     case 'EROFS':
@@ -177,7 +177,7 @@ export function directoryError(
     case 'ENOTDIR':
     case 'EEXIST':
       return inputError(
-        `${cannot}: a part of the path is a file (${code}); choose a folder`,
+        `${cannot}: a part of the path is a file, not a folder (${code}); choose another path`,
         cause,
       );
     case 'EISDIR':

@@ -65,7 +65,7 @@ export function historyWriter(numbers: ArrayLike<number>): HistoryWriter {
         if (!Number.isFinite(value)) {
           throw new GossipError(
             'failed',
-            `node ${numbers[node]} holds ${value} after round ${round}: start values must be small enough to stay finite`,
+            `node ${numbers[node]} holds ${value} after round ${round}: use smaller start values, so that the computation does not overflow`,
           );
         }
         makeRoom();

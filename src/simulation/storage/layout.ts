@@ -43,7 +43,7 @@ export function executionFolder(
   const { folder, graph } = place;
   if (RESERVED_FILES.includes(graph)) {
     throw inputError(
-      `a graph cannot be named "${graph}": results have a file with this name; rename the graph`,
+      `a graph cannot be named "${graph}": that name is reserved for a file in the results folder; rename the graph`,
     );
   }
   return `${folder}/${graph}${executionPart(place)}`;

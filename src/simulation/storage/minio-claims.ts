@@ -70,7 +70,7 @@ export function createIfAbsentAttempts(
       if (reported.has(claim)) return;
       reported.add(claim);
       notice(
-        `cannot remove the temporary object s3://${bucket}/${claim} (${summarizeError(error.cause) || error.message}); the results are not affected, and you can delete it`,
+        `cannot remove the temporary object s3://${bucket}/${claim} (${summarizeError(error.cause) || error.message}); the results are not affected, and you can delete the object yourself`,
       );
     });
 
@@ -87,7 +87,9 @@ export function createIfAbsentAttempts(
       )
       .finally(() => withdraw(claim));
     if (!isHonored)
-      notice(`${server} has no conditional writes, so commands take turns to start a simulation`);
+      notice(
+        `${server} does not support conditional writes, so concurrent commands use a lock when they start the same simulation`,
+      );
     return isHonored;
   }
 
@@ -98,7 +100,7 @@ export function createIfAbsentAttempts(
   function throwReadError(cause: unknown): never {
     if (!isForbidden(cause)) throw cause;
     throw inputError(
-      `cannot coordinate writes in s3://${bucket}: ${server} forbids reading or listing (${summarizeError(cause)}); without conditional writes, its user needs the permissions to read, list and delete`,
+      `cannot coordinate writes in s3://${bucket}: ${server} forbids reading or listing (${summarizeError(cause)}); because this server does not support conditional writes, the S3 user needs the permissions to read, list and delete`,
       { reason: 'StorageSettings', cause },
     );
   }
@@ -143,11 +145,13 @@ export function createIfAbsentAttempts(
         if (performance.now() > end) {
           throw new GossipError(
             'failed',
-            `cannot write s3://${bucket}/${name}: ${rivals === null ? `the listings of ${server} do not show newly written objects, so it cannot store results safely; choose another server` : 'another command has claimed it for minutes; stop that command, then start again'}`,
+            `cannot write s3://${bucket}/${name}: ${rivals === null ? `the listings of ${server} do not show newly written objects, so it cannot store results safely; choose another server` : 'another command has held the lock on this object for minutes; stop that command, then try again'}`,
           );
         }
         if (pause >= MAX_BACKOFF_MS && pause < 2 * MAX_BACKOFF_MS)
-          notice(`waiting up to 2 minutes for another command's claim on s3://${bucket}/${name} …`);
+          notice(
+            `waiting up to 2 minutes for another command to release its lock on s3://${bucket}/${name} …`,
+          );
         await sleep(Math.min(pause, MAX_BACKOFF_MS));
         signal?.throwIfAborted();
       }

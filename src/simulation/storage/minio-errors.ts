@@ -158,17 +158,21 @@ export function minioError(
     inputError(text(problem, fix), { reason, cause: error });
   /** Creates an error that the user can fix by changing a storage setting. */
   const setting = (problem: string, fix: string) => input(problem, fix, 'StorageSettings');
-  const renew = 'get new credentials, then start again: finished objects are kept';
+  const renew =
+    'get new credentials, then run the command again: results that were already stored are kept';
   switch (normalizeErrorCode(error)) {
     case 'InvalidAccessKeyId':
       return setting(
         `${server} does not know ${user}`,
         settings.token === null
-          ? `set it to a user of this server; temporary credentials also need ${token}`
+          ? `set it to a user of this server; for temporary credentials, also set ${token}`
           : `if it has expired, ${renew}`,
       );
     case 'SignatureDoesNotMatch':
-      return setting(`${server} rejects ${password}`, `set it to the password of ${user}`);
+      return setting(
+        `${server} rejects ${password}`,
+        `set it to the password of the user in ${user}`,
+      );
     case 'ExpiredToken':
     case 'TokenRefreshRequired':
       return setting(`${token} has expired`, renew);
@@ -178,11 +182,11 @@ export function minioError(
         ? setting(`${token} is missing`, `set it to the token that came with ${user}`)
         : setting(
             `${server} rejects ${token}`,
-            `set it to the token that came with ${user}, or unset it for permanent credentials`,
+            `set it to the token that came with ${user}, or unset it if your credentials are permanent`,
           );
     case 'AccessDenied':
       return setting(
-        `${user} has no permission for this at ${server}`,
+        `the user in ${user} has no permission for this operation at ${server}`,
         'grant the permission, or choose another bucket',
       );
     case 'RequestTimeTooSkewed':
@@ -203,14 +207,14 @@ export function minioError(
     }
     case 'VirtualHostRequired':
       return setting(
-        `${server} requires the bucket in the host name`,
+        `${server} requires the bucket name to be part of the host name`,
         `set MINIO_ADDRESSING_STYLE to virtual${settings.useSsl && bucket.includes('.') ? ', and choose a bucket without dots' : ''}`,
       );
     case 'XMinioStorageFull':
     case 'XMinioAdminBucketQuotaExceeded':
       return input(
-        `${server} or the quota of the bucket is full`,
-        'free some space, then start again: finished objects are kept',
+        `${server} is full, or the bucket has reached its quota`,
+        'free some space, then run the command again: results that were already stored are kept',
       );
     case 'EntityTooLarge':
       return input(`the object is larger than ${server} allows`, 'store less');
@@ -235,19 +239,19 @@ export function minioError(
     return codeOf(error) === 'ERR_TLS_CERT_ALTNAME_INVALID'
       ? setting(
           `the certificate of ${server} is for a different host name`,
-          `set ${endpoint} to a host name in the certificate${settings.isVirtual ? ', or MINIO_ADDRESSING_STYLE to path' : ''}`,
+          `set ${endpoint} to a host name in the certificate${settings.isVirtual ? ', or set MINIO_ADDRESSING_STYLE to path' : ''}`,
         )
       : setting(
           `the certificate of ${server} is not trusted`,
           settings.authorities === null
-            ? 'set MINIO_CA to the certificate of its CA, or NODE_EXTRA_CA_CERTS to a file with it'
+            ? 'set MINIO_CA to the certificate of the CA that issued it, or set NODE_EXTRA_CA_CERTS to a file that contains the CA certificate'
             : `only the certificates in ${authorities} are trusted: add the certificate of the server's CA, as PEM`,
         );
   }
   if (action === 'open' && isConnectionError(error)) {
     return setting(
       `${server} does not answer`,
-      `start the server, or set ${endpoint} to its address${settings.isVirtual ? `, which must also resolve with "${bucket}." in front` : ''}`,
+      `start the server, or set ${endpoint} to its address${settings.isVirtual ? `; the host name must also resolve with the prefix "${bucket}."` : ''}`,
     );
   }
   const failed = (message: string) => new GossipError('failed', message, { cause: error });
@@ -265,12 +269,12 @@ export function minioError(
     return inputError(description, { reason: 'StorageSettings', cause: error });
   if (settings.isVirtual) {
     return setting(
-      `${server} does not speak S3 with the bucket in the host name`,
-      `set MINIO_ADDRESSING_STYLE to path, or ${endpoint} to the address of the API`,
+      `${server} does not answer S3 requests that have the bucket name in the host name`,
+      `set MINIO_ADDRESSING_STYLE to path, or set ${endpoint} to the address of the S3 API`,
     );
   }
   return setting(
     `${server} does not speak S3`,
-    `set ${endpoint} to the address of the API, not of the console, with https:// in front if the server uses TLS`,
+    `set ${endpoint} to the address of the S3 API, not of the web console, and begin it with https:// if the server uses TLS`,
   );
 }

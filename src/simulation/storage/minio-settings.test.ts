@@ -94,7 +94,7 @@ test('reports all missing and invalid variables together, without the password',
   }
   assert.match(
     wrong({ ...RIGHT, MINIO_ENDPOINT: 'http://a', MINIO_USE_SSL: 'true' }),
-    /begins with http:\/\/, but MINIO_USE_SSL is true: leave one of them out/,
+    /begins with http:\/\/, but MINIO_USE_SSL is true: remove the prefix, or unset MINIO_USE_SSL/,
   );
 });
 
@@ -160,7 +160,7 @@ test('a message names the variable that was read', () => {
     [{ ...AWS, AWS_CA_BUNDLE: '/missing' }, /AWS_CA_BUNDLE cannot be read \(ENOENT\)/],
     [
       { ...RIGHT, MINIO_ENDPOINT: '127.0.0.1', MINIO_ADDRESSING_STYLE: 'virtual' },
-      /MINIO_ENDPOINT has an IP address: use the server's name/,
+      /MINIO_ENDPOINT has an IP address: use the server's host name/,
     ],
   ];
   for (const [environment, said] of cases) assert.match(wrong(environment), said);

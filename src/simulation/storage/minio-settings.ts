@@ -98,7 +98,9 @@ export function minioSettings(environment: Environment, what: string): MinioSett
       ),
       ...(hasMinio || hasAws
         ? []
-        : ['Or set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY; profiles and roles are not read']),
+        : [
+            'Or set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY; AWS profiles and IAM roles are not supported',
+          ]),
     );
   }
   const { endpoint, user, password, token, style, region, authorities } = result.data;
@@ -107,7 +109,7 @@ export function minioSettings(environment: Environment, what: string): MinioSett
   const useSsl = result.data.useSsl === null ? isHttps : /true/i.test(result.data.useSsl);
   if (scheme !== undefined && useSsl !== isHttps) {
     throw settingsError(
-      `${variables.endpoint} begins with ${start}, but MINIO_USE_SSL is ${useSsl}: leave one of them out`,
+      `${variables.endpoint} begins with ${start}, but MINIO_USE_SSL is ${useSsl}: remove the prefix, or unset MINIO_USE_SSL`,
     );
   }
   const address = parseAddress(endpoint.slice(start.length));
@@ -119,7 +121,7 @@ export function minioSettings(environment: Environment, what: string): MinioSett
   const { host } = address;
   if (style === 'virtual' && isIP(host) !== 0) {
     throw settingsError(
-      `MINIO_ADDRESSING_STYLE is virtual, which puts the bucket in front of a host name, but ${variables.endpoint} has an IP address: use the server's name`,
+      `MINIO_ADDRESSING_STYLE is virtual, which prepends the bucket name to the host name, but ${variables.endpoint} has an IP address: use the server's host name instead`,
     );
   }
   function bundle(file: string | undefined): string | null {

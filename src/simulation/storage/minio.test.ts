@@ -152,7 +152,7 @@ test('reports a permanent error without a retry, and with a fix', async () => {
     [403, 'SignatureDoesNotMatch', 'input', /rejects MINIO_PASSWORD/],
     [403, 'RequestTimeTooSkewed', 'input', /clocks/],
     [400, 'AuthorizationHeaderMalformed', 'input', /set MINIO_REGION/],
-    [507, 'XMinioStorageFull', 'input', /full.*finished objects are kept/],
+    [507, 'XMinioStorageFull', 'input', /full.*results that were already stored are kept/],
     [400, 'EntityTooLarge', 'input', /store less/],
     [400, 'XMinioInvalidObjectName', 'input', /the name is too long/],
     [400, 'ExpiredToken', 'input', /MINIO_SESSION_TOKEN has expired .*get new credentials/],

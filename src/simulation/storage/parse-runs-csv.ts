@@ -76,7 +76,7 @@ function decodeText(bytes: Uint8Array, place: string): string {
 
 function invalidFileError(place: string, why: string, cause?: unknown): Error {
   return inputError(
-    `${place} is invalid: ${why}; remove the file to have the runs read from their individual objects instead`,
+    `${place} is invalid: ${why}; remove the file, and the results will be read from the stored records of the runs instead`,
     { cause },
   );
 }

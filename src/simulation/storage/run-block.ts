@@ -81,7 +81,7 @@ export function parseBlock(
   if (lines.length !== runs + 1 || lines[runs] !== '') {
     const more = lines.length > runs + 1 ? ' or more' : '';
     throw inputError(
-      `${place} has ${lines.length - 1}${more} complete lines instead of ${runs}; remove the file to redo its runs`,
+      `${place} has ${lines.length - 1}${more} complete lines instead of ${runs}; remove the file, so that its runs are simulated again`,
     );
   }
   return lines

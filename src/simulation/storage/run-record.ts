@@ -24,13 +24,13 @@ const roundCurves = {
    * The largest node value minus the smallest after each round, to 4 significant digits. Present if the aggregate is
    * `mean`.
    */
-  spread: curveSchema('it must be a list of distances', Number.isFinite).optional(),
+  spread: curveSchema('it must be a list of non-negative numbers', Number.isFinite).optional(),
 };
 
 const timedCurves = {
   /** Entry k is the share of (item, node) pairs that were delivered within `curveTime(k)`. */
   delivery: curveSchema(
-    'it must be a list of shares',
+    'it must be a list of numbers from 0 to 1',
     (share) => typeof share === 'number' && share <= 1,
   ),
 };
@@ -110,7 +110,7 @@ export function rowOfRecord<Record extends RunCurve>({
   return row;
 }
 
-const ADVICE = 'remove the file to redo its runs';
+const ADVICE = 'remove the file, so that its runs are simulated again';
 /** Maximum length of a record in characters, enough for a curve of two million rounds. */
 const MAX_RECORD_LENGTH = 2 ** 24;
 

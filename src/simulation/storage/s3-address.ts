@@ -21,7 +21,7 @@ export function parseS3Address(text: string): S3Address {
   if (bucket === undefined) throw refuse('write it as s3://bucket or s3://bucket/prefix');
   if (bucket.length < 3 || bucket.length > 63 || !BUCKET.test(bucket) || /^[\d.]+$/.test(bucket)) {
     throw refuse(
-      'the bucket must be 3 to 63 lowercase letters, digits, "-" and ".", as in s3://simulations',
+      'the bucket name must have 3 to 63 characters, and contain only lowercase letters, digits, "-" and ".", as in s3://simulations',
     );
   }
   const prefix = (rest ?? '').replace(/\/$/, '');

@@ -67,7 +67,9 @@ export function keySegments(key: string): string[] {
   const segments = key.split('/');
   for (const segment of segments) {
     if (segment === '')
-      throw refuse('a segment is empty; write it as a/b, without / at either end');
+      throw refuse(
+        'a path segment is empty; write the key like a/b, without a leading, trailing or doubled /',
+      );
     if (segment === '.' || segment === '..') throw refuse(`'${segment}' is not allowed in it`);
   }
   return segments;

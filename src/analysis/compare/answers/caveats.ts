@@ -82,7 +82,7 @@ function stalledSentences(rows: readonly Row[]): string[] {
     .map((bytes) => (bytes > SEGMENT_BYTES ? bytes : 0));
   if (new Set(windowedSizes).size < 2) return [];
   return [
-    'Under this fault, do not compare bytes across item sizes or stream types: copies sent to unreachable peers count in full, unless they stall in a congestion window.',
+    'Under this fault, do not compare bytes across item sizes or stream types: a copy sent to an unreachable peer counts at its full size, unless a congestion window holds part of it back.',
   ];
 }
 

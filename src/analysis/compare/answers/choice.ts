@@ -89,7 +89,7 @@ function provisoTexts(choice: Choice): string[] {
       const names = new Set(
         similar.filter((proviso) => proviso.text === text).map(({ name }) => name),
       );
-      return `But for ${listText([...names])}${choice.cases.length > 1 ? ' in at least one case' : ''}, ${text}.`;
+      return `However, for ${listText([...names])}${choice.cases.length > 1 ? ' in at least one case' : ''}, ${text}.`;
     },
   );
 }
@@ -153,7 +153,7 @@ function decide(choice: Choice, all: readonly (Alternative | Candidate)[], where
   const price =
     value === null
       ? 'at an unknown cost'
-      : `with ${all.length === 1 ? `${cost.label} of` : `${lowest} among those shown to do so:`} ${amount()}`;
+      : `with ${all.length === 1 ? `${cost.label} of` : `${lowest} among the combinations shown to qualify:`} ${amount()}`;
   const cheaper = all.slice(0, all.indexOf(chosen));
   const open = listUndecided(all);
   const lead = open.some((other) => other.cost.value === null)
@@ -178,7 +178,8 @@ function decide(choice: Choice, all: readonly (Alternative | Candidate)[], where
     ),
     ...warnings(
       'rivals',
-      rivals.length > 0 && `The cost of ${listText(rivals)} is not significantly higher.`,
+      rivals.length > 0 &&
+        `The cost of ${listText(rivals)} is not significantly higher than that of the chosen combination.`,
     ),
     ...findings(
       'choice',
@@ -202,7 +203,7 @@ function describeNoChoice(choice: Choice, given: readonly Alternative[], where: 
   if (meeting.length > 0) {
     return findings(
       'choice',
-      `With 95 % confidence, ${listText(meeting)} ${meeting.length === 1 ? 'meets' : 'meet'} ${limitsText(choice)}${where}, but nothing is chosen without comparable costs.`,
+      `With 95 % confidence, ${listText(meeting)} ${meeting.length === 1 ? 'meets' : 'meet'} ${limitsText(choice)}${where}, but nothing is chosen, because the costs are not comparable.`,
     );
   }
   const all = given.filter(({ objection }) => !objection);
@@ -223,7 +224,7 @@ function nearestText(choice: Choice, all: readonly Alternative[], isAlone: boole
   if (promising !== undefined) {
     const which = isAlone
       ? 'the'
-      : `${formatCandidateName(choice, promising)} is the cheapest whose`;
+      : `${formatCandidateName(choice, promising)} is the cheapest combination whose`;
     return `So far, ${which} estimates meet the limits; ${effortText([promising])}.`;
   }
   const nearest = findClosest(all);
@@ -247,7 +248,7 @@ function incompleteText({ cases, requirements }: Choice, { name }: Alternative):
   const incomplete = matching.reduce((sum, candidate) => sum + candidate.incomplete, 0);
   return incomplete === 0
     ? ''
-    : `${incomplete} of the choice's runs ended before all nodes held the final value; --require 'reached>=0.9' would limit this.`;
+    : `${incomplete} of the chosen combination's runs ended before all nodes held the final value; to set a minimum reach, add --require 'reached>=0.9'.`;
 }
 
 /**
@@ -264,11 +265,11 @@ function timedTexts({ cases, requirements, cost }: Choice, { name }: Alternative
   return [
     minDelivered < 1 &&
       (isLimited
-        ? `The choice delivered ${share}.`
-        : `But the choice delivered only ${share}; --require 'delivered>=${minDelivered < 0.999 ? 0.999 : 0.99999}' would limit this.`),
+        ? `The chosen combination delivered ${share}.`
+        : `But the chosen combination delivered only ${share}; to set a minimum, add --require 'delivered>=${minDelivered < 0.999 ? 0.999 : 0.99999}'.`),
     matching[0].isExchange === true &&
       cost.outcome === 'bytes_per_item' &&
-      'The bytes per item of the choice are counted only until the nodes agree, but real nodes keep sending: see --minimize bytes_per_s.',
+      'The bytes per item of the chosen combination are counted only until the nodes agree, but real nodes keep sending: consider --minimize bytes_per_s.',
   ].filter((text) => text !== false);
 }
 
@@ -288,10 +289,10 @@ function membershipTexts({ cases, requirements, cost }: Choice, { name }: Altern
     .sort((a, b) => b.value! - a.value!);
   return [
     minDetected < 1 &&
-      `${limited.includes('detected') ? 'The choice detected' : 'But the choice detected only'} ${percentText(minDetected)} of the crashes${where}.`,
+      `${limited.includes('detected') ? 'The chosen combination detected' : 'But the chosen combination detected only'} ${percentText(minDetected)} of the crashes${where}.`,
     deaths !== undefined &&
       ![cost.outcome, ...limited].some((outcome) => outcome.endsWith('_deaths')) &&
-      `But the choice declared running nodes dead, at a rate of ${bareText(deaths, parseStatistic('false_deaths'))} per node and hour${where}; --require 'false_deaths<${10 ** Math.floor(Math.log10(deaths.value!) - 1)}' would limit this.`,
+      `But the chosen combination declared running nodes dead, at a rate of ${bareText(deaths, parseStatistic('false_deaths'))} per node and hour${where}; to set a limit, add --require 'false_deaths<${10 ** Math.floor(Math.log10(deaths.value!) - 1)}'.`,
   ].filter((text) => text !== false);
 }
 
@@ -304,16 +305,16 @@ function bareText(estimate: Estimate, statistic: Statistic): string {
 function effortText(open: readonly Alternative[]): string {
   const counts = open.flatMap(({ runsToDecide }) => runsToDecide ?? []);
   if (counts.length === 0)
-    return 'the estimates are at a limit or unknown, so more runs may not give a verdict';
+    return 'the estimates are unknown or too close to a limit, so more runs may not give a verdict';
   const which = counts.length < open.length ? ` ${counts.length} of them` : '';
   const maxRuns = Math.max(...counts);
-  const effort = `${formatApproximateCount(maxRuns)} repetitions would give a verdict${which && ` on${which}`}, if further runs are like these`;
+  const effort = `${formatApproximateCount(maxRuns)} repetitions would give a verdict${which && ` on${which}`}, if further runs give similar results`;
   const { exposure } = open.find(({ runsToDecide }) => runsToDecide === maxRuns)!;
   if (exposure === undefined) return effort;
   const { nodeHours, nodeHoursToDecide, duration } = exposure;
   const longer =
     duration !== null && open.every((alternative) => alternative.exposure)
-      ? `, and so would the current number of repetitions with --duration ${roundDuration(duration)}`
+      ? `; alternatively, keep the current repetitions and use --duration ${roundDuration(duration)}`
       : '';
   const observedHours = Number(nodeHours.toPrecision(3)).toLocaleString('en-US', {
     maximumFractionDigits: 9,
@@ -375,7 +376,7 @@ function describeEachCase(choice: Choice): Note[] {
   const rest = groups.slice(MAX_LISTED).flatMap(([, groupCases]) => groupCases).length;
   if (rest > 0) texts.push(`see the table for ${rest} more`);
   return [
-    ...findings('each-case', `The choice for each case alone: ${texts.join('; ')}.`),
+    ...findings('each-case', `The choice for each individual case: ${texts.join('; ')}.`),
     ...undecidedWarnings,
   ];
 }
@@ -470,32 +471,32 @@ function choiceNotes(choice: Choice): Note[] {
       assuming.length > 0 &&
         `Verdicts on ${listText(assuming.map(({ text }) => text))} assume that there are no rare outliers far beyond the observed runs.`,
       assuming.some(({ statistic }) => statistic.outcome === 'delivered') &&
-        `Verdicts do not cover rare failures to deliver: if 1 run in ${10 * minRuns} delivered nothing, ${minRuns} run${minRuns === 1 ? '' : 's'} would miss it 9 times in 10. A limit on the outcome converged covers such failures.`,
+        `Verdicts do not cover rare failures to deliver: if 1 run in ${10 * minRuns} delivered nothing, ${minRuns} run${minRuns === 1 ? '' : 's'} would show no such failure 9 times in 10. To cover such failures, set a limit on the outcome "converged".`,
     ),
     ...warnings(
       'partial',
       listStatistics(choice).some(isDetection) &&
         candidates.some(({ detected = 1 }) => detected < 1) &&
-        'For verdicts and costs, a run that missed a crash counts as infinitely slow.',
+        'For verdicts and costs, a run that failed to detect a crash counts as infinitely slow.',
     ),
     ...explanations(
       'statistic',
       ...listDefinitions(...listStatistics(choice)),
-      `Each value is from ${runs} run${runs === '1' ? '' : 's'}. Its 95 % confidence interval, if it has one, applies to further runs on the same graphs.`,
+      `Each value is from ${runs} run${runs === '1' ? '' : 's'}. Where a 95 % confidence interval is shown, it generalizes to further runs on the same graphs.`,
     ),
     ...explanations(
       'verdict',
       requirements.length > 0 &&
-        `Verdicts are from one-sided tests${candidates.length > 1 ? `, adjusted for all ${candidates.length} candidates (Bonferroni)` : ''}. The probability of accepting any candidate that fails a requirement is at most 5 %.`,
+        `Verdicts are from one-sided tests${candidates.length > 1 ? `, corrected for multiple comparisons (Bonferroni, ${candidates.length} candidates)` : ''}. The probability of accepting any candidate that fails a requirement is at most 5 %.`,
       assuming.length > 0 &&
         `A limit on a quantile over runs, such as ${assuming[0].statistic.outcome}:p90, needs no assumption about rare outliers.`,
       hasRates &&
-        'A rate meets a limit if its one-sided Poisson bound does. The bound is widened if events come in clusters, but runs without events cannot reveal clustering.',
+        'A rate meets a limit if its one-sided Poisson confidence bound meets that limit. The bound is widened if events come in clusters, but runs without events cannot reveal clustering.',
     ),
     ...context(
       'shortened',
       isShortened(choice) &&
-        'For each case, the table shows the chosen combination (or else the closest) and the cheapest undecided ones; --details shows all.',
+        'For each case, the table shows the chosen combination (or else the closest to the limits) and the cheapest undecided combinations; add --details to see all combinations.',
     ),
   ];
 }

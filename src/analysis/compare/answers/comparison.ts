@@ -174,7 +174,7 @@ function sourceNotes(graphs: readonly ComparedGraph[], { graphName, rowName }: N
     ...warnings(
       'versions',
       versions.size > 1 &&
-        `The results are from Gossip ${listText([...versions])}. Only runs with the same rules version are compared.`,
+        `The results are from Gossip ${listText([...versions])}. Only runs with the same version of the simulation rules are compared.`,
     ),
   ];
 }

@@ -70,7 +70,7 @@ function detectionText(row: OutcomeRow, isFull: boolean): string | null {
   const caveat =
     detected === 1
       ? ''
-      : `, but ${detected === 0 ? 'no crash' : `only ${percentText(detected)} of the crashes`} became known to all nodes ${before}, and each time excludes the crashes that did not reach that stage`;
+      : `, but ${detected === 0 ? 'no crash' : `only ${percentText(detected)} of the crashes`} became known to all nodes ${before}, and the time for each stage covers only the crashes that reached it`;
   return `On average, a crashed node is ${listText(reached)}${caveat}.`;
 }
 
@@ -107,7 +107,7 @@ function agreementText(row: OutcomeRow): string | null {
     return `In ${runsText(row.runs, row)}, ${endsAtRandom(row) ? 'no fault had ended yet, or ' : ''}views had not agreed by the end.`;
   const when = hasFault(row, 'join') ? 'join or end of a fault' : 'fault has ended';
   const part = runs < row.runs ? `, but only in ${runsText(runs, row)}` : '';
-  return `After the last ${when}, all nodes agree on who is alive in a mean time of ${meanText(row, 'agreed_ms')}${part}.`;
+  return `After the last ${when}, all nodes agree on who is alive after a mean time of ${meanText(row, 'agreed_ms')}${part}.`;
 }
 
 function runsText(count: number, { runs }: Pick<OutcomeRow, 'runs'>): string {
@@ -141,10 +141,10 @@ function alarmsTexts(row: OutcomeRow): (string | false)[] {
   const troubles = listUnhealthyStates(row);
   const hasUnhealthy = healthy!.events !== deaths.events;
   const including = hasUnhealthy
-    ? `, including nodes that were ${troubles.join(' or ')} at some time`
+    ? `, including nodes that were ${troubles.join(' or ')} at some point in the run`
     : '';
   const byWhom = troubles.includes('cut off')
-    ? ', counting the views of the nodes that were cut off'
+    ? ', counting the verdicts of nodes that were themselves cut off'
     : '';
   return [
     `${deaths.events ? `A running node was marked failed ${formatCount(deaths)}` : 'No running node was marked failed'} ${hours}${including}: ${formatRate(deaths, 'false death')}.`,
@@ -212,7 +212,10 @@ export function configSentences(rows: readonly OutcomeRow[]): string[] {
       else if (differs) others.push(`${splitCamelCase(name, ' ')} ${values.join(' or ')}`);
     }
     const preset = hasSeveralPresets ? `, preset ${group[0].settings.preset}` : '';
-    const fixed = others.length > 0 ? ` That block has no setting for: ${others.join(', ')}.` : '';
+    const fixed =
+      others.length > 0
+        ? ` That configuration block has no setting for: ${others.join(', ')}.`
+        : '';
     return `In ${product}'s terms${preset} (${block}): ${named.join(', ')}.${fixed}`;
   });
 }
@@ -229,6 +232,6 @@ export function wrongViewsText(rows: readonly OutcomeRow[]): string[] {
     ? ' lacked an item,'
     : '';
   return [
-    `At the end of ${runsText(count, { runs })}${full.length < rows.length ? ' with full views' : ''}, some node${item} still listed a node that was down, or lacked one that was up.`,
+    `At the end of ${runsText(count, { runs })}${full.length < rows.length ? ' with full views' : ''}, some node${item} still listed a peer that was down, or did not list a peer that was up.`,
   ];
 }

@@ -83,7 +83,7 @@ export function rankingTables(comparison: Comparison, names = createNames(compar
     label: 'rank',
     type: 'number',
     priority: 1,
-    definition: `rank: 95 % confidence set of the true rank by ${by.label}; 1 is the best.`,
+    definition: `rank: the range that contains the true rank by ${by.label} with 95 % confidence; 1 is the best.`,
     cell: ({ ranks }) => textCell(rankText(ranks), [], ranks?.first ?? null),
   });
   const speedUp = (by: Statistic) =>
@@ -93,7 +93,7 @@ export function rankingTables(comparison: Comparison, names = createNames(compar
       hint: '95 % CI',
       type: 'number',
       priority: 1,
-      definition: `speed-up: ${by.label} of ${baseline} divided by that of the row, with intervals that are adjusted for all rows (Bonferroni).`,
+      definition: `speed-up: ${by.label} of ${baseline} divided by that of the row. Intervals are corrected for multiple comparisons (Bonferroni).`,
     }) as const;
 
   function createSeriesTable(over: ComparedSeries): Table {
@@ -104,7 +104,7 @@ export function rankingTables(comparison: Comparison, names = createNames(compar
       type: 'number',
       priority: 1,
       definition:
-        'Over several graphs, the speed-up is the geometric mean; min and max are the lowest and highest speed-up on one graph.',
+        'In a table for several graphs, the speed-up is the geometric mean of the per-graph speed-ups; min and max are the lowest and highest of them.',
       cell: ({ range }) => numberCell(range[side]),
     });
     const columns: ColumnSpec<SeriesRow>[] = [
@@ -258,7 +258,7 @@ function commonLeader(graphs: readonly ComparedGraph[], { rowName }: Names): str
   return (
     graphs.length > 2 &&
     wins.length > 1 &&
-    `In ${share} ${graphs.length} tables, ${wins[0]} ${superlativePhrases(rankedStatistic(graphs[0]))[0]} of the rows that are ranked.`
+    `In ${share} ${graphs.length} tables, ${wins[0]} ${superlativePhrases(rankedStatistic(graphs[0]))[0]} among the ranked rows.`
   );
 }
 
@@ -305,7 +305,7 @@ function tableConclusions({ graphs, baseline }: Comparison, index: number, names
   const isAmong = rows.some((row) =>
     fastest.length > 0 ? row.ranks === null : meanIn(row) === null,
   );
-  const among = `among those with a value in each ${fastest.length > 0 ? `of at least ${MIN_VALUES_FOR_INTERVAL} runs` : 'run'}, `;
+  const among = `among the rows with a value in each ${fastest.length > 0 ? `of at least ${MIN_VALUES_FOR_INTERVAL} runs` : 'run'}, `;
   const ends = [...new Set([first, leaders.at(-1)!].map((row) => formatValue(meanIn(row)!, by)))];
   const per = by.kind === 'rate' ? ` ${by.unit}` : '';
   const [is, may] = superlativePhrases(by);
@@ -318,7 +318,7 @@ function tableConclusions({ graphs, baseline }: Comparison, index: number, names
     leaders.length > 1
       ? `${listText(leaders.map(names.rowName))} may each ${may}: ${value}, with no significant difference in ${runs} runs`
       : fastest.length === 0
-        ? `${names.rowName(first)} ${is} in these runs, which are too few for a test: ${value}`
+        ? `${names.rowName(first)} ${is} in these runs, which are too few for a significance test: ${value}`
         : `${names.rowName(first)} ${is}: ${value}${ratio ? `, ${ratio} times as fast as ${baseline}` : ''}`;
   return withTableName([
     ...findings(
@@ -331,7 +331,7 @@ function tableConclusions({ graphs, baseline }: Comparison, index: number, names
       runsForDifference !== null &&
         (runsForDifference <= runs
           ? 'These runs are enough to detect a difference of 5 %.'
-          : `Detecting a difference of 5 % takes ${formatApproximateCount(runsForDifference)} runs of each.`),
+          : `Detecting a difference of 5 % takes ${formatApproximateCount(runsForDifference)} runs per row.`),
     ),
   ]);
 }
@@ -366,7 +366,7 @@ function seriesConclusions(series: ComparedSeries, comparison: Comparison, names
   const range = `${formatValue(first.range.low)} to ${formatValue(first.range.high)} times as fast as ${comparison.baseline}`;
   const further =
     graphs.length < MIN_VALUES_FOR_INTERVAL
-      ? `; ${graphs.length} graphs are too few for conclusions about other graphs`
+      ? `; ${graphs.length} graphs are too few to generalize to other graphs`
       : first.interval &&
         `; the estimate for similar graphs is ${formatValue(first.ratio, PLAIN, first.interval)}`;
   const lead = [
@@ -412,7 +412,7 @@ export function rankingNotes({ graphs, series, baseline }: Comparison, names: Na
         'pairs',
         about(
           ({ contrast }) => contrast?.means && contrast.pairs === null,
-          `runs are not paired with those of ${baseline}, since fewer than ${MIN_VALUES_FOR_INTERVAL} are known to use the same random numbers. Welch's t-test compares them.`,
+          `runs are compared with those of ${baseline} by Welch's t-test instead of a paired test, since fewer than ${MIN_VALUES_FOR_INTERVAL} pairs of runs are known to use the same random numbers.`,
         ),
         about(({ contrast }) => contrast?.isSame, `runs are identical to those of ${baseline}.`),
       ),
@@ -423,7 +423,7 @@ export function rankingNotes({ graphs, series, baseline }: Comparison, names: Na
     ...warnings(
       'series',
       series.length > 0 &&
-        `Over several graphs, intervals need at least ${MIN_VALUES_FOR_INTERVAL} graphs, and assume that the graphs are a random sample.`,
+        `Intervals for results across graphs need at least ${MIN_VALUES_FOR_INTERVAL} graphs, and assume that the graphs are a random sample.`,
     ),
   ];
 }

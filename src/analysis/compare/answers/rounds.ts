@@ -102,7 +102,11 @@ const detail = (id: string, label: string, definition: string) =>
 
 /** The column of the median rounds. Unlike the mean, the median can be known even if some runs did not converge. */
 export const MEDIAN_COLUMN = {
-  ...detail('median', 'median', 'of the rounds, with runs that did not converge as the slowest'),
+  ...detail(
+    'median',
+    'median',
+    'median number of rounds, counting runs that did not converge as the slowest',
+  ),
   cell: ({ medianRounds: median }: Pick<ComparedRow, 'medianRounds'>) =>
     median === null ? EMPTY_CELL : textCell(`${median}`, [], median),
 };
@@ -122,7 +126,7 @@ export const ROUNDS_WORDING: Wording = {
       type: 'number',
       priority: 2,
       definition:
-        'p: p-value, adjusted for all comparisons in the table (Bonferroni). The intervals of speed-ups are adjusted in the same way: they exclude 1 if and only if p is below 0.05.',
+        'p: p-value, corrected for multiple comparisons within the table (Bonferroni). The intervals of speed-ups are corrected in the same way, so they exclude 1 if and only if p is below 0.05.',
       cell: ({ contrast }) => probabilityCell(contrast?.probability ?? null),
     },
     {
@@ -217,7 +221,7 @@ export const ROUNDS_WORDING: Wording = {
       ...warnings(
         'not-converged',
         rows.some((row) => countStoppedAtLimit(row) > 0) &&
-          '≥: a lower bound, since runs stopped at their limit; raise --max-rounds.',
+          '≥: a lower bound, since runs stopped at the round limit; raise --max-rounds.',
       ),
       ...warnings(
         'reach',
@@ -227,12 +231,12 @@ export const ROUNDS_WORDING: Wording = {
       ...warnings(
         'alike',
         constantRows.length > 0 &&
-          `${ALL_EQUAL_TEXT}: all runs had this value, so it has no interval. ${runs} such runs only show that at most ${Math.ceil(1000 * shareInterval(0, runs).high) / 10} % of further runs differ.`,
+          `${ALL_EQUAL_TEXT}: all runs had this value, so it has no interval. After ${runs} equal runs, up to ${Math.ceil(1000 * shareInterval(0, runs).high) / 10} % of further runs may still differ.`,
       ),
       ...explanations(
         'intervals',
         hasShares &&
-          'A share of runs has its exact 95 % confidence interval, in percent (Clopper and Pearson).',
+          'Each share of runs is shown with its exact 95 % confidence interval (Clopper-Pearson), in percent.',
       ),
     ];
   },
@@ -280,7 +284,7 @@ function randomStarts(rows: readonly OutcomeRow[]): Note[] {
     'random-start',
     ...large.map(
       ({ settings }) =>
-        `start random: values from 0 to 100, so${where} about 1 % of the nodes start with the ${settings.aggregate}.`,
+        `Random start values range from 0 to 100, so${where} about 1 % of the nodes start with the ${settings.aggregate}.`,
     ),
   );
 }

@@ -85,7 +85,7 @@ function intervalNotes(rows: readonly OutcomeRow[], tables: readonly Table[]): N
   const hasIntervals = tables.some((table) => table.rows.flat().some(({ interval }) => interval));
   const populations = new Set(rows.map(({ conditions }) => conditions.furtherRuns));
   const hasRates = rows.some(({ estimates }) => estimates.false_deaths?.events !== undefined);
-  const scope = hasIntervals && `95 % intervals apply to ${[...populations].join(', or ')}.`;
+  const scope = hasIntervals && `95 % intervals generalize to ${[...populations].join(', or ')}.`;
   // Readers may wrongly generalize a result from one graph or one set of start values, so state which runs the
   // intervals generalize to. For a simulated network of a given size, that is obvious, because the question concerns
   // only that network.
@@ -94,7 +94,7 @@ function intervalNotes(rows: readonly OutcomeRow[], tables: readonly Table[]): N
     ...warnings(
       'few-runs',
       rows.some(({ runs }) => runs < MIN_VALUES_FOR_INTERVAL) &&
-        `${hasRates ? 'Except for false alarms, intervals' : 'Intervals'} and tests need at least ${MIN_VALUES_FOR_INTERVAL} repetitions; with fewer, values describe only these runs.`,
+        `${hasRates ? 'Except for false alarms, intervals' : 'Intervals'} and tests need at least ${MIN_VALUES_FOR_INTERVAL} repetitions; values from fewer runs describe only those runs.`,
     ),
     ...context('confidence', scope && (isObvious ? 'Intervals have 95 % confidence.' : scope)),
     ...explanations('confidence', isObvious && scope),

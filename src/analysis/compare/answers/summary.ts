@@ -111,7 +111,7 @@ function summarize<Row extends Line>(
         'speed-up',
         isCompared &&
           rows.some(({ speedUp }) => speedUp === null) &&
-          'No speed-up (-): the baseline has no runs under the same conditions, or the runs of the row or of the baseline do not support a comparison.',
+          'A dash instead of a speed-up means that the baseline has no runs under the same conditions, or that the runs of the row and the baseline are not comparable.',
       ),
     ],
   });
@@ -129,7 +129,7 @@ function speedUpColumn({ label }: Statistic, baselines: readonly string[]): Colu
     label: 'speed-up',
     type: 'number',
     priority: 1,
-    definition: `speed-up: ${label} of ${joinWithOr([...new Set(baselines)])} divided by that of the row, under the same conditions and with the same random draws. Its 95 % interval is adjusted for the number of such rows.`,
+    definition: `speed-up: ${label} of ${joinWithOr([...new Set(baselines)])} divided by that of the row, under the same conditions and with the same random draws. The 95 % intervals are corrected for multiple comparisons with the baseline.`,
     cell({ isBaseline, speedUp, speedUpRange }) {
       if (isBaseline) return BASELINE_CELL;
       if (speedUp !== null) return numberCell(speedUp.ratio, PLAIN, speedUp.interval);
@@ -208,7 +208,7 @@ const SIZE_COLUMN: ColumnSpec<RoundsLine> = {
   type: 'number',
   priority: 1,
   definition:
-    'size: estimated number of nodes (the number of sources divided by the mean); in parentheses, the range of estimates that individual nodes can have with this tolerance.',
+    'size: estimated number of nodes (the number of sources divided by the mean value). The range in parentheses shows how far the estimates of individual nodes can vary, given the tolerance.',
   cell({ size }) {
     if (!size) return EMPTY_CELL;
     const range = `${size.low.toFixed(1)} to ${size.high?.toFixed(1) ?? 'any number'}`;
@@ -241,7 +241,7 @@ function lateFaultSentences(rows: readonly SummaryRow[]): string[] {
     Map.groupBy(all, ({ fault, round }) => `${fault} in round ${round}`),
     ([fault, same]) => {
       const sum = (field: 'runs' | 'of') => same.reduce((total, row) => total + row[field], 0);
-      return `The ${fault} had no effect on ${sum('runs')} of ${sum('of')} runs, which ended earlier.`;
+      return `The ${fault} had no effect on ${sum('runs')} of ${sum('of')} runs, because they ended before it began.`;
     },
   );
 }
@@ -252,23 +252,23 @@ function overGraphsNotes(rows: readonly SummaryRow[]): Note[] {
     ...warnings(
       'series',
       rows.some(({ interval, speedUp }) => interval || speedUp?.interval) &&
-        'Over all graphs, intervals apply to further graphs if the simulated graphs are a random sample.',
+        'The intervals in the row for all graphs generalize to other graphs if the simulated graphs are a random sample.',
     ),
     ...context(
       'ranges',
       rows.some(({ nodes }) => nodes === null) &&
-        'If graphs differ in size, the row for all graphs has ranges instead of means.',
+        'If graphs differ in size, the row for all graphs shows ranges instead of means.',
       compared.some(({ speedUp, ranges }) => speedUp === null && ranges?.speedUp) &&
-        'With fewer than 5 graphs, the row for all graphs has the range of their speed-ups.',
+        'With fewer than 5 graphs, the row for all graphs shows the range of the per-graph speed-ups.',
     ),
     ...explanations(
       'series',
       rows.some(({ meanRounds }) => meanRounds !== null) &&
-        "Over all graphs, rounds are the mean of the graphs' means.",
+        'In the row for all graphs, the rounds are the mean of the per-graph means.',
       rows.some(({ meanRounds, interval }) => meanRounds !== null && interval === null) &&
-        'An interval for this mean needs at least 5 graphs.',
+        'A confidence interval for the mean across graphs needs at least 5 graphs.',
       compared.some(({ speedUp }) => speedUp !== null) &&
-        'The speed-up over all graphs is the geometric mean of their speed-ups.',
+        'In the row for all graphs, the speed-up is the geometric mean of the per-graph speed-ups.',
     ),
   ];
 }

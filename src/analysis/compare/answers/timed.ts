@@ -121,14 +121,14 @@ export const TIMED_WORDING: Wording = {
       ...warnings(
         'bursts',
         estimates.some(({ events }) => events === 0) &&
-          'The "at most" bounds hold unless false alarms come in rare bursts.',
+          'Rates marked "at most" are upper bounds that assume that false alarms do not come in rare bursts.',
       ),
       ...warnings('duration', ...durationSentences(statistics, rows)),
       ...warnings(
         'exchanges',
         isMixed &&
           outcomes.includes('bytes_per_item') &&
-          'The bytes per item of exchanges count only until the nodes agree; real nodes keep sending.',
+          'For exchange protocols, bytes per item are counted only until the nodes agree; real nodes keep sending.',
       ),
       ...warnings(
         'edges',
@@ -162,19 +162,19 @@ export const TIMED_WORDING: Wording = {
     return [
       ...warnings(
         'partial',
-        isPartial('delivered') && 'Times count only the nodes that got an item.',
+        isPartial('delivered') && 'Delivery times include only the nodes that received the item.',
       ),
       ...warnings(
         'partial',
         isPartial('detected') &&
-          'Each time excludes the crashes that did not reach that stage of detection.',
+          'The time for each detection stage covers only the crashes that reached that stage.',
       ),
       ...warnings('partial', ...explainMissingTimes(gaps('detection'), gaps('agreement'))),
       ...warnings('wrong-views', ...wrongViewsText(rows)),
       ...warnings(
         'idle',
         rows.every(isIdle) &&
-          'Nothing fails or spreads in these runs: add --crash 1@10s, --loss 0.2, --slow 4:2s, --partition 0.5@10s-40s or --items 20.',
+          'These runs have no faults and no items: add --crash 1@10s, --loss 0.2, --slow 4:2s, --partition 0.5@10s-40s or --items 20.',
       ),
     ];
   },
@@ -213,7 +213,7 @@ function deathsPerRun({ statistic }: OutcomeColumn): OutcomeColumn {
     type: 'number',
     priority: 1,
     definition:
-      'deaths/run: the mean number of false deaths. Compare rows by this column: a fault lasts for only part of a run, so longer runs have lower rates.',
+      'deaths/run: the mean number of false deaths per run. Compare rows by this column instead of the rate: a fault lasts for only part of a run, so longer runs have lower rates.',
     statistic,
     cell(row) {
       const events = estimateIn(row, 'false_deaths')?.events;
@@ -273,7 +273,7 @@ function brokenOverlay({ rows }: ComparedGraph, { rowName }: Names): string | nu
     .filter((row) => largestComponentShare(row) < 1)
     .sort((a, b) => largestComponentShare(a) - largestComponentShare(b));
   if (worst === undefined) return null;
-  return `The overlay did not always stay connected${others.length > 0 ? ` in ${others.length + 1} rows` : ''}: with ${rowName(worst)}, its largest connected component ends with ${percentText(largestComponentShare(worst))} of the nodes that are up, on average.`;
+  return `The overlay did not always stay connected${others.length > 0 ? ` in ${others.length + 1} rows` : ''}: with ${rowName(worst)}, its largest connected component at the end contains on average ${percentText(largestComponentShare(worst))} of the nodes that are up.`;
 }
 
 function describeLowestTraffic({ rows }: ComparedGraph, { rowName }: Names): string | null {
@@ -301,6 +301,6 @@ function wrongMeans(rows: Rows): Note[] {
   return warnings(
     'wrong-mean',
     wrong.length > 0 &&
-      `With ${listText([...new Set(wrong.map(({ name }) => name!))])}, nodes can agree on a wrong mean, which counts as delivered: mean_error is up to ${percentText(Math.max(...wrong.map(errorOf)))} of the range of the start values.`,
+      `With ${listText([...new Set(wrong.map(({ name }) => name!))])}, nodes can agree on a wrong mean, which still counts as delivered; the error (mean_error) is up to ${percentText(Math.max(...wrong.map(errorOf)))} of the range of the start values.`,
   );
 }

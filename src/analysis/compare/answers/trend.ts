@@ -62,7 +62,7 @@ const INTERVALS = {
   mean: "Student's t",
   share: 'exact, by Clopper and Pearson',
   quantile: 'exact, from order statistics',
-  rate: "Poisson's, widened if events come in clusters",
+  rate: 'Poisson, widened if events come in clusters',
 };
 
 /** Explains the values of a trend and the runs they come from, for the caption of its figure. */
@@ -80,9 +80,9 @@ function sampleText(trend: Trend): string {
   return [
     `Each value is from ${runs} run${runs === '1' ? '' : 's'}${graphs === '1' ? '' : ` on ${graphs} graphs`}`,
     points.some(({ interval }) => interval !== null)
-      ? `, with its 95 % confidence interval (${INTERVALS[trend.statistic.kind]}) for further runs on the same graph${graphs === '1' ? '' : 's'}.`
+      ? `. The 95 % confidence intervals (${INTERVALS[trend.statistic.kind]}) generalize to further runs on the same graph${graphs === '1' ? '' : 's'}.`
       : '.',
-    lacksInterval ? ' Values without an interval have too few runs for one.' : '',
+    lacksInterval ? ' Where no interval is shown, there are too few runs to compute it.' : '',
   ].join('');
 }
 
@@ -168,7 +168,8 @@ function ratioColumn({ by, statistic, baseline, degradations }: Trend): ColumnSp
   if (!hasRatios) return [];
   const [below, above] =
     by === null ? [baseline, 'the row'] : extremeLevels(by).map((level) => levelText(by, level));
-  const adjusted = " Its interval is Fieller's, adjusted for the number of ratios (Bonferroni).";
+  const adjusted =
+    " Intervals use Fieller's method and are corrected for multiple comparisons (Bonferroni).";
   return [
     {
       id: 'ratio',

@@ -33,7 +33,7 @@ test('names the cheapest combination that meets the requirements, and nothing el
   const samples = [sample(3, around(10)), sample(1, around(30)), sample(2, around(15))];
   const comparison = compare(samples, { require: ['rounds <= 20'], minimize: 'messages' });
   assert.equal(conclusionsOf(comparison), [
-    'With 95 % confidence, fan-out 2 meets rounds<=20, with the lowest mean messages among those shown to do so: 60.00 (58.76 to 61.24).',
+    'With 95 % confidence, fan-out 2 meets rounds<=20, with the lowest mean messages among the combinations shown to qualify: 60.00 (58.76 to 61.24).',
     'All cheaper combinations fail.',
   ]);
   const [table, ...more] = tablesOf(comparison);
@@ -106,7 +106,7 @@ test('a run that did not converge fails a mean, and counts against a quantile', 
   assert.equal(verdicts(samples, 'rounds:p99<=20'), ['undecided']);
   assert.match(
     answer(samples, 'rounds:p90<=20'),
-    "1 of the choice's runs ended before all nodes held",
+    "1 of the chosen combination's runs ended before all nodes held",
   );
 });
 
@@ -125,7 +125,7 @@ test('chooses for each fault, and for all of them', () => {
   );
   assert.is(
     answer(samples, 'rounds<=20'),
-    'With 95 % confidence, fan-out 2 meets rounds<=20 in both values of loss, with the lowest mean messages among those shown to do so: 46.00 on average.\nAll cheaper combinations fail.\nThe choice for each case alone: fan-out 1 with loss 0; fan-out 2 with loss 0.3.',
+    'With 95 % confidence, fan-out 2 meets rounds<=20 in both values of loss, with the lowest mean messages among the combinations shown to qualify: 46.00 on average.\nAll cheaper combinations fail.\nThe choice for each individual case: fan-out 1 with loss 0; fan-out 2 with loss 0.3.',
   );
 });
 
@@ -164,20 +164,23 @@ test('on a large graph, a rounded residue of 0 does not count as reaching all no
   assert.equal(verdicts(large('asynchronous', { time100: 9.5 }), require), ['meets']);
   assert.equal(verdicts(large('asynchronous', { time100: null }), require), ['fails']);
   const unknown = large('synchronous', {});
-  assert.throws(() => answer(unknown, require), /is too coarse to show a single missed node/);
+  assert.throws(
+    () => answer(unknown, require),
+    /is rounded too coarsely to show a single missed node/,
+  );
   assert.equal(verdicts(unknown, 'residue:median<=0'), ['undecided']);
   assert.match(conclusionsOf(compare(unknown))[0], 'reaches over 99.9 % of the nodes');
   assert.equal(tablesOf(compare(unknown))[0].rows[0].slice(2, 4), ['0.0000', 'unknown']);
 });
 
 for (const [request, message] of [
-  [{ require: ['reached_all'] }, /in quotes for the shell/],
+  [{ require: ['reached_all'] }, /and quote it for the shell/],
   [{ require: ['rounds=20'] }, /<= or >=/],
   [{ require: ['round<=20'] }, /--require "round": .*use rounds/],
   [{ require: ['rounds<=many'] }, /must be a number/],
   [{ require: ['reached_all>=99'] }, /from 0 to 1/],
-  [{ require: ['reached_all>=1'] }, /no number of runs can show/],
-  [{ require: ['residue<=0'] }, /no number of runs can show/],
+  [{ require: ['reached_all>=1'] }, /no number of runs can prove/],
+  [{ require: ['residue<=0'] }, /no number of runs can prove/],
   [{ require: ['rounds>=0'] }, /every possible run meets this/],
   [{ require: Array(11).fill('rounds<=9') }, /at most 10/],
   [{ minimize: 'reached_all' }, /more of this is better/],

@@ -39,7 +39,10 @@ test('the fastest that is safe is chosen, and deaths in one burst count as littl
   ];
   assert.equal(verdictsOf(samples, SAFE), ['fails', 'undecided', 'meets', 'meets']);
   const fastest = saidOf(compare(samples, { minimize: 'all_dead_ms' }));
-  assert.match(fastest, /hasty has the lowest.* But the choice declared running nodes dead/);
+  assert.match(
+    fastest,
+    /hasty has the lowest.* But the chosen combination declared running nodes dead/,
+  );
 });
 
 test('a setting that misses crashes is never the fastest, and meets no limit on the time', () => {

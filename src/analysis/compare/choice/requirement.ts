@@ -90,7 +90,7 @@ export function parseRequirement(given: string, kinds: Kinds = []): Requirement 
   const [, name, sign, number] = /^([^<>=]+)([<>]=?)([^<>=]+)$/.exec(given.trim()) ?? [];
   if (name === undefined) {
     throw reject(
-      "write one outcome, <= or >=, and a limit, in quotes for the shell: 'rounds<=20' or 'reached_all>=0.99'",
+      "write an outcome, then <= or >=, then a limit, and quote it for the shell: 'rounds<=20' or 'reached_all>=0.99'",
     );
   }
   const statistic = parseStatistic(name.trim(), '--require', kinds);
@@ -100,18 +100,18 @@ export function parseRequirement(given: string, kinds: Kinds = []): Requirement 
     const range = max === 1 ? ' from 0 to 1, such as 0.99' : min === 0 ? ' of at least 0' : '';
     const example = UNIT_PARSERS[statistic.dimension]?.example;
     throw reject(
-      `the limit must be a number${range}${example ? `, or one with a unit, such as ${example}` : ''}`,
+      `the limit must be a number${range}${example ? `, optionally with a unit, such as ${example}` : ''}`,
     );
   }
   const requirement = { statistic, relation, limit, text: `${statistic.name}${relation}${limit}` };
   const [best, worst] = isUpper(requirement) ? [min, max] : [max, min];
   if (limit === worst && relation.endsWith('='))
     throw reject(
-      `every possible run meets this; use ${isUpper(requirement) ? '>=' : '<='}, or another limit`,
+      `every possible run meets this requirement; use ${isUpper(requirement) ? '>=' : '<='}, or another limit`,
     );
   if (limit === best && (statistic.kind !== 'quantile' || !relation.endsWith('='))) {
     throw reject(
-      `no number of runs can show this, since the next run may differ; allow a margin, as in '${achievableExample(statistic)}'`,
+      `no number of runs can prove this requirement, since the next run may always violate it; allow a margin, as in '${achievableExample(statistic)}'`,
     );
   }
   return requirement;

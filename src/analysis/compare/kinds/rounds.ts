@@ -44,7 +44,9 @@ function describeRuns({ placed }: Design): string[] {
   const ends = fields.map(({ end }) => end ?? DEFAULT_END);
   return [
     ...(fields.some((sampleFields) => 'seed of the start' in sampleFields)
-      ? ['The start is drawn once per graph and seed, and is the same in all its runs.']
+      ? [
+          'The start values are drawn once per graph and seed, and all runs with that graph and seed share them.',
+        ]
       : []),
     `Runs last ${endsText(ends)}.`,
   ];

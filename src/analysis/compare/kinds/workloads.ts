@@ -29,7 +29,9 @@ export function describeWorkloads({ following, placed }: Design): string[] {
   return [
     ...(labels.length === 0
       ? []
-      : [`These settings also change along with the varied ones: ${labels.join(', ')}.`]),
+      : [
+          `These settings also differ between rows, because they depend on the varied settings: ${labels.join(', ')}.`,
+        ]),
     ...[...kinds].map(([kind, subset]) => (kind ? broadcastText(subset) : exchangeText(subset))),
     ...generalCaveats(placed.map(({ sample }) => sample)),
   ];
@@ -78,7 +80,7 @@ function exchangeText(samples: readonly Sample[]): string {
     ? 'knows all others and '
     : '';
   const item = samples.every(({ timedKind }) => timedKind?.isMean)
-    ? 'the mean, which all nodes get at once by agreeing on it'
+    ? 'the mean, which counts as delivered to all nodes at the moment they agree'
     : settingText('start') === 'source' && !settingText('aggregate').includes('mean')
       ? 'a rumor'
       : 'the final value, which several nodes may hold from the start';
@@ -96,7 +98,7 @@ function exchangeText(samples: readonly Sample[]): string {
       (name) => /^(pause_|churn_|restart_|crash_recover)/.test(name) && settings[name],
     ),
   );
-  return `With ${listText(listSettingValues(samples, 'protocol'))}, each node ${knows}takes a turn every ${settingText('period_ms')}, and a run has one item, ${item}. It ends when the ${mayBeDown ? 'nodes that are up' : 'surviving nodes'} agree${joined}${isLate ? `, even before ${joined ? 'another' : 'a'} fault begins` : ''}, or else after ${settingText('max_duration_ms')}. Bytes per item count only until then; real nodes keep sending at the reported bytes per second.`;
+  return `With ${listText(listSettingValues(samples, 'protocol'))}, each node ${knows}takes a turn every ${settingText('period_ms')}, and a run has one item: ${item}. A run ends when the ${mayBeDown ? 'nodes that are up' : 'surviving nodes'} agree${joined}${isLate ? `, even before ${joined ? 'another' : 'a'} fault begins` : ''}, or else after ${settingText('max_duration_ms')}. Bytes per item are counted only until the run ends; real nodes keep sending at the reported bytes per second.`;
 }
 
 /** The caveat for rates of runs with a transient fault, that is, runs for which `isSteady` is false. */

@@ -75,7 +75,8 @@ function findUnsettledItems(experiment: Experiment, claim: Claim): Problem | nul
     hasFault(experiment, 'pause') || (hasRecoveries(experiment) && run.delivered! > 0);
   if (incomplete.some((run) => run.duration_ms! < duration && wouldReturn(run))) {
     return {
-      problem: 'runs ended when the nodes that were up agreed, before the others came back',
+      problem:
+        'runs ended as soon as the nodes that were up agreed, before the nodes that were down came back',
       fix: 'use --partition instead, because runs wait for partitioned nodes to reconnect',
     };
   }
@@ -95,7 +96,7 @@ function findUnsettledItems(experiment: Experiment, claim: Claim): Problem | nul
   const release = Math.max(lastItem, ...holdingFaults(experiment).map(({ until }) => until));
   const settling = unsettled.reduce((max, run) => Math.max(max, settlingTimeForRun(run)), 0);
   return {
-    problem: `runs ended at ${timeText(duration)} with ${percentText(1 - missing)} ${deliveredWord(experiment)}, while more may have been in transit`,
+    problem: `runs ended at ${timeText(duration)} with ${percentText(1 - missing)} ${deliveredWord(experiment)}, while more items may still have been in transit`,
     fix: `use ${durationFlag(release + 3 * settling)}${timedKind?.isBroadcast ? ` --items ${items}` : ''}`,
   };
 }
@@ -155,7 +156,7 @@ function describeOverload(experiment: Experiment, isRate: boolean): Problem {
       problem,
       fix: hasLimitedUplinks(experiment)
         ? 'raise --upload'
-        : 'raise --duration, or let nodes send less',
+        : 'raise --duration, or reduce how much the nodes send',
     };
   // Without loss, a congestion window grows until a limited uplink becomes the bottleneck.
   const rate = mean(runs.map((run) => run.bytes_per_s!));
@@ -265,7 +266,7 @@ function findShortOutages(experiment: Experiment, claim: Claim): Problem | null 
   if (!canBeShort || noticed > above || runs.every((run) => (run.detected ?? 1) === 1)) return null;
   return {
     problem: 'some nodes came back, or the run ended, before all nodes knew of the crash',
-    fix: 'measure a permanent crash by itself (--crash 1@10s), or set a limit on detected or wrong_views',
+    fix: 'simulate only a permanent crash (--crash 1@10s), or set a limit on the outcome detected or wrong_views instead',
   };
 }
 

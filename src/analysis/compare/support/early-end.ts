@@ -21,11 +21,12 @@ export function findEarlyEnd(experiment: Experiment, claim: Claim): Objection | 
     return null;
   const partial = runs.filter((run) => run.converged && run.reached! < 1);
   const isPermanent = hasFault(experiment, 'crash') && !('crash_recover' in settings);
-  const orLimit = 'or specify how many nodes are enough, with a --require on the outcome reached';
+  const orLimit =
+    'or specify how many nodes are enough by using --require with the outcome "reached"';
   if (partial.length > 0 && !isPermanent && hasFault(experiment, 'pause', 'churn', 'crash')) {
     return {
       reason: 'cut-short',
-      problem: `${partial.length} of ${runs.length} runs ended while nodes that were down lacked the value`,
+      problem: `${partial.length} of ${runs.length} runs ended while some nodes were down and did not have the value yet`,
       fix: `wait for them with --until all, ${orLimit}`,
     };
   }

@@ -78,7 +78,7 @@ function missedByItems(experiment: Experiment, window: FaultWindow): Problem | n
   if (2 * missed.length <= runs.length) return null;
   if (lastItem >= from) {
     return {
-      problem: `the ${faultName(window)} from ${timeText(from)} to ${timeText(until)} fell between two items`,
+      problem: `the ${faultName(window)} from ${timeText(from)} to ${timeText(until)} began and ended between two consecutive items`,
       fix: `use --item-interval ${timeText((until - from) / 2)}`,
     };
   }
@@ -108,7 +108,7 @@ function tooRare(
   if (strikes >= MIN_EXPECTED_STRIKES) return null;
   const longer = isAboutItems ? '--items or ' : timedKind?.isBroadcast ? '--duration or ' : '';
   return {
-    problem: `the ${fault} is expected to strike only ${Number(strikes.toPrecision(2))} times in all runs together`,
-    fix: `make it more frequent, or raise ${longer}--repetitions${strikes > 0 ? ` by a factor of at least ${Math.ceil(MIN_EXPECTED_STRIKES / strikes)}` : ''}`,
+    problem: `the ${fault} is expected to occur only ${Number(strikes.toPrecision(2))} times in total across all runs`,
+    fix: `make the fault more frequent, or raise ${longer}--repetitions${strikes > 0 ? ` by a factor of at least ${Math.ceil(MIN_EXPECTED_STRIKES / strikes)}` : ''}`,
   };
 }

@@ -62,7 +62,7 @@ function findLateness({ timedKind, runs }: Experiment): Objection | null {
   if (!timedKind?.isLive || !runs.some((run) => run.is_late)) return null;
   return {
     reason: 'late',
-    problem: 'hosts were too busy to keep time',
+    problem: 'hosts were too busy to keep up with real time',
     fix: 'use fewer --nodes, or a machine with more idle cores',
   };
 }
@@ -114,15 +114,15 @@ function findIncomplete(experiments: readonly Experiment[], claim: Claim): Objec
   if (standard && share < standard.completeShare - MISS_TOLERANCE) {
     return {
       reason: 'incomplete',
-      problem: `${percentage} were ${verb}, against ${percentText(standard.completeShare)} in the runs being compared with`,
-      fix: `compare --outcome ${name}, or specify how much is enough, as in ${example}`,
+      problem: `${percentage} were ${verb}, against ${percentText(standard.completeShare)} in other runs of the comparison`,
+      fix: `compare by --outcome ${name} instead, or specify how much is enough, as in ${example}`,
     };
   }
   const tolerance = outcome === 'max_ms' ? 0 : MISS_TOLERANCE;
   if (subject !== 'delivery time' || below === undefined || share >= 1 - tolerance) return null;
   return {
     reason: 'incomplete',
-    problem: `${percentage} were ${verb}, and times leave out the rest`,
+    problem: `${percentage} were ${verb}, and delivery times ignore whatever was not delivered`,
     fix: `specify how much is enough, as in ${example}`,
   };
 }

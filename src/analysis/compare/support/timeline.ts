@@ -82,5 +82,5 @@ export function startEarlyText(
   const moments = (until < Infinity ? [0, until - from] : [0]).map((time) =>
     timedKind ? (time === 0 ? '0s' : timeText(time)) : time + 1,
   );
-  return `start the fault at the beginning of the run, by writing @${moments.join('-')} in --${fault}`;
+  return `start the fault at the beginning of the run, by changing the time in --${fault} to @${moments.join('-')}`;
 }

@@ -119,7 +119,7 @@ export function leadSentences(
     if (known === 1) return `${capitalized(where)}, only ${names[0]} has ${value}.`;
     const who =
       needed > 0
-        ? `${listText(names)} ${names.length > 1 ? 'each ' : ''}${is} in these runs, but a test needs at least ${needed} runs`
+        ? `${listText(names)} ${names.length > 1 ? 'each ' : ''}${is} in these runs, but a significance test needs at least ${needed} runs`
         : names.length === 1
           ? `${names[0]} ${is}`
           : `${listText(names)} may each ${may}: these runs show no significant difference`;
@@ -223,12 +223,12 @@ export function trendCaveats(design: Design, statistic: Statistic, by: Variable 
     );
     const why =
       (isFailure && statistic.missing?.reason) ||
-      `do not have the outcome ${statistic.outcome}, or ended before reaching it`;
+      `do not have the outcome ${statistic.outcome}, or ended before it could be measured`;
     const names = lacking.map(({ levels }) => nameText(levels, variables) || 'these settings');
-    texts.push(`There is no final value for ${listText(names)}: some of these runs ${why}.`);
+    texts.push(`There is no complete result for ${listText(names)}: some of these runs ${why}.`);
     if (isDetection(statistic) && detectedIn(samples) < 1) {
       texts.push(
-        'A longer --duration may detect more crashes; for nodes that come back or keep crashing, see --outcome detected or wrong_views.',
+        'With a longer --duration, more crashes may be detected. If nodes come back or keep crashing, use --outcome detected or --outcome wrong_views instead.',
       );
     }
   }
@@ -237,20 +237,20 @@ export function trendCaveats(design: Design, statistic: Statistic, by: Variable 
     texts.push(`${capitalized(explainUnknownReach())}.`);
   if (statistic.lessIsBetter && statistic.outcome !== 'residue' && reach.includes(0)) {
     texts.push(
-      `${reach.filter((reachedAll) => reachedAll === 0).length} of ${reach.length} runs ended before all nodes held the final value, so a lower value need not be better.`,
+      `${reach.filter((reachedAll) => reachedAll === 0).length} of ${reach.length} runs ended before all nodes held the final value, so a lower value is not necessarily better.`,
     );
   }
   const runs = samples.flatMap((sample) => sample.runs);
   const missing = runs.filter(({ delivered = 1 }) => delivered < 1).length;
   if (statistic.lessIsBetter && missing > 0) {
     texts.push(
-      `${missing} of ${runs.length} runs did not deliver everything, so a lower value need not be better.`,
+      `${missing} of ${runs.length} runs did not deliver everything, so a lower value is not necessarily better.`,
     );
   }
   const runsWithFalseDeaths = runs.filter(({ false_deaths }) => false_deaths).length;
   if (isDetection(statistic) && runsWithFalseDeaths > 0) {
     texts.push(
-      `${runsWithFalseDeaths} of ${runs.length} runs declared running nodes dead, so faster need not be better: see --outcome false_deaths.`,
+      `${runsWithFalseDeaths} of ${runs.length} runs declared running nodes dead, so faster detection is not necessarily better: see --outcome false_deaths.`,
     );
   }
   texts.push(...durationSentences([statistic], samples));
@@ -263,14 +263,15 @@ export function trendCaveats(design: Design, statistic: Statistic, by: Variable 
   const isUneven = splitBy(placed, graphVariables).some(
     (kind) => new Set(splitBy(kind.placed, variables).map(graphSetKey)).size > 1,
   );
-  if (isUneven) texts.push('Not all points of a family are from the same graphs.');
+  if (isUneven)
+    texts.push('Within a graph family, not all points were measured on the same graphs.');
   const startSeed = ({ conditions }: Sample) => conditions.fields['seed of the start'] ?? [];
   if (
     !variables.some(({ name }) => name === 'seed') &&
     new Set(samples.flatMap(startSeed)).size > 1
   ) {
     texts.push(
-      `The simulations have different seeds, so their runs start differently${by === null ? '' : `, which may look like an effect of ${by.label}`}.`,
+      `The simulations have different seeds, so their start values differ${by === null ? '' : `, which may look like an effect of ${by.label}`}.`,
     );
   }
   return texts;

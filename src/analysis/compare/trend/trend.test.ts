@@ -109,7 +109,10 @@ test('names no winner where the runs show no difference', () => {
 test('says that runs are too few for a test, and how many it needs', () => {
   const [lead] = conclusionsOf(compare(LOSS, { outcome: 'rounds:p90' }));
   // 0.9 ** 36 is the first power below 0.025.
-  assert.match(lead, 'pull is fastest in these runs, but a test needs at least 36 runs.');
+  assert.match(
+    lead,
+    'pull is fastest in these runs, but a significance test needs at least 36 runs.',
+  );
 });
 
 test('ranks ratios without any spread as they are, and gives them no interval', () => {
@@ -213,7 +216,7 @@ test('has no mean if a run did not converge, but a median', () => {
     tablesOf(comparison)[0].rows[0][1],
     '≥20.00 (1 of 11 did not converge: 0.2 to 41.3 %)',
   );
-  assert.match(warningsOf(comparison)[0], 'no final value for loss 0.5');
+  assert.match(warningsOf(comparison)[0], 'no complete result for loss 0.5');
   assert.equal(pointsOf(compare(samples, { outcome: 'rounds:median' })), [
     ['', '', '0: 12', '0.5: 12'],
   ]);
@@ -291,7 +294,10 @@ test('measures a graph that lacks the parameter on the axis, or leaves it out', 
   ]);
   const comparison = compare(samples, { by: 'nodeCount' });
   assert.equal(pointsOf(comparison), [['', '', '10: 12', '20: 24']]);
-  assert.is(warningsOf(comparison)[0], 'Left out because they have no value of nodeCount: file.');
+  assert.is(
+    warningsOf(comparison)[0],
+    'These graphs are left out because they have no value of nodeCount: file.',
+  );
 });
 
 test('splits lines by seed only if nothing else tells samples apart', () => {
@@ -343,7 +349,7 @@ test('refuses a question that the runs cannot answer, with a fix', () => {
       '--by "los": this is not the name of a varying setting or of a graph measure; use loss',
     ],
     [{ by: 'fanOut' }, 'all runs have the value 1; use protocol or loss'],
-    [{ by: 'loss', panels: ['loss'] }, 'this is the horizontal axis'],
+    [{ by: 'loss', panels: ['loss'] }, 'this variable is already the horizontal axis'],
     [{ outcome: 'round' }, 'there is no such outcome; use rounds'],
     [{ outcome: 'rounds:p100' }, 'rounds:median, or rounds:p90'],
     [{ outcome: 'converged:median' }, 'a share of runs has no quantiles'],

@@ -214,7 +214,7 @@ export function computeTrendLayout(samples: readonly Sample[], question: Questio
     .map((name) => resolveVariable(found.design, name, '--panels'));
   if (by !== null && named?.includes(by)) {
     throw inputError(
-      `--panels ${by.name}: this is the horizontal axis; name another variable here or with --by`,
+      `--panels ${by.name}: this variable is already the horizontal axis; choose another variable for --panels or for --by`,
     );
   }
   const isWanted = isExplicitQuestion(question) || by?.role === 'fault';
@@ -302,7 +302,9 @@ function designFor(samples: readonly Sample[], { by = '', panels = [], measured 
     notes:
       lacking.size === 0
         ? []
-        : [`Left out because they have no value of ${by}: ${listText([...lacking])}.`],
+        : [
+            `These graphs are left out because they have no value of ${by}: ${listText([...lacking])}.`,
+          ],
   };
 }
 

@@ -42,13 +42,13 @@ export function choiceFigure(choice: Choice): Figure {
   const sentences = [
     cases.length > 1 && `Panels: ${ofCases.map(({ label }) => label).join(' and ')}.`,
     'Each dot is a combination; bars are 95 % confidence intervals.',
-    `Frontier: the ${all.some(({ objection, cost }) => objection ?? cost.isLowerBound) ? 'comparable ' : ''}combinations that no other beats in both estimates.`,
+    `Frontier: the ${all.some(({ objection, cost }) => objection ?? cost.isLowerBound) ? 'comparable ' : ''}combinations that are Pareto-optimal in the two plotted estimates.`,
     drawn && `Dashed: the limit of ${drawn}.`,
     others && `${drawn ? 'Also required' : 'Required'}, but not drawn: ${others}.`,
     all.some(({ isChosen }) => isChosen) &&
       `Chosen: the cheapest${requirements.length > 0 ? ' that is shown to meet all requirements' : ''}.`,
     !all.every(isKnown) &&
-      'A dot is missing where runs lack an outcome or ended before reaching it.',
+      'A combination has no dot if its runs lack one of the two outcomes or ended before it could be measured.',
     boundSentence(
       known.flatMap((candidate) =>
         [candidate.cost, candidate.outcome].map((estimate) => toSpot(null, estimate)),

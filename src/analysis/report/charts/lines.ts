@@ -123,7 +123,7 @@ export function toSpot(
 export function boundSentence(spots: readonly Spot[]): string | false {
   return (
     spots.some(({ isBound }) => isBound) &&
-    'A point with an arrow had no events: it is the upper end of the 95 % confidence interval, which begins at 0.'
+    'An arrow means that no events occurred. The point then shows the upper end of the 95 % confidence interval, whose lower end is 0.'
   );
 }
 

@@ -25,11 +25,11 @@ export function liveFigures(summary: LiveSummary): Figure[] {
   if (parts.length === 0) return [];
   const setting = [
     ...(all.length > MAX_ROWS
-      ? [`Only the first ${MAX_ROWS} of ${all.length} tables are drawn.`]
+      ? [`The figure shows the results of only the first ${MAX_ROWS} of ${all.length} tables.`]
       : []),
     ...(parts.some(({ row }) => row.isLate)
       ? [
-          'In late runs, hosts were too busy to keep time: such runs reflect the load on the hosts as well as the protocol.',
+          'In late runs, hosts were too busy to keep up with real time, so such runs reflect the load on the hosts as well as the protocol.',
         ]
       : []),
     ...summary.setting,
@@ -128,7 +128,10 @@ function outcomesFigure(parts: readonly LivePart[]): Drawing {
     );
     return drawGrid(canvas, { panels, columns: canvas.isNarrow ? 1 : 2, y: 24, key });
   }
-  return { caption: 'Means of the runs, shown only where every run has a value.', draw };
+  return {
+    caption: 'Each point is the mean over the runs, and is shown only if every run has a value.',
+    draw,
+  };
 }
 
 function differencesFigure(parts: readonly LivePart[]): Drawing | null {
@@ -177,12 +180,12 @@ function differencesFigure(parts: readonly LivePart[]): Drawing | null {
     });
   }
   const sentences = [
-    'Difference of the means, as a share of the predicted mean, where that is not 0.',
+    'Measured mean minus predicted mean, as a share of the predicted mean. Outcomes with a predicted mean of 0 are omitted.',
     drawn.some(({ part }) => part.row.isLate) && LATE_DIFFERENCE,
     spots.some(({ low }) => !Number.isNaN(low)) &&
-      "Bars: 95 % confidence intervals of the difference (Welch's), which a point may hide. If a bar crosses 0, the difference is not significant.",
+      "Bars: 95 % confidence intervals of the difference (Welch's method); a short bar may be hidden behind its point. If a bar crosses 0, the difference is not significant.",
     spots.some(({ low }) => Number.isNaN(low)) &&
-      `There is no bar with fewer than ${MIN_LIVE_RUNS} runs, or without variation.`,
+      `No bar is drawn if there are fewer than ${MIN_LIVE_RUNS} runs or the runs do not vary.`,
   ];
   return { caption: sentences.filter(Boolean).join(' '), draw };
 }
@@ -227,8 +230,8 @@ function deliveryFigure(all: readonly LivePart[]): Drawing | null {
     });
   }
   const sentences = [
-    'Share of (item, node) pairs delivered within this time, counting surviving nodes other than the source of the item; means of the runs.',
-    'Shares are sampled at 16 points per doubling of time, starting at 1 ms, and are joined by straight lines.',
+    'Share of (item, node) pairs delivered within the given time, averaged over the runs. The pairs include only surviving nodes other than the source of the item.',
+    'Shares are sampled at logarithmically spaced times (16 per doubling, starting at 1 ms) and are joined by straight lines.',
     parts.length > 1 && 'Each panel has its own time axis.',
     axes.some(({ axis }) => axis.isLog) && 'An axis that does not begin at 0 is logarithmic.',
   ];

@@ -58,7 +58,7 @@ const QUESTIONS: Readonly<Record<string, Question>> = {
     appliesTo: (row) => detectedShare(row) !== null,
     note: (row) => (detectedShare(row) === 1 ? '' : `${percentText(detectedShare(row)!)} detected`),
     notesCaption:
-      'Where not all crashes were detected (became known to all nodes), the row shows the detected share, and a hollow dot excludes the crashes that did not reach its stage of detection.',
+      'A crash counts as detected once all nodes know of it. If some crashes were not detected, the row shows the detected share and has hollow dots. Each dot then averages only the crashes that reached the stage of detection that the dot shows.',
   },
   'Time until views agree': {
     outcomes: ['agreed_ms'],
@@ -213,7 +213,7 @@ function dotsFigure(tables: readonly ComparedGraph[], question: Question): Drawi
   const sentences = [
     `Dots: ${isRate ? 'all events / all node-hours' : 'means'} of the runs.`,
     dots.some(({ low }) => !Number.isNaN(low)) &&
-      'Bars: 95 % confidence intervals, which a symbol may hide.',
+      'Bars: 95 % confidence intervals. A short bar may be hidden behind its symbol.',
     boundSentence(dots),
     isRate && !rows.every(isSteady) && UNSTEADY_RATE_CAVEAT,
     rows.some(formatNote) && question.notesCaption,

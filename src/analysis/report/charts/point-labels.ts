@@ -153,9 +153,9 @@ export function shareSentence(estimates: readonly Estimate[]): string | false {
   );
   const sentences = [
     drawn.some(({ detected }) => detected === undefined) &&
-      'A percentage beside a point is its share delivered, where that is below 100 %.',
+      'A percentage beside a point is the share that was delivered. It is shown only if it is below 100 %.',
     drawn.some(({ detected }) => detected !== undefined) &&
-      'Where not all crashes became known to all nodes, a point is labeled with the share of crashes that did.',
+      'If some crashes went undetected, the point is labeled with the share of crashes that became known to all nodes.',
   ];
   return drawn.length > 0 && sentences.filter(Boolean).join(' ');
 }

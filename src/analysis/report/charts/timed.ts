@@ -179,9 +179,9 @@ export function deliveryFigure(
   }
 
   const sentences = [
-    'Share of (item, node) pairs delivered within this time, counting surviving nodes other than the source of the item.',
+    'Share of (item, node) pairs delivered within the given time after publishing. Only surviving nodes count, and the source of an item is excluded.',
     hasBands && 'Lines: means of the runs. Bands: 10th to 90th percentile of the runs.',
-    'Shares are sampled at 16 points per doubling of time, starting at 1 ms, and are joined by straight lines. A run keeps its last share after its last delivery.',
+    'Shares are sampled at 16 points per doubling of time, starting at 1 ms, and are joined by straight lines. After the last delivery of a run, its share stays constant.',
     all.some(({ row }) => deliveredShare(row) < 1) &&
       'Final shares below 100 % are stated above their panel.',
     ...logSentences({ time: x.axis }),
@@ -294,12 +294,12 @@ export function bytesFigure(tables: readonly ComparedGraph[]): Drawing | null {
 
   const missing = tables.flatMap(({ rows }) => rows).length - all.length;
   const sentences = [
-    'Each point is a combination, at the means of its runs. Lower is faster, and further left is cheaper.',
+    'Each point shows the means over the runs of one parameter combination. Lower is faster, and further left is cheaper.',
     all.some(({ bytes, time }) => !Number.isNaN(bytes.low) || !Number.isNaN(time.low)) &&
-      'Bars: 95 % confidence intervals, which a symbol may hide.',
-    'Time is from publishing an item until a node first receives it. Bytes include everything that a node sends, except transport headers.',
+      'Bars: 95 % confidence intervals. A short bar may be hidden behind its symbol.',
+    'Time is measured from when an item is published until a node first receives it. Bytes include everything that a node sends, except transport headers.',
     all.some(({ row }) => deliveredShare(row) < 1) &&
-      'A hollow point delivered only the share in its label, and its time leaves out what never arrived.',
+      'A hollow point marks incomplete delivery: its label gives the delivered share, and its time excludes items that never arrived.',
     missing > 0 &&
       `${missing} of ${missing + all.length} points are missing, since some of their runs delivered nothing.`,
     ...logSentences({ bytes: x.axis, time: y.axis }),

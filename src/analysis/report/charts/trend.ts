@@ -78,7 +78,7 @@ export function trendFigure(trend: Trend): Figure | null {
     boundSentence(spots),
     by !== null &&
       !points.every(isKept) &&
-      `A point is missing where runs lack the outcome or ended before reaching it${panels.length < trend.panels.length ? ', and panels without points are omitted' : ''}.`,
+      `A point is missing if its runs have no value for the outcome, or ended before the outcome could be measured${panels.length < trend.panels.length ? ', and panels without points are omitted' : ''}.`,
     shareSentence(points),
     ...logSentences({ [statistic.label]: axis }),
     ...(isLine ? logSentences({ [by.label]: levelAxis(by.levels as number[]) }) : []),

@@ -192,7 +192,7 @@ function listRankings(comparison: Comparison, { rankings }: Figures) {
   return rankingTables(comparison).map((table, index) => {
     size += rankings[index].length * (table.rows.length + 10);
     const drawn = index === 0 || size <= MAX_FIGURE_ROWS ? rankings[index] : [];
-    const note = html`<p class="quiet"><code>--figures FOLDER --all-figures</code> writes the figures of this table.</p>`;
+    const note = html`<p class="quiet">To get the figures of this table, add <code>--figures FOLDER --all-figures</code> to the command.</p>`;
     return { table, drawn, note: drawn.length < rankings[index].length ? note : null };
   });
 }
@@ -274,7 +274,7 @@ ${
   rows.some((row) => row.version !== null && !isLive(row))
     ? html`<p><code>gossip run --from FOLDER/manifest.json</code> repeats the runs of a folder${hasLive ? ', unless they are live' : ''}.</p>`
     : null
-}${hasLive ? html`<p>Live runs cannot be reproduced from their seed. <code>gossip verify FOLDER</code> computes their outcomes again from their traces.</p>` : null}
+}${hasLive ? html`<p>Live runs cannot be reproduced from their seed. <code>gossip verify FOLDER</code> recomputes their outcomes from the recorded traces.</p>` : null}
 ${renderHtmlTable(resultTable)}
 </details>
 <details class="printed"><summary>Cite Gossip</summary>

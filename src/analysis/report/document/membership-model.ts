@@ -21,16 +21,16 @@ export function describeMembershipModel(all: readonly ModeledRow[]): (string | f
   return [
     [
       "A membership protocol finds its own peers, and ignores a graph's edges.",
-      'The simulator compares what nodes believe with what is true. A node is up unless it is crashed or has yet to join, so a slow, paused or cut-off node counts as up.',
+      'The simulator compares what nodes believe with what is true. A node is up unless it has crashed and not restarted, or has not joined yet. A slow, paused or cut-off node therefore counts as up.',
       hasCrashes &&
-        `Detection times are measured from a crash until ${has('first_suspect_ms') ? 'one node suspects the crashed node, until ' : ''}one node declares the crashed node dead, and until no node that is up has it in its view. Only then does the crash count as detected. Each time is a mean over the crashes that reached that stage.`,
+        `Detection times are measured from a crash until ${has('first_suspect_ms') ? 'one node suspects the crashed node, until ' : ''}one node declares the crashed node dead, and until all nodes that are up have removed it from their views. A crash counts as detected only at this last stage. Each time is a mean over the crashes that reached that stage.`,
       has('false_suspicions') && 'A false suspicion is a failed probe of a node that is up.',
       hasViews('full') &&
-        'A false death occurs when a node that is up goes from being dead in no view to being dead in at least one view; the node counts as healthy if no fault other than loss affects it in the run. Rates are all events divided by all hours for which nodes were up. Their 95 % confidence intervals are Poisson intervals (Garwood 1936), widened if the runs show that events come in clusters, so a rate without events has an upper bound.',
+        'A false death occurs when a node that is up is declared dead, and no other node already considers it dead. A node counts as healthy if no fault other than message loss affects it during the run. A rate is the total number of events divided by the total hours for which nodes were up. The 95 % confidence intervals of rates are Poisson intervals (Garwood 1936), widened if the runs show that events come in clusters. They give an upper bound even if no event occurred.',
       rows.some(hasEndingFault) &&
-        'Views agree as soon as, after the last fault has ended, every view contains exactly the nodes that are up and has no suspects.',
+        'Views agree once every view contains exactly the nodes that are up, and none of them is suspected. This is checked only after the last fault has ended.',
       hasViews('partial') &&
-        'The overlay is evaluated on the nodes that are up at the end of a run.',
+        'Measures of the overlay include only the nodes that are up at the end of a run.',
     ],
   ];
 }

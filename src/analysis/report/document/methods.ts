@@ -27,7 +27,7 @@ export function describeMethods(comparison: Comparison): string[] {
   return [
     paragraph([
       known.length > 0 &&
-        `${hasUnknownVersion ? 'Some simulations' : 'Simulations'} were run with Gossip ${known.join(', ')}${hasUnknownVersion ? '; the program that ran the others is unknown' : ''}.`,
+        `${hasUnknownVersion ? 'Some simulations' : 'Simulations'} were run with Gossip ${known.join(', ')}${hasUnknownVersion ? '; it is not known which program ran the other simulations' : ''}.`,
       `The comparison has ${runsText(comparison)}.`,
       comparison.late ?? false,
       ...describeSetting(graphs),
@@ -51,17 +51,17 @@ export function liveMethods(live: LiveSummary, hasModel: boolean): string[] {
   );
   return [
     paragraph([
-      'In a live run, the nodes were spread over hosts (processes or pods), ran on real timers, and sent all messages over TCP, padded to their size. Senders emulated the configured network conditions on top of the real network.',
+      'In a live run, the nodes were spread over hosts (processes or pods), ran on real timers, and sent all messages over TCP. Each message was padded to its modeled size. Senders emulated the configured network conditions on top of the real network.',
       'The seed determines the sources of items, the faults and the random numbers of nodes, but not the timing, so repeating a run gives different results. Outcomes were computed from the recorded trace of each run.',
-      'Before each run, the hosts exchanged pings. The one-way latency is half of the median round trip, and clocks were corrected using the shortest round trip.',
+      'Before each run, the hosts exchanged pings. The one-way latency was taken as half the median round-trip time. Clock offsets between hosts were estimated from the shortest round trip, and corrected.',
       ...hostSentences(live),
-      `A run counts as late if, at any host, more than 1 % of the timers of its nodes, or of the host's own timers, fired more than ${MAX_LATENESS.p99} ms late, or any timer fired more than ${MAX_LATENESS.max} ms late. Late runs are shown separately and are excluded from rankings, trends and choices.`,
+      `A run counts as late if any timer fired more than ${MAX_LATENESS.max} ms late, or if more than 1 % of the timers on one host fired more than ${MAX_LATENESS.p99} ms late. This share is computed separately for the nodes' timers and the host's own timers. Late runs are shown separately and are excluded from rankings, trends and choices.`,
     ]),
     paragraph([
       parts.some(isPredicted) &&
-        'The prediction of a run is the same repetition in the event engine, with the latencies that this run measured added to the emulated ones.',
+        'Each live run was predicted by simulating the same repetition in the event engine. The simulation added the latencies measured for the live run to the emulated latencies.',
       hasIntervals &&
-        "95 % confidence intervals of differences are Welch's. They treat measured and predicted runs as independent, and are not adjusted for the number of outcomes.",
+        "The 95 % confidence intervals of differences use Welch's method. They treat measured and predicted runs as independent, and are not corrected for comparing multiple outcomes.",
     ]),
     ...(hasModel
       ? describeTimedModel(
@@ -114,10 +114,10 @@ function choiceMethods({ requirements, cost, outcome, cases }: Choice): string {
         `The requirement ${text} was tested by a one-sided ${LIMIT_TESTS[statistic.kind]}.`,
     ),
     assuming.length > 0 &&
-      `For ${listText(assuming)}, this assumes that there are no rare outliers far beyond the observed runs.`,
+      `For ${listText(assuming)}, the test assumes that there are no rare outliers far beyond the observed runs.`,
     requirements.length > 0 &&
-      `A combination was accepted if it passed every test at a level of 5 %${all.length > 1 ? `, divided by the ${all.length} candidates (Bonferroni)` : ''}.`,
-    `Of ${requirements.length > 0 ? 'those accepted' : 'all combinations'}, the one with the lowest ${cost.label} is chosen.`,
+      `A combination was accepted if it passed every test at a significance level of 5 %${all.length > 1 ? ` divided by ${all.length}, the number of candidates (Bonferroni correction)` : ''}.`,
+    `Of ${requirements.length > 0 ? 'the accepted combinations' : 'all combinations'}, the one with the lowest ${cost.label} is chosen.`,
   ]);
 }
 
@@ -129,23 +129,24 @@ function trendMethods(trend: Trend): string {
   const paired = new Set(ratios.map(({ means }) => means?.isPaired));
   const pairing =
     paired.size > 1
-      ? 'pairs of runs where these have common random numbers'
+      ? 'paired runs if they have common random numbers, and otherwise from independent runs'
       : paired.has(true)
         ? 'pairs of runs with common random numbers'
         : 'independent runs';
   return paragraph([
-    points.some(({ graphs }) => graphs > 1) && 'The runs on graphs that share a point were pooled.',
+    points.some(({ graphs }) => graphs > 1) &&
+      'Where one point covers several graphs, the runs on these graphs were pooled.',
     intervalsText(statistic, points),
     points.some(({ isAlike, interval }) => isAlike && interval === null) &&
       'Where all runs have the same value, no interval is given.',
     tests.length > 0 &&
-      `The best combinations under each set of conditions are those that no other beats at a level of 5 %, adjusted for the number of others (Bonferroni), by ${tests.map((test) => (statistic.kind === 'rate' ? TESTS[test].replace('exact ', '') : TESTS[test])).join(', or by ')}.`,
+      `Under each set of conditions, a combination counts as best if no other combination is significantly better. The significance level is 5 %, corrected for the number of other combinations (Bonferroni). Combinations were compared by ${tests.map((test) => (statistic.kind === 'rate' ? TESTS[test].replace('exact ', '') : TESTS[test])).join(', or by ')}.`,
     degradations.length > 0 &&
-      'The effect of a fault is the ratio of the results at its highest and its lowest level, with all else equal.',
+      'The effect of a fault is the result at the highest level of the fault divided by the result at its lowest level, with all other settings equal.',
     ratios.length > 0 &&
-      `Confidence intervals of ratios are Fieller's (1954), from ${pairing}, adjusted for the number of ratios (Bonferroni).`,
+      `Confidence intervals of ratios use Fieller's method (1954) and are corrected for the number of ratios (Bonferroni). They were computed from ${pairing}.`,
     areRatiosTested(trend) &&
-      "Two ratios were compared by Welch's test of their logarithms, adjusted for the number of others (Bonferroni).",
+      "Ratios were compared with each other by Welch's test on their logarithms, corrected for the number of other ratios that each was compared with (Bonferroni).",
   ]);
 }
 
@@ -153,7 +154,7 @@ const TESTS: Readonly<Record<TestName, string>> = {
   paired: 'paired t-tests over runs with common random numbers',
   welch: "Welch's t-test for runs that are not known to have common random numbers",
   sign: 'the sign test where all runs differ by the same amount',
-  overlap: 'whether their exact confidence intervals overlap',
+  overlap: 'checking whether their exact confidence intervals overlap',
 };
 
 /**
@@ -202,7 +203,7 @@ function runsText({ graphs }: Comparison): string {
   const why =
     cutOff === 0
       ? ''
-      : `; in ${cutOff}, nodes were permanently cut off, and the rounds were counted until no value could change`;
+      : `; in ${cutOff} of these, nodes were permanently cut off, and rounds were counted until no node's value could change any more`;
   const [done, undone] = describeEnds(rows);
   const end =
     unconverged === 0 ? `all of which ${done}` : `${unconverged} of which ${undone}${why}`;
@@ -241,7 +242,7 @@ function overGraphsText(series: readonly ComparedSeries[]): string[] {
   return [
     'Speed-ups over several graphs are geometric means of the speed-ups on each graph.',
     rows.some(({ interval }) => interval !== null)
-      ? "Their p-values and confidence intervals come from Student's t-tests of the logarithms, with the same adjustment, and assume that the graphs are a random sample."
+      ? "The p-values and confidence intervals of these means come from Student's t-tests on the logarithms of the speed-ups, with a Bonferroni correction for multiple comparisons. They assume that the graphs are a random sample."
       : '',
     rows.some(({ isHeterogeneous }) => isHeterogeneous !== null)
       ? "Welch's analysis of variance tested whether speed-ups differ between graphs."

@@ -17,12 +17,12 @@ const LATENCIES: readonly (readonly [form: RegExp, sentence: string])[] = [
   ],
   [
     /^(regions|table)/,
-    "Regions have equal shares of the nodes, unless each node's region is given by an attribute or by the node's name.",
+    "The nodes are divided equally among the regions, unless each node's region is given by an attribute or by the node's name.",
   ],
   [/^regions/, REGIONS_CREDIT],
   [
     /^table/,
-    'With the latency "table", latencies between regions come from a user-supplied table, which the manifest contains.',
+    'With the latency "table", latencies between regions come from a user-supplied table, which is stored in the manifest.',
   ],
 ];
 
@@ -40,7 +40,7 @@ function describeProtocols(rows: readonly ModeledRow[]): (string | false)[][] {
       return [
         title !== undefined && `The protocol ${name} is ${title}.`,
         name.includes('+') &&
-          'In a name with +, the first protocol spreads items over the neighbors that the second protocol provides.',
+          'If a protocol name has the form a+b, protocol b provides the neighbors of each node, and protocol a spreads items to these neighbors.',
         ...methodSentences(protocolRows),
       ].filter(isNew);
     },
@@ -69,49 +69,51 @@ export function describeTimedModel(rows: readonly ModeledRow[]): (string | false
   return [
     [
       rows.some(({ timedKind }) => timedKind!.isLive)
-        ? 'Live runs are measurements. This paragraph describes the event engine, which simulates their predictions and all other runs with a virtual clock in microseconds. The senders in live runs emulate the network model of this engine.'
+        ? 'Live runs are measured, not simulated. All other runs, including the predictions of live runs, are simulated by the event engine, which has a virtual clock in microseconds. This paragraph describes the network model of that engine, which the senders in live runs also emulate.'
         : 'Runs are discrete-event simulations with a virtual clock in microseconds.',
-      'A message takes the one-way latency from its sender to its receiver.',
+      'Each message is delayed by the one-way latency between its sender and its receiver.',
       ...LATENCIES.map(
         ([form, text]) => rows.some(({ settings }) => form.test(`${settings.latency}`)) && text,
       ),
-      has(/^jitter_ms$/) && 'Jitter is the mean of an exponential extra delay of each message.',
+      has(/^jitter_ms$/) &&
+        'Each message gets an extra, exponentially distributed delay, whose mean is the jitter setting.',
       rows.some(({ settings }) => settings.round_trip === 'true') &&
-        'Where edges specify round-trip times, these are halved.',
+        'If edges specify round-trip times, the one-way latency is half the round-trip time.',
       has(/^node_table$/) &&
-        'A node table, which the manifest contains, gives the nodes their attributes.',
+        'The attributes of the nodes come from a node table, which is stored in the manifest.',
       limited.length === 0 && 'Bandwidth is unlimited.',
       has(/^upload$/) &&
-        'With the upload "nodes", each node has the uplink rate given by its attribute.',
+        'If the upload setting is "nodes", the uplink rate of each node comes from an attribute of that node.',
       limited.some(({ settings }) => settings.uplink !== 'fifo') &&
-        'A fair uplink, the default, is shared equally among the peers that its node is sending to, first in, first out for each peer.',
+        'With a fair uplink (the default), a node divides its bandwidth equally among the peers that it is sending to. Messages to the same peer are sent first in, first out.',
       has(/^uplink$/, limited) &&
-        'A fifo uplink sends one message, or one flight of segments, after another.',
+        'A fifo uplink sends one message at a time, in order. If there is a congestion window, it sends one flight (the segments that the window releases together) at a time.',
       windowed.length > 0 &&
-        'On tcp and quic streams, a message of more than 1,448 bytes is sent in segments of that size, under a CUBIC congestion window (RFC 9438) that starts at 10 segments and is updated once per flight. Only with tcp does the window restart after idle (RFC 2861).',
+        'On tcp and quic streams, a message of more than 1,448 bytes is split into segments of that size. Sending is limited by a CUBIC congestion window (RFC 9438), which starts at 10 segments and is updated once per flight (the segments that it releases together). After an idle period, the window restarts for tcp (RFC 2861), but not for quic.',
       windowed.length < broadcasts.length &&
-        'Retransmitted and reliable streams have no congestion window.',
+        'Streams of the types "retransmitted" and "reliable" have no congestion window.',
       has(/^loss$/) &&
         (windowed.length > 0
-          ? 'Loss is drawn for each segment under a congestion window, and otherwise for each message.'
-          : 'Loss is drawn for each message, whatever its size.'),
-      has(/^loss$/, exchanges) && 'Exchanges use datagrams, which are not sent again.',
+          ? 'On streams with a congestion window, random loss applies to each segment. Otherwise, it applies to each whole message.'
+          : 'Random loss applies to each whole message, regardless of its size.'),
+      has(/^loss$/, exchanges) &&
+        'Exchange protocols use datagrams, which are not retransmitted if they are lost.',
       (has(/^loss$/, retransmitted) || has(/^(partition|crash|churn|restart|join)_/, broadcasts)) &&
-        'Streams keep their order. If a message is lost entirely, they retransmit it after 200 ms plus a round trip, and double this wait on each attempt until the stream timeout.',
+        'Streams deliver messages in order. If a whole message is lost, it is retransmitted after 200 ms plus one round-trip time. This wait doubles with each attempt, until the stream timeout is reached.',
       has(/^loss$/, reliable) && 'Loss does not affect reliable streams.',
       has(/^(crash|churn|restart)_/) && 'A crashed node is silent.',
       rows.some(({ settings }) => settings.partition_inbound === 'true') &&
-        'An inbound partition loses only the messages to the chosen nodes.',
+        'An inbound partition drops only the messages that are sent to the partitioned nodes.',
       rows.some(({ settings }) => settings.partition_datagrams === 'true') &&
-        'A datagram partition does not affect streams.',
+        'A partition that is restricted to datagrams does not affect streams.',
       has(/^partition_peers$/) &&
-        'A partition with peers cuts only the links between those peers and the chosen nodes.',
+        'If a partition specifies peers, it cuts only the links between those peers and the partitioned nodes.',
       has(/^restart_/) && "A node that restarts has lost its protocol's state.",
-      has(/^pause_/) && 'A paused node handles nothing, and its messages wait.',
+      has(/^pause_/) && 'A paused node does no work, and messages to it wait until the pause ends.',
       has(/^pause_every_/) &&
         'The time before each of the repeated pauses is exponentially distributed.',
       has(/^slow_/) &&
-        'A slow node handles each message a fixed delay after it has arrived. Its timers fire on time, and what it sends leaves at once.',
+        'A slow node handles each message a fixed delay after it has arrived. Its timers and its outgoing messages are not delayed.',
       has(/^join_/) &&
         'A node that joins late is absent until it joins, including during the warm-up.',
       has(/^warm_up_ms$/) &&
@@ -120,21 +122,22 @@ export function describeTimedModel(rows: readonly ModeledRow[]): (string | false
         /^loss$/,
         rows.filter(({ timedKind }) => timedKind!.views === 'full'),
       ) &&
-        'A protocol with full views loses messages in the warm-up too, so that it has settled under that loss.',
+        'For protocols with full views, message loss also applies during the warm-up, so that they have reached a steady state when counting starts.',
       has(/^peers$/, onGraphs) && 'The peers of a broadcast protocol form a random regular graph.',
-      'The model does not include queue overflows in the network, socket buffers, download limits, shared links, bursts of loss, the setup of persistent connections, or CPU time, except for waits that a protocol sets itself.',
+      'The model does not include queue overflows in the network, socket buffers, download limits, shared links, bursts of loss, the setup of persistent connections, or CPU time. It does include any delays that a protocol itself adds.',
     ],
     ...describeProtocols(rows),
     ...describeMembershipModel(rows),
     [
       hasItems &&
-        'The share delivered is the share of (item, node) pairs, counting surviving nodes other than the source of the item.',
+        'The share delivered is the fraction of (item, node) pairs in which the node received the item. Only surviving nodes count, and the source of an item is excluded.',
       exchanges.length > 0 &&
-        'With exchanges, the item is the final value, and only nodes that are up at the end count.',
-      has(/^tolerance$/) && 'A mean is delivered to all nodes at once, when they agree.',
+        'For exchange protocols, the item to deliver is the true result of the aggregate (the final value). Only nodes that are up at the end of the run are counted.',
+      has(/^tolerance$/) &&
+        'If the nodes compute a mean, it counts as delivered to all of them at the moment when they agree.',
       hasItems &&
-        'Times are from publishing an item to its first delivery at a node, and leave out what never arrived. Their means and quantiles (nearest rank) are computed for each item, and then averaged over the items of a run.',
-      'Bytes are what one surviving node sends on average, without transport headers and retransmissions.',
+        'Delivery times are measured from when an item is published until a node first receives it. Nodes that never received the item are excluded. Means and quantiles (nearest rank) of these times are computed for each item, and then averaged over the items of a run.',
+      'Byte counts are the average amount sent per surviving node, excluding transport headers and retransmissions.',
     ],
   ];
 }

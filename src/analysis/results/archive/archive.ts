@@ -114,12 +114,12 @@ function limitSize(budget: { all: number; beyondObjects: number }, file: string,
       budget.beyondObjects -= piece.length;
       if (budget.all < 0) {
         throw inputError(
-          `${file} is larger than ${maxBytes / 1e9} GB unpacked; if this is correct, raise the limit with --max-size`,
+          `${file} unpacks to more than ${maxBytes / 1e9} GB; if you expect this size, raise the limit with --max-size`,
         );
       }
       if (budget.beyondObjects < 0) {
         throw inputError(
-          `${file} is not an archive of results: it has too much data outside of its files`,
+          `${file} is not an archive of results: it contains too much data that belongs to none of its files, such as tar headers or padding`,
         );
       }
       yield piece;
@@ -129,7 +129,7 @@ function limitSize(budget: { all: number; beyondObjects: number }, file: string,
 
 function tooLarge(what: string, size: number): GossipError {
   return inputError(
-    `${what} has ${size} bytes, but the limit for archives is ${MAX_OBJECT_BYTES}; copy the folder instead`,
+    `${what} has ${size} bytes, but a file in an archive can have at most ${MAX_OBJECT_BYTES}; copy the folder instead of using an archive`,
   );
 }
 
@@ -140,7 +140,10 @@ function toReadError(error: unknown, file: string): unknown {
     const reason = code === 'ENOENT' ? 'there is no such file' : message;
     return inputError(`cannot read ${file}: ${reason}`, { cause: error });
   }
-  return inputError(`${file} is not a complete archive from gossip results export: ${message}`, {
-    cause: error,
-  });
+  return inputError(
+    `${file} is incomplete, or was not created by the command gossip results export: ${message}`,
+    {
+      cause: error,
+    },
+  );
 }

@@ -43,7 +43,9 @@ export async function simulationInArchive(
     if (sizes.has(key)) throw inputError(`${file} has ${JSON.stringify(key)} twice`);
     sizes.set(key, size);
     if (sizes.size > MAX_OBJECTS) {
-      throw inputError(`${file} has more than ${MAX_OBJECTS} objects; copy the folder instead`);
+      throw inputError(
+        `${file} has more than ${MAX_OBJECTS} files, which is the limit for an archive; copy the folder instead`,
+      );
     }
     if (/^[^/]+\/manifest\.json$/.test(key)) {
       checkObjectSize(file, key, size, 'manifest');
@@ -104,7 +106,7 @@ function inferSimulation(
       : folder === simulationFolder(name, manifest.id);
   if (isItsFolder) return { folder, name, manifest };
   throw inputError(
-    `${file}: its folder is ${JSON.stringify(folder)}, but its simulation belongs in ${JSON.stringify(simulationFolder(name, manifest?.id ?? '…'))}`,
+    `${file}: the folder in the archive is named ${JSON.stringify(folder)}, but the simulation that it contains belongs in ${JSON.stringify(simulationFolder(name, manifest?.id ?? '…'))}`,
   );
 }
 
@@ -160,7 +162,7 @@ const CHECKS: Readonly<Partial<Record<ObjectKind, Check>>> = {
       const expected = codeObjects(folder, code).get(key);
       if (expected === undefined || expected === sha256) continue;
       throw inputError(
-        `${place} does not match the ${code.kind} in the manifest: its SHA-256 is ${sha256}`,
+        `${place} does not match the hash that the manifest records for this ${code.kind}: the file's SHA-256 is ${sha256}`,
       );
     }
   },

@@ -40,7 +40,7 @@ export async function* missingSources(
     if (source !== null) yield { key, bytes: Buffer.from(graphText(source)) };
     else
       notice(
-        `the archive does not contain the graph ${wanted.name}: repeating the runs needs its file (${wanted.file})`,
+        `the archive does not contain the graph ${wanted.name}: to repeat the runs, you also need the graph file (${wanted.file})`,
       );
   }
   for (const code of listCustomCode(manifest)) {
@@ -49,7 +49,7 @@ export async function* missingSources(
     const bytes = stored ?? (await readCode(code));
     if (bytes === null) {
       notice(
-        `the archive does not contain the code of ${code.name}: repeating the runs needs its file`,
+        `the archive does not contain the code of ${code.name}: to repeat the runs, you also need the source file`,
       );
       continue;
     }
@@ -60,7 +60,7 @@ export async function* missingSources(
         : await hasImports(storage, folder, code);
     if (!isComplete) {
       notice(
-        `the archive does not contain the files that ${code.name} imports: repeating the runs needs them`,
+        `the archive does not contain the files that ${code.name} imports: to repeat the runs, you also need these files`,
       );
     }
   }

@@ -274,7 +274,7 @@ test('rejects files that are not archives of exactly one simulation', async () =
   const file = newFile();
   for (const bytes of [Buffer.from('x'), Buffer.alloc(0), gzipSync('x'.repeat(2000))]) {
     writeFileSync(file, bytes);
-    await refused(file, storage, 'is not a complete archive');
+    await refused(file, storage, 'is incomplete, or was not created by the command');
   }
   await refused(join(folder, 'none'), storage, 'there is no such file');
   assert.is(held.size, 0);
@@ -288,12 +288,12 @@ test('rejects an archive that was truncated anywhere', async () => {
   const compressed = gzipSync(bytes);
   for (const part of [0.2, 0.5, 0.9, 0.999]) {
     writeFileSync(file, compressed.subarray(0, Math.floor(part * compressed.length)));
-    await refused(file, storage, 'is not a complete archive');
+    await refused(file, storage, 'is incomplete, or was not created by the command');
     writeFileSync(
       file,
       gzipSync(bytes.subarray(0, Math.floor((part * bytes.length) / 512) * 512 - 100)),
     );
-    await refused(file, storage, 'is not a complete archive');
+    await refused(file, storage, 'is incomplete, or was not created by the command');
   }
   assert.is(held.size, 0);
 });
@@ -309,7 +309,7 @@ test('stops unpacking a file at the size limit', async () => {
   const tail = newFile();
   const tar = gunzipSync(await readAll(await packed(objects, top)));
   writeFileSync(tail, gzipSync(Buffer.concat([tar, Buffer.alloc(30e6)])));
-  await refused(tail, storage, 'too much data outside of its files');
+  await refused(tail, storage, 'too much data that belongs to none of its files');
   // Also for a false size in the header.
   const claim = packTar();
   claim.entry({ name: `${top}/x`, size: 2 ** 33 });
@@ -317,7 +317,7 @@ test('stops unpacking a file at the size limit', async () => {
     writeFileSync(tail, gzipSync(header as Buffer));
     break;
   }
-  await refused(tail, storage, 'bytes, but the limit for archives is');
+  await refused(tail, storage, 'bytes, but a file in an archive can have at most');
   assert.is(held.size, 0);
   await unpackSimulation(bomb, storage, MAX);
 });

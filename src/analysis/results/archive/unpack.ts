@@ -114,7 +114,7 @@ async function compare(storage: Storage, { key, pieces }: BufferedObject, folder
   // Timings are measured, so they differ each time a simulation is run.
   if (key === timingsCsvKey(folder) || isEqual(await storage.get(key), pieces)) return;
   throw inputError(
-    `${storage.describe()}/${key} exists and differs from the archive; nothing was overwritten. Choose another --results`,
+    `${storage.describe()}/${key} exists and differs from the archive; nothing was overwritten. Choose another location with --results`,
   );
 }
 

@@ -31,8 +31,12 @@ const CASES = [
   ],
   ['compare KARATE --loss 0,0.2', /5 runs each; seed 1\./, /Student's t/],
   ['compare KARATE --fan-out 1,2 --require rounds<=9', /no rare outliers/, /Bonferroni/],
-  [`compare ${FLOOD} --partition 0.5@0s-60s`, /Times count only the nodes/, /^delivered: /m],
-  [`run ${FLOOD} --partition 0.5@0s-60s`, /Times count only the nodes/, /^delivered: /m],
+  [
+    `compare ${FLOOD} --partition 0.5@0s-60s`,
+    /Delivery times include only the nodes/,
+    /^delivered: /m,
+  ],
+  [`run ${FLOOD} --partition 0.5@0s-60s`, /Delivery times include only the nodes/, /^delivered: /m],
   [`run ${FLOOD}`, /^Bytes are per node\.\nIntervals have 95 % confidence/m, /transport headers/],
 ] as const;
 

@@ -127,7 +127,10 @@ test('late runs are shown apart, and enter no ranking or curve', () =>
       tables,
       /plumtree: 6 late runs\n\noutcome +measured \(late\) +predicted +difference/,
     );
-    assert.match(tables, /For late runs, the difference includes the hosts' lateness/);
+    assert.match(
+      tables,
+      /For late runs, the difference from the prediction includes delays caused by overloaded hosts/,
+    );
     const report = contentOf(`${folder}/r.html`);
     for (const text of ['live-outcomes', 'live-differences', 'live-delivery', 'measured, late'])
       assert.match(report, text);

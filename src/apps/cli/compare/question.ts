@@ -42,7 +42,7 @@ export function questionOptions(command: Command): Command {
     .optionsGroup('Question:')
     .option(
       '--outcome <name>',
-      'what to compare, such as rounds, messages, residue or reached_all; in a timed simulation, such as p99_ms, delivered or bytes_per_item; for a quantile over runs, add :median or :p90, as in rounds:p90 (default: rounds; residue with --interest; mean_ms in a timed simulation; for membership protocols, an outcome that suits the faults)',
+      'the outcome to compare, such as rounds, messages, residue or reached_all; timed simulations have outcomes such as p99_ms, delivered or bytes_per_item; to compare a quantile over the runs instead of the mean, append :median or :p90, as in rounds:p90 (default: rounds; residue with --interest; mean_ms in a timed simulation; for membership protocols, an outcome that suits the faults)',
     )
     .option(
       '--by <setting>',
@@ -50,21 +50,21 @@ export function questionOptions(command: Command): Command {
     )
     .option(
       '--panels <a,b,…>',
-      'draw one panel per value of these settings, such as family; none draws a single panel (default: chosen for legibility)',
+      'draw one panel per value of these settings, such as family; pass none to draw a single panel (default: chosen for legibility)',
       listFlag,
     )
     .option(
       '--require <limit,…>',
-      "find the cheapest combination that meets this limit with 95 % confidence; an upper limit: 'rounds<=20' or 'false_deaths<0.001'; a lower limit: 'reached_all>=0.99'; a limit on a quantile: 'rounds:p99<=30'; a limit with a unit: 'p99_ms<=0.5s'; repeat the flag for several limits",
+      "find the cheapest combination that meets this limit with 95 % confidence; for example, 'rounds<=20' or 'false_deaths<0.001' (upper limit), 'reached_all>=0.99' (lower limit), 'rounds:p99<=30' (quantile) or 'p99_ms<=0.5s' (with a unit); repeat the flag for several limits",
       listFlag,
     )
     .option(
       '--minimize <outcome>',
-      'the outcome to use as the cost of a combination (default with --require: messages; in a timed simulation, bytes_per_item, or bytes_per_s if there are no items)',
+      'choose the parameter combination with the lowest value of this outcome (default with --require: messages; in a timed simulation, bytes_per_item, or bytes_per_s if there are no items)',
     )
     .option(
       '--details',
-      'also print a ranking for each graph and set of conditions, by rounds or by the main timed outcome',
+      'also print a ranking for each graph and set of conditions, ordered by rounds or, for timed runs, by their main outcome',
     );
 }
 

@@ -75,7 +75,7 @@ export async function readSamples(
       if (seen.has(key)) {
         if (manifest?.spec.live) await rejectNameCollision(seen.get(key)!, place.storage, folder);
         notice(
-          `ignored ${place.storage.describe()}/${folder}: the same simulation was read before`,
+          `ignored ${place.storage.describe()}/${folder}: the same simulation was already read from another location`,
         );
         continue;
       }

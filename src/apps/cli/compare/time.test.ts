@@ -38,7 +38,7 @@ test('exchanges and broadcasts share one table, whose caption states both worklo
     // 20 of the 29 other nodes are peers of the source, and the rest are two hops away.
     assert.match(table, /^flood +0 +100 % .* 50\.0 ms +100 ms \(all alike\)/m);
     assert.match(table, /^plumtree .* \(first item 18\.\d+\)$/m);
-    assert.match(caption, 'With push-pull, each node knows all others');
+    assert.match(caption, 'With push-pull, each node knows all other nodes');
     assert.match(caption, 'real nodes keep sending');
     assert.match(caption, 'each node has 20 peers, and a run of 22s has 4 items');
 
@@ -110,12 +110,12 @@ test('rounds and time get separate answers, and a kind that cannot answer says w
     assert.match(csv[0], /,mean_rounds,.*,mean_ms,/);
     assert.match(
       await printed('compare', mixed, '--outcome', 'p99_ms'),
-      'The runs in rounds are left out: --outcome p99_ms: these runs are in rounds',
+      'The runs in rounds are left out: --outcome p99_ms: these runs are round-based',
     );
     for (const [args, message] of [
       [
         [timed, '--outcome', 'rounds'],
-        'these runs are timed, but this outcome exists only in rounds',
+        'these runs are timed, but this outcome exists only in round-based runs',
       ],
       [[timed, '--outcome', 'p99'], 'there is no such outcome; use p99_ms'],
       [[timed, '--outcome', 'mean_error'], 'which needs aggregate: mean'],
@@ -124,7 +124,7 @@ test('rounds and time get separate answers, and a kind that cannot answer says w
       [[KARATE, '--results', timed, '--outcome', 'p99_ms'], 'run them with --latency'],
       [
         [KARATE, '--results', timed, '--latency', '1ms', '--minimize', 'messages'],
-        'outcome exists only in rounds',
+        'outcome exists only in round-based runs',
       ],
     ]) {
       const { code, stderr } = await gossip('compare', ...args);

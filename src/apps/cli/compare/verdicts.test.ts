@@ -44,7 +44,7 @@ test('a fault between two items, or too rare for the runs, gets no verdict', asy
   const question = '--nodes 10 --protocol flood --require max_ms<=70ms';
   await assertFixed(`${question} --partition 0.5@4s-5.8s`, '', 'missed-fault', 'fails');
   const [rare] = await candidates(`${question} --churn 1:10s/10h`);
-  assert.match(rare.objection.problem, 'expected to strike only 0.016 times');
+  assert.match(rare.objection.problem, 'expected to occur only 0.016 times');
 });
 
 test('items that follow from a fault do not split its trend', async () => {
@@ -141,7 +141,7 @@ test('a membership protocol without publish keeps its default of no items', asyn
   );
   assert.match(
     await output(`${flags} flood+heartbeat --explain`, '--protocols', EXAMPLES),
-    'has 20 items',
+    ', random nodes publish a total of 20 items',
   );
 });
 
@@ -190,13 +190,13 @@ test('a limit that is met says on what in the workload that depends', async () =
   for (const [flags, proviso] of [
     [
       'flood --item-size 100kB --upload 6Mbit --item-interval 1s --require p99_ms<=9s',
-      'more --items may take longer',
+      'more --items',
     ],
     ['flood --pause 2@0s-1s --require max_ms<=9s', 'the 1 published during the pause may miss it'],
     ['flood --pause 2:1s/20s --require max_ms<=9s', 'the items affected by the pause may miss it'],
     [
       'flood,plumtree --item-size 100kB --upload 6Mbit --item-interval 1s',
-      'For flood, items came faster',
+      'For flood, items were published faster',
     ],
     ['hyparview --crash 1@10s --require all_dead_ms<=60s', '(--items 0)'],
   ]) {

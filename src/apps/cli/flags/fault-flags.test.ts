@@ -40,7 +40,10 @@ test('the fixes that rounds suggest for faults of time work', () =>
     for (const flag of ['--slow 2:1s', '--pause 2:1s/5s', '--join 2@1s', '--restart 1@0s-1s']) {
       const { code, stderr } = await run(folder, flag);
       assert.is(code, 2, flag);
-      assert.match(stderr, 'has no meaning in rounds: make the simulation timed by adding latency');
+      assert.match(
+        stderr,
+        'has no meaning in a round-based simulation: make the simulation timed by adding latency',
+      );
       assert.is((await run(folder, `${flag} --latency 50ms`)).code, 0, flag);
     }
   }));

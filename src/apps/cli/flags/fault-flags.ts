@@ -24,7 +24,7 @@ const SPAN = `@${TIME}-${TIME}`;
 export const FAULT_FLAGS: readonly (readonly [string, string, (text: string) => object])[] = [
   [
     '--crash <nodes@round>',
-    'stop nodes permanently: 0.1@5 stops a tenth of the nodes in round 5; 3@5 stops 3 nodes; 3@30s stops them at 30s in a timed simulation; class=home@30s or name=ann+bob@30s selects the nodes, which works for every fault; 0 means no crash',
+    'stop nodes permanently: 0.1@5 stops a tenth of the nodes in round 5; 3@5 stops 3 nodes; 3@30s stops 3 nodes at 30s in a timed simulation; class=home@30s or name=ann+bob@30s selects the nodes by attribute or by name, as all fault flags can; 0 means no crash',
     faultFlag('nodes@round, such as 0.1@5, or nodes@time in a timed simulation, such as 0.1@30s', [
       `@${TIME}`,
       (at) => ({ at }),
@@ -32,9 +32,9 @@ export const FAULT_FLAGS: readonly (readonly [string, string, (text: string) => 
   ],
   [
     '--partition <nodes@from-until>',
-    'cut off a share or a number of nodes: 0.5@5-25 cuts off half in round 5 and reconnects them in round 25; 1:one-way@5-25 drops only what 1 node sends; 0 means no partition. In a timed simulation: 0.5@10s-40s cuts off half from 10s to 40s; 1:inbound@10s-40s drops only what 1 node receives; 1:datagrams@10s-40s drops only datagrams; region=east-us:region=west-europe@10s-40s cuts only the links between two selections',
+    'disconnect some nodes from the rest: 0.5@5-25 cuts off half of the nodes in round 5 and reconnects them in round 25; 1:one-way@5-25 drops only the messages that 1 node sends; 0 means no partition. In a timed simulation: 0.5@10s-40s cuts off half from 10s to 40s; 1:inbound@10s-40s drops only the messages to 1 node; 1:datagrams@10s-40s drops only datagrams; region=east-us:region=west-europe@10s-40s cuts only the links between these two groups of nodes',
     faultFlag(
-      'nodes@from-until, such as 0.5@5-25, or 0.5@10s-40s in a timed simulation; the nodes can be followed by :one-way, :inbound, :datagrams, and either :all or a second selection, as in 1:inbound@10s-40s',
+      'nodes@from-until, such as 0.5@5-25, or 0.5@10s-40s in a timed simulation; after the nodes, you can add the options :one-way, :inbound and :datagrams, as in 1:inbound@10s-40s, and also either :all or a second selection of nodes',
       [
         `(:(?:one-way|inbound|datagrams|all)(?::[^@]+)?|:[^=:@]+=[^@]+|)${SPAN}`,
         (options, from, until) => ({
@@ -46,7 +46,7 @@ export const FAULT_FLAGS: readonly (readonly [string, string, (text: string) => 
   ],
   [
     '--pause <nodes@from-until>',
-    'freeze nodes without losing their state: 3@5-25 pauses 3 nodes from round 5 to 25; 3@10s-15s pauses them once in a timed simulation; 3:2s/30s pauses them repeatedly, for 2s after a mean of 30s; 3:2s/30s@10s-40s repeats only from 10s to 40s; 0 means no pause',
+    'freeze nodes without losing their state: 3@5-25 pauses 3 nodes from round 5 to 25; 3@10s-15s pauses them once in a timed simulation; 3:2s/30s pauses them repeatedly for 2s, with a mean of 30s between pauses; 3:2s/30s@10s-40s does so only from 10s to 40s; 0 means no pause',
     faultFlag(
       'nodes@from-until, such as 3@5-25, or 3@10s-15s in a timed simulation; for repeated pauses, nodes:length/every, such as 3:2s/30s or 3:2s/30s@10s-5min',
       // Try the form for repeated pauses first. A node selection may contain a colon, so the other form could mistake
@@ -60,7 +60,7 @@ export const FAULT_FLAGS: readonly (readonly [string, string, (text: string) => 
   ],
   [
     '--churn <nodes:down/up>',
-    'crash and restart nodes repeatedly: 0.1:5/50 makes a tenth of the nodes alternate between a mean of 5 rounds down and 50 rounds up; 0.1:20s/5min gives the means as durations in a timed simulation; 0 means no churn',
+    'crash and restart nodes repeatedly: with 0.1:5/50, a tenth of the nodes are alternately down for 5 rounds and up for 50 rounds, on average; in a timed simulation, use durations, as in 0.1:20s/5min; 0 means no churn',
     faultFlag(
       'nodes:down/up with the mean downtime and uptime, such as 0.1:5/50, or 0.1:20s/5min in a timed simulation',
       [
@@ -76,7 +76,7 @@ export const FAULT_FLAGS: readonly (readonly [string, string, (text: string) => 
   ],
   [
     '--slow <nodes:delay>',
-    'overload nodes, delaying their messages but not their timers: 4:2s makes 4 nodes handle each message 2s late; 4:2s@10s-40s does so only from 10s to 40s; 0 means no slow nodes',
+    'simulate overloaded nodes, which handle incoming messages late but fire their timers on time: 4:2s makes 4 nodes handle each message 2s late; 4:2s@10s-40s does so only from 10s to 40s; 0 means no slow nodes',
     faultFlag('nodes:delay, such as 4:2s, or nodes:delay@from-until, such as 4:2s@10s-40s', [
       `:${TIME}(?:${OPEN_SPAN})?`,
       (delay, from, until) => ({ delay, ...toSpanFields(from, until, delay) }),
@@ -143,7 +143,7 @@ function partitionFields(text: string): object {
   if (new Set(fields.map(([name]) => name)).size === fields.length)
     return Object.fromEntries(fields);
   throw new InvalidArgumentError(
-    'It can have each option only once, and at most two selections: combine values with +, as in region=a+b.',
+    'Each option can appear only once, and there can be at most two selections of nodes: to select several values, join them with +, as in region=a+b.',
   );
 }
 
@@ -163,5 +163,7 @@ function joinTimes(at: Time, last: Time): object {
   const [from, until] = [at, last].map((time) => parseAmount(String(time), 'duration'));
   if (from !== null && until !== null && until >= from)
     return { at, over: amountText(until - from, 'duration') };
-  throw new InvalidArgumentError('It must have two ascending times with units, as in 10@30s-60s.');
+  throw new InvalidArgumentError(
+    'Both times need a unit, and the second must not be earlier than the first, as in 10@30s-60s.',
+  );
 }

@@ -21,7 +21,7 @@ for (const [flags, message] of [
     'the last of 100 items is published at 297s, but the run ends at 1s: raise --duration, or lower --items or --item-interval',
   ],
 ]) {
-  test(`the error of ${flags} names flags`, async () => {
+  test(`the error in ${flags} names flags`, async () => {
     assert.is(await errorOf(...flags.split(' ')), `gossip: ${message}`);
   });
 }

@@ -77,9 +77,9 @@ export function expandRange(value: unknown): number[] | string | null {
   const [from, to] = [Number(first), Number(last)];
   if (Number.isNaN(from + to)) return null;
   if (drawn !== undefined)
-    return 'only graph parameters can be drawn at random from a range: remove the "?"';
+    return 'a trailing "?" draws a random value from a range, which only works for graph parameters: remove the "?"';
   if (!Number.isSafeInteger(from) || !Number.isSafeInteger(to))
-    return 'both ends of a range must be integers: list other numbers individually';
+    return 'both ends of a range must be integers: for fractional values, use a comma-separated list';
   const length = Math.abs(to - from) + 1;
   if (length > MAX_VALUES) return `a setting can have at most ${MAX_VALUES} values`;
   return Array.from({ length }, (_, index) => from + index * Math.sign(to - from));
@@ -94,5 +94,5 @@ export const DEFAULT_RESULTS = './results';
  */
 export const RESULTS_FLAG = [
   '--results <where>',
-  `results folder, or s3://bucket[/prefix] with MINIO_* or AWS_* variables (default: ${DEFAULT_RESULTS})`,
+  `results folder, or s3://bucket[/prefix], which is configured by the MINIO_* or AWS_* environment variables (default: ${DEFAULT_RESULTS})`,
 ] as const;

@@ -24,11 +24,12 @@ const UNSUPPORTED_FLAGS: Readonly<Record<string, string>> = {
   processes: 'use --nodes-per-host to set the number of nodes per pod',
   runsAtOnce: 'the runner in the cluster chooses the number of concurrent runs',
   retries: 'Kubernetes restarts failed pods',
-  from: 'a manifest can only be repeated on this machine; pass its original files and its --seed instead',
-  resume: 'run the same command again to follow an existing Simulation',
-  history: 'Simulation resources have no such field',
-  exact: 'Simulation resources have no such field',
-  sample: 'Simulation resources have no such field',
+  from: 'repeating a simulation from its manifest only works locally; instead, pass the original input files, and the seed of that simulation with --seed',
+  resume:
+    'to keep following a Simulation that is already in the cluster, run the original command again',
+  history: 'a Simulation resource has no field for this setting',
+  exact: 'a Simulation resource has no field for this setting',
+  sample: 'a Simulation resource has no field for this setting',
 };
 
 /** The flag that names a context of the kubeconfig. */
@@ -46,7 +47,7 @@ export function kubernetesOptions(command: Command): Command {
     .addOption(
       createChoiceOption(
         '--deployment <how>',
-        'run nodes in host pods, or whole runs in worker pods',
+        'whether to spread the nodes over host pods, or to simulate whole runs in the memory of worker pods',
         ['hosts', 'memory'],
         'hosts; memory for timed simulations',
       ),
@@ -108,7 +109,7 @@ export function resolveDeployment(
   if (deployment.deployment !== 'memory') {
     rejectTimedOnHosts(
       plan,
-      'use --deployment memory without --nodes-per-host; its workers (--parallelism) share the runs',
+      'use --deployment memory without --nodes-per-host; the runs are then divided among worker pods, whose number you set with --parallelism',
     );
   }
   return deployment;

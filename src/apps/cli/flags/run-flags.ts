@@ -63,14 +63,14 @@ export function runOptions(
     .option('--name <name>', 'name of the simulation (default: from the first path)')
     .option(
       '--from <manifest>',
-      'repeat the simulation of this manifest.json; a live simulation resumes in its folder, or is measured again if --results names another location',
+      'repeat the simulation recorded in this manifest.json; a live simulation is resumed in its existing results folder, unless --results names another location, in which case it is measured again',
     );
   preparingOptions(command);
   return settingOptions(command, 'output')
     .option(...RESULTS_FLAG)
     .option(
       '--resume',
-      'continue an interrupted simulation with its seed; with --live, continue the latest measurement of the same command',
+      'continue an interrupted simulation, using its original seed; with --live, continue the most recent live runs that were started with the same command',
     )
     .addOption(
       createChoiceOption(
@@ -84,12 +84,12 @@ export function runOptions(
     .option(...EXPLAIN_FLAG)
     .option(
       '--baseline <a>',
-      'algorithm that speed-ups are relative to (default: the one named default, or else the first)',
+      'algorithm that speed-ups are relative to (default: the algorithm named default if it is included, or else the first algorithm)',
     )
     .option('--with-measures <a,b,…>', 'also print these measures of the graphs', listFlag)
     .option(
       '--save-latency <file>',
-      'write the latencies between hosts, as measured in live runs, to a CSV table for --latency',
+      'save the latencies that live runs measured between hosts as a CSV file, which you can pass to --latency',
     );
 }
 

@@ -75,7 +75,7 @@ const SYNTAX: Readonly<Partial<Record<SettingName, readonly Flag[]>>> = {
   clock: [
     [
       '--clock <rate>',
-      'with --schedule asynchronous, the rate at which each node takes turns: 1 gives every node a mean of one turn per round; degree uses the degree of the node; any other name, such as speed, uses that node attribute (default: 1)',
+      'with --schedule asynchronous, the rate at which each node takes turns: 1 gives every node one turn per round on average; degree uses the degree of each node as its rate; any other name, such as speed, takes the rate from the node attribute of that name (default: 1)',
       (text) => ({ rate: text === '1' ? 1 : text }),
     ],
   ],
@@ -91,7 +91,7 @@ const SYNTAX: Readonly<Partial<Record<SettingName, readonly Flag[]>>> = {
   until: [
     [
       '--until <rule>',
-      'when a run ends: all waits until all nodes agree, including those that are down; rounds=3 waits until the nodes agree for 3 rounds in a row; coverage=0.99 waits until that share of the nodes has the final value; fixed=50 stops after 50 rounds (default: when all running nodes agree)',
+      'when a run ends: the rule "all" waits until every node agrees, including nodes that are down; rounds=3 waits until the nodes agree for 3 rounds in a row; coverage=0.99 waits until that share of the nodes has the final value; fixed=50 stops after 50 rounds (default: when all running nodes agree)',
       listParser(untilFlag),
     ],
   ],
@@ -100,7 +100,7 @@ const SYNTAX: Readonly<Partial<Record<SettingName, readonly Flag[]>>> = {
   communities: [
     [
       '--communities <which>',
-      'how to assign nodes to communities: louvain detects them; planted uses the communities of the graph; a file, such as groups.csv, lists the community of each node; any other name, such as club, uses that node attribute (default: louvain)',
+      'how to assign nodes to communities: louvain detects them; planted uses the communities that are stored with the graph; a file, such as groups.csv, lists the community of each node; any other name, such as club, groups the nodes by the attribute of that name (default: louvain)',
       String,
     ],
   ],
@@ -299,7 +299,7 @@ function interestFlag(text: string): { after: string; by: string; k: number } {
   const [after, by, k, ...others] = text.split(',').map((part) => part.trim());
   if (!k || others.length > 0 || expandRange(k) !== null) {
     throw new InvalidArgumentError(
-      'It must have three parts, such as feedback,counter,2. To compare several rules, use a study with interest: {k: 1..4}.',
+      'It must have three parts, such as feedback,counter,2. To compare several rules, write a study file with a setting such as interest: {k: 1..4}.',
     );
   }
   return { after, by, k: Number(k) };

@@ -18,14 +18,17 @@ export interface TlsFlags {
  */
 export function tlsOptions(
   command: Command,
-  ca = 'certificate authority (CA) that must have issued the certificate of the other side',
+  ca = 'certificate authority (CA) to trust; the other end of a connection must present a certificate issued by this CA',
 ): Command {
   return command
     .optionsGroup('Encryption:')
-    .option('--tls-cert <file>', 'TLS certificate (gossip certificates creates one)')
+    .option('--tls-cert <file>', 'TLS certificate (to create one, run gossip certificates)')
     .option('--tls-key <file>', 'private key of the certificate')
     .option('--tls-ca <file>', ca)
-    .option('--insecure', 'allow sending a token over an unencrypted network');
+    .option(
+      '--insecure',
+      'allow the authentication token to be sent over the network without encryption',
+    );
 }
 
 /**
@@ -70,7 +73,7 @@ export function guardToken(
   if (token === '' || credentials !== undefined || remote === undefined) return;
   if (!insecure) {
     throw inputError(
-      `${variable} would cross the network unencrypted (${remote.host}): use --tls-cert, --tls-key and --tls-ca (gossip certificates creates the files), or allow it with --insecure`,
+      `${variable} would cross the network unencrypted (${remote.host}): use --tls-cert, --tls-key and --tls-ca (to create these files, run gossip certificates), or allow unencrypted traffic with --insecure`,
     );
   }
   warn(

@@ -58,7 +58,7 @@ export async function createGraphRequests(
     throw inputError(`--count ${written} requires --near, which selects the graphs to keep`);
   if (count.keep !== null && count.keep > all.length)
     throw inputError(
-      `--count ${written} would keep ${count.keep} of only ${all.length} graphs: use a smaller number`,
+      `--count ${written} would keep ${count.keep} of only ${all.length} graphs: keep fewer graphs, or generate more`,
     );
   if (measures !== undefined && near === undefined)
     throw inputError('--measures requires --near, which selects a measure');
@@ -112,7 +112,9 @@ async function chooseNearest(
     if (measuredValue !== null) found.push({ request, distance: Math.abs(measuredValue - value) });
   }
   if (found.length === 0)
-    throw inputError(`--near ${measure}=${value}: none of the graphs has this measure`);
+    throw inputError(
+      `--near ${measure}=${value}: this measure has no value for any of the generated graphs`,
+    );
   const chosen = new Set(
     found
       .toSorted((a, b) => a.distance - b.distance)

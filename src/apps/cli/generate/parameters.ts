@@ -103,7 +103,7 @@ export function parseCount(text: string): Count {
   const total = (count.sets ?? 1) * count.graphs;
   if (total >= 1 && total <= MAX_GRAPHS && count.keep !== 0) return count;
   throw inputError(
-    `--count ${text}: use N for N graphs, MxN for N graphs for each of M parameter sets, or K/N with --near to generate N and keep the K nearest; at most ${MAX_GRAPHS} graphs in total`,
+    `--count ${text}: it must be N (N graphs), MxN (M parameter sets with N graphs each), or K/N (generate N graphs and keep the K nearest to the value of --near); the limit is ${MAX_GRAPHS} graphs in total`,
   );
 }
 
@@ -176,7 +176,9 @@ function parseSweep(flag: ParameterFlag, text: string | true): Sweep {
   const values = texts.map(Number);
   // Number('') is 0, so empty items need a separate check.
   if (values.some((value) => !Number.isFinite(value)) || texts.some((item) => item.trim() === ''))
-    throw wrong('a number, a list such as 1,2,3, a range such as 1..10, or a random value: 1..10?');
+    throw wrong(
+      'a number, a list such as 1,2,3, a range such as 1..10, or a range followed by "?" to draw a random value, such as 1..10?',
+    );
   if (range === null) return { flag, values, range: null };
   return { flag, values: [], range: { from: values[0], to: values[1], isDrawn: range[3] === '?' } };
 }

@@ -106,7 +106,7 @@ export async function gatherExportData(
       weightCount += host.weights?.length ?? 0;
       if (weightCount > MAX_WEIGHTS) {
         throw inputError(
-          'the weights of these simulations are too large for one file: select fewer simulations',
+          'these simulations have too many neighbor weights to fit in one HTML file: select fewer simulations',
         );
       }
       const on = await addGraph(folder, graph, host);

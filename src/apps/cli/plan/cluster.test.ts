@@ -43,7 +43,7 @@ test('checks the quotas and machines of a cluster, and reports which it could re
       list(machine, machine),
       [],
       0,
-      /^The namespace home has no quota\. It fits the cluster's machines if nothing else runs there\.$/m,
+      /^The namespace home has no quota\. The simulation fits on the cluster's machines, provided that nothing else runs on them\.$/m,
     ],
     [
       'another namespace',
@@ -73,7 +73,7 @@ test('does not claim that a simulation fits if no cluster answers', async () => 
   const { code, stdout } = await gossip(...ON_KUBERNETES);
   assert.is(code, 0);
   assert.not.match(stdout, /^It fits/m);
-  assert.match(stdout, /^Whether it fits a cluster is unknown.*KUBECONFIG names/m);
+  assert.match(stdout, /^No cluster responded, so it is unknown.*KUBECONFIG names/m);
   const given = await gossip(...ON_KUBERNETES, '--most-pods', '40');
   assert.match(given.stdout, /^It fits the limits of --most-pods\. Whether it fits/m);
   const named = await gossip(...ON_KUBERNETES, '--namespace', 'team');

@@ -32,7 +32,7 @@ export async function readClusterCapacity(flags: KubernetesFlags): Promise<Clust
     return await queryCapacity(flags, isNamed ? {} : SINGLE_ATTEMPT);
   } catch (error) {
     if (isNamed || !(error instanceof GossipError)) throw error;
-    const fits = `Whether it fits a cluster is unknown, because no cluster responded: ${error.message}.`;
+    const fits = `No cluster responded, so it is unknown whether the simulation fits: ${error.message}.`;
     return { limits: {}, fits };
   }
 }
@@ -52,11 +52,11 @@ async function queryCapacity(
     const inQuotas =
       quotas.length === 0
         ? `The namespace ${where} has no quota.`
-        : `It fits the quotas of the namespace ${where}.`;
+        : `The simulation fits the quotas of the namespace ${where}.`;
     const onMachines =
       machines === null
-        ? "The cluster's machines were not checked, which requires permission to list nodes."
-        : "It fits the cluster's machines if nothing else runs there.";
+        ? "The cluster's machines were not checked, because you lack permission to list Kubernetes nodes, or the cluster has none yet."
+        : "The simulation fits on the cluster's machines, provided that nothing else runs on them.";
     const limits = { quotas, ...(machines !== null && { cluster: machines }) };
     return { limits, fits: `${inQuotas} ${onMachines}` };
   } finally {

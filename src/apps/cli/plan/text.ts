@@ -106,7 +106,7 @@ function holderLines(
 const LOOPS: Readonly<Record<Needs['loops'][number], string>> = {
   lanes: 'WebAssembly if available, otherwise the general loop',
   fast: 'WebAssembly if available, otherwise the general loop',
-  general: 'exchange by exchange, since no faster loop supports these settings',
+  general: 'one exchange at a time; the faster loops do not support these settings',
   events: 'event by event, as a timed simulation',
   shards: 'each host simulates its own nodes',
 };
@@ -134,8 +134,7 @@ function commonLines(
 }
 
 function roundsText({ tried, unfinished }: RoundsEstimate): string {
-  if (tried === 0)
-    return 'rough guess from the number of nodes, which is too large for a pilot run';
+  if (tried === 0) return 'rough guess from the number of nodes; too many nodes for a pilot run';
   if (unfinished > 0)
     return `at least; ${unfinished} of ${formatCountWithNoun(tried, 'pilot run')} timed out`;
   return `estimated from ${formatCountWithNoun(tried, 'pilot run')} in memory`;
@@ -143,7 +142,7 @@ function roundsText({ tried, unfinished }: RoundsEstimate): string {
 
 function eventsText({ tried, unfinished }: RoundsEstimate): string {
   const guess = 'rough guess from the graph and the settings';
-  if (tried === 0) return `${guess}, which are too large for a pilot run`;
+  if (tried === 0) return `${guess}; the simulation is too large for a pilot run`;
   if (unfinished > 0)
     return `${guess}; ${unfinished} of ${formatCountWithNoun(tried, 'pilot run')} timed out`;
   return `counted in ${formatCountWithNoun(tried, 'pilot run')} in memory`;

@@ -164,7 +164,10 @@ test('counters and parameters may have the names of live columns, unless the run
       );
     }
     const { stderr } = await run('counting', '--live', '--on', 'processes');
-    assert.match(stderr, 'the counter live has the name of another column: rename it');
+    assert.match(
+      stderr,
+      'the counter live has the same name as another result column: rename the counter',
+    );
   }));
 
 test('a page is not exported of live results', () =>

@@ -15,7 +15,7 @@ import { notice } from '../terminal/print.ts';
 
 /** The description of the argument that names stored results. */
 export const LOCATION_ARGUMENT =
-  'results folder, s3://bucket[/prefix], or the folder of one simulation in it';
+  'results folder, s3://bucket[/prefix], or the subfolder of a single simulation';
 
 /** Flags that select simulations. */
 export interface ChoiceFlags {
@@ -95,7 +95,7 @@ export function createNotFoundError(
   const { simulation, algorithm, graph } = flags;
   if (simulation === undefined && algorithm === undefined && graph === undefined) {
     return inputError(
-      `there is no simulation in ${where}: pass the folder or s3://bucket that was used as --results`,
+      `there is no simulation in ${where}: pass the folder or s3://bucket that you gave to --results when you ran the simulation`,
     );
   }
   const names = simulation === undefined ? '' : ` ${simulation.join(' or ')}`;
@@ -105,7 +105,7 @@ export function createNotFoundError(
   const argument = shellPath(['export', 'import'].includes(where) ? `./${where}` : where);
   const graphs = graph === undefined ? '' : ` on the graph ${graph.join(' or ')}`;
   return inputError(
-    `there is no simulation${names}${algorithms}${graphs} in ${where}; gossip results ${argument} lists all simulations`,
+    `there is no simulation${names}${algorithms}${graphs} in ${where}; to list all simulations, run gossip results ${argument}`,
   );
 }
 

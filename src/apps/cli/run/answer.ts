@@ -43,14 +43,16 @@ export function answerSettings(
     plans.some(({ spec }) => spec.live),
   );
   if (baseline !== undefined && format === 'csv') {
-    throw inputError('--baseline requires --format table or json: csv has no speed-ups');
+    throw inputError(
+      '--baseline requires --format table or json: it only affects speed-ups, which csv output does not include',
+    );
   }
   const measures = measureNames('--with-measures', withMeasures ?? [], MEASURES);
   const parameters = plans.flatMap(({ executions }) => executions.flatMap(Object.keys));
   const twice = measures.find((name) => parameters.includes(name));
   if (twice !== undefined && format === 'csv') {
     throw inputError(
-      `--with-measures ${twice}: a parameter of the algorithm already has the column ${twice}; use --format json`,
+      `--with-measures ${twice}: the CSV output already has a column ${twice}, for the algorithm parameter of that name; use --format json`,
     );
   }
   if (measures.length > 0) rejectDifferingComponents(plans);
@@ -75,7 +77,7 @@ function rejectDifferingComponents(plans: readonly SimulationPlan[]): void {
     if (new Set(same.map(({ connection, words }) => connection && words.join())).size === 1)
       continue;
     throw inputError(
-      `--with-measures: the Simulations run on different components of ${name}, whose measures differ; run them without this flag, then use gossip results --format table --with-measures`,
+      `--with-measures: the Simulations use different connected components of the graph ${name}, so it has no single set of measures; run them without this flag, then get the measures with gossip results --format table --with-measures`,
     );
   }
 }

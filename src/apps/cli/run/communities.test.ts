@@ -96,7 +96,10 @@ test('requires the nodes of the communities file only in the graphs that are use
       await said('run', a, b, simulation, ...flags);
       assert.match(await said('plan', a, '--communities', file), /It fits/);
       const typed = await gossip('run', a, '--communities', 'plantd');
-      assert.match(typed.stderr, /plantd: there is no such file; use louvain, planted, or a file/);
+      assert.match(
+        typed.stderr,
+        /plantd: there is no such file; use louvain, planted, or the name of a file/,
+      );
     },
   ));
 

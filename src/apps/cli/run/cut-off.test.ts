@@ -115,8 +115,11 @@ test('the same command continues an earlier simulation under its rule, and says 
       text,
       "friends-default was started by an earlier version and keeps that version's stopping rule",
     );
-    assert.match(text, /3 of 5 did not converge.*Crashes may have cut nodes off/s);
-    assert.not.match(text, 'or until no value can change');
+    assert.match(
+      text,
+      /3 of 5 did not converge.*In the runs that did not converge, crashes may have cut nodes off/s,
+    );
+    assert.not.match(text, "or until no node's value can change");
     const more = await printed(
       'run',
       ...SAME,

@@ -190,7 +190,7 @@ test('--from does not run the custom strategy of a manifest unless --strategies 
 test('--from rejects an address of S3, and says how to get the file', async () => {
   const { code, stderr } = await gossip('run', '--from', 's3://bucket/a-0123abcd/manifest.json');
   assert.is(code, 2);
-  assert.match(stderr, /--from reads a file, .* gossip results export/);
+  assert.match(stderr, /--from needs a local file, .* gossip results export/);
 });
 
 test('--from rejects a folder and asks for its manifest.json', () =>

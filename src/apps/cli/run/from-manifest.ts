@@ -88,7 +88,7 @@ export async function resolveMeasurement(
 async function readManifestFile(file: string): Promise<Uint8Array> {
   if (file.startsWith('s3://')) {
     throw inputError(
-      `--from reads a file, not ${file}: copy the simulation into a folder with gossip results export and gossip results import`,
+      `--from needs a local file, not ${file}: first copy the simulation to a local folder, by running gossip results export and then gossip results import`,
     );
   }
   try {

@@ -47,7 +47,7 @@ test('a Simulation keeps the measurement that it names, and has none unless it i
   assert.is(named.spec.measurement, 'monday');
   assert.is((await planOfFile(['latency: 5ms'])).spec.measurement, undefined);
   const problem = await planOfFile(['latency: 5ms', 'measurement: monday']).catch(String);
-  assert.match(problem, 'measurement has no meaning without live');
+  assert.match(problem, 'measurement applies only to live');
 });
 
 test('live simulations have 5 repetitions unless a flag or their file says otherwise', async () => {
@@ -143,7 +143,7 @@ const REFUSED: readonly [flags: readonly string[], problem: RegExp][] = [
   [['--live'], /is live, so its nodes need hosts: use --on processes .* or remove --live to/],
   [['--live', '--on', 'memory'], /use --on processes/],
   [['--protocol', 'flood', '--on', 'processes'], /add --live/],
-  [[...LIVE, '--processes', '101'], /101 processes, but a live run has at most 100/],
+  [[...LIVE, '--processes', '101'], /101 processes, but a live run can have at most 100/],
   [[...LIVE, '--nodes-per-host', '1'], /200 processes, .*use --processes 100 or fewer/],
   [[...LIVE, '--runs-at-once', '2'], /--runs-at-once cannot be combined with --live/],
   [[...LIVE, '--item-size', '16MiB'], /--item-size 16383KiB/],

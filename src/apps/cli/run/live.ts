@@ -28,12 +28,12 @@ export function checkLivePlans(
   if (!plans.some(({ spec }) => spec.live)) return;
   if (trace !== undefined) {
     throw inputError(
-      '--trace cannot be combined with --live, which stores the trace of every run with its results, in a file that ends in _trace.csv.gz: remove --trace',
+      '--trace cannot be combined with --live: remove --trace. Every live run already stores its trace with the results, in a file whose name ends in _trace.csv.gz',
     );
   }
   if (overlay !== undefined) {
     throw inputError(
-      '--overlay cannot be combined with --live: remove --live and --on to get the overlay of a simulated run. Live runs record what each node believes about its peers in result files that end in _trace.csv.gz',
+      '--overlay cannot be combined with --live: remove --live and --on to get the overlay of a simulated run. For live runs, the result files that end in _trace.csv.gz record what each node believes about its peers',
     );
   }
   rejectLongTraces(plans);

@@ -83,7 +83,7 @@ test('prints a notice about estimates for JSON and CSV, which have no errors', (
     const { stderr } = await gossip('run', join(folder, 'large.txt'), ...args, ...measured);
     assert.match(
       stderr,
-      /^gossip: large: values shown with an error are estimated from \d+ of 25000/m,
+      /^gossip: large: values shown with an error bound are estimated from \d+ of 25000/m,
     );
     assert.match(stderr, /^gossip: large: estimated: averagePathLength ± \d+/m);
   }));

@@ -141,7 +141,10 @@ test('columns give communities, start values and clocks', async () => {
 test('says which attributes are not used', async () => {
   const { stderr, rows } = await flood('--node-table groups.csv');
   assert.match(stderr, `groups.csv is called ${rows[0].node_table} in results`);
-  assert.match(stderr, 'the node attribute upload is not used; --upload nodes');
+  assert.match(
+    stderr,
+    "the node attribute upload is not used; to use it as each node's upload rate, pass --upload nodes",
+  );
   assert.match(stderr, 'but the latency is 50ms; --latency regions');
 });
 

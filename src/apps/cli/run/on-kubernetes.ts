@@ -135,7 +135,10 @@ function exitCode(ended: readonly EndedSimulation[]): number {
 function toStoredInCluster({ name, uid, deployment, status }: EndedSimulation): StoredInCluster {
   const { results, runner } = status;
   if (results !== undefined) return { name, uid, results, runner, pod: deployment.pod };
-  throw new GossipError('failed', `${name} is complete, but its status does not name its results`);
+  throw new GossipError(
+    'failed',
+    `${name} is complete, but its status does not say where its results are stored`,
+  );
 }
 
 /**
@@ -153,7 +156,7 @@ async function readFinished(
     const place = `${storage.describe()}/${folder}`;
     throw new GossipError(
       'failed',
-      `the results of ${name} are in ${place}, not in ${plan.folder} as expected: the cluster runs a different version of gossip; show them with gossip results ${shellPath(place)} --format table`,
+      `the results of ${name} are in ${place}, not in ${plan.folder} as expected: the cluster runs a different version of gossip; to see the results, run gossip results ${shellPath(place)} --format table`,
     );
   }
   const rows: RunRow[] = [];

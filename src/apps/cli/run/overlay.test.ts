@@ -67,7 +67,10 @@ test('--overlay says what becomes of nodes that are down or alone, and of one-si
     // Only one end of a link has sent a shuffle over it by then.
     const early = ['--partition', '0.25@0s-900s', '--duration', '80s', '--items', '0'];
     const { stderr } = await run(folder, 'names.txt', 'out.yaml', ...early);
-    assert.match(stderr, /Edges that are in the view of only one endpoint: [123]/);
+    assert.match(
+      stderr,
+      /Edges for which only one of the two nodes has the other in its view: [123]/,
+    );
   }));
 
 test('--overlay refuses what it cannot write, before anything is stored', () =>

@@ -56,7 +56,7 @@ export async function writeOverlay(
   const plan = plans.find(({ timedKind }) => timedKind?.views === 'partial');
   if (plan === undefined) {
     throw inputError(
-      '--overlay writes the neighbors that a membership protocol with partial views has chosen: use such a protocol, as in --protocol hyparview, or remove --overlay',
+      '--overlay requires a membership protocol with partial views, in which each node chooses a few neighbors: use such a protocol, as in --protocol hyparview, or remove --overlay',
     );
   }
   const { graph } = plan.graphs[0].source;
@@ -76,7 +76,10 @@ export async function writeOverlay(
     const isolated = listNodes(overlay).filter((node) => degreeOf(overlay, node) === 0).length;
     const omitted = format === 'edgelist' ? isolated : 0;
     const remarks = [
-      [oneSided, `Edges that are in the view of only one endpoint: ${oneSided}`],
+      [
+        oneSided,
+        `Edges for which only one of the two nodes has the other in its view: ${oneSided}`,
+      ],
       [
         graph.nodeCount - overlay.nodeCount,
         `Omitted because they are down: ${formatCountWithNoun(graph.nodeCount - overlay.nodeCount, 'node')}`,
@@ -89,7 +92,9 @@ export async function writeOverlay(
     ].flatMap(([count, remark]) => (count === 0 ? [] : [remark]));
     const size = `${formatCountWithNoun(overlay.nodeCount - omitted, 'node')} and ${formatCountWithNoun(overlay.edgeCount, 'edge')}`;
     options.notice(
-      [`${file} has the overlay at the end of ${run}: ${size}`, ...remarks].join('. '),
+      [`${file} contains the overlay as it was at the end of ${run}: ${size}`, ...remarks].join(
+        '. ',
+      ),
     );
   } finally {
     closeSync(descriptor);

@@ -211,7 +211,7 @@ withFiles(
   async ({ said }) => {
     const { code, stderr } = await said('run ./all.yaml --with-measures density --results ./none');
     assert.is(code, 2);
-    assert.match(stderr, 'the Simulations run on different components of g');
+    assert.match(stderr, 'the Simulations use different connected components of g');
   },
   {
     'all.yaml': [

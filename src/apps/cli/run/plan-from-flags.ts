@@ -42,7 +42,7 @@ export async function planFromFlags(
 ): Promise<readonly PlannedSimulation[]> {
   if (paths.length === 0 && (flags.nodes ?? flags.nodeTable) === undefined) {
     throw inputError(
-      'no graphs: pass files or folders, such as examples/karate.yaml, or a number of nodes, such as --nodes 200',
+      'no graphs were given: pass files or folders, such as examples/karate.yaml, or a number of nodes, such as --nodes 200',
     );
   }
   const strategies = openCustomCode(flags);
@@ -72,7 +72,7 @@ async function planAll(
 ): Promise<Planning> {
   if (flags.name !== undefined && simulations.length > 1) {
     throw inputError(
-      `--name cannot be combined with ${simulations.length} Simulations, which have their own names`,
+      `--name can only name a single simulation, but the files define ${simulations.length} Simulations with their own names`,
     );
   }
   if (paths.length > 0 && simulations.length + graphs.length === 0) {
@@ -159,8 +159,8 @@ const COMMUNITY_KEYWORDS = ['louvain', 'planted'];
 
 const CHOICES = {
   communities:
-    'louvain, planted, or a file or a node attribute with the community of each node; a list may contain only louvain and planted',
-  values: 'a table or a node attribute with the value of each node',
+    'louvain, planted, or the name of a file or node attribute that gives the community of each node; a comma-separated list may contain only louvain and planted',
+  values: 'the name of a table file or node attribute that gives the start value of each node',
 };
 
 /**

@@ -57,7 +57,7 @@ test('--resume requires --seed if several simulations match', () =>
     const { code, stdout, stderr } = await gossip(...args, '--resume');
     assert.equal([code, stdout], [2, '']);
     assert.match(stderr, /^gossip: --resume: club-default, club-default-memory in /m);
-    assert.match(stderr, /started with different seeds \(4, 9\); choose one with --seed\n$/);
+    assert.match(stderr, /for several seeds \(4, 9\); choose one with --seed\n$/);
     const said = await gossip(...args, '--resume', '--seed', '9');
     assert.is(said.code, 0, said.stderr);
     assert.match(said.stderr, /12 of 12 runs, which were already finished/);
@@ -133,7 +133,7 @@ test('--resume does not take a folder without a manifest for another simulation'
     remove(folder, /manifest\.json$/);
     const { code, stderr } = await gossip(...RUN, '--seed', '1', '--resume', '--results', folder);
     assert.is(code, 2);
-    assert.match(stderr, `to resume in ${folder}; start without --resume`);
+    assert.match(stderr, `to resume ${folder}; run the command without --resume`);
   }));
 
 test.run();

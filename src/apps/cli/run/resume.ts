@@ -81,7 +81,7 @@ export async function resumePlans(
     const all = [...new Set(drawn.flatMap(({ seeds }) => seeds))].sort((a, b) => a - b);
     const names = formatNames(requests.filter(({ drawn }) => drawn));
     throw inputError(
-      `--resume: ${names} in ${storage.describe()} started with different seeds (${all.join(', ')}); choose one with --seed`,
+      `--resume: ${storage.describe()} has results of ${names} for several seeds (${all.join(', ')}); choose one with --seed`,
     );
   }
   const plans = requests.map((simulation) =>
@@ -121,7 +121,7 @@ function describeEarlier(earlier: SimulationPlan, current: SimulationPlan): stri
       (code) => current[code].imports && !earlier[code].imports,
     ) && 'no record of the files that its code imports, so changes to them are not detected',
   ];
-  return `--resume: ${earlier.folder} continues as it was started, with ${new Intl.ListFormat('en').format(differences.filter((text) => typeof text === 'string'))}. Without --resume, this command starts a new simulation`;
+  return `--resume: ${earlier.folder} was started by an earlier version of Gossip and continues with its original settings, namely ${new Intl.ListFormat('en').format(differences.filter((text) => typeof text === 'string'))}. Without --resume, this command starts a new simulation`;
 }
 
 /** Returns the plan with its randomly drawn seed and measurement id replaced by the given values. */
@@ -196,8 +196,8 @@ function createNotFoundError(
   const hint =
     others === 0
       ? ''
-      : ` (${others} with this name ${others === 1 ? 'has' : 'have'} a different spec, different graphs or a different seed)`;
+      : ` (${others} stored under the same name ${others === 1 ? 'has' : 'have'} a different spec, different graphs or a different seed)`;
   return inputError(
-    `--resume: found no ${names} to resume in ${storage.describe()}${hint}; start without --resume`,
+    `--resume: ${storage.describe()} has no stored results of ${names} to resume${hint}; run the command without --resume`,
   );
 }

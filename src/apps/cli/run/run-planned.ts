@@ -57,7 +57,9 @@ export async function runFromFlags(
   check: (plans: readonly SimulationPlan[]) => void = () => {},
 ): Promise<number> {
   if (flags.from !== undefined && flags.resume)
-    throw inputError('--resume cannot be combined with --from, which already resumes');
+    throw inputError(
+      '--resume cannot be combined with --from, because --from already skips the runs that are finished',
+    );
   if (flags.from === undefined) {
     const requested = await planFromFlags(paths, flags);
     check(requested.map(({ plan }) => plan));
@@ -168,11 +170,11 @@ function liveResumeHint(
   { resume, from, results = DEFAULT_RESULTS }: RunFlags,
 ): string {
   if (resume) return SAME_COMMAND;
-  if (finished === 0) return 'To start the measurement, run the same command again.';
+  if (finished === 0) return 'To start the live runs over, run the same command again.';
   if (from === undefined)
-    return 'To continue, run the same command with --resume; without it, a new measurement begins.';
+    return 'To continue, run the same command with --resume; without that flag, the live runs start over as a new measurement.';
   if (results.startsWith('s3://'))
-    return 'To continue, run the command that created the manifest, with this --results and --resume.';
+    return 'To continue, run the command that created the manifest again, adding --resume and the same --results that you used now.';
   return `To continue, run the same command with --from ${shellWord(join(results, manifestKey(folder)))}`;
 }
 
@@ -181,7 +183,7 @@ function defaultResumeHint(plans: readonly SimulationPlan[], { seed }: RunFlags)
   if (Array.isArray(seed)) return SAME_COMMAND;
   const seeds = new Set(plans.map(({ seed }) => seed));
   if (seeds.size === 1) return `To continue, run the same command with --seed ${plans[0].seed}.`;
-  return 'To continue, use gossip run --from MANIFEST.json with the same --results for each simulation.';
+  return 'To continue, run gossip run --from MANIFEST.json once for the manifest of each simulation, with the same --results.';
 }
 
 const LARGE_OUTPUT_BYTES = 1e9;
@@ -211,6 +213,6 @@ function warnOfSize(
       `the ${what} will take about ${(bytes / 1e9).toFixed(1)} GB, assuming ${ROUNDS_PER_RUN} rounds per run; ${advice}`,
     );
   };
-  warnIfLarge('histories', histories, 'use --history changes or none to store less');
+  warnIfLarge('histories', histories, 'to store less, use --history changes or --history none');
   warnIfLarge('GEXF files', gexf, 'use --visualize false to write none');
 }

@@ -35,7 +35,7 @@ test('has a headline, a table, and one line with the settings that differ from t
       assert.match(lines[3], /^default_memory\|.*\|\d\.\d\d \(\d\.\d\d to \d\.\d\d\)$/);
       assert.equal(notes.split('\n'), [
         `karate; ${schedule === 'ascending' ? '' : `schedule ${schedule}; `}5 runs each; seed 9.`,
-        '95 % intervals apply to further runs on the same graph with the same start values.',
+        '95 % intervals generalize to further runs on the same graph with the same start values.',
         '--explain for details.',
         '',
       ]);
@@ -45,7 +45,7 @@ test('has a headline, a table, and one line with the settings that differ from t
 test('time and t99 keep their columns if runs miss a node, and a warning says why', () =>
   inFolder({}, async (folder) => {
     const rumor = [KARATE, '--schedule', 'asynchronous', '--start', 'source'];
-    const why = 'leave out the runs that did not reach that stage.';
+    const why = 'leave out the runs that reached it.';
     const crashed = await said(folder, ...rumor, '--crash', '0.05@3');
     assert.match(crashed, /\) +t99 +time .*\n.*\n.*\d+ of 30 runs.*\d+ of 30 runs/);
     assert.match(crashed, `\nThe values of "t99" and "time" ${why}`);

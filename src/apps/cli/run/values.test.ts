@@ -103,7 +103,7 @@ test('reads communities from a named attribute, and says which attributes exist'
           /--values NAME\); the graph g has the numeric node attributes side, age/,
         ],
         ['--values age', /node "2" of graph g has no value: set its attribute age/],
-        ['--values side --start random', /--values cannot be combined with --start random/],
+        ['--values side --start values range', /--values cannot be combined with --start random/],
       ] as const) {
         const { code, stderr } = await gossip(...run, ...flags.split(' '));
         assert.is(code, 2);

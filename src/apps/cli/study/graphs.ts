@@ -57,7 +57,9 @@ async function read(
   for (const warning of warnings) notice(warning);
   if (simulations.length > 0) {
     const names = simulations.map(({ name }) => name).join(', ');
-    notice(`ignored the Simulations ${names}: a study uses only graphs`);
+    notice(
+      `ignored the Simulations ${names}: a study reads only the graphs from the files that it lists`,
+    );
   }
   const complete = await readNodeData(
     { communities, values },

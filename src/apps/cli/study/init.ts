@@ -7,7 +7,7 @@ import type { PromptStreams } from '../generate/parameters.ts';
 /** The interactive prompts. An empty answer selects the default. */
 const QUESTIONS = {
   graphs: 'Graphs: files and folders, separated by commas (default: generate one)',
-  algorithms: 'Algorithms, separated by commas (gossip strategies lists them all)',
+  algorithms: 'Algorithms, separated by commas (run gossip strategies to list them)',
   exactness: 'Accuracy of speed-ups, such as 2 % (default: use 30 repetitions)',
 };
 type Answers = Readonly<Record<keyof typeof QUESTIONS, string>>;
@@ -55,19 +55,19 @@ function studyText(file: string, answers: Answers | null): string {
     paths.length > 0
       ? paths.map((path) => `  - ${quoted(path)}`)
       : [
-          '  # Or the path of an edge list, GEXF, GraphML …, relative to this file.',
+          '  # To use your own graph instead, give its path (edge list, GEXF, GraphML …), relative to this file.',
           '  - generate: {family: holme-kim, nodeCount: 500, newEdges: 2, triangleProbability: 0.5}',
         ];
   const algorithms = splitList(answers?.algorithms || DEFAULT_ALGORITHMS);
   const exactness = answers?.exactness ?? '';
   return `# Run this study with ${studyCommandLine(basename(file))}. Run it again to continue after an interruption.
-# The fields are those of a Simulation. They take lists such as [a, b] and ranges such as 1..3,
-# also inside of maps, and the study runs every combination.
+# A study has the same fields as a Simulation. Their values can be lists such as [a, b] or ranges such as 1..3,
+# even inside nested fields. The study runs every combination of the values.
 
 graphs:
 ${graphs.join('\n')}
 
-# How nodes choose partners; gossip strategies lists all algorithms. The others are compared with the baseline.
+# How nodes choose partners (run gossip strategies for a list). Each algorithm is compared with the baseline.
 algorithm: [${algorithms.map(quoted).join(', ')}]
 baseline: ${quoted(algorithms.includes('default') ? 'default' : algorithms[0])}
 
@@ -84,10 +84,10 @@ seed: 1
 
 ${
   exactness === ''
-    ? `# Or as many as needed for speed-ups with an accuracy of 2 %:
+    ? `# To repeat until speed-ups are accurate to 2 %, use this line instead of repetitions:
 # until: {ratioCI: 2 %, atLeast: 30, atMost: 2000}
 repetitions: 30`
-    : `# As many repetitions as needed for speed-ups with this accuracy.
+    : `# Repeat the runs until the speed-ups are known with this accuracy.
 until: {ratioCI: ${quoted(exactness)}, atLeast: 30, atMost: 2000}`
 }
 `;

@@ -147,6 +147,6 @@ function describeExpectedForm(schema: z.ZodType, value: unknown): string | null 
   ];
   const several = isInt
     ? 'a list such as [1, 2] or a range such as 1..3'
-    : 'a list of such numbers in square brackets';
+    : 'several such numbers as a list in square brackets';
   return `it must be ${isInt ? 'an integer' : 'a number'} ${bounds.join(' ')}${asList || `, or ${several}`}`;
 }

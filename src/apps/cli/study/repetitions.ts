@@ -42,7 +42,7 @@ export async function findRepetitionCount(
 ): Promise<number> {
   const compared = resolveBaseline(plans, baseline);
   options.notice(
-    `determining the number of repetitions, from ${until.atLeast} to ${until.atMost}; no results are stored yet`,
+    `running trials to find how many repetitions are needed (between ${until.atLeast} and ${until.atMost}); these trial runs are not stored`,
   );
   let completed: readonly CompletedSimulation[] = [];
   for (let count = 0, next: number | null = until.atLeast; ; ) {
@@ -72,7 +72,7 @@ export function describeAccuracy(
   const compared = others.filter(({ contrast }) => contrast !== null).length;
   const plain = new Set(tablesIn(comparison).flatMap((table) => nonTimeOutcome(table) ?? []));
   if (compared === 0 && plain.size === 0) {
-    const alone = 'nothing is compared under the same conditions';
+    const alone = 'no other combination ran under the same conditions as the baseline';
     const { rankedBy } = comparison.graphs[0];
     const lacking = `runs ${OUTCOME[rankedBy].missing?.reason}, or have a mean of 0`;
     const disputed = tablesIn(comparison)
@@ -88,12 +88,12 @@ export function describeAccuracy(
       ' and ',
     );
   if (achieved <= until.ratioCI) {
-    const which = what(isComplete ? 'speed-ups' : 'speed-ups that exist');
+    const which = what(isComplete ? 'speed-ups' : 'speed-ups that could be computed');
     return `${repetitions} repetitions: all ${which} are accurate to ±${percent(achieved)} or better, ${confidence}`;
   }
   if (achieved === Infinity && plain.has('false_deaths'))
-    return `${repetitions} repetitions, the maximum (atMost): no events were observed, so the rate has only an upper bound; a longer duration lowers that bound`;
-  return `${repetitions} repetitions, the maximum (atMost): ${what('speed-ups')} are accurate only to ±${percent(achieved)} instead of ±${percent(until.ratioCI)}, ${confidence}`;
+    return `${repetitions} repetitions, the maximum that atMost allows: no false deaths were observed, so only an upper bound on their rate is known; increase duration to lower that bound`;
+  return `${repetitions} repetitions, the maximum that atMost allows: ${what('speed-ups')} are accurate only to ±${percent(achieved)} instead of the requested ±${percent(until.ratioCI)}, ${confidence}`;
 }
 
 function tablesIn(comparison: Comparison): Comparison['graphs'] {

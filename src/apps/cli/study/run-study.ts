@@ -81,7 +81,7 @@ export async function runStudy(planned: PlannedStudy, flags: StudyFlags): Promis
   const earlier = flags.on === 'kubernetes' ? null : await findEarlierStudy(planned, storage);
   if (earlier !== null) {
     notice(
-      'an earlier version started this study, so it continues with the rules and defaults of that version. For current results, run the command again when it has finished, or choose another --results',
+      'this study was started by an earlier version of Gossip, so it continues with the simulation rules and defaults of that version. To get results for the current version, run the command again after the study has finished, or choose another location with --results',
     );
   }
   const manifest = await openStudyManifest(earlier ?? planned, storage, flags);

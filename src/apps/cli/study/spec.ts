@@ -59,12 +59,18 @@ const generated = z.strictObject({
   family,
   seed: seed.default(0).describe('seed of the first graph; each later graph uses the next seed'),
   count: z
-    .union([z.int().min(1), text], 'it must be a number, MxN such as 4x3, or K/N such as 5/100')
+    .union(
+      [z.int().min(1), text],
+      'it must be a number of graphs, MxN such as 4x3 (4 parameter sets with 3 graphs each), or K/N such as 5/100 (keep 5 of 100 graphs)',
+    )
     .default(1),
   near: text.optional().describe('measure and value, such as modularity=0.9'),
   connect: z.enum(CONNECT).default('edges'),
   name: text.optional(),
-  values: z.boolean().default(false).describe('start values from 1 to the number of nodes'),
+  values: z
+    .boolean()
+    .default(false)
+    .describe('whether to give each node a random start value between 1 and the number of nodes'),
   ...Object.fromEntries(Object.keys(parameters).map((name) => [name, swept])),
 });
 export type GeneratedGraphs = z.output<typeof generated> & Readonly<Record<string, unknown>>;
@@ -79,22 +85,24 @@ const graphs = z
   })
   .refine(
     (entry) => (entry.file === undefined) !== (entry.generate === undefined),
-    'it must have either file or generate',
+    'it must have exactly one of the fields file and generate',
   )
   .refine(({ file, communities }) => communities === undefined || file !== undefined, {
     path: ['communities'],
-    error: 'it requires file; generated graphs have their own communities',
+    error:
+      'it can only be used together with the file field; generated graphs have their own communities',
   })
   .refine(({ file, values }) => values === undefined || file !== undefined, {
     path: ['values'],
-    error: 'it requires file; for generated graphs, set values: true under generate',
+    error:
+      'it can only be used together with the file field; for generated graphs, set values: true under generate',
   })
   .superRefine((entry, context) => {
     for (const field of entry.file === undefined ? Object.keys(pickReading(entry)) : [])
       context.addIssue({
         code: 'custom',
         path: [field],
-        message: 'it requires file; it does not apply to generated graphs',
+        message: 'it can only be used together with the file field, not for generated graphs',
       });
   });
 export type StudyGraphs = z.output<typeof graphs>;
@@ -145,7 +153,9 @@ const runs = z.int().min(MIN_RUNS, `it must be at least ${MIN_RUNS}`).max(1_000_
 /** The accuracy that a study requests. Runs are repeated until it is reached. */
 const accuracy = z
   .strictObject({
-    ratioCI: percent('2 %').describe('maximum half width of the interval of a ratio'),
+    ratioCI: percent('2 %').describe(
+      'largest acceptable half-width of the confidence interval of a speed-up, relative to the speed-up',
+    ),
     confidence: percent('95 %').default(0.95),
     atLeast: runs.default(30),
     atMost: runs.default(2000),
@@ -223,14 +233,19 @@ const studySpec = z
     latencyColumn: single('latencyColumn'),
     simulationProperties: single('simulationProperties'),
     measures: oneOrMore(
-      z.enum(MEASURE_NAMES, 'it must be one of the measures that gossip measure computes'),
+      z.enum(
+        MEASURE_NAMES,
+        'it must be one of the measures that the command gossip measure computes',
+      ),
     ).optional(),
     outcome: text.optional().describe('what to compare, such as messages or rounds:p90'),
     by: text.optional().describe('the setting or graph measure to plot the outcome against'),
     panels: oneOrMore(text).optional(),
     details: z.boolean().optional(),
     require: oneOrMore(text).optional().describe('limits such as rounds<=20'),
-    minimize: text.optional().describe('the cost of a combination, such as messages'),
+    minimize: text
+      .optional()
+      .describe('the outcome to minimize when choosing a parameter combination, such as messages'),
     report: text.optional().describe('file for an HTML report with figures, tables and methods'),
     figures: text
       .optional()
@@ -238,7 +253,9 @@ const studySpec = z
     allFigures: z
       .boolean()
       .optional()
-      .describe('whether to write all figures to that folder, in both widths'),
+      .describe(
+        'whether to write all figures to the figures folder, in both one-column and two-column widths',
+      ),
     table: text
       .regex(TABLE_FILE, 'it must end in .tex, .md or .csv')
       .optional()
@@ -254,11 +271,13 @@ const studySpec = z
   )
   .refine(({ repetitions, until }) => repetitions === undefined || until?.accuracy === undefined, {
     path: ['repetitions'],
-    error: 'until already determines the number of repetitions: remove either repetitions or until',
+    error:
+      'the until field already determines the number of repetitions: remove one of the two fields',
   })
   .refine(({ interest, until }) => interest === undefined || until?.accuracy === undefined, {
     path: ['until'],
-    error: 'it needs speed-ups, which do not exist if nodes lose interest: set repetitions instead',
+    error:
+      'an accuracy can only be requested for speed-ups, and a study that sets interest has no speed-ups: set repetitions instead',
   });
 type Parsed = z.output<typeof studySpec>;
 /**
@@ -294,7 +313,7 @@ export async function readStudy(file: string): Promise<StudyFile> {
     });
   if (typeof value !== 'object' || Array.isArray(value) || 'apiVersion' in value!) {
     throw inputError(
-      'this is not a study, which has fields such as graphs and algorithm; create one with gossip study init, or run Simulations with gossip run',
+      'this file is not a study (a study has top-level fields such as graphs and algorithm); to create a study, run gossip study init, or to run Simulation resources, use gossip run',
       { place },
     );
   }
@@ -336,12 +355,14 @@ function withHint(error: GossipError): GossipError {
   const { field, place } = error;
   if (field === 'live') {
     return inputError(
-      'a study must be reproducible from its seed, and live runs are not: remove this field, or measure with gossip run --live --on processes, whose flags take lists',
+      'studies do not support live runs, because those cannot be reproduced from a seed: remove this field, or use gossip run --live --on processes, which also accepts lists of values in its flags',
       { place: place! },
     );
   }
   if (!Object.hasOwn(faultSpec.shape, field ?? '')) return error;
-  return inputError(`it is a fault: write faults: {${field}: …}`, { place: place! });
+  return inputError(`this setting belongs under faults: write faults: {${field}: …}`, {
+    place: place!,
+  });
 }
 
 /**
@@ -353,7 +374,7 @@ function withPlanted(spec: StudySpec, place: Place): StudySpec {
   if (graphs.every((entry) => entry.communities === undefined)) return spec;
   if (communities.includes('planted')) return { ...spec, communities };
   throw inputError(
-    'a graph has a file with communities, but it is only used with planted: set communities: planted, or remove the file',
+    'an entry of graphs specifies its own communities, but they are used only if the study has communities: planted; set that, or remove communities from the entry',
     { place },
   );
 }
@@ -364,7 +385,7 @@ function withValues(spec: StudySpec, place: Place): StudySpec {
   if (graphs.every((entry) => entry.values === undefined)) return spec;
   if (start.includes('values')) return { ...spec, start };
   throw inputError(
-    'a graph has values, but they are only used with start: values; set start: values, or remove the values',
+    'an entry of graphs specifies start values, but they are used only if the study has start: values; set that, or remove values from the entry',
     {
       place,
     },

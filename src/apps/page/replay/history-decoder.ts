@@ -58,7 +58,9 @@ export function createHistoryDecoder(maxBytes = 2 ** 27): HistoryDecoder {
       throw invalidHistoryError(`round ${round} comes after round ${before.round}`);
     }
     if (before === undefined && changed.length !== nodes) {
-      throw invalidHistoryError(`its first round has ${changed.length} of ${nodes} nodes`);
+      throw invalidHistoryError(
+        `its first round has values for ${changed.length} nodes instead of ${nodes}`,
+      );
     }
     const codes = message[scale.kind];
     if (codes.length !== changed.length) {

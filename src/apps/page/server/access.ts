@@ -49,7 +49,7 @@ export function createAccess(settings: AccessSettings): Access {
         return {
           code: 'permission_denied',
           message:
-            'this server is read-only; gossip serve --allow-start lets callers with a token start simulations',
+            'this server is read-only; to let callers with a token start simulations, run gossip serve --allow-start',
         };
       }
       if (hasToken(request, token)) return 'authenticated';

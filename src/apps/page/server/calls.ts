@@ -102,7 +102,7 @@ export function serverMetrics({ calls, jobs }: ServerMetricSources): Metric[] {
     {
       name: 'gossip_server_calls_total',
       type: 'counter',
-      help: 'Completed calls by method and code.',
+      help: 'Completed calls by method and status code.',
       labels: ['method', 'code'],
       read: () =>
         [...calls.ended].map(([key, count]) => {

@@ -43,7 +43,7 @@ export function buildHostsGraph(
   const missing = names.indexOf(undefined);
   if (missing >= 0) {
     throw inputError(
-      `none of these hosts has node ${missing} of ${nodeCount} (numbered from 0): list all hosts of the simulation`,
+      `none of these hosts has node ${missing} of the graph's ${nodeCount} nodes (numbered from 0): list all hosts of the simulation in --hosts`,
     );
   }
   const graph = graphFromEdges(nodeCount, Uint32Array.from(sources), Uint32Array.from(targets));

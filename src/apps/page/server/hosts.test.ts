@@ -304,7 +304,7 @@ timedTest('hosts: reports hosts that cannot be watched', async () => {
     for await (const _ of call.watchHosts({})) assert.unreachable();
     assert.unreachable();
   } catch (error) {
-    assert.match((error as Error).message, 'specify them with gossip serve --hosts');
+    assert.match((error as Error).message, 'run gossip serve --hosts');
   }
 });
 
@@ -319,7 +319,7 @@ timedTest('hosts: says that a host is in a live run, and how to watch it', () =>
       await driver.configure();
       const run = await driver.start();
       await until('it is live', () => /is in a live run/.test(one.problems()[0]));
-      assert.match(one.problems()[0], `use gossip inspect ${address} --watch`);
+      assert.match(one.problems()[0], `run gossip inspect ${address} --watch`);
       await run.end();
       await one.end();
     } finally {

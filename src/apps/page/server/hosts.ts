@@ -51,7 +51,7 @@ export function hosts({
     async *watchHosts(_, { signal }) {
       if (addresses.length === 0) {
         throw new ConnectError(
-          'no hosts are configured: specify them with gossip serve --hosts',
+          'no hosts are configured: run gossip serve --hosts with their addresses',
           Code.FailedPrecondition,
         );
       }

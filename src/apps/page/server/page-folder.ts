@@ -54,7 +54,9 @@ async function ensureBuilt(
       `the web UI is missing: ${fileURLToPath(new URL(file, folder))} does not exist`,
     );
   }
-  notice('building the web UI, since it has not been built yet (npm run page rebuilds it)');
+  notice(
+    'building the web UI, since it has not been built yet (to rebuild it later, use npm run page)',
+  );
   try {
     const { build } = (await import(BUILDER)) as typeof import('vite');
     await build({ configFile, logLevel: 'error' });

@@ -97,8 +97,9 @@ function followAll(
     if (unreachable.has(address)) return unreachable.get(address)!;
     if (hostNodes === undefined) return null;
     if (hostNodes.isLive)
-      return `the host at ${address} is in a live run, but this view shows only round-based runs: serve its runner's results folder, or use gossip inspect ${address} --watch`;
-    if (hostNodes.nodes.length === 0) return `the host at ${address} is waiting for a runner`;
+      return `the host at ${address} is in a live run, but this view shows only round-based runs: run gossip serve on the results folder of that live run, or run gossip inspect ${address} --watch`;
+    if (hostNodes.nodes.length === 0)
+      return `the host at ${address} is waiting for a runner to start a simulation`;
     if (hostNodes.epoch === simulation.epoch) return null;
     return `the host at ${address} has nodes of another simulation`;
   }

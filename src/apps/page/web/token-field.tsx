@@ -25,7 +25,8 @@ export function TokenField({ onChange }: { onChange?: (token: string) => void })
         }}
       />
       <p id={`${id}-help`} class="quiet">
-        Required to start and cancel simulations. Stored until you close this tab.
+        The token is required to start and cancel simulations. It is stored until you close this
+        tab.
       </p>
     </div>
   );

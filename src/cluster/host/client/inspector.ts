@@ -113,18 +113,21 @@ function toInputError(address: string, variable: string, error: ConnectError): G
   const message = error.rawMessage;
   switch (error.code) {
     case Code.Unauthenticated:
-      return inputError(`the host at ${address} requires its token: set ${variable}`, cause);
+      return inputError(
+        `the host at ${address} requires its token: set ${variable} to that token`,
+        cause,
+      );
     case Code.PermissionDenied:
     case Code.InvalidArgument:
       return inputError(`the host at ${address} rejected the request: ${message}`, cause);
     case Code.Unimplemented:
       return inputError(
-        `${address} is not a host that can be inspected: use the --port of a \`gossip node\` that a runner configures`,
+        `${address} is not a host that can be inspected: use the --port of a \`gossip node\` process that is controlled by a runner`,
         cause,
       );
     default:
       if (UNRESOLVED.includes((error.cause as NodeJS.ErrnoException | undefined)?.code ?? '')) {
-        return inputError(`${address} does not resolve to an address`, cause);
+        return inputError(`the host name in ${address} does not resolve to an address`, cause);
       }
       return null;
   }

@@ -54,6 +54,6 @@ export function decodeEnvelope(id: number | undefined, bytes: Uint8Array): Envel
     const left = buffer.readUIntLE(12, 6);
     return { from: buffer.readUInt32LE(4), to: buffer.readUInt32LE(8), left, message };
   } catch {
-    throw garbage('the content of a message is not plain data');
+    throw garbage('the content of a message is not plain data encoded as JSON');
   }
 }

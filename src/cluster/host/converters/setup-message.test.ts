@@ -43,7 +43,7 @@ test('rejects an invalid behavior and names the field', () => {
     [{ settings: '{"unknown":1}' }, /^behavior: Unrecognized key: "unknown"/],
     [{ settings: '{' }, /^behavior.settings must be a JSON object/],
     [{ settings: '1' }, /^behavior.settings must be a JSON object/],
-    [{ learning: {} }, /^behavior.learning.strategy must not be empty/],
+    [{ learning: {} }, /^behavior.learning.strategy must neither be empty/],
     [
       { learning: { strategy: 'a', measures: { hubScore: { values: [1] } } } },
       /^behavior.learning.measures.hubScore has 1 numbers, but graph.neighbors has 2/,
@@ -110,7 +110,10 @@ test('hosts read the setup of a live run', () => {
 
 test('rejects invalid settings of a live run and names the field', async () => {
   for (const live of ['{', 'null', '1', '{"time":{}}', '['.repeat(1e6)]) {
-    assert.throws(() => parse({ live }), /^live must be plain data with the field time.isLive/);
+    assert.throws(
+      () => parse({ live }),
+      /^live must be plain data, encoded as JSON, in which time\.isLive/,
+    );
   }
   const delays = Float64Array.of(1);
   const cases: [Changes, RegExp][] = [

@@ -120,7 +120,7 @@ function parseLiveSettings(text: string): object {
   } catch {
     // Fall through to the error below.
   }
-  throw inputError('live must be plain data with the field time.isLive');
+  throw inputError('live must be plain data, encoded as JSON, in which time.isLive is true');
 }
 
 /** Maps the path of a setup field to the name of the corresponding request field, for error messages. */
@@ -277,7 +277,8 @@ function toSelectionMessage(selection: Selection) {
 
 function fromSelectionMessage(selection: proto.Selection | undefined, field: string): Selection {
   const { nodes, random } = selection ?? { nodes: [], random: 0 };
-  if (random > 0 && nodes.length > 0) throw inputError(`${field} must be either listed or random`);
+  if (random > 0 && nodes.length > 0)
+    throw inputError(`${field} must be either listed or random, not both`);
   return nodes.length > 0 ? { kind: 'nodes', nodes } : { kind: 'random', count: random };
 }
 
@@ -308,7 +309,7 @@ function parseGraph(graph: proto.Graph | undefined): Graph {
   const nodeCount = degrees.length;
   if (nodeCount === 0) throw inputError('graph has no nodes');
   if (degrees.reduce((sum, degree) => sum + degree, 0) !== neighbors.length) {
-    throw inputError('the sum of graph.degrees is not the length of graph.neighbors');
+    throw inputError('the sum of graph.degrees does not equal the length of graph.neighbors');
   }
   const offsets = new Uint32Array(nodeCount + 1);
   for (let node = 0; node < nodeCount; node++) offsets[node + 1] = offsets[node] + degrees[node];
@@ -316,7 +317,9 @@ function parseGraph(graph: proto.Graph | undefined): Graph {
     for (let slot = offsets[node]; slot < offsets[node + 1]; slot++) {
       const isAscending = slot === offsets[node] || neighbors[slot] > neighbors[slot - 1];
       if (neighbors[slot] >= nodeCount || neighbors[slot] === node || !isAscending) {
-        throw inputError(`graph.neighbors of node ${node} must be other nodes in ascending order`);
+        throw inputError(
+          `graph.neighbors of node ${node} must be other nodes of the graph, listed in ascending order`,
+        );
       }
     }
   }
@@ -329,7 +332,7 @@ function parseGraph(graph: proto.Graph | undefined): Graph {
       const back = next[neighbors[slot]]++;
       if (back >= offsets[neighbors[slot] + 1] || neighbors[back] !== node) {
         throw inputError(
-          `graph.neighbors: the edge between nodes ${node} and ${neighbors[slot]}, or an earlier edge of node ${neighbors[slot]}, is listed at one end only`,
+          `graph.neighbors: the edge between nodes ${node} and ${neighbors[slot]}, or an earlier edge of node ${neighbors[slot]}, is listed at one end only, but each edge must appear in the neighbor lists of both its nodes`,
         );
       }
     }

@@ -87,7 +87,8 @@ export function createClockedRun(
   const processes = listHostProcesses(configuration);
   const count = processes.length;
   const nodes = processes.find(({ first }) => ranges.some((range) => range.first === first));
-  if (nodes === undefined) throw inputError('nodes must be the node ranges of one process');
+  if (nodes === undefined)
+    throw inputError('nodes must be the node ranges of one process that is listed in peers');
   if (latencies.length !== count ** 2) throw inputError(`latencies must be ${count ** 2} numbers`);
   const measured = withMeasuredLatencies(
     configuration,

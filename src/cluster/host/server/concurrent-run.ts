@@ -108,7 +108,7 @@ export function createConcurrentRun(index: number, settings: ConcurrentRunSettin
     }
     if (request.repetition <= repetition) {
       throw inputError(
-        `repetition ${request.repetition} must be greater than the last one, ${repetition}; to start over, configure a later epoch`,
+        `repetition ${request.repetition} must be greater than the previous repetition, ${repetition}; to start over, call Configure with a later epoch`,
       );
     }
     end('stale', 'a new run has begun');
@@ -239,5 +239,5 @@ function findExchangeProblem(
   if (round < 1 || round > last + MAX_ROUNDS)
     return `round ${round} is out of range: the last completed round is ${last}`;
   if (shards.isPlanned(round, turn, initiator, partner)) return null;
-  return `node ${initiator} does not pick ${partner} in turn ${turn} of round ${round}`;
+  return `node ${initiator} does not pick node ${partner} as its partner in turn ${turn} of round ${round}`;
 }

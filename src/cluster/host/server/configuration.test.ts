@@ -136,7 +136,7 @@ const BAD: readonly (readonly [what: string, given: Configuration, says: string]
   [
     'a range that no peer has',
     { nodes: [{ first: 0, end: 8 }] },
-    'nodes 0..7 are not the range of a peer',
+    'nodes 0..7 are not the range of any entry in peers',
   ],
   [
     'a repeated range',

@@ -56,17 +56,17 @@ export function parseConfiguration(request: proto.ConfigureRequest): Setup & Pla
   }
   if (schedule === 'synchronous' && aggregate === 'mean' && memory !== 'none') {
     throw inputError(
-      'memory must be none for a synchronous mean, since hosts could not count the contacts of a round',
+      'memory must be none for a synchronous mean, because hosts could not otherwise work out how many exchanges each node has in a round',
     );
   }
   if (schedule === 'synchronous' && aggregate === 'mean' && behavior?.learning) {
     throw inputError(
-      'a synchronous mean cannot have behavior.learning, since hosts could not count the contacts of a round',
+      'a synchronous mean cannot have behavior.learning, because hosts could not then work out how many exchanges each node has in a round',
     );
   }
   if (setup.time && request.token === '') {
     throw inputError(
-      'token must not be empty for live runs: peers must present it to send messages',
+      'token must not be empty for live runs: peers must present the token to send messages',
     );
   }
   const ranges = request.nodes.map((range) => parseRange(range, 'nodes', graph.nodeCount));
@@ -77,7 +77,7 @@ export function parseConfiguration(request: proto.ConfigureRequest): Setup & Pla
   checkCoverage(peers, graph.nodeCount);
   for (const { first, end } of ranges) {
     if (!peers.some((peer) => peer.first === first && peer.end === end)) {
-      throw inputError(`nodes ${first}..${end - 1} are not the range of a peer`);
+      throw inputError(`nodes ${first}..${end - 1} are not the range of any entry in peers`);
     }
     if (ranges.filter((range) => range.first === first).length > 1) {
       throw inputError(`nodes: ${first}..${end - 1} is given twice`);

@@ -58,7 +58,7 @@ async function withoutServer(createTcp: CreateTcp, patience?: number) {
   return { host, live, play };
 }
 
-timedTest('Watch streams a live run over gRPC, gRPC-web and Connect, to its end', () =>
+timedTest('Watch streams a live run over gRPC, gRPC-web or Connect, to its end', () =>
   withHosts(1, async (hosts) => {
     const driver = liveDriverOf(hosts);
     await driver.configure();
@@ -151,7 +151,7 @@ tcpTest('a run fails if its runner does not read the facts', async (createTcp) =
   await answers.next();
   await until(() => live.status()!.isOver);
   const error = await Array.fromAsync(answers).catch((error) => error);
-  assert.is(error.message, 'the runner has read no facts for 0.01 s');
+  assert.is(error.message, 'the runner has read no recorded events for 0.01 s');
 });
 
 timedTest('counters add up over runs and configurations, and gauges show the latest run', () =>
@@ -232,7 +232,7 @@ timedTest('a peer that does not read fails the run, and the next run has no back
     const large = liveFlood({ graph, items: 100, interval: 1000, itemBytes: 2 ** 23 });
     await driver.configure(large, [deaf.address]);
     const [error] = await (await driver.start()).ended;
-    const said = `^more than 256 MiB are waiting to be sent, most of them to ${deaf.address}: send less`;
+    const said = `^more than 256 MiB of messages are waiting to be sent; the peer with the largest backlog is ${deaf.address}: send less`;
     assertError(error, Code.Aborted, new RegExp(said));
     const next = openLive(driver.clients[0]);
     await next.ask(prepare(2, 2));
@@ -258,24 +258,26 @@ timedTest('a probe that cannot reach a peer says what to check', () =>
   }),
 );
 
-timedTest('a run ends when its runner leaves, when another begins, and when its host stops', () =>
-  withHosts(1, async (hosts) => {
-    const driver = liveDriverOf(hosts);
-    const [client] = driver.clients;
-    await driver.configure();
-    const left = await driver.start(1);
-    await driver.flooded();
-    left.streams[0].cancel();
-    await until(async () => (await client.inspect({})).live!.isOver);
-    const replaced = await driver.start(2);
-    const stopped = await driver.start(3);
-    assertError((await replaced.ended)[0], Code.Aborted, /another run has replaced this one/);
-    await driver.flooded();
-    // The deadline is far beyond the time limit of the test.
-    await client.stop({ deadlineMilliseconds: 3_600_000 });
-    assertError((await stopped.ended)[0], Code.Aborted, /the host has stopped/);
-    await hosts[0].stopped;
-  }),
+timedTest(
+  'a run always ends when its runner leaves, when another begins, and when its host stops',
+  () =>
+    withHosts(1, async (hosts) => {
+      const driver = liveDriverOf(hosts);
+      const [client] = driver.clients;
+      await driver.configure();
+      const left = await driver.start(1);
+      await driver.flooded();
+      left.streams[0].cancel();
+      await until(async () => (await client.inspect({})).live!.isOver);
+      const replaced = await driver.start(2);
+      const stopped = await driver.start(3);
+      assertError((await replaced.ended)[0], Code.Aborted, /another run has replaced this run/);
+      await driver.flooded();
+      // The deadline is far beyond the time limit of the test.
+      await client.stop({ deadlineMilliseconds: 3_600_000 });
+      assertError((await stopped.ended)[0], Code.Aborted, /the host has stopped/);
+      await hosts[0].stopped;
+    }),
 );
 
 timedTest('wrong steps are invalid arguments, and leave the host working', () =>

@@ -55,7 +55,7 @@ export interface LiveHost {
 /** The time between two reports to the runner, in milliseconds. */
 const REPORT_INTERVAL_MS = 100;
 const INVALID_STEP_MESSAGE =
-  "step must be probe, or a single prepare followed by a single start, with a start time within a minute of this host's clock";
+  "step must be probe, or a single prepare followed by a single start; the start time must be within a minute of this host's clock";
 
 /**
  * Creates the part of a host that executes live runs.
@@ -114,7 +114,7 @@ export function createLiveHost(
       isOver = await run.wait(REPORT_INTERVAL_MS);
       if (!isOver) for (const watcher of watchers) watcher();
       for (const value of run.take(isOver)) {
-        const unread = `the runner has read no facts for ${timeoutMs / 1000} s`;
+        const unread = `the runner has read no recorded events for ${timeoutMs / 1000} s`;
         const timer = setTimeout(() => run.stop(new GossipError('failed', unread)), timeoutMs);
         timer.unref();
         try {
@@ -144,7 +144,7 @@ export function createLiveHost(
             yield { answer: { case: 'links', value: await measureLinks(configuration) } };
           } else if (step.case === 'prepare' && run === undefined) {
             run = createClockedRun(tcp, configuration, step.value, onStop);
-            latest?.stop(new GossipError('failed', 'another run has replaced this one'));
+            latest?.stop(new GossipError('failed', 'another run has replaced this run'));
             latest = run;
             yield { answer: { case: 'clock', value: clock() } };
           } else if (step.case === 'start' && run?.start(step.value)) {

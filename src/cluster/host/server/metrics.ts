@@ -19,15 +19,18 @@ const TOTALS = {
   sent: ['gossip_live_sent_messages_total', 'Messages that nodes sent in live runs.'],
   sentBytes: [
     'gossip_live_sent_bytes_total',
-    'Declared size of the messages that nodes sent, in bytes.',
+    'Total size of the messages that nodes sent in live runs, in bytes, as declared by the protocol.',
   ],
   received: ['gossip_live_received_messages_total', 'Messages that arrived in live runs.'],
-  delivered: ['gossip_live_deliveries_total', 'First copies of items, or changes of values.'],
+  delivered: [
+    'gossip_live_deliveries_total',
+    'Items that nodes received for the first time in live runs. With an exchange protocol, changes of node values are counted instead.',
+  ],
 } as const;
 
 const GAUGES: readonly (readonly [string, string, (status: LiveStatus) => number])[] = [
   ['playing', '1 while a live run is prepared or running.', ({ isOver }) => +!isOver],
-  ['repetition', 'Repetition of the latest live run.', ({ repetition }) => repetition],
+  ['repetition', 'Repetition number of the latest live run.', ({ repetition }) => repetition],
   [
     'time_seconds',
     'Elapsed time of the latest live run, including its warm-up.',
@@ -36,15 +39,19 @@ const GAUGES: readonly (readonly [string, string, (status: LiveStatus) => number
   ['queued_bytes', 'Bytes waiting to be written to peers.', ({ queuedBytes }) => queuedBytes],
   [
     'lateness_p99_seconds',
-    '99th percentile of timer lateness in the latest live run.',
+    '99th percentile of how late timers fired in the latest live run.',
     ({ lateness }) => lateness.p99 / 1e6,
   ],
   [
     'lateness_max_seconds',
-    'Maximum timer lateness in the latest live run.',
+    'Longest delay with which a timer fired in the latest live run.',
     ({ lateness }) => lateness.max / 1e6,
   ],
-  ['late', '1 if this host is late in the latest live run.', ({ isLate }) => +isLate],
+  [
+    'late',
+    '1 if this host fell too far behind its clock in the latest live run, otherwise 0.',
+    ({ isLate }) => +isLate,
+  ],
 ];
 
 /**

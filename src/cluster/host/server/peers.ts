@@ -151,7 +151,7 @@ export function readInto(
   if (1 + further.length !== message.numbers.length) {
     return refused(
       'unspecified',
-      `an exchange of this simulation has ${message.numbers.length} numbers, not ${1 + further.length}`,
+      `an exchange of this simulation must carry ${message.numbers.length} numbers, not ${1 + further.length}`,
     );
   }
   message.flags = flags;

@@ -118,7 +118,7 @@ test('Reset refuses another epoch, an earlier repetition and invalid start value
   host.reset(resetWith({ repetition: 3 }));
   assert.throws(
     () => host.reset(resetWith({ repetition: 3 })),
-    /3 must be greater than the last one, 3/,
+    /3 must be greater than the previous repetition, 3/,
   );
   assert.throws(() => host.reset(resetWith({ repetition: 2 })), /2 must be greater/);
 });

@@ -90,10 +90,11 @@ export function createSimulationHost(
     if (epoch !== configured.epoch) {
       throw inputError(`epoch ${epoch} is not the configured epoch, ${configured.epoch}`);
     }
-    if (configured.time) throw inputError('this host is configured for live runs: call PlayLive');
+    if (configured.time)
+      throw inputError('this host is configured for live runs: call PlayLive instead');
     if (lane < runs.length) return runs[lane];
     throw inputError(
-      `lane ${lane} does not exist: this host's lanes are numbered from 0, and it has ${runs.length}`,
+      `lane ${lane} does not exist: each concurrent run has a lane, numbered from 0, and this host has ${runs.length}`,
     );
   }
 

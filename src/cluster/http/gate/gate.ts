@@ -145,8 +145,8 @@ export function createGate(
 /** Returns the rejection for a caller that has no valid runner certificate. */
 function createCertificateRejection({ authorized }: TLSSocket): Rejection {
   const problem = authorized
-    ? 'the presented certificate has another role; use runner.pem and runner-key.pem'
-    : "the certificate must be currently valid, and issued by the authority in the server's --tls-ca";
+    ? 'the presented certificate was issued for another role; use runner.pem and runner-key.pem'
+    : 'the certificate must be currently valid, and issued by the authority that the server was given with --tls-ca';
   return {
     code: 'permission_denied',
     message: `this server requires the certificate of a runner (--tls-cert, --tls-key): ${problem}`,

@@ -93,7 +93,7 @@ export function createNameCheck(
     // only from its own pages.
     const allowed = settings.allowOrigins
       ? '--allow-origin adds an origin'
-      : 'only its own web UI is allowed';
+      : 'the server accepts calls only from its own web UI';
     return `a page from ${quoted(origin)} is not allowed to call this server: ${allowed}`;
   };
 }

@@ -272,7 +272,7 @@ function users(mock: MockCluster): KubeconfigCase[] {
     {
       name: 'a wrong tls-server-name',
       cluster: { 'tls-server-name': 'other.test' },
-      expected: /certificate of \S+ is for another name .* tls-server-name/,
+      expected: /certificate of \S+ is for another host name .* tls-server-name/,
       exec: true,
     },
     {
@@ -433,7 +433,7 @@ function plugins(): KubeconfigCase[] {
       name: 'plugin: prints no token',
       user,
       files: plugin('', {}),
-      expected: /printed no ExecCredential with a token/,
+      expected: /printed no ExecCredential that contains either a token/,
     },
     lenient('answers in another version', { apiVersion: `${GROUP}/v1beta1` }),
     lenient('v1alpha1', { apiVersion: `${GROUP}/v1alpha1` }),

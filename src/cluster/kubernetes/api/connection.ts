@@ -149,7 +149,7 @@ function checkCertificate({ cert, key }: ApiCredentials['tls'], server: string):
     problem = 'must both be in PEM format, without a password';
   }
   throw inputError(
-    `cannot get credentials for ${server}: the client certificate and its key ${problem}; correct the user in the kubeconfig`,
+    `cannot get credentials for ${server}: the client certificate and its key ${problem}; correct the user entry in the kubeconfig`,
   );
 }
 

@@ -124,7 +124,9 @@ export async function runPlugin(
   }
   const credential = parseCredential(output);
   if (credential !== null) return credential;
-  throw failed('printed no ExecCredential with a token, or with a certificate and its key');
+  throw failed(
+    'printed no ExecCredential that contains either a token or a certificate with its key',
+  );
 }
 
 function clusterInfo({ exec, cluster, ca }: ExecPlugin): object | undefined {

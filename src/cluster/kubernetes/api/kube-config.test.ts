@@ -56,7 +56,10 @@ test('explains an invalid kubeconfig, with the place and the fix', async () => {
     [file('text', 'just text'), /has no current-context|is not a kubeconfig/],
     [file('empty', ''), /the kubeconfig \(KUBECONFIG\) is empty: \S+empty; set KUBECONFIG/],
     [file('list', '[1, 2]'), /has no current-context/],
-    [file('none-chosen', good.replace('"x"}', '""}')), /has no current-context; choose one/],
+    [
+      file('none-chosen', good.replace('"x"}', '""}')),
+      /has no current-context; to choose a context, run/,
+    ],
     [file('other', good.replace('"x"}', '"z"}')), /has no context "z"/],
     [file('no-cluster', good.replace('"cluster":"c"', '"cluster":"d"')), /has no cluster "d"/],
     [file('no-address', kubeConfig('')), /no valid address|is not a kubeconfig/],

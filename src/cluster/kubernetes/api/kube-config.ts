@@ -109,7 +109,9 @@ export function loadKubeConfig(
   const current = files.map(({ content }) => text.safeParse(content?.['current-context']).data);
   const name = context ?? current.find(Boolean);
   if (name === undefined)
-    throw configError('has no current-context; choose one with kubectl config use-context');
+    throw configError(
+      'has no current-context; to choose a context, run kubectl config use-context',
+    );
   const chosen = find(files, 'context', name, contextSchema);
   if (chosen === null) {
     const names = new Set(listEntries(files, 'context').map(({ name }) => visibleLine(name)));
@@ -120,11 +122,13 @@ export function loadKubeConfig(
   const clusterName = inQuotes(chosen.cluster ?? '');
   const cluster = find(files, 'cluster', chosen.cluster, clusterSchema);
   if (cluster === null)
-    throw configError(`has no cluster ${clusterName}, which its context ${inQuotes(name)} names`);
+    throw configError(
+      `has no cluster ${clusterName}, although the context ${inQuotes(name)} refers to that cluster`,
+    );
   const server = cluster.server?.replace(/\/+$/, '') ?? '';
   if (!/^https?:\/\//.test(server) || !URL.canParse(server))
     throw configError(
-      `uses the cluster ${clusterName}, which has no valid address such as https://host:port`,
+      `uses the cluster ${clusterName}, which has no valid address; set its server field to a URL such as https://host:port`,
     );
   const user: KubeContext['user'] = find(files, 'user', chosen.user, userSchema) ?? {};
   const extras = Object.keys(user['as-user-extra'] ?? {});

@@ -113,7 +113,7 @@ export function createResponseError(
         'input',
         /^namespaces .*not found/.test(serverMessage)
           ? 'there is no such namespace; create it first'
-          : `${server} does not have it (404 Not Found): ${serverMessage}; if the kind is not installed, install it`,
+          : `${server} does not have this resource (404 Not Found): ${serverMessage}; if its kind is not installed in the cluster, install the kind`,
       );
   }
   return createError('failed', `${server} says: ${serverMessage} (status ${status})`);
@@ -144,7 +144,7 @@ export function createConnectionError(subject: RequestSubject, error: unknown): 
   if (reason === 'ERR_TLS_CERT_ALTNAME_INVALID')
     return createError(
       'input',
-      `the certificate of ${whose} is for another name (${detail}); in the cluster's entry in KUBECONFIG, set server or tls-server-name to a name in the certificate`,
+      `the certificate of ${whose} is for another host name (${detail}); in the cluster's entry in KUBECONFIG, set server or tls-server-name to a name in the certificate`,
       null,
     );
   // Also match the message, because some certificate error codes do not contain "CERT", such as
@@ -158,7 +158,7 @@ export function createConnectionError(subject: RequestSubject, error: unknown): 
   if (proxy !== undefined)
     return createError(
       'failed',
-      `${server} does not answer through the proxy ${proxy}: ${reason || detail}; check that both are running, or, if the proxy comes from an environment variable, add the server to NO_PROXY`,
+      `${server} does not answer through the proxy ${proxy}: ${reason || detail}; check that the server and the proxy are running, or, if the proxy comes from an environment variable, add the server to NO_PROXY`,
       0,
     );
   if (/SSL|EPROTO/.test(reason))
@@ -178,7 +178,7 @@ export function createConnectionError(subject: RequestSubject, error: unknown): 
 export function createNotKubernetesError(subject: RequestSubject): KubernetesError {
   return new KubernetesError(
     'input',
-    `${describeFailedAction(subject)}: ${subject.server} is not a Kubernetes API server; KUBECONFIG must name one`,
+    `${describeFailedAction(subject)}: ${subject.server} is not a Kubernetes API server; KUBECONFIG must name the API server of a cluster`,
     { status: 200, reason: '', retryAfter: null },
   );
 }

@@ -262,7 +262,7 @@ test('errors explain the problem, the place and the fix', async () => {
     [status(404, 'NotFound', 'namespaces "ns" not found'), /there is no such namespace/],
     [
       (response) => response.writeHead(404).end('404 page not found\n'),
-      /does not have it \(404 Not Found\): 404 page not found; if the kind is not installed/,
+      /does not have this resource \(404 Not Found\): 404 page not found; if its kind is not installed/,
     ],
     [
       status(422, 'Invalid', 'spec.x: \u001b[31mInvalid'),

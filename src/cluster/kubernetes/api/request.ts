@@ -276,7 +276,9 @@ function collectionPath({ apiVersion, plural, namespaced }: Kind, namespace: str
 /** Returns the path of an object. Throws if the key is incomplete. */
 function objectPath(kind: Kind, { name, namespace }: ObjectKey, subresource?: string) {
   if (kind.namespaced && namespace === undefined)
-    throw new Error(`the ${kind.kind} "${name}" is given without its namespace`);
+    throw new Error(
+      `the ${kind.kind} "${name}" is given without its namespace, which this kind requires`,
+    );
   const path = `${collectionPath(kind, namespace ?? null)}/${segment(name, 'name')}`;
   return subresource === undefined ? path : `${path}/${subresource}`;
 }

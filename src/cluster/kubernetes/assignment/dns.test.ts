@@ -11,7 +11,7 @@ test("reads the cluster's domain after svc. in the search line", () => {
     'k8s.example.org',
   );
   assert.is(of('# search svc.no', '\tsearch\tb.svc.x  svc.x. x\r', ''), 'x');
-  assert.is(of('search svc.one', 'search svc.two'), 'two', 'the last one counts');
+  assert.is(of('search svc.one', 'search svc.two'), 'two', 'the previous repetition counts');
   assert.is(of('search svc.svc.c.l svc.c.l c.l'), 'c.l', 'a namespace called svc');
   assert.is(of('nameserver 1.1.1.1', 'search example.org svcs.example.org'), 'cluster.local');
   assert.is(of(''), 'cluster.local');

@@ -170,7 +170,9 @@ function computeAssignedRange({ play }: Assignment, plan: SimulationPlan, worker
       ? ['graph', play.graph, plan.graphs.length]
       : ['worker', worker, play.workers];
   if (index >= count) {
-    throw inputError(`the assignment has no ${what} ${index}: it has ${count}, numbered from 0`);
+    throw inputError(
+      `the assignment has no ${what} ${index}: its ${what} count is ${count}, and numbering starts at 0`,
+    );
   }
   if (play.on === 'hosts') return partOfGraph(plan, index);
   return alignPart(

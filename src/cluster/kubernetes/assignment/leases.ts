@@ -134,7 +134,7 @@ export function createLeases(options: LeaseOptions): Leases {
     if (await isComplete()) return null;
     throw new GossipError(
       'failed',
-      `objects of ${storage.describe()}/${folder} were deleted while the simulation was running`,
+      `storage objects in ${storage.describe()}/${folder} were deleted while the simulation was running`,
     );
   }
 

@@ -108,7 +108,10 @@ export function createFinishedRunCounter(runs: number, share: Part): FinishedRun
 const COUNTS = {
   runs: ['gossip_runner_runs', 'Runs assigned to this runner.'],
   runsDone: ['gossip_runner_runs_done', 'Assigned runs that are finished.'],
-  hosts: ['gossip_runner_hosts', 'Hosts that hold the nodes; 0 if runs are executed in memory.'],
+  hosts: [
+    'gossip_runner_hosts',
+    'Number of hosts that run the graph nodes; 0 if runs are executed in memory.',
+  ],
   hostsReady: ['gossip_runner_hosts_ready', 'Hosts that are ready.'],
 } as const;
 

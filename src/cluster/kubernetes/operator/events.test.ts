@@ -17,7 +17,7 @@ function recording(options: Partial<EventRecorderOptions> = {}, fails = () => fa
   const notices: string[] = [];
   const cluster = {
     async apply(_: unknown, event: Event) {
-      if (fails()) throw new Error('not reached');
+      if (fails()) throw new Error('not yet reached');
       written.push(structuredClone(event));
       return event;
     },
@@ -97,7 +97,7 @@ test('reports an Event that cannot be written, and does not throw', async () => 
   record({}, BAD);
   await flush();
   assert.ok(notices.length > 0);
-  assert.match(notices[0], /^cannot record an Event: not reached$/);
+  assert.match(notices[0], /^cannot record an Event: not yet reached$/);
   broken = false;
   record(OBJECT, BAD);
   await flush();

@@ -56,7 +56,9 @@ export async function runOperator(options: OperatorOptions): Promise<void> {
   });
   const recorder = createRecorder({ cluster, component: MANAGER, instance: identity, notice });
   const ready = () =>
-    leader === null || leader.synced ? null : 'Simulations and Jobs have not been listed yet';
+    leader === null || leader.synced
+      ? null
+      : 'the operator has not finished listing Simulations and Jobs yet';
   const tracing = await openTracing('gossip-operator', notice);
   const trace = tracing && traceStates(tracing);
   const server = await serveMetrics({ port, metrics, ready });

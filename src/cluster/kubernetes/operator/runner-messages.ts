@@ -59,7 +59,7 @@ export type TerminationMessage = z.infer<typeof ending>;
 
 /** The suggested fix for late runs, in which overloaded hosts fell behind their clocks. */
 export const LATE_FIX =
-  'give the hosts more CPU (spec.pod.resources.requests.cpu, and no limit), fewer nodes each (nodesPerHost) or dedicated machines (spec.pod.nodeSelector), or reduce the traffic';
+  'give the hosts more CPU (raise spec.pod.resources.requests.cpu and set no CPU limit), put fewer nodes on each host (nodesPerHost), use dedicated machines (spec.pod.nodeSelector), or reduce the traffic';
 
 /** Parses a pod's response from /progress. Returns null if the response is not valid progress. */
 export function parseProgress(text: string): JobProgress | null {

@@ -65,7 +65,7 @@ export async function readInstallation(
   const found = image ?? operatorContainer?.image;
   if (found === undefined) {
     throw inputError(
-      `there is no Deployment ${name} in the namespace ${namespace}, from which hosts get their image; set --deployment or --image`,
+      `cannot determine the image for hosts, because there is no Deployment ${name} in the namespace ${namespace}; set --deployment or --image`,
     );
   }
   return {

@@ -75,14 +75,18 @@ export const simulationStatus = z.strictObject({
     .describe('seed of the runs: from the spec, or a random one if the spec has none'),
   measurement: SETTINGS.measurement.schema
     .optional()
-    .describe('with live, the name of the measurement: from the spec, or one of this resource'),
+    .describe(
+      'for live runs, the name of the measurement; generated for this resource if the spec has none',
+    ),
   startTime: time.optional().describe('when the Simulation was accepted'),
   completionTime: time.optional().describe('when the Simulation completed or failed'),
   graphs: z.strictObject(part).optional().describe('number of finished graphs'),
   runs: z.strictObject(part).optional().describe('number of finished runs, on all graphs'),
   lateRuns: count
     .optional()
-    .describe('with live, once complete: number of runs whose hosts were too busy to keep time'),
+    .describe(
+      'for a completed live Simulation, the number of runs whose hosts could not keep up with real time',
+    ),
   hosts: z
     .strictObject({ ready: count.describe('number ready'), total: part.total })
     .optional()
@@ -103,7 +107,9 @@ export const simulationStatus = z.strictObject({
       storageSecret: name.describe('name of the Secret with the settings of the storage'),
     })
     .optional()
-    .describe('what the runner or workers stored the results with, to fetch them without the Jobs'),
+    .describe(
+      'the image and Secret that stored the results, so that they can be fetched after the Jobs are gone',
+    ),
   accepted: z
     .array(
       z.strictObject({

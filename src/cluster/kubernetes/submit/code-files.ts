@@ -43,7 +43,7 @@ export function readCodeFiles(field: CodeField, directories: readonly string[]):
       }
       if (Object.hasOwn(data, name)) {
         throw inputError(
-          `${file}: rename the file; on Kubernetes, all ${field} are in one folder, and another file has the name ${name}`,
+          `${file}: rename the file; on Kubernetes, all ${field} are copied into one folder, and another file is already named ${name}`,
         );
       }
       data[name] = readFileSync(file, 'utf8');
@@ -73,7 +73,7 @@ export function rejectUnsentImports(
   );
   if (unsent === undefined) return;
   throw inputError(
-    `--${field}: ${file} imports ${unsent}, but only the ${EXTENSIONS.join(', ')} files directly in its folder are uploaded to Kubernetes: move the code into such a file, and update the import`,
+    `--${field}: ${file} imports ${unsent}, which is not uploaded to Kubernetes. Only ${EXTENSIONS.join(', ')} files in the same folder as the importing file are uploaded: move the imported code into such a file, and update the import`,
   );
 }
 

@@ -39,7 +39,7 @@ test('copies the template from a Job of the simulation, or else from the operato
     await template();
     assert.unreachable();
   } catch (error) {
-    assert.match((error as Error).message, /cannot find the gossip image/);
+    assert.match((error as Error).message, /cannot download the results, because the gossip image/);
   }
   cluster.put(DEPLOYMENT, operator('elsewhere'));
   assert.is((await template()).image, 'operators:1');

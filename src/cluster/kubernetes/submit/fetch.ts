@@ -169,7 +169,7 @@ export async function resolvePodTemplate(
   const source = operator ?? runner;
   if (source === undefined) {
     throw inputError(
-      `cannot find the gossip image to download the results with: there is neither a Job in ${namespace} nor an operator Deployment that you are allowed to list; read the results from the storage with gossip results export (docs/operate/kubernetes/use.md)`,
+      `cannot download the results, because the gossip image for the download pod is unknown: there is no Job of the Simulation in ${namespace}, and no operator Deployment that you are allowed to list; to read the results directly from the storage, run gossip results export (docs/operate/kubernetes/use.md)`,
     );
   }
   const { storageSecret } = runner ?? source;

@@ -108,7 +108,7 @@ test('reports a deleted Simulation as failed, even if it is created again', () =
     await seen();
     await over;
     for (const { problem } of ended)
-      assert.match(problem?.message ?? '', 'it was deleted from the namespace n');
+      assert.match(problem?.message ?? '', 'the Simulation was deleted from the namespace n');
     assert.is(ended.length, 2);
   }));
 
@@ -136,7 +136,7 @@ test('warns if no operator processes a Simulation, and then fails with advice', 
         () => 'it did not end',
         (error) => error.message,
       );
-      assert.match(said.join(), /no operator has processed it yet; .*the namespace n /);
+      assert.match(said.join(), /no operator has processed the Simulation yet; .*the namespace n /);
       assert.match(
         message,
         /^no operator has processed path-default; .*docs\/operate\/kubernetes\/install\.md/,

@@ -74,7 +74,7 @@ export async function follow(
     const { one, status: before } = followed;
     const parsed = object === null ? null : parseRawSimulation(object);
     if (parsed === null || parsed.uid !== one.uid || parsed.deleting) {
-      const message = `it was deleted from the namespace ${namespace}`;
+      const message = `the Simulation was deleted from the namespace ${namespace}`;
       end(one, before, { problem: { code: 'failed', message } });
       return;
     }
@@ -102,7 +102,7 @@ export async function follow(
     }, after);
   const timers = [
     ifSilent(silence.told, (name) =>
-      report(name, `no operator has processed it yet; ${remedy(namespace)}`),
+      report(name, `no operator has processed the Simulation yet; ${remedy(namespace)}`),
     ),
     ifSilent(silence.longest, (name) => reject(noOperatorError(name, cluster, namespace))),
   ];
@@ -129,7 +129,7 @@ export async function follow(
 function noOperatorError(name: string, cluster: Cluster, namespace: string): Error {
   return new GossipError(
     'failed',
-    `no operator has processed ${name}; ${remedy(namespace)}. Run the same command to follow the Simulation again, or delete it with ${deleteCommand(cluster, namespace, 'simulation', name)}`,
+    `no operator has processed ${name}; ${remedy(namespace)}. Run the same command to keep waiting for the Simulation, or delete it by running ${deleteCommand(cluster, namespace, 'simulation', name)}`,
   );
 }
 

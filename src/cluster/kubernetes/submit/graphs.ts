@@ -50,7 +50,7 @@ export function labeledGraphs(
       const before = labeled.get(source.name);
       if (before !== undefined && before.source.communities !== source.communities) {
         throw inputError(
-          `the Simulations use the graph ${source.name} with different communities, but its name must be unique in a namespace: use the same communities, or run the Simulations in separate namespaces (--namespace)`,
+          `the Simulations use the graph ${source.name} with different communities, but a namespace can hold only one Graph with that name: use the same communities, or run the Simulations in separate namespaces (--namespace)`,
           { place: source.file },
         );
       }
@@ -78,7 +78,7 @@ export async function findGraph(
     return null;
   }
   const place = `the namespace ${namespace} already has a Graph ${name}`;
-  const hint = `rename the file or the graph, use another --namespace, or delete the existing one (${deleteCommand(cluster, namespace, 'graph', name)})`;
+  const hint = `rename the file or the graph, use another --namespace, or delete the existing Graph (${deleteCommand(cluster, namespace, 'graph', name)})`;
   const existing = tryParseGraph(found);
   // Compare only the attributes in use, because the existing Graph may have more attributes than these Simulations
   // need.
@@ -86,7 +86,7 @@ export async function findGraph(
     existing !== null &&
     sourceHash(useAttributes(existing, used)) === sourceHash(useAttributes(source, used));
   if (!isSame(source)) {
-    const how = isSame({}) ? ' in its node or edge attributes, or lacks them' : '';
+    const how = isSame({}) ? ' (its node or edge attributes are different or missing)' : '';
     throw inputError(`${place}, which differs from the graph in ${file}${how}: ${hint}`);
   }
   const existingLabels = found.metadata?.labels ?? {};
@@ -128,7 +128,7 @@ export async function rejectExtraGraphs(
   const labels = Object.entries(matchLabels).map((entry) => entry.join('='));
   const shown = others.slice(0, 10).map(({ name }) => name);
   throw inputError(
-    `${simulation} selects Graphs with ${labels.join(',')}, but the namespace ${namespace} has other Graphs with these labels: ${shown.join(', ')}${others.length > 10 ? ' …' : ''}; use another --namespace, or delete them first`,
+    `${simulation} selects Graphs with ${labels.join(',')}, but the namespace ${namespace} has other Graphs with these labels: ${shown.join(', ')}${others.length > 10 ? ' …' : ''}; use another --namespace, or delete those Graphs first`,
   );
 }
 

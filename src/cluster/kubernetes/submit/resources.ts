@@ -52,7 +52,7 @@ function reproducesGraph(source: GraphSource, resource: GraphResource): boolean 
 
 function tooLargeError({ name, file, graph }: GraphSource): Error {
   return inputError(
-    `${file}: the graph ${name} (${graph.nodeCount} nodes, ${graph.edgeCount} edges) is too large for a Kubernetes resource (1.4 MiB): upload its file to the results storage, then apply a Graph whose spec.source names that object ("object: graphs/${name}.txt.gz", "nodes: ${graph.nodeCount}") and a Simulation that selects it (docs/operate/kubernetes/use.md)`,
+    `${file}: the graph ${name} (${graph.nodeCount} nodes, ${graph.edgeCount} edges) is too large for a Kubernetes resource (1.4 MiB): upload the graph file to the results storage instead. Then apply a Graph whose spec.source refers to the uploaded file ("object: graphs/${name}.txt.gz", "nodes: ${graph.nodeCount}"), and apply a Simulation that selects this Graph (docs/operate/kubernetes/use.md)`,
   );
 }
 

@@ -187,7 +187,7 @@ test(
     }
     const without = clusterFixture();
     await bring(without, folder, ['calls.csv']);
-    assert.match(await refused(bring(without, folder, ['calls.csv'], weighted)), 'or lacks them');
+    assert.match(await refused(bring(without, folder, ['calls.csv'], weighted)), 'or missing)');
   }),
 );
 

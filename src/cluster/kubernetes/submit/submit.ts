@@ -137,7 +137,7 @@ function rejectDuplicateNames(all: readonly PlannedSimulation[]): void {
   const duplicate = names.find((name, index) => names.indexOf(name) !== index);
   if (duplicate === undefined) return;
   throw inputError(
-    `two simulations have the name ${duplicate}, which must be unique in a cluster: list each algorithm once, and give its parameters as lists of values`,
+    `two simulations have the name ${duplicate}, but names must be unique in a cluster: list each algorithm only once, and give a list of values for each parameter that should vary`,
   );
 }
 
@@ -164,7 +164,9 @@ async function createSimulation(
     // Another user created it just now, or an earlier attempt succeeded but its response was lost.
     (await cluster.get(SIMULATION, { name, namespace }, { signal }));
   if (created === null)
-    throw inputError(`another user created and deleted ${name} at the same time: try again`);
+    throw inputError(
+      `another user created and deleted ${name} while this command was submitting it: try again`,
+    );
   await rejectIfDifferent(created, resource, planned, { cluster, namespace });
   return parseRawSimulation(created);
 }
@@ -267,7 +269,7 @@ async function rejectIfDifferent(
   const difference = specDifference ?? findGraphDifference(status.accepted, plan);
   if (difference === null) return;
   throw inputError(
-    `${place}, which differs (${difference}) and cannot be changed: use another --name, or delete the existing one (${deleteCommand(cluster, namespace, 'simulation', name)})`,
+    `${place}, which differs (${difference}) and cannot be changed: use another --name, or delete the existing Simulation (${deleteCommand(cluster, namespace, 'simulation', name)})`,
   );
 }
 

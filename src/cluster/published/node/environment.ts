@@ -35,16 +35,22 @@ const publishedNodeVariables = z.object({
         `is ${quoteInput(String(issue.input))}: it must be a host name, such as sim-g0-n5`,
     })
     .describe('name of the node, which resolves to its address'),
-  NEIGHBORS: required('the names of the neighbors by ascending number, separated by commas')
+  NEIGHBORS: required(
+    'the names of the neighbors, sorted by ascending node number and separated by commas',
+  )
     .transform(nameList)
-    .describe('names of the neighbors, sorted by number'),
-  ALGORITHM: required("an algorithm's name, such as default (gossip strategies lists them)"),
+    .describe('names of the neighbors, sorted by node number'),
+  ALGORITHM: required(
+    "an algorithm's name, such as default (run gossip strategies to list the names)",
+  ),
   REPETITIONS: required('the number of runs for each combination of parameters').transform(
     integerText(1, 2 ** 31 - 1),
   ),
   RANDOM_INITIALIZATION: required('True or False')
     .transform((text) => text.toLowerCase() !== 'false')
-    .describe('False starts with NODE_VALUE; any other text means True'),
+    .describe(
+      'if False, the node starts with NODE_VALUE instead of a random value; any other text means True',
+    ),
   NODE_VALUE: z
     .string()
     .optional()
@@ -57,18 +63,20 @@ const publishedNodeVariables = z.object({
   SAME_COMMUNITY_PROBABILITIES_NEIGHBORS: numberList(
     'numbers above 0 and at most 1, one per neighbor',
     (value) => value > 0 && value <= 1,
-  ).describe("for each neighbor, the share of its neighbors in this node's community"),
+  ).describe(
+    "for each neighbor, the fraction of that neighbor's own neighbors that are in this node's community",
+  ),
   NEIGHBORING_COMMUNITIES: numberList(
-    'the numbers of communities (from 0), one per neighbor',
+    'community ids (integers of at least 0), one per neighbor',
     (value) => wholeNumber(value) && value >= 0 && value < 2 ** 24,
-  ).describe('for each neighbor, the number of its community'),
+  ).describe('for each neighbor, the id of its community'),
   BETWEENNESS_CENTRALITIES_NEIGHBORS: centralities(),
   EIGENVECTOR_CENTRALITIES_NEIGHBORS: centralities(),
   HUB_SCORES_NEIGHBORS: centralities(),
   FACTOR: sweep().describe('one value, or several to sweep'),
   PRIOR_PARTNER_FACTOR: sweep().describe('one value, or several to sweep'),
   WEIGHTING_PARAM_A: sweep().describe(
-    'one value, or several to sweep; of the three lists, this one varies fastest',
+    'one value, or several to sweep; in a sweep, it varies faster than FACTOR and PRIOR_PARTNER_FACTOR',
   ),
 
   SEED: z
@@ -80,7 +88,9 @@ const publishedNodeVariables = z.object({
     .string()
     .transform(graphWords)
     .optional()
-    .describe("SHA-256 of the graph's content in hex, an input of the random numbers"),
+    .describe(
+      "SHA-256 of the graph's content in hex, which is combined with SEED to generate random numbers",
+    ),
   NODE_INDEX: z
     .string()
     .transform(integerText(0, 2 ** 32 - 1))
@@ -187,7 +197,10 @@ function* contradictions(
   }
   const nonNeighbor = variables.COMMUNITY_NEIGHBORS?.find((name) => !NEIGHBORS.includes(name));
   if (nonNeighbor !== undefined) {
-    yield ['COMMUNITY_NEIGHBORS', `names ${nonNeighbor}: it must name nodes that are in NEIGHBORS`];
+    yield [
+      'COMMUNITY_NEIGHBORS',
+      `names ${nonNeighbor}: it must name only nodes that are in NEIGHBORS`,
+    ];
   }
   for (const variable of Object.values(VARIABLE_OF_MEASURE)) {
     const list = variables[variable as keyof PublishedNodeVariables];
@@ -204,7 +217,7 @@ function* contradictions(
   ) {
     yield [
       'NODE_INDEX',
-      `is missing, and HOSTNAME, ${HOSTNAME}, does not end in -n and a number: with SEED, one of them must identify the node in the graph`,
+      `is missing, and HOSTNAME (${HOSTNAME}) does not end in -n<number>: when SEED is set, either NODE_INDEX or HOSTNAME must give the node's index in the graph`,
     ];
   }
 }

@@ -148,7 +148,10 @@ for (const name of STRATEGIES.names()) {
   if (strategy.learning !== undefined) {
     test(`published node: rejects ${name}, which learns from exchanges`, async () => {
       const nodes = nodesOf(star(3), { ALGORITHM: name }).catch(({ message }) => message);
-      assert.match(await nodes, 'learns from exchanges, which published nodes cannot do');
+      assert.match(
+        await nodes,
+        'learns from exchanges, which published nodes (nodes that speak the original Python protocol) cannot do',
+      );
     });
     continue;
   }

@@ -139,7 +139,10 @@ export async function createPublishedNode(
         repetition = 1;
         choice = createExecutionChoice(execution);
       } else {
-        if (repetition === repetitions + 1) warn('reset after the last run: repeating it');
+        if (repetition === repetitions + 1)
+          warn(
+            'Reset was called after the last run: running the last combination of parameters again',
+          );
         resetChoice(choice);
       }
       round = 0;

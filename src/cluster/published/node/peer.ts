@@ -52,12 +52,16 @@ export async function listenToPeers(
     const message = parsePublishedMessage(bytes);
     if (message === null) {
       counters.refused++;
-      logThrottled('a message that is not name:value was refused', { from: socket.remoteAddress });
+      logThrottled('refused a message that does not have the form name:value', {
+        from: socket.remoteAddress,
+      });
       socket.destroy();
       return;
     }
     if (!node.isNeighbor(message.name)) {
-      logThrottled('an exchange with a node that is not in NEIGHBORS', { partner: message.name });
+      logThrottled('answered an exchange from a node that is not in NEIGHBORS', {
+        partner: message.name,
+      });
     }
     const value = node.meet(message.name, message.value);
     counters.answered++;

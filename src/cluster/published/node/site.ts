@@ -90,7 +90,7 @@ export function nodeMetrics({ node, counters }: PublishedHost): Metric[] {
     {
       name: 'gossip_exchanges_total',
       type: 'counter',
-      help: 'Number of exchanges by outcome: initiated and complete, answered as the partner, unreachable (nothing changed), lost (the partner may have taken part), refused (invalid message).',
+      help: 'Number of exchanges by outcome: initiated (started by this node and completed), answered (started by another node), unreachable (the partner did not read the message), lost (no reply, but the partner may have taken part), refused (invalid message).',
       labels: ['outcome'],
       read: () => Object.entries(counters).map(([outcome, count]) => [{ outcome }, count]),
     },
@@ -103,7 +103,7 @@ export function nodeMetrics({ node, counters }: PublishedHost): Metric[] {
     {
       name: 'gossip_participations',
       type: 'gauge',
-      help: 'Number of exchanges of the node in the current run.',
+      help: 'Number of exchanges that the node has taken part in during the current run.',
       read: () => node.history().length - 1,
     },
   ];

@@ -46,19 +46,19 @@ export async function loadWeights(
   const { strategy } = algorithm;
   if (strategy.learning !== undefined) {
     throw inputError(
-      `ALGORITHM ${algorithm.name} learns from exchanges, which published nodes cannot do: use gossip run`,
+      `ALGORITHM ${algorithm.name} learns from exchanges, which published nodes (nodes that speak the original Python protocol) cannot do: simulate it with gossip run instead`,
     );
   }
   if (strategy.attributes?.length || strategy.edgeAttributes?.length) {
     throw inputError(
-      `ALGORITHM ${algorithm.name} reads attributes of nodes or edges, which published nodes do not have: use gossip run`,
+      `ALGORITHM ${algorithm.name} reads attributes of nodes or edges, which published nodes (nodes that speak the original Python protocol) do not have: simulate it with gossip run instead`,
     );
   }
   const measures = measuresFor(algorithm, environment);
   const combinations = listParameterCombinations(algorithm, environment);
   if (algorithm.parameters.favor !== undefined && environment.favor === undefined) {
     warn(
-      'FAVOR is not set, so factor favors partners inside the community; the published runs favored those outside (FAVOR=outside)',
+      'FAVOR is not set, so factor favors partners inside the community; to favor partners outside the community, as the originally published runs did, set FAVOR=outside',
     );
   }
   const degree = environment.neighbors.length;
@@ -70,7 +70,7 @@ export async function loadWeights(
     const invalidIndex = weights.findIndex((weight) => !(weight >= 0 && weight < Infinity));
     if (invalidIndex !== -1) {
       throw inputError(
-        `ALGORITHM ${algorithm.name} gives the neighbor ${environment.neighbors[invalidIndex]} the weight ${weights[invalidIndex]}: a weight must be finite and not negative (gossip strategies check runs more tests)`,
+        `ALGORITHM ${algorithm.name} gives the neighbor ${environment.neighbors[invalidIndex]} the weight ${weights[invalidIndex]}: a weight must be finite and not negative (run gossip strategies check to test the strategy further)`,
       );
     }
     const [first] = weights;
@@ -93,7 +93,7 @@ function measuresFor(
       const variable = VARIABLE_OF_MEASURE[measure];
       throw inputError(
         measure === 'sameCommunity'
-          ? `${variable} is missing: ALGORITHM ${name} needs the names of the neighbors in this node's community (empty for none)`
+          ? `${variable} is missing: ALGORITHM ${name} needs the names of the neighbors in this node's community (set it to an empty string if there are none)`
           : `${variable} is missing or empty: ALGORITHM ${name} needs a number for each of the ${environment.neighbors.length} neighbors`,
       );
     }

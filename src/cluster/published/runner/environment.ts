@@ -61,13 +61,13 @@ const publishedRunnerVariables = z.object({
     .refine((text) => text.length <= MAX_NAME_LENGTH, {
       error: `is too long: it must be at most ${MAX_NAME_LENGTH} characters, because it is part of file names`,
     })
-    .describe('prefix of the names of all objects'),
+    .describe('prefix of the names of all stored result objects'),
   SIMULATION_ID: required('the id of the simulation, such as a UUID')
     .regex(/^[A-Za-z0-9][A-Za-z0-9._-]{0,99}$/, {
       error: ({ input }) =>
         `is ${quoteInput(String(input))}: it must be at most 100 letters, digits, ".", "_" and "-"`,
     })
-    .describe('id in the name of the results folder, after SIMULATION'),
+    .describe('id of the simulation; the results folder is named SIMULATION-SIMULATION_ID'),
   SERIES_SIMULATION: booleanVariable('True or False').describe(
     'whether the graph is one of a series',
   ),
@@ -79,19 +79,23 @@ const publishedRunnerVariables = z.object({
   REPETITIONS: required('the number of runs for each combination of parameters').transform(
     integerText(1, 1_000_000),
   ),
-  ADJ_LIST: required('the lines of the adjacency list, each with a comma at its end').describe(
-    'adjacency list with each edge once: "0 1 2,1 2,2,"',
+  ADJ_LIST: required('the lines of the adjacency list, each followed by a comma').describe(
+    'adjacency list in which each edge appears once, such as "0 1 2,1 2,2,"',
   ),
-  NODES: required('the names of the nodes in turn order, separated by commas')
+  NODES: required(
+    'the names of the nodes in the order in which they take turns, separated by commas',
+  )
     .transform(nodeNames)
     .describe(
-      'names that end in -n and a number, optionally with an address: name:port or name=host:port',
+      'node names such as sim-g0-n5, each ending in -n and a number; to give an address, write name:port or name=host:port',
     ),
   NODE_COMMUNITIES: z
     .string()
     .optional()
     .transform(communities)
-    .describe('community of each node, such as {"0": 1}; absent if none are used'),
+    .describe(
+      'community of each node, such as {"0": 1}; leave it unset if no communities are used',
+    ),
   FACTOR: sweep(),
   PRIOR_PARTNER_FACTOR: sweep(),
   WEIGHTING_PARAM_A: sweep(),
@@ -99,7 +103,7 @@ const publishedRunnerVariables = z.object({
     .string()
     .optional()
     .transform((text) => (text ?? 'false').toLowerCase() !== 'false')
-    .describe('write pictures; any text except false means yes'),
+    .describe('whether to write pictures; any text except false means yes'),
   SIMULATION_PROPERTIES: properties(),
   GRAPH_PROPERTIES: properties().describe('properties of the graph, including graphType'),
 
@@ -107,7 +111,7 @@ const publishedRunnerVariables = z.object({
     .string()
     .transform(integerText(0, Number.MAX_SAFE_INTEGER))
     .optional()
-    .describe('the seed that all nodes have'),
+    .describe('the random seed with which all nodes were started'),
 });
 
 /** The parsed variables. Contradictions between them are not checked yet. */
@@ -119,7 +123,7 @@ function nodeNames(text: string, context: z.RefinementCtx): PublishedNodeName[] 
   const wrong = nodes.indexOf(null);
   if (wrong !== -1) {
     context.addIssue(
-      `has ${quoteInput(text.split(',')[wrong])} at place ${wrong + 1}: it must be names that end in -n and a number, such as sim-g0-n5, each alone, as name:port or as name=host:port`,
+      `has ${quoteInput(text.split(',')[wrong])} at position ${wrong + 1}: each entry must have the form name, name:port or name=host:port, where the name ends in -n and a number, such as sim-g0-n5`,
     );
     return z.NEVER;
   }
@@ -157,7 +161,7 @@ function communities(
     return rejectText(
       context,
       text,
-      'a JSON object of nodes and their communities, as {"0": 1, "2": 1}',
+      'a JSON object that maps nodes to their communities, such as {"0": 1, "2": 1}',
     );
   }
   return Array.from(text.matchAll(/"(\d+)"\s*:\s*(\d+)/g), ([, node, community]) => [
@@ -252,14 +256,14 @@ function* contradictions(
   if (unknownNode !== undefined) {
     yield {
       path: ['NODES'],
-      message: `names ${unknownNode.name}, but ADJ_LIST has no node ${unknownNode.number}: they must have the same nodes`,
+      message: `names ${unknownNode.name}, but ADJ_LIST has no node ${unknownNode.number}: NODES and ADJ_LIST must have the same nodes`,
     };
   }
   const missing = [...numbers].find((number) => !named.has(number));
   if (missing !== undefined) {
     yield {
       path: ['NODES'],
-      message: `has no name that ends in -n${missing}, but ADJ_LIST has the node ${missing}: they must have the same nodes`,
+      message: `has no name that ends in -n${missing}, but ADJ_LIST has the node ${missing}: NODES and ADJ_LIST must have the same nodes`,
     };
   }
   if (NODE_COMMUNITIES === null) return;
@@ -276,7 +280,7 @@ function* contradictions(
         : `has no node ${without}`;
     yield {
       path: ['NODE_COMMUNITIES'],
-      message: `${what}: it must have each node of ADJ_LIST once`,
+      message: `${what}: it must list each node of ADJ_LIST exactly once`,
     };
   }
 }

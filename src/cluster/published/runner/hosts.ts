@@ -100,7 +100,7 @@ export function createPublishedHosts(nodes: readonly PublishedClient[]): Publish
       if (sum !== expected) {
         throw new GossipError(
           'failed',
-          `in ${round} rounds the nodes took part ${sum} times in an exchange, not ${expected} times: ${sum < expected ? 'a neighbor was unreachable (see the logs of the nodes)' : 'they had already been used for a run, or another runner uses them; restart the nodes'}`,
+          `after ${round} rounds, the nodes report ${sum} participations in exchanges instead of the expected ${expected}: ${sum < expected ? 'a neighbor was unreachable (see the logs of the nodes)' : 'the nodes were already used for an earlier run, or another runner is using them; restart the nodes'}`,
         );
       }
       return Uint32Array.from(histories, ({ valueEntries }) => valueEntries.length - 1);

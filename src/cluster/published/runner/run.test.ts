@@ -233,7 +233,10 @@ onRing('nodes that have played before are refused', [0, 1, 2, 3], async (ring) =
   const NODES = ring.names.join(',');
   assert.is((await played({ NODES })).error, null);
   const { error, files } = await played({ NODES });
-  assert.match(String(error), /took part 16 times in an exchange, not 8 times.*restart the nodes/);
+  assert.match(
+    String(error),
+    /took part 16 participations in exchanges instead of the expected 8 times.*restart the nodes/,
+  );
   assert.not.ok(files.some((file) => file.endsWith('_run.json')));
 });
 

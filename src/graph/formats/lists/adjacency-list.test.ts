@@ -41,7 +41,7 @@ test('reads text labels, and warns about neighbors without a line', async () => 
   assert.is(adjacencyText(graph), '0 1 2,1,2');
   assert.match(
     warnings[0],
-    /"Cy" has no line of its own\. If it is part of a label, separate labels with tabs/,
+    /"Cy" has no line of its own\. If it is only a fragment of a longer label, separate the labels with tabs/,
   );
 });
 
@@ -77,8 +77,8 @@ test('rejects mixed separators, missing labels, and empty or binary files', asyn
 
 test('warns about lines that do not look like an adjacency list', async () => {
   const warned = async (content: string) => (await read(content)).warnings.join();
-  assert.match(await warned('1 2 5\n2 3 7\n3 4 1\n'), /not have exactly one line\. If/);
-  assert.match(await warned('1 2 3\n1 3 2\n2 3 1\n3\n'), /not have exactly one line/);
+  assert.match(await warned('1 2 5\n2 3 7\n3 4 1\n'), /have no line or more than one line\. If/);
+  assert.match(await warned('1 2 3\n1 3 2\n2 3 1\n3\n'), /have no line or more than one line/);
   assert.match(await warned('ann lea lea\nlea lea\n'), /"lea" is its own neighbor/);
   assert.not.match(await warned('1 2 3\n2 3 1\n3\n'), /lines/);
 });

@@ -77,10 +77,10 @@ export async function readAdjacencyList(sample: Sample, into: Collector): Promis
       if (reading.inputFormat !== undefined) return;
       if (fragment !== undefined)
         warn(
-          `${quoted(fragment)} has no line of its own. If it is part of a label, separate labels with tabs.`,
+          `${quoted(fragment)} has no line of its own. If it is only a fragment of a longer label, separate the labels with tabs.`,
         );
       else if (count !== nodeCount || isRepeated)
-        warn(`some nodes do not have exactly one line. ${AS_EDGES}.`);
+        warn(`in this adjacency list, some nodes have no line or more than one line. ${AS_EDGES}.`);
       else if (loop && !isInteger(loop[0]))
         warn(`${quoted(loop[0])} is its own neighbor. Check that no label contains the separator.`);
     },
@@ -127,7 +127,7 @@ function findSeparator(sample: Sample, hasQuotes: boolean): string {
     (rival ?? present.find((candidate) => candidate !== found))?.separator ?? ' ',
   );
   sample.warn(
-    `the first node is ${quoted(cells[0])}. If ${other}s separate labels, use --separator ${other}.`,
+    `the first node was read as ${quoted(cells[0])}. If ${other}s separate labels, use --separator ${other}.`,
   );
   return separator;
 }

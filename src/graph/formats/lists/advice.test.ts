@@ -13,7 +13,7 @@ const ROUTES = [...'abcdefghijk'].map((stop, at) => `LH,7,${stop},${'bcdefghijkl
 const REFUSED: Case[] = [
   [
     'ID,Wahl1,Wahl2,Wahl3\n1,2,3,4\n2,1,3,4\n',
-    /a person and the people they named/,
+    /a person followed by the contacts of that person/,
     '1–2 1–3 1–4 2–3 2–4',
     '1–3 2–3',
   ],
@@ -25,19 +25,19 @@ const REFUSED: Case[] = [
   ['1 2 0.5\n2 3\n3 4 2\n', /but line \d has/, '1–2 1–0.5 2–3 3–4', '1–2 2–3 3–4'],
   [
     'ego alter1 alter2\n1 2 3\n2 3 4\n',
-    /a person and the people they named/,
+    /a person followed by the contacts of that person/,
     '1–2 1–3 2–3 2–4',
     '2–3 3–4',
   ],
   [
     'name,friend1,friend2,friend3\nann,bob,cid,\nbob,cid,dan,eva\n',
-    /a person and the people they named/,
+    /a person followed by the contacts of that person/,
     'ann–bob ann–cid bob–cid bob–dan bob–eva',
     'bob–cid cid–dan',
   ],
   [
     'id,friend_1,friend_2\n1,2,3\n2,3,1\n',
-    /a person and the people they named/,
+    /a person followed by the contacts of that person/,
     '1–2 1–3 2–3',
     '1–3 2–3',
   ],
@@ -107,7 +107,7 @@ const REFUSED: Case[] = [
   ['0 1\n1 2 0.5\n', /line 2: this line has 3 cells/, '0–1 1–2 1–0.5', '0–1 1–2'],
   [
     '0 1 2\n1 2\n2 3\n3 4\n',
-    /line 1: "0 1 2" differs from the next lines/,
+    /line 1: "0 1 2" has a different layout than the lines below it/,
     '1–2 2–3 3–4',
     '0–1 0–2 1–2 2–3 3–4',
   ],
@@ -125,12 +125,12 @@ const REFUSED: Case[] = [
   ['ann,bob\nbob,cid #met\n', /line 2: "#met" may be/, 'ann–bob bob–cid #met', 'ann–bob bob–cid'],
   [
     'Our friends, 2019\nann\tbob\nbob\tcid\ncid\tdan\n',
-    /line 1: "Our friends, 2019" differs from the next lines/,
+    /line 1: "Our friends, 2019" has a different layout than the lines below it/,
     'ann–bob bob–cid cid–dan',
   ],
   [
     'Exported,today\nsource,target\nann,bob\nbob,cid\n',
-    /line 2: this seems to be the header/,
+    /line 2: this line seems to be the header/,
     'ann–bob bob–cid',
     'Exported–today source–target ann–bob bob–cid',
   ],
@@ -171,7 +171,7 @@ const WARNED: Case[] = [
   ['1 2\n2 3\n3 4\n-1 -1\n4 -1\n', /the nodes include "-1"/, '1–2 2–3 3–4 4–-1', '1–2 2–3 3–4'],
   [
     'userId,movieId\n1,1\n1,3\n2,1\n',
-    /the same number in "userId" and "movieId"/,
+    /a number that occurs in "userId" and "movieId"/,
     '1–2 1–3',
     'a1–b1 a1–b3 b1–a2',
   ],

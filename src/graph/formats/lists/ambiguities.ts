@@ -24,7 +24,7 @@ export function checkAbove(layout: Layout, count: number): void {
   if (isTitle && !/[,;\t|]/.test(text)) warn(`skipped ${quoted(text)} as a title.`);
   else
     throw error(
-      `${quoted(text)} differs from the next lines. If it is not part of the graph, use --skip-lines ${firstLine - 1}${isTitle || reading.inputFormat ? '' : '. If each line is a node and its neighbors, use --input-format adjlist'}`,
+      `${quoted(text)} has a different layout than the lines below it. If it is not part of the graph, use --skip-lines ${firstLine - 1}${isTitle || reading.inputFormat ? '' : '. If each line is a node and its neighbors, use --input-format adjlist'}`,
       above[0].line,
     );
 }
@@ -128,7 +128,7 @@ export function reviewEdges(
   const isGuess = (reading.columns ?? reading.inputFormat ?? findNamedEndpoints(rows)) === null;
   if (hasHeader && labels === null && isGuess && first.every(({ length }) => length > 1))
     warn(
-      `the same number in ${both} is read as the same node. If the columns hold different kinds of nodes, use --input-format bipartite.`,
+      `a number that occurs in both columns, ${both}, is read as the same node. If the columns hold different kinds of nodes, use --input-format bipartite.`,
     );
 
   const words = labels?.filter((label) => !isNumber(label) || label[0] === '-') ?? [];
@@ -136,6 +136,6 @@ export function reviewEdges(
   const odd = words.length < 3 && nodeCount >= words.length + 3 ? words : words.filter(isOdd);
   if (odd.length > 0 && reading.missing === undefined)
     warn(
-      `the nodes include ${quotedList(odd, ' and ')}. If that is wrong, use ${readingFlags({ missing: odd })} to skip such cells.`,
+      `the nodes include ${quotedList(odd, ' and ')}. If such values are not nodes, use ${readingFlags({ missing: odd })} to skip such cells.`,
     );
 }

@@ -95,7 +95,7 @@ function inferEndsFromNames(table: Named, names: readonly string[]): readonly nu
     const likely =
       overlapping.length > 0 ? overlapping : possible.length > 2 ? possible.slice(0, 2) : [0, 1];
     throw error(
-      `${called}, which does not identify the endpoints of edges. ${ifNodes(likely)}, or specify other columns`,
+      `${called}, and these names do not show which columns hold the endpoints of the edges. ${ifNodes(likely)}, or specify other columns`,
     );
   }
   // In a header such as "ego, alter1, alter2", the numbered columns list the contacts of the node in the first column.
@@ -107,11 +107,11 @@ function inferEndsFromNames(table: Named, names: readonly string[]): readonly nu
   const isChoice = chosen.length > 2 || /friend|alter|nomin|choice/i.test(stem);
   if (person < chosen[0] && (isChoice || (hasEarlierNodeColumn && isPossible(person))))
     throw error(
-      `${called}. If each line is a person and the people they named, ${use([person, ...chosen])}. If each line is one edge, ${use(ends)}`,
+      `${called}. If each line has a person followed by the contacts of that person, ${use([person, ...chosen])}. If each line is one edge, ${use(ends)}`,
     );
   if (overlapping.length > 0 && findOverlappingColumns(edges, ends).length === 0)
     warn(
-      `other columns have more values in common than the columns that were read as nodes. ${ifNodes(overlapping)}.`,
+      `the wrong columns may have been read as nodes, because other columns have more values in common. ${ifNodes(overlapping)}.`,
     );
   return ends;
 }
@@ -142,9 +142,11 @@ function inferEndsFromValues({ edges, width, separator, error, warn }: Named): r
       !isText && !isNumbered && isNumber(b[0]) && (edges.length < 5 || overlapping[0] === 0);
     if (!mayBeWeights)
       throw error(`${words}. If the nodes are in the first two columns, use --columns 1,2`);
-    warn(`the file has no header, so columns 1 and 2 were read, but ${words}.`);
+    warn(`the file has no header, so columns 1 and 2 were read as the nodes, but ${words}.`);
   } else if (isText || isIndex || hasTimestamps) {
-    warn('the file has no header, so columns 1 and 2 were read. --columns selects other columns.');
+    warn(
+      'the file has no header, so columns 1 and 2 were read as the nodes. Select other columns with --columns.',
+    );
   }
   return [0, 1];
 }

@@ -66,7 +66,7 @@ test('says what was dropped and merged', async () => {
 
 test('warns of numbers that may mean something else', async () => {
   const warned = async (content: string) => (await read(content)).warnings.join();
-  const zero = /is 0 for some edges\. If this means that there is no edge/;
+  const zero = /is 0 for some edges\. If 0 means that there is no edge/;
   assert.match(await warned('Var1,Var2,Freq\na,b,1\nb,c,0\nc,a,2\n'), zero);
   assert.match(await warned('a b 0.0\nb c 0.5\n'), zero);
   assert.match(await warned('ego,alter,knows\na,b,1\na,c,0\na,d,0\nb,c,1\nb,d,0\nc,d,1\n'), zero);
@@ -97,7 +97,7 @@ test('reads arcs as edges and says so, or keeps only mutual ones', async () => {
     assert.is(edgesOf(source), '1–2 2–3 3–4');
     assert.match(
       source.warnings[0],
-      /is directed\. .* 2 of 4 arcs had no reverse; --direction mutual/,
+      /is directed\. .* 2 of 4 arcs had no reverse arc; --direction mutual/,
     );
     assert.equal((await read(content, 'g', { direction: 'any' })).warnings, []);
   }
@@ -106,7 +106,10 @@ test('reads arcs as edges and says so, or keeps only mutual ones', async () => {
     assert.equal([edgesOf(source), source.graph.nodeCount, source.warnings], ['1–2', 4, []]);
     assert.is(source.read.details.at(-1), 'dropped 2 arcs without a reverse');
   }
-  assert.match((await read(arcs.join('\n'))).read.details.join(), /2 edges listed one way only/);
+  assert.match(
+    (await read(arcs.join('\n'))).read.details.join(),
+    /2 edges listed in one direction only/,
+  );
   const mixed = 'Source,Target,Type\n1,2,Undirected\n2,3,Directed\n';
   assert.is(edgesOf(await read(mixed, 'g', { direction: 'mutual' })), '1–2');
 });
@@ -172,7 +175,10 @@ test('rejects a file without edges', async () => {
   for (const content of ['', '\n\n', '# nothing\n', 'source,target\n']) {
     assert.match(await refused(content), /g\.txt: the graph is empty/);
   }
-  assert.match(await refused('# nothing\n'.repeat(100_000)), /the first 256 KiB are only comments/);
+  assert.match(
+    await refused('# nothing\n'.repeat(100_000)),
+    /the first 256 KiB of the file contain only comments/,
+  );
 });
 
 test('rejects invalid encodings and huge labels', async () => {

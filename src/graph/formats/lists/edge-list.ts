@@ -98,7 +98,7 @@ export async function readEdgeList(
     if (row.mayHaveComment) comments.strip(row);
     if (rejectsTabs && hasTab(row))
       throw error(
-        'this line has a tab, but the first line is separated by spaces. If both separate cells, use --separator blank',
+        'this line has a tab, but the first line is separated by spaces. If both tabs and spaces separate cells, use --separator blank',
         row.line,
       );
     if (filledCount(row) > 0) addRow(row);
@@ -110,7 +110,7 @@ export async function readEdgeList(
     isRagged || reading.missing ? '' : ' If values such as NA are nodes, use --missing none.';
   if (lacking > 0)
     warn(
-      `line ${firstLacking} lacks a node, so no edge was added${lacking > 1 ? `; the same applies to ${lacking - 1} more` : ''}.${asNode}`,
+      `line ${firstLacking} lacks a node, so no edge was added${lacking > 1 ? `; the same applies to ${lacking - 1} more of the lines` : ''}.${asNode}`,
     );
 
   const all = ends.map(shown);
@@ -181,7 +181,7 @@ function findNumbers(layout: Layout, into: Collector) {
     pointed.every((cell) => /^[1-9]\d{0,2}\.\d{3}$/.test(cell))
   )
     layout.warn(
-      `the point in ${pointed[0]} was read as a decimal point. If it separates thousands, remove it.`,
+      `the point in ${pointed[0]} was read as a decimal point. If it is a thousands separator, remove it.`,
     );
   // The third column is probably not a weight if node pairs repeat (then it is likely a time), or if it has negative
   // values (then it is likely a relation type).

@@ -59,7 +59,7 @@ function detectFormatFromLines(
     plain.every((line) => /[\s,;]\d+\s*$/.test(line))
   )
     throw sample.error(
-      'this is a networkx multiline adjacency list, which is not supported: use write_adjlist',
+      'this is a networkx multiline adjacency list, which is not supported: export the graph with the networkx function write_adjlist instead',
     );
   if (lines.every((line) => /^[^\s,;:]+:(\s|$)/.test(line))) return 'adjlist';
   if (named !== 'adjlist') return named === 'sif' ? named : undefined;
@@ -84,10 +84,12 @@ function rejectOtherTable(table: Table, isGuess: boolean): void {
   rejectBadSplit(table, rows, separator);
   if (separator === ';' && alternativeSeparator === ',' && findNamedEndpoints(rows) === null)
     throw error(
-      'semicolons or commas may separate the cells: use --separator semicolon or --separator comma',
+      'it is unclear whether semicolons or commas separate the cells: use --separator semicolon or --separator comma',
     );
   if (!first[1] && /^[^\s,;]{1,1000}\s*(->|--|→)\s*[^\s,;]{1,1000}\s*;?$/.test(lines[0]))
-    throw error('this is a list with arrows: put "graph {" and "}" around it, which makes it DOT');
+    throw error(
+      'this is a list of edges written with arrows: put "graph {" and "}" around it, so that it is read as a DOT file',
+    );
   const between = /^\w+([^\w\s.'-])\w/.exec(first[0])?.[1];
   if (first.length === 1)
     throw error(
@@ -104,7 +106,7 @@ function rejectOtherTable(table: Table, isGuess: boolean): void {
     table.hasQuotes
   )
     throw error(
-      `this seems to be the header. If so, use --skip-lines ${header.line - 1}. If it is an edge, use --no-header`,
+      `this line seems to be the header. If so, use --skip-lines ${header.line - 1}. If it is an edge, use --no-header`,
       header.line,
     );
   if (!isGuess) return;
@@ -114,7 +116,9 @@ function rejectOtherTable(table: Table, isGuess: boolean): void {
       `this may be ${what}. If so, use --input-format ${format}. If each line is one edge, use --input-format edgelist`,
     );
   if (/^(id|node),(label|name)$/i.test(first.join()))
-    throw error('this is a table of nodes: use the table of edges');
+    throw error(
+      'this is a table of nodes, not of edges: use the file that lists the edges instead',
+    );
   if (
     all.length <= 2 &&
     first.length > 4 &&

@@ -59,7 +59,7 @@ export function isMatrix(table: Table): boolean {
     (length > 2 || !findNamedEndpoints(table.rows))
   ) {
     throw table.error(
-      `this is a matrix of 0 and 1, but an adjacency matrix has as many rows as columns (${size}). If rows and columns are two kinds of nodes, write one line for each 1, with its row and its column`,
+      `this matrix of 0 and 1 is not square: an adjacency matrix must have as many rows as columns (${size}). If rows and columns are two kinds of nodes, convert it to an edge list with the row and the column of each 1`,
     );
   }
   if (!isSquare || size < 3) return false;
@@ -119,7 +119,7 @@ export async function readMatrix(table: Table, into: Collector): Promise<FileMet
     }
   });
   if (unread.size === 0) return { format: 'adjacency matrix' };
-  throw error(`the matrix has ${size} columns, but ${size - unread.size} rows`);
+  throw error(`the matrix is not square: it has ${size} columns, but ${size - unread.size} rows`);
 }
 
 /** Reads two rows with a column for each edge, such as the edge_index of PyTorch Geometric. */

@@ -13,7 +13,10 @@ test('reads a symmetric matrix with its weights, including its empty rows', asyn
     );
     assert.is(adjacencyText(source.graph), '1 2 3,2,3,4');
     assert.is(edgesOf(source, 'weight'), '1–2:0.5 1–3:-1000');
-    assert.match(source.warnings[0], /1 of the matrix entries are 0, and were read as no edge/);
+    assert.match(
+      source.warnings[0],
+      /1 of the matrix entries are 0, so no edges were added for them/,
+    );
   }
 });
 

@@ -21,7 +21,7 @@ export async function readMatrixMarket(
   const symmetry = BANNER.exec(banner.text)?.[1].toLowerCase();
   if (symmetry === undefined) {
     throw sample.error(
-      `${JSON.stringify(excerpt(banner.text))} is not supported; use "%%MatrixMarket matrix coordinate", then pattern, real or integer, then symmetric or general`,
+      `${JSON.stringify(excerpt(banner.text))} is not supported; the header must be "%%MatrixMarket matrix coordinate", followed by the value type (pattern, real or integer) and the symmetry (symmetric or general)`,
       banner.line,
     );
   }
@@ -47,6 +47,7 @@ export async function readMatrixMarket(
   if (count !== declared) throwCountMismatch(into, 'entries', declared, count);
   addNodes(into, rows, count, rows === columns ? undefined : 'a');
   if (rows !== columns) addNodes(into, columns, count, 'b');
-  if (zeros > 0) into.warn(`${zeros} of the matrix entries are 0, and were read as no edge.`);
+  if (zeros > 0)
+    into.warn(`${zeros} of the matrix entries are 0, so no edges were added for them.`);
   return { format: rows === columns ? 'Matrix Market' : 'Matrix Market, bipartite' };
 }

@@ -80,7 +80,7 @@ export async function readMetis(sample: Sample, into: Collector): Promise<FileMe
         return;
       if (++node > nodes)
         throw sample.error(
-          `the first line declares ${nodes} nodes, but this line would add another`,
+          `the first line declares ${nodes} nodes, but this line would add another node`,
           row.line,
         );
       into.node(node);

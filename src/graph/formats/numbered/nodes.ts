@@ -31,7 +31,10 @@ export function integerAt(
  */
 export function addNodes(into: Collector, nodes: number, edges: number, prefix?: string): void {
   if (nodes > 1_000_000 && nodes > 10 * edges)
-    throw inputError(`most of the ${nodes} nodes have no edge; remove them`, { place: into.file });
+    throw inputError(
+      `most of the ${nodes} nodes have no edge; remove these isolated nodes from the file`,
+      { place: into.file },
+    );
   for (let node = 1; node <= nodes; node++)
     into.node(prefix === undefined ? node : `${prefix}${node}`);
 }

@@ -43,7 +43,10 @@ export function parseAdjacency(
       if (node >= 0) row.push(node);
       else if (word === '') throw fail(index, `the line is empty; ${form}`);
       else {
-        throw fail(index, `"${excerpt(word)}" is not a node id: use integers from 0; ${form}`);
+        throw fail(
+          index,
+          `"${excerpt(word)}" is not a node id: use non-negative integers; ${form}`,
+        );
       }
     }
     return row;
@@ -56,7 +59,10 @@ export function parseAdjacency(
     builder.addNode(node);
     for (let i = 1; i < row.length; i++) {
       if (!nodes.has(row[i])) {
-        throw fail(index, `neighbor ${row[i]} of node ${node} has no line of its own: add one`);
+        throw fail(
+          index,
+          `neighbor ${row[i]} of node ${node} has no line of its own: add a line that begins with this neighbor`,
+        );
       }
       builder.addEdge(node, row[i]);
     }

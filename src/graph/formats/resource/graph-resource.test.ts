@@ -116,7 +116,7 @@ test('rejects invalid adjacency lines with their line', () => {
   const bad = (...adjacencyList: string[]) => refused(resource({ adjacencyList }));
   assert.is(
     bad('0 1,', '1 x2,'),
-    'g.yaml, line 13: spec.adjacencyList[1] "1 x2,": "x2" is not a node id: use integers from 0; each line is a node and its neighbors, such as "4 2 6,"',
+    'g.yaml, line 13: spec.adjacencyList[1] "1 x2,": "x2" is not a node id: use non-negative integers; each line is a node and its neighbors, such as "4 2 6,"',
   );
   for (const word of ['-1', '1.5', '01', '0,1', '9007199254740992', '1e3']) {
     assert.ok(bad('0 1', `1 ${word},`).includes(`"${word}" is not a node`), word);
@@ -124,7 +124,7 @@ test('rejects invalid adjacency lines with their line', () => {
   assert.match(bad('0 1,', '1,', ','), /adjacencyList\[2\] ",": the line is empty/);
   assert.match(
     bad('0 1,', '1 4,'),
-    /adjacencyList\[1\] "1 4,": neighbor 4 of node 1 has no line of its own: add one/,
+    /adjacencyList\[1\] "1 4,": neighbor 4 of node 1 has no line of its own: add a line that begins with this neighbor/,
   );
   assert.match(bad(), /line 12: spec\.adjacencyList: the graph g has no nodes/);
 });
@@ -153,7 +153,7 @@ test('describes a graph in a storage without reading it', () => {
     unlistedGraph(resource({}), 'g.yaml', () => undefined),
     null,
   );
-  assert.match(refused(value), /line 12: spec\.source: .* only gossip on a cluster can read/);
+  assert.match(refused(value), /line 12: spec\.source: .* only when it runs on a cluster/);
 });
 
 test('combines a resource with its object', () => {
@@ -266,7 +266,7 @@ test('rejects requests of untrusted callers that need too much memory or time', 
 test('accepts only object keys within the storage, with any extension or none', () => {
   const key = (object: unknown) => refused(elsewhere({ object, nodes: 1 }));
   for (const good of ['a.txt', 'a-b/C_d/e.f.graphml.gz', '0.csv', 'a', 'a.gz', 'out.karate']) {
-    assert.match(key(good), /only gossip on a cluster/, good);
+    assert.match(key(good), /only when it runs on a cluster/, good);
   }
   const bad = ['../a.txt', 'a/../b.txt', '/a.txt', 'a//b.txt', './a.txt', 'a/.b.txt', 'a\\b.txt'];
   for (const object of [...bad, 'a.txt/', 'a.txt\n', 'ä.txt', '.txt', '']) {

@@ -55,19 +55,25 @@ export const graphResource = z.strictObject({
           object: withRules(z.string().max(MAX_OBJECT_KEY_LENGTH), [
             {
               message:
-                'the key must consist of letters, digits, "-", "_", "." and "/", and no part may begin with "."',
+                'the key must consist of letters, digits, "-", "_", "." and "/", and no path segment may begin with "."',
               holds: (key) => new RegExp(objectKey).test(key),
               cel: `self.matches(${JSON.stringify(objectKey)})`,
             },
-          ]).describe('key in the results storage, such as graphs/big.txt.gz'),
+          ]).describe(
+            'object key of the graph file in the results storage, such as graphs/big.txt.gz',
+          ),
           nodes: z.int().min(1).max(MAX_NODES).describe('number of nodes'),
           ...readingSpec.shape,
         })
         .optional()
-        .describe('location of a graph that is too large for a resource (about 1.4 MiB)'),
+        .describe(
+          'location of a graph file, for a graph that exceeds the size limit of a resource (about 1.4 MiB)',
+        ),
       generate: generateSpec
         .optional()
-        .describe('generates a random graph of a family (gossip generate lists the families)'),
+        .describe(
+          'generates a random graph from a graph family (run gossip generate to list the families)',
+        ),
       graphType: text.optional().describe('how the graph was made'),
       valueList: z
         .string()
@@ -87,9 +93,11 @@ export const graphResource = z.strictObject({
       edgeAttributes: createMapSchema(MAX_KEY_LENGTH, z.string().max(MAX_LIST_LENGTH), MAX_ENTRIES)
         .optional()
         .describe(
-          'numeric edge attributes that strategies can refer to, such as weight: each is a list with one number per edge, sorted by the smaller node of the edge and then by its larger one',
+          'numeric edge attributes that strategies can refer to, such as weight: each is a list with one number per edge, with the edges sorted by their smaller node id and then by their larger node id',
         ),
-      origin: originSpec.optional().describe('how gossip generate made the graph'),
+      origin: originSpec
+        .optional()
+        .describe('the settings with which the gossip generate command created the graph'),
       graphProperties: createMapSchema(
         MAX_KEY_LENGTH,
         z.union([text, z.number(), z.boolean()]),
@@ -115,7 +123,7 @@ export const graphResource = z.strictObject({
       {
         field: 'nodeLabels',
         message:
-          'remove this field or add an adjacencyList; with spec.source, the labels come from the file',
+          'remove this field or add an adjacencyList; if spec.source is set, the labels are read from the graph file',
         holds: ({ adjacencyList, nodeLabels }) =>
           nodeLabels === undefined || adjacencyList !== undefined,
         cel: '!has(self.nodeLabels) || has(self.adjacencyList)',
@@ -161,7 +169,7 @@ export function parseGraphResource(
   }
   if (adjacencyList === undefined) {
     throw inputError(
-      "this resource refers to an object in the results storage, which only gossip on a cluster can read; use the graph's file instead",
+      'this resource refers to an object in the results storage, which gossip can read only when it runs on a cluster; use a local copy of the graph file instead',
       { place: locateField(file, ['spec', 'source'], locate) },
     );
   }
@@ -174,7 +182,7 @@ export function parseGraphResource(
     spec.edgeAttributes === undefined || isAscending(adjacencyList)
       ? []
       : [
-          `${file}: edgeAttributes are matched to the edges sorted by their smaller node and then by their larger one, but this adjacencyList is in a different order`,
+          `${file}: the values in edgeAttributes are assigned to the edges in sorted order (by smaller node id, then by larger node id), but this adjacencyList is in a different order`,
         ];
   return withAttributeTexts({ ...described, graph, adjacencyText, read, warnings }, spec);
 }

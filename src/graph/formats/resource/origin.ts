@@ -15,7 +15,9 @@ export const originSpec = z.strictObject({
   seed: z.int().min(0).max(Number.MAX_SAFE_INTEGER).describe('seed for all random choices'),
   connect: z
     .enum(['edges', 'largest', 'none'])
-    .describe('what was done if the graph was disconnected'),
+    .describe(
+      'how a disconnected graph was handled: by adding edges, by keeping the largest connected component, or not at all',
+    ),
   generator: z
     .int()
     .min(1)
@@ -33,5 +35,7 @@ export const originSpec = z.strictObject({
         .describe("SHA-256 of the measure's file, for a custom measure"),
     })
     .optional()
-    .describe('how this graph was selected among candidates: by a measure close to a target value'),
+    .describe(
+      'the measure and target value by which this graph was selected from several generated candidates',
+    ),
 });

@@ -55,5 +55,5 @@ export function mixedDecimalMarksMessage(withPoint: string, withComma: string): 
  * usually come from locales with decimal commas.
  */
 export function ambiguousPointWarning(text: string): string {
-  return `the point in ${text} is read as a decimal point; if it separates thousands, remove it`;
+  return `the point in ${text} is read as a decimal point; if it is a thousands separator, remove it`;
 }

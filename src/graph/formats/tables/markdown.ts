@@ -45,7 +45,7 @@ export function fromMarkdown(
     if (!isDelimiterRow(text)) return hasEnded ? '' : splitRow(text).join('\t');
     if (!hasEnded || !text.includes('|')) return '';
     throw inputError(
-      `a second table begins here, after the table at line ${headerLine}: keep only one`,
+      `a second table begins here, after the table at line ${headerLine}: keep only one table in the file`,
       {
         place: { file, line: line - 1 },
       },

@@ -45,7 +45,7 @@ export const SURE_COMMENT = /^[#%](?:[\s#%]|$)/;
 
 /** The message for an unclosed quote, or for text directly after a closing quote. */
 export const MISPLACED_QUOTE =
-  'misplaced quote: double each quote within a label, as in "say ""hi"""';
+  'misplaced quote: within a quoted label, write each quote character twice, as in "say ""hi"""';
 
 const TAB = 9;
 const LINE_FEED = 10;

@@ -89,7 +89,7 @@ export async function openSample(
     throw inputError(
       isAll
         ? empty
-        : `the first ${MAX_CHARACTERS >> 10} KiB are only comments and skipped lines: remove them`,
+        : `the first ${MAX_CHARACTERS >> 10} KiB of the file contain only comments and skipped lines: remove these lines`,
       { place: file },
     );
   }

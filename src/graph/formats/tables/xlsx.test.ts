@@ -35,7 +35,7 @@ test('rejects other archives, damaged files, and small files that claim much mem
     [withRows('<row r="1048576"><c r="XFD1048576"><v>1</v></c></row>'), /at most 8388608 cells/],
     [withRows('<row r="99999999999"/>'), /extends to row 99999999999/],
     [withRows('<row r="1e9"/>'), /invalid address/],
-    [withRows(' '.repeat(65 << 20)), /at most 64 MiB when it is unpacked/],
+    [withRows(' '.repeat(65 << 20)), /at most 64 MiB/],
   ] as const)
     assert.match(await messageOf(read(bytes)), message);
 });

@@ -132,7 +132,7 @@ function checkExtent(file: string, xml: string): void {
 
 function sizeError(file: string): GossipError {
   return inputError(
-    `a workbook can have at most ${MAX_BYTES >> 20} MiB when it is unpacked: save its first sheet as CSV`,
+    `the uncompressed size of a workbook must be at most ${MAX_BYTES >> 20} MiB: save its first sheet as CSV`,
     { place: file },
   );
 }

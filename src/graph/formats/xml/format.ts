@@ -68,7 +68,9 @@ export async function readGraphElements(
         }
         namespace = element.namespace;
         if (namespace !== '' && !format.namespace.test(namespace))
-          warn(`read as ${format.name}, although its namespace is ${quoted(namespace)}.`);
+          warn(
+            `the file was read as ${format.name}, although its XML namespace is ${quoted(namespace)}.`,
+          );
         openElements.push(local);
         return;
       }
@@ -102,13 +104,13 @@ export async function readGraphElements(
   });
   if (graphs === 0) {
     throw inputError(
-      `this is not ${format.name}: <${format.rootElement}> has no <graph> in its namespace`,
+      `this is not ${format.name}: <${format.rootElement}> contains no <graph> element in the same XML namespace`,
       { place: file },
     );
   }
   if (misplaced.size === 0) return;
   const names = [...misplaced].map(([name, times]) => `${name} (${times})`).join(', ');
-  const skipped = `skipped ${names}: ${format.name} does not allow nodes and edges there.`;
+  const skipped = `skipped ${names}: ${format.name} does not allow nodes and edges in these positions.`;
   if (nodes === 0)
     throw inputError(`the graph is empty: it has no nodes; ${skipped}`, { place: file });
   warn(skipped);

@@ -70,7 +70,7 @@ test('warns that times are ignored', async () => {
     `${head}<graph mode="dynamic" start="1"><nodes><node id="1" start="0" end="5"/><node id="2"><spells><spell start="0"/></spells></node></nodes><edges><edge source="1" target="2"><spells/></edge></edges></graph></gexf>`,
   );
   assert.is(adjacencyText(graph), '1 2,2');
-  assert.match(warnings[0], /g\.gexf: ignored the times of a dynamic graph/);
+  assert.match(warnings[0], /g\.gexf: ignored the times in this dynamic graph/);
   assert.is(warnings.length, 1);
 });
 
@@ -90,7 +90,7 @@ test('skips misplaced nodes and edges with a warning', async () => {
   assert.is(adjacencyText(graph), '0 5 9,5,9');
   assert.match(
     warnings[0],
-    'g.gexf: skipped <nodes> in <gexf> (1), <node> in <graph> (1), <node> in <edges> (1), <edge> in <edge> (1), <e:edge> in <edges> (1), <edge> in <graph> (1): GEXF does not allow nodes and edges there.',
+    'g.gexf: skipped <nodes> in <gexf> (1), <node> in <graph> (1), <node> in <edges> (1), <edge> in <edge> (1), <e:edge> in <edges> (1), <edge> in <graph> (1): GEXF does not allow nodes and edges in these positions.',
   );
 });
 

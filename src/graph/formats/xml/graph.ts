@@ -52,7 +52,7 @@ export async function readXmlGraph(
       directed = isDirected(file, element, format.graphType, format) ?? false;
       if (attributes.mode?.toLowerCase() === 'dynamic')
         into.warn(
-          'ignored the times of a dynamic graph: all its nodes and edges exist from start to end.',
+          'ignored the times in this dynamic graph: all its nodes and edges exist for the whole run.',
         );
     } else if (local === 'node' || local === 'edge') {
       const values = new Map<string, unknown>();
@@ -87,7 +87,7 @@ export async function readXmlGraph(
       throw elementError(
         file,
         element,
-        'may join more than two nodes, but an exchange has only two: write an <edge> for each pair',
+        'is not supported, because it may join more than two nodes and a gossip exchange has only two: write an <edge> for each pair of nodes',
       );
     }
   }
@@ -111,7 +111,9 @@ export async function readXmlGraph(
 
   await readGraphElements(chunks, into, format, { open: onOpen, close: onClose });
   if (isNested)
-    into.warn('ignored the hierarchy: a parent node is not connected to the nodes nested in it.');
+    into.warn(
+      'ignored the hierarchy: no edges were added between a parent node and the nodes nested in it.',
+    );
   const defaults = [...columns.values()].filter((declaration) => declaration.default !== undefined);
   const findTargets = ({ of }: Column): WithValues[][] => [
     of === 'node' || of === 'all' ? nodes : [],
@@ -119,7 +121,7 @@ export async function readXmlGraph(
   ];
   if (defaults.flatMap(findTargets).reduce((sum, { length }) => sum + length, 0) > MAX_DEFAULTS) {
     into.warn(
-      `ignored the defaults of attributes: they would fill in more than ${MAX_DEFAULTS} values.`,
+      `ignored the default values of attributes, because applying them would add more than ${MAX_DEFAULTS} values.`,
     );
     defaults.length = 0;
   }

@@ -104,7 +104,7 @@ test('accepts any prefix of the right namespace', async () => {
     assert.is(adjacencyText((await read(content)).graph), '0 1,1', content);
   }
   const { warnings: notices } = await read(`<graphml xmlns="urn:x">${graph('')}</graphml>`);
-  assert.match(notices[0], 'g.graphml: read as GraphML, although its namespace is "urn:x"');
+  assert.match(notices[0], 'g.graphml: read as GraphML, although its XML namespace is "urn:x"');
   const edgeOfOthers = `<graphml xmlns="${uri}" xmlns:b="b">${graph('', 'b:')}</graphml>`;
   const { graph: without, warnings } = await read(edgeOfOthers);
   assert.is(without.edgeCount, 0);
@@ -131,7 +131,7 @@ test('fills in the defaults of keys, up to a limit', async () => {
       many((i) => `<node id="${i}"/>`),
     ),
   );
-  assert.match(warnings[0], /ignored the defaults of attributes/);
+  assert.match(warnings[0], /ignored the default values of attributes/);
 });
 
 test.run();

@@ -50,9 +50,12 @@ export async function readXml(
   parser.on('doctype', (doctype) => {
     if (!doctype.replace(/"[^"]*"|'[^']*'/g, '').includes('[')) return;
     const start = parser.line - doctype.split('\n').length + 1;
-    throw inputError('a DOCTYPE with declarations in [ ] is not supported; remove it', {
-      place: { file, line: start },
-    });
+    throw inputError(
+      'a DOCTYPE with declarations in square brackets is not supported; remove the DOCTYPE',
+      {
+        place: { file, line: start },
+      },
+    );
   });
   parser.on('opentagstart', () => {
     line = parser.line;

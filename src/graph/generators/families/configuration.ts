@@ -15,7 +15,7 @@ export default createFamily({
     .strictObject({
       degrees: text(
         '3,3,2,2',
-        'degree of each node, such as 3,3,2,2; replaces the other parameters',
+        'degree of each node, such as 3,3,2,2; give this instead of the other parameters',
       )
         .regex(/^\d{1,9}(, ?\d{1,9})*$/, 'it must be integers separated by commas, such as 3,3,2,2')
         .optional(),
@@ -28,7 +28,7 @@ export default createFamily({
       ({ degrees, ...others }) =>
         Object.values(others).filter((value) => value !== undefined).length ===
         (degrees === undefined ? 4 : 0),
-      'give either degrees, or nodeCount, exponent, averageDegree and maximumDegree',
+      'give either degrees alone, or all of nodeCount, exponent, averageDegree and maximumDegree',
     ),
   sizeOf: ({ degrees, nodeCount = 0, averageDegree = 0 }) => {
     const given = degrees?.split(',').map(Number);
@@ -47,7 +47,7 @@ export default createFamily({
       throw inputError(
         given === undefined
           ? 'no graph has this many nodes of high degree: lower maximumDegree or averageDegree'
-          : 'no graph has these degrees: their sum must be even, and each node needs enough other nodes as neighbors',
+          : 'no graph has these degrees: their sum must be even, and the highest degrees must not need more neighbors than the other nodes can provide',
       );
     }
     return { graph: graphFromDegrees(degrees, sequence(key), 0.5) };

@@ -9,7 +9,7 @@ import { integer, MAX_EDGES, nodeCount, probability } from '../parameters.ts';
 
 /** The random graphs of Erdős, Rényi and Gilbert: G(n, p), or G(n, m) if the number of edges is given. */
 export default createFamily({
-  summary: 'random edges: each pair of nodes with the same probability, or a fixed number of edges',
+  summary: 'random edges, given either the probability of each edge or the total number of edges',
   parameters: z
     .strictObject({
       nodeCount: nodeCount(),
@@ -86,7 +86,7 @@ export function computeSkipScale(probability: number): number {
 function drawPairs(nodeCount: number, numEdges: number, { k0, k1 }: Key): Graph {
   const pairs = (nodeCount * (nodeCount - 1)) / 2;
   if (numEdges > pairs)
-    throw inputError(`${nodeCount} nodes have at most ${pairs} edges, not ${numEdges}`);
+    throw inputError(`${nodeCount} nodes can have at most ${pairs} edges, not ${numEdges}`);
   const drawn = Math.min(numEdges, pairs - numEdges);
   const edges = createEdgeList(drawn);
   let graph = edges.toGraph(nodeCount);

@@ -9,7 +9,7 @@ import { integer, MAX_EDGES } from '../parameters.ts';
  */
 export default createFamily({
   summary:
-    'rows and columns of nodes, each joined with those next to it; a torus also joins opposite borders',
+    'rows and columns of nodes, with edges between adjacent nodes; a torus also joins opposite borders',
   parameters: z.strictObject({
     rows: integer(1, 'number of rows'),
     columns: integer(1, 'number of columns'),

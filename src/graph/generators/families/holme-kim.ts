@@ -14,13 +14,14 @@ import { formatReal, nodeCount, probability } from '../parameters.ts';
  * initial nodes can be drawn by degree, each counts as having one extra edge.
  */
 export default createFamily({
-  summary: 'like barabasi-albert, but new edges also close triangles: hubs and high clustering',
+  summary:
+    'like barabasi-albert, but new edges also close triangles, giving hubs and high clustering',
   parameters: z.strictObject({
     // Limited so that the per-node data can be addressed with 32-bit indices.
     nodeCount: nodeCount(2, 2 ** 27),
     newEdges: newEdges(),
     triangleProbability: probability(
-      'probability that a new edge closes a triangle, except the first edge of each node',
+      'probability that a new edge closes a triangle; does not apply to the first edge of each node',
     ),
   }),
   sizeOf: ({ nodeCount, newEdges }) => ({ nodes: nodeCount, edges: nodeCount * newEdges }),

@@ -12,11 +12,12 @@ import { nodeCount, real } from '../parameters.ts';
  * Phys. Rev. E 82, 036106, 2010) at temperature 0.
  */
 export default createFamily({
-  summary: 'random points in a hyperbolic disk; nearby points are joined: hubs and high clustering',
+  summary:
+    'random points in a hyperbolic disk; nearby points are joined, giving hubs and high clustering',
   parameters: z.strictObject({
     nodeCount: nodeCount(2),
     averageDegree: real(0.01, 1_000_000, 'approximate average degree of the nodes'),
-    exponent: real(2.1, 10, 'exponent of the power law of degrees'),
+    exponent: real(2.1, 10, 'exponent of the power-law degree distribution'),
   }),
   sizeOf: ({ nodeCount, averageDegree }) => ({
     nodes: nodeCount,
@@ -43,7 +44,7 @@ function diskRadius(nodeCount: number, averageDegree: number, growth: number): n
     radius -= 1 / 256;
     if (radius <= 0) {
       throw inputError(
-        `averageDegree ${averageDegree} is too high for ${nodeCount} nodes: this family is for sparse graphs`,
+        `averageDegree ${averageDegree} is too high for ${nodeCount} nodes: this family is for sparse graphs, so lower averageDegree`,
       );
     }
   }

@@ -8,11 +8,14 @@ import { ringNeighbors, smallWorld, smallWorldSize } from '../small-world.ts';
  * Watts: Renormalization group analysis of the small-world network model, Phys. Lett. A 263, 1999).
  */
 export default createFamily({
-  summary: 'a ring of near neighbors with additional shortcuts to random nodes',
+  summary:
+    'a ring in which each node is joined to its nearest nodes, plus shortcuts to random nodes',
   parameters: z.strictObject({
     nodeCount: nodeCount(3),
     neighbors: ringNeighbors(),
-    probability: probability('probability of a shortcut for each edge of the ring'),
+    probability: probability(
+      'for each edge of the ring, the probability of adding a shortcut to a random node',
+    ),
   }),
   sizeOf: (parameters) => smallWorldSize(parameters, false),
   make: (parameters, key) => ({ graph: smallWorld(parameters, false, key) }),

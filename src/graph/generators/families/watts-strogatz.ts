@@ -7,7 +7,8 @@ import { ringNeighbors, smallWorld, smallWorldSize } from '../small-world.ts';
  * The small-world model (D. J. Watts, S. H. Strogatz: Collective dynamics of 'small-world' networks, Nature 393, 1998).
  */
 export default createFamily({
-  summary: 'a ring of near neighbors in which some edges are rewired to random nodes',
+  summary:
+    'a ring in which each node is joined to its nearest nodes; some edges are rewired at random',
   parameters: z.strictObject({
     nodeCount: nodeCount(3),
     neighbors: ringNeighbors(),

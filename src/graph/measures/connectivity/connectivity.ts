@@ -37,7 +37,7 @@ function find(
   const isQuick = isExact && searches(degree) <= MAX_SEARCHES;
   if (isAsked || isQuick || degree <= 1) return exactly(connectivity(graph));
   return missing(
-    'connectivity was not computed, because it is slow on this graph; gossip measure --exact computes it',
+    'connectivity was not computed, because it is slow on this graph; to compute it, run gossip measure --exact',
   );
 }
 

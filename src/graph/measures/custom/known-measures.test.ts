@@ -51,7 +51,7 @@ test('runs only the files of requested measures', async ({ folder }) => {
 
 test('rejects files without a measure and invalid results', async ({ folder }) => {
   const wrong: [code: string, message: RegExp][] = [
-    ['7', /default export .* an object with meaning and measure/],
+    ['7', /default export .* an object with the properties "meaning" and "measure/],
     ['{ measure: () => 1 }', /meaning .* a string/],
     ["{ meaning: 'x', measure: 1 }", /measure .* a function/],
     [

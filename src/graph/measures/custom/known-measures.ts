@@ -34,7 +34,7 @@ const shape = z.strictObject(
   {
     error: (issue) =>
       issue.code === 'invalid_type'
-        ? 'it must be a measure: an object with meaning and measure'
+        ? 'it must be a measure: an object with the properties "meaning" and "measure"'
         : undefined,
   },
 );

@@ -8,7 +8,7 @@ import type { Protocol } from '../protocol.ts';
  */
 export default {
   summary:
-    'both nodes move to their mean and remember the flow between them, so that lost messages are repaired',
+    'both nodes average their values and record the amount transferred, so that lost messages cause no lasting error',
   speakers: 'both',
   aggregates: ['mean'],
   keepsMean: true,

@@ -103,15 +103,21 @@ export default {
     "libp2p's protocol: a node forwards items to a mesh of peers, and announces them to others",
   parameters: {
     d: {
-      ...count('the target size of the mesh; bounds that are not set are derived from it', 6),
+      ...count(
+        'the target size of the mesh; dLow, dHigh and dOut are derived from it unless you set them',
+        6,
+      ),
       aliases: ['D', 'mesh_n'],
     },
     dLow: {
-      ...count('a mesh smaller than this is filled up to d', 5),
+      ...count('if the mesh has fewer peers than this, the node adds peers until it has d', 5),
       aliases: ['Dlo', 'D_low', 'mesh_n_low'],
     },
     dHigh: {
-      ...count('a mesh of this size or larger is pruned to d', 12),
+      ...count(
+        'if the mesh has this many peers or more, the node removes peers until it has d',
+        12,
+      ),
       aliases: ['Dhi', 'D_high', 'mesh_n_high'],
     },
     dOut: {
@@ -130,18 +136,22 @@ export default {
       minimum: 1,
     },
     windows: {
-      ...count('the number of heartbeats for which an item can be pulled', 5, GOSSIP_WINDOWS),
+      ...count(
+        'the number of heartbeats for which a node caches an item, so that peers can pull it with IWANT',
+        5,
+        GOSSIP_WINDOWS,
+      ),
       aliases: ['HistoryLength', 'history_length', 'mcache_len'],
     },
     floodPublish: {
-      description: 'whether the source sends an item to all its peers',
+      description: 'whether the source sends an item to all its peers, instead of only to its mesh',
       aliases: ['FloodPublish', 'flood_publish'],
       type: 'boolean',
       default: false,
     },
     idontwant: {
       description:
-        'whether a node notifies its mesh as soon as it receives an item of 1KiB or more',
+        'whether a node that receives an item of 1KiB or more immediately asks its mesh peers not to send it a copy',
       type: 'boolean',
       default: true,
     },
@@ -152,7 +162,7 @@ export default {
       minimum: 0,
     },
     outboundQueue: count(
-      'the maximum number of frames queued for a peer; further frames are dropped. 0: no limit, and IDONTWANT gets no priority',
+      'the maximum number of frames queued for a peer; further frames are dropped. With 0, the queue is unlimited and IDONTWANT is not sent ahead of other frames',
       32,
     ),
   },
@@ -160,8 +170,8 @@ export default {
   warmUp: 90_000,
   kinds: ['message', 'ihave', 'iwant', 'answer', 'idontwant', 'graft', 'prune', 'subscribe'],
   counters: {
-    mesh_degree: "peers in a node's mesh at the end",
-    pulled_items: 'items whose first copy a node pulled with IWANT',
+    mesh_degree: "peers in a node's mesh at the end of the run",
+    pulled_items: 'items that a node first received by pulling them with IWANT',
     dropped_frames: 'frames that a node dropped because the outbound queue to a peer was full',
   },
   libraryLimits: GO_LIMITS,
@@ -169,7 +179,7 @@ export default {
     title: 'GossipSub',
     citation: 'Vyzovitis, Napora, McCormick, Dias and Psaras 2020',
     methods: [
-      'GossipSub is version 1.1 with the IDONTWANT of 1.2, for one topic and without peer scoring.',
+      'GossipSub is modeled as version 1.1 plus the IDONTWANT message of version 1.2, for one topic and without peer scoring.',
     ],
     outcomes: {
       dropped_frames: {
@@ -269,7 +279,7 @@ function settle(values: Values, given: ReadonlySet<keyof Values>): Values | stri
   const maxOut = Math.max(0, Math.min(dLow - 1, half));
   if (!given.has('dOut')) dOut = Math.min(dOut, maxOut, Math.max(0, half - 1));
 
-  const fix = 'or omit it to derive it from d';
+  const fix = 'or omit the parameter so that it is derived from d';
   if (dLow > d) return `dLow=${dLow} is above d=${d}: use at most ${d}, ${fix}`;
   if (dHigh < d) return `dHigh=${dHigh} is below d=${d}: use at least ${d}, ${fix}`;
   if (dOut > maxOut) {

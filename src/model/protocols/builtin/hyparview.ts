@@ -118,7 +118,8 @@ const KINDS = ['join', 'forward_join', 'neighbor', 'disconnect', 'shuffle', 'shu
 const WARM_UP = 600_000;
 
 export default {
-  summary: 'HyParView: a node keeps a few neighbors, and replaces lost ones from a larger reserve',
+  summary:
+    'HyParView: a node keeps a few neighbors, and replaces a lost neighbor from a larger list of backup peers',
   parameters: {
     activeView: {
       ...count(
@@ -130,7 +131,7 @@ export default {
     },
     passiveView: {
       ...count(
-        'the maximum number of peers in reserve (paper: passive view size; iroh: passive_view_capacity)',
+        'the maximum number of backup peers of a node (paper: passive view size; iroh: passive_view_capacity)',
         30,
         1,
         1000,
@@ -139,7 +140,7 @@ export default {
     },
     activeWalk: {
       ...count(
-        'the number of hops a join is forwarded before a node adds the newcomer as a neighbor (paper: ARWL; iroh: active_random_walk_length)',
+        'the number of hops for which a join request is forwarded before the receiver adds the joining node as a neighbor (paper: ARWL; iroh: active_random_walk_length)',
         6,
         0,
       ),
@@ -147,7 +148,7 @@ export default {
     },
     passiveWalk: {
       ...count(
-        'a node puts the newcomer in reserve if the join has this many hops left (paper: PRWL; iroh: passive_random_walk_length)',
+        'a node that receives a join request with this many hops left adds the joining node to its backup peers (paper: PRWL; iroh: passive_random_walk_length)',
         3,
         0,
       ),
@@ -155,7 +156,7 @@ export default {
     },
     shuffleWalk: {
       ...count(
-        'the number of hops a shuffle is forwarded (paper: its time to live; iroh: shuffle_random_walk_length)',
+        'the number of hops for which a shuffle message is forwarded (paper: time to live; iroh: shuffle_random_walk_length)',
         6,
         0,
       ),
@@ -171,7 +172,7 @@ export default {
     },
     shufflePassive: {
       ...count(
-        'the number of reserve peers sent in a shuffle (paper: kp; iroh: shuffle_passive_view_count)',
+        'the number of backup peers sent in a shuffle (paper: kp; iroh: shuffle_passive_view_count)',
         4,
         0,
       ),
@@ -199,7 +200,7 @@ export default {
     title: 'HyParView',
     citation: 'Leitão, Pereira and Rodrigues 2007',
     methods: [
-      'In HyParView, each node has a small symmetric active view (its neighbors) and a larger passive view from which it replaces lost neighbors. It notices a failure only when a write times out. Where the paper is silent, the model follows iroh-gossip.',
+      'In HyParView, each node has a small symmetric active view (its neighbors) and a larger passive view from which it replaces lost neighbors. A node notices a failure only when a write times out. For details that the paper does not specify, the model follows iroh-gossip.',
     ],
     caveats: [
       {

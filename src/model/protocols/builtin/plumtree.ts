@@ -69,11 +69,17 @@ export default {
     "iroh's protocol: a node forwards items along a tree, and announces them to its other peers",
   parameters: {
     graftTimeout: {
-      ...duration('how long to wait for an announced item before grafting the announcer', 80),
+      ...duration(
+        'how long to wait for an announced item before requesting it (with GRAFT) from the peer that announced it',
+        80,
+      ),
       aliases: ['graft_timeout_1'],
     },
     graftRetry: {
-      ...duration('how long to wait after a graft before grafting the next announcer', 40),
+      ...duration(
+        'how long to wait for a requested item before sending GRAFT to the next peer that announced it',
+        40,
+      ),
       aliases: ['graft_timeout_2'],
     },
     dispatchTimeout: {
@@ -81,7 +87,8 @@ export default {
       aliases: ['dispatch_timeout'],
     },
     threshold: {
-      description: 'a lazy link replaces an eager one if it saves at least this many hops',
+      description:
+        'a link outside the tree replaces a link of the tree if it shortens the path from the source by at least this many hops',
       aliases: ['optimization_threshold'],
       type: 'integer',
       default: 7,
@@ -89,7 +96,10 @@ export default {
     },
   },
   kinds: ['gossip', 'ihave', 'graft', 'prune'],
-  counters: { eager_degree: "a node's eager peers at the end; just under 2 in a tree" },
+  counters: {
+    eager_degree:
+      'peers to which a node pushes items at the end of the run; the mean is just under 2 if the links form a tree',
+  },
   libraryLimits: {
     library: 'iroh-gossip',
     itemBytes: MAX_MESSAGE_BYTES - (gossipBytes(MAX_MESSAGE_BYTES) - MAX_MESSAGE_BYTES),
@@ -98,7 +108,7 @@ export default {
     title: 'Plumtree',
     citation: 'Leitão, Pereira and Rodrigues 2007',
     methods: [
-      'Plumtree is modeled as iroh-gossip runs it. Nodes push items along a spanning tree, which the first item builds by flooding, and announce them to their other peers.',
+      'Plumtree is modeled as implemented in iroh-gossip. Nodes push items along a spanning tree, and only announce the items to their other peers. The tree is built by flooding the first item.',
     ],
   },
   estimateCost: () => ({

@@ -6,7 +6,7 @@ import type { Protocol } from '../protocol.ts';
  */
 export default {
   summary:
-    'a node sends half of its sum and of its weight; their quotient is its estimate of the mean',
+    'a node keeps a sum and a weight, sends half of each to its partner, and estimates the mean as sum / weight',
   speakers: 'initiator',
   aggregates: ['mean'],
   keepsMean: true,

@@ -2,7 +2,7 @@ import { mix } from '../mix.ts';
 import communityProbabilities from './community_probabilities.ts';
 
 export default mix(
-  'mixes community_probabilities with the betweenness centrality of each neighbor',
+  'mixes the weights of community_probabilities with the betweenness centrality of each neighbor',
   communityProbabilities,
   'betweenness',
 );

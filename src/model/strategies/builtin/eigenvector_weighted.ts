@@ -2,7 +2,7 @@ import { mix } from '../mix.ts';
 import weightedFactor from './weighted_factor.ts';
 
 export default mix(
-  'mixes weighted_factor with the eigenvector centrality of each neighbor',
+  'mixes the weights of weighted_factor with the eigenvector centrality of each neighbor',
   weightedFactor,
   'eigenvector',
 );

@@ -7,7 +7,7 @@ export default {
   parameters: {
     factor: {
       type: 'number',
-      description: 'weight of neighbors on the favored side; the others weigh 1',
+      description: 'weight of the favored neighbors; all other neighbors have weight 1',
       default: 1.5,
       exclusiveMinimum: 0,
     },

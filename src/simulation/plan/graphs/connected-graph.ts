@@ -90,10 +90,10 @@ function chooseComponent(whole: GraphSource, spec: SimulationSpec): number {
   const label = (node: number) => excerpt(labelOf(graph, node));
   const problem =
     other !== undefined
-      ? `the sources ${label(named[0])} and ${label(other)} are in different components of the graph ${name}, but only one component is simulated: name sources in one component,`
+      ? `the sources ${label(named[0])} and ${label(other)} are in different components of the graph ${name}, but only one component is simulated: choose sources in the same component,`
       : graph.edgeCount > 0
-        ? `the source ${label(named[0])} has no neighbors in the graph ${name}: name another source,`
-        : `the graph ${name} has ${graph.nodeCount} nodes, but no edges: check its file,`;
+        ? `the source ${label(named[0])} has no neighbors in the graph ${name}: choose another source,`
+        : `the graph ${name} has ${graph.nodeCount} nodes, but no edges: check the graph file,`;
   throw graphError(
     file,
     `${problem} join the components with --connect edges (connect: edges), or simulate the graph as it is with --connect none`,
@@ -133,13 +133,13 @@ export function listComponentWarnings(
     const all = graph.nodeCount + connection.leftOutNodes;
     if (2 * graph.nodeCount > all) return [];
     return [
-      `${name}: the results cover only ${graph.nodeCount} of its ${all} nodes, because it has ${connection.parts} connected components; --connect edges joins the components, and --connect none simulates the graph as it is`,
+      `${name}: the results cover only ${graph.nodeCount} of its ${all} nodes, because it has ${connection.parts} connected components; use --connect edges to join the components, or --connect none to simulate the graph as it is`,
     ];
   }
   if (spec.connect !== undefined || source.isComplete || getSourceComponents(source).count === 1)
     return [];
   return [
-    `${name}: all ${getSourceComponents(source).count} of its connected components are simulated because maxRounds is set, but no value can cross between them; --connect largest (connect: largest) simulates only the largest`,
+    `${name}: all ${getSourceComponents(source).count} of its connected components are simulated because maxRounds is set, but no value can cross between them; use --connect largest (connect: largest) to simulate only the largest component`,
   ];
 }
 
@@ -157,7 +157,7 @@ export function withComponentHint<T>({ source, connection }: SimulatedGraph, mak
     const description = connectionText(connection, source.graph.nodeCount);
     throw new GossipError(
       error.code,
-      `${error.words}. Runs on ${source.name} use ${description}; --connect edges and --connect none keep all nodes`,
+      `${error.words}. Runs on ${source.name} use ${description}; to keep all nodes, use --connect edges or --connect none`,
       {
         place: error.place ?? undefined,
         reason: error.reason ?? undefined,

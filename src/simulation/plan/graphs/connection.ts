@@ -65,7 +65,7 @@ export function connectionSentences(
     const range = [...new Set([Math.min(...counts), Math.max(...counts)])].join(' to ');
     const what =
       selection === 'joined'
-        ? `all components, joined by random edges (${range} per graph)`
+        ? `all components, joined by random edges (edges added: ${range} per graph)`
         : `only the ${selection === 'largest' ? 'largest' : "source's"} component (nodes left out: ${range} per graph)`;
     return `On ${connections.length} disconnected graph${connections.length === 1 ? '' : 's'}, runs used ${what}.`;
   });

@@ -42,13 +42,13 @@ export function loadEdgeAttributes(
     if (missing !== -1) {
       throw graphError(
         file,
-        `${needs}, but ${edgeText(source, missing)} has none: give it a finite number without thousands separators wherever it is listed`,
+        `${needs}, but ${edgeText(source, missing)} has none: on every line that lists this edge, give it a finite number without thousands separators`,
         FIELD,
       );
     }
     if (summed > 0 && !(name === 'weight' && source.reading?.weight === 'count')) {
       warnings.push(
-        `${graph}: ${summed} of ${source.graph.edgeCount} edges are listed more than once; the ${quoted(name)} of each is the sum of its listed values`,
+        `${graph}: ${summed} of ${source.graph.edgeCount} edges are listed more than once; the ${quoted(name)} of each such edge is the sum of its listed values`,
       );
     }
     return [name, values] as const;
@@ -67,7 +67,8 @@ function describeAvailableAttributes(source: GraphSource, wanted: string): strin
   const { name, listedEdges } = source;
   const known = [...(listedEdges?.attributes.keys() ?? [])].slice(0, 10);
   const has = `the edges of the graph ${name} have ${known.length === 0 ? 'no numeric attributes' : `only ${known.map(quoted).join(', ')}`}`;
-  if (!takesFlags(source)) return `${has}: list it in edgeAttributes of a Graph resource`;
+  if (!takesFlags(source))
+    return `${has}: add the missing attribute to edgeAttributes in a Graph resource`;
   if (wanted !== 'weight') return `${has}: add it to the file`;
   const named =
     known.length === 0 ? '' : `--weight ${shellWord(known[0])} uses that attribute, and `;
@@ -116,7 +117,7 @@ function checkWeights(source: GraphSource, weights: Float64Array, spec: Simulati
   );
   const cut = entries.find((_, edge) => partOf[sources[edge]] !== partOf[targets[edge]]);
   if (cut === undefined) return [];
-  const problem = `${edgeText(source, cut)} has the weight 0, and such edges divide the graph into ${count} components, so values may never reach all nodes`;
+  const problem = `${edgeText(source, cut)} has the weight 0, and without the edges of weight 0 the graph splits into ${count} components, so values may never reach all nodes`;
   if ((spec.maxRounds ?? spec.duration) !== undefined) return [`${name}: ${problem}`];
   throw graphError(
     file,

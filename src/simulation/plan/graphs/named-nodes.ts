@@ -122,7 +122,7 @@ export function withNodeLabels({ spec, place }: SimulationSource, graphs: readon
         (at) => `${excerpt(all[at].join())} in ${graphs[at].name}`,
       );
       throw inputError(
-        `${field} names ${here}, but ${there}, and a simulation must use the same ids on all its graphs: run these graphs one by one`,
+        `${field} refers to ${here}, but to ${there}. A simulation must use the same node ids on all its graphs: simulate each graph separately`,
         { place, field: `spec.${field}` },
       );
     }
@@ -148,7 +148,7 @@ export function withNodeLabels({ spec, place }: SimulationSource, graphs: readon
     labeled.source = graphs.every(isClear) ? sources.join() : JSON.stringify(sources);
     if (labeled.source.length > MAX_SOURCE_LENGTH) {
       throw inputError(
-        `the ids of the sources have more than ${MAX_SOURCE_LENGTH} characters together: name fewer nodes`,
+        `the ids of the source nodes have more than ${MAX_SOURCE_LENGTH} characters in total: list fewer nodes`,
         { place, field: 'spec.source' },
       );
     }
@@ -184,8 +184,8 @@ function withSelectionLabels(
     if (others.length === 0 && text.length <= MAX_SELECTION_LENGTH) return text;
     const problem =
       others.length > 0
-        ? 'names nodes whose ids differ between the graphs: run these graphs one by one'
-        : `names nodes whose ids have more than ${MAX_SELECTION_LENGTH} characters together: select them by an attribute`;
+        ? 'names nodes whose ids differ between the graphs: simulate each graph separately'
+        : `names nodes whose ids have more than ${MAX_SELECTION_LENGTH} characters in total: select the nodes by an attribute instead`;
     throw inputError(`${field}: ${excerpt(selection)} ${problem}`, {
       place,
       field: `spec.${field}`,

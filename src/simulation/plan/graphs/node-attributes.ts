@@ -78,7 +78,7 @@ export function resolveClockRates(
   if (negative !== -1) {
     throw graphError(
       file,
-      `${clock.rate} of node ${JSON.stringify(labelOf(graph, negative))} of graph ${name} is ${rates[negative]}, but a rate must be at least 0`,
+      `the attribute ${clock.rate} of node ${JSON.stringify(labelOf(graph, negative))} of graph ${name} is ${rates[negative]}, but a clock rate must be at least 0`,
       { field },
     );
   }
@@ -89,14 +89,14 @@ export function resolveClockRates(
       period === undefined ? ['round', 'more rounds'] : ['period', 'a shorter period'];
     throw graphError(
       file,
-      `${clock.rate} of all nodes of graph ${name} is ${ticks} in total, but a ${span} has at most ${maxTurns} turns: use smaller rates and ${fix}`,
+      `the clock rates (attribute ${clock.rate}) of the nodes of graph ${name} add up to ${ticks}, but a ${span} can have at most ${maxTurns} turns: use smaller rates and ${fix}`,
       { field },
     );
   }
   if (ticks > 0) return rates;
   throw graphError(
     file,
-    `${clock.rate} is 0 for all nodes of graph ${name}: no node would ever take a turn`,
+    `the clock rate ${clock.rate} is 0 for all nodes of graph ${name}: no node would ever take a turn`,
     {
       field,
     },

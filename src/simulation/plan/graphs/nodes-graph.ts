@@ -54,7 +54,7 @@ export async function withNodes(
   if (nodes === undefined) {
     if (spec.peers === undefined) return { simulation, shape: null };
     throw inputError(
-      'peers is the degree of the graph that nodes (--nodes) generates, but a given graph has its own edges: remove peers (--peers), or use nodes in place of the graph',
+      'peers applies only to a graph that is generated with nodes (--nodes), and an input graph already has its edges: remove peers (--peers), or set nodes instead of giving a graph',
       { field: 'spec.peers' },
     );
   }
@@ -82,7 +82,7 @@ export async function withNodes(
   const isListed = !isTimed || !isUniform || keepsPairs || spec.clock?.rate === 'degree';
   if (isListed && nodes > MAX_COMPLETE_NODES) {
     throw inputError(
-      `nodes is ${nodes}, but a complete graph has at most ${MAX_COMPLETE_NODES} nodes: a larger one requires a timed simulation (--latency) with the algorithm default, equal clocks and a protocol without per-neighbor state; use those settings, fewer nodes, or a sparse graph from gossip generate`,
+      `nodes is ${nodes}, but complete graphs are limited to ${MAX_COMPLETE_NODES} nodes: a larger complete graph requires a timed simulation (--latency) with the default algorithm, equal clock rates and a protocol without per-neighbor state; use these settings, use fewer nodes, or run gossip generate to create a sparse graph`,
       { field: 'spec.nodes' },
     );
   }
@@ -124,11 +124,13 @@ function resolvePeers(nodes: number, peers = Math.min(SETTINGS.peers.assumed, no
     );
   if ((nodes * peers) % 2 === 1) {
     throw createError(
-      `an edge has two ends, so nodes times peers must be even; use --peers ${peers + 1} or --nodes ${nodes + 1}`,
+      `every edge has two ends, so the product of nodes and peers must be even; use --peers ${peers + 1} or --nodes ${nodes + 1}`,
     );
   }
   if (nodes * peers <= MAX_NEIGHBORS) return peers;
-  throw createError(`nodes times peers must be at most ${MAX_NEIGHBORS}; use fewer of either`);
+  throw createError(
+    `the product of nodes and peers must be at most ${MAX_NEIGHBORS}; use fewer nodes or fewer peers`,
+  );
 }
 
 /** Returns how many edges the generated graph stores in memory. A complete graph with implicit edges stores none. */
@@ -170,9 +172,12 @@ export function generateNodesGraph(
   const { nodes, peers, isListed } = shape;
   const neighbors = 2 * listedEdges(shape);
   if (neighbors > MAX_NEIGHBORS || 4 * (nodes + neighbors) > maxBytes) {
-    throw inputError(`the graph of ${nodes} nodes is too large to generate here: use gossip run`, {
-      field: 'spec.nodes',
-    });
+    throw inputError(
+      `the graph of ${nodes} nodes is too large to generate here: simulate it with the command gossip run`,
+      {
+        field: 'spec.nodes',
+      },
+    );
   }
   const key = JSON.stringify([nodes, peers, isListed, peers && seed, shape.nodeTable]);
   const source = graphCache.get(key)?.deref() ?? withTableLabels(make(shape, seed), shape);

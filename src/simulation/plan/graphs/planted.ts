@@ -43,7 +43,7 @@ export function parsePlantedCommunities(
       ? `name a node attribute (--communities NAME); ${listAttributes(source, false)}`
       : 'write the graph as YAML, GEXF, GraphML, GML or node-link JSON; edge lists, adjacency lists, Pajek and MatrixMarket cannot contain communities';
     throw createError(
-      `has none: give a file with communities (--communities FILE), or ${other}`,
+      `has no communities: give a file with communities (--communities FILE), or ${other}`,
       'spec.communities',
     );
   }

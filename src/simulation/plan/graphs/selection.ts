@@ -107,7 +107,7 @@ function attributeSearch(
   if (!texts) {
     const fix = isRegion ? 'use --latency regions, or add it' : 'add it';
     throw createError(
-      `the nodes have no attribute ${quoted(attribute)}: ${listAttributes(source, false)}. To select by it, ${fix} with --node-table FILE; to select by name, write name=A+B`,
+      `the nodes have no attribute ${quoted(attribute)}: ${listAttributes(source, false)}. To select by this attribute, ${fix} with --node-table FILE; to select by name, write name=A+B`,
     );
   }
   const toKey: (text: string) => unknown = !isRegion
@@ -127,7 +127,7 @@ function attributeSearch(
       if (candidates.includes(value) && source.nodeTable?.columns.includes(name!))
         return byText.get(value)!;
       throw createError(
-        `${quoted(value)} may mean ${candidates.map(quoted).join(' or ')}: give the nodes their ${attribute} with --node-table FILE, and write the value exactly as in that table`,
+        `${quoted(value)} may mean ${candidates.map(quoted).join(' or ')}: provide the attribute ${attribute} in a table with --node-table FILE, and write the value exactly as in that table`,
       );
     },
     problem: (value) =>

@@ -79,7 +79,7 @@ export function resolveStart(source: Selectable, spec: SimulationSpec, warnings:
   if (sources > graph.nodeCount) {
     throw graphError(
       file,
-      `sources is ${sources}, but the graph ${name} has ${graph.nodeCount} nodes`,
+      `sources is ${sources}, but the graph ${name} has only ${graph.nodeCount} nodes`,
       {
         field: 'spec.sources',
       },
@@ -92,7 +92,7 @@ export function resolveStart(source: Selectable, spec: SimulationSpec, warnings:
   const count = Math.max(1, nodes.length);
   if (given !== 'random' && (spec.sources ?? count) !== count) {
     throw inputError(
-      `source ${excerpt(given)} is ${count === 1 ? 'one node' : `${count} nodes`}, but sources is ${sources}: remove one of them`,
+      `source ${excerpt(given)} selects ${count === 1 ? 'one node' : `${count} nodes`}, but sources is ${sources}: remove either source or sources`,
       { field: 'spec.sources' },
     );
   }
@@ -130,7 +130,7 @@ function parseValues({ graph, file, name }: GraphSource, valueList: string): Flo
     if (Math.abs(value) > MAX_START_VALUE) {
       throw graphError(
         file,
-        `spec.valueList of the graph ${name}: value ${index + 1}, ${text.slice(0, 40)}, is too large: at most ${MAX_START_VALUE}`,
+        `spec.valueList of the graph ${name}: value ${index + 1}, ${text.slice(0, 40)}, is too large: it must be at most ${MAX_START_VALUE}`,
       );
     }
     return value;

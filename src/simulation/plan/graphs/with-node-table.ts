@@ -42,7 +42,7 @@ export function commonNodeTable(graphs: readonly GraphSource[]): string | undefi
   const other = graphs.find(({ nodeTable }) => nodeTable?.text !== text);
   if (other === undefined) return text;
   throw inputError(
-    `nodeTable names nodes whose ids differ between the graphs ${graphs[0].name} and ${other.name}: run these graphs one by one`,
+    `nodeTable names nodes whose ids differ between the graphs ${graphs[0].name} and ${other.name}: simulate each graph separately`,
     { field: 'spec.nodeTable' },
   );
 }

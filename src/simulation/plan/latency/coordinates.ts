@@ -59,7 +59,7 @@ export function distanceLatency(
   if (unlocated.length > 0) {
     const shown = unlocated.slice(0, 3).map((node) => quoted(labelOf(graph, node)));
     warnings.push(
-      `${name}: ${unlocated.length} of its ${graph.nodeCount} nodes ${unlocated.length === 1 ? 'has' : 'have'} no coordinates, and ${unlocated.length === 1 ? 'is' : 'are'} placed at the center of neighboring nodes: ${shown.join(', ')}${unlocated.length > 3 ? ' …' : ''}`,
+      `${name}: ${unlocated.length} of its ${graph.nodeCount} nodes ${unlocated.length === 1 ? 'has' : 'have'} no coordinates, and ${unlocated.length === 1 ? 'is' : 'are'} placed at the geographic center of the neighboring nodes: ${shown.join(', ')}${unlocated.length > 3 ? ' …' : ''}`,
     );
   }
   return { kind: 'distance', latitudes, longitudes };
@@ -86,7 +86,7 @@ function readDegrees(source: GraphSource, coordinate: Coordinate): Float64Array 
   if (name === undefined) {
     throw graphError(
       source.file,
-      `--latency distance needs the ${coordinate.what} of each node, but ${listAttributes(source, true)}: give the nodes the attributes latitude and longitude in degrees, or use another latency`,
+      `--latency distance needs the ${coordinate.what} of each node, but ${listAttributes(source, true)}: give the nodes the attributes latitude and longitude in degrees, or use another value for --latency`,
       FIELD,
     );
   }

@@ -57,7 +57,7 @@ export function findEdgeAttribute(spec: SimulationSpec, source: GraphSource): st
   if (found.length < 2) return found[0] ?? WEIGHTS[0];
   throw graphError(
     source.file,
-    `the latency of an edge may be any of ${found.map(quoted).join(', ')}: specify which one, as in ${flagFor(found[0])}`,
+    `the edge latencies could be in any of the attributes ${found.map(quoted).join(', ')}: specify which one, as in ${flagFor(found[0])}`,
     FIELD,
   );
 }
@@ -98,7 +98,7 @@ export function withEdgeMeaning(
   const other = all.findIndex((meaning) => JSON.stringify(meaning) !== JSON.stringify(all[0]));
   if (other < 0) return { ...named, ...(all[0] ?? given) };
   throw inputError(
-    `the latencies of the graphs ${graphs[0].name} and ${graphs[other].name} differ in their unit or in whether they are round trips: run these graphs one by one`,
+    `the latencies of the graphs ${graphs[0].name} and ${graphs[other].name} differ in their unit or in whether they are round trips: simulate each graph separately`,
     FIELD,
   );
 }
@@ -119,13 +119,15 @@ function findEdgeMeaning(
   const cells = source.cellUnits?.get(attribute);
   const latencyUnit = cells?.hasPlainNumbers === false ? cells.unit : given.latencyUnit;
   if (given.latencyUnit !== undefined && given.latencyUnit !== latencyUnit)
-    warnings.push(`${file}: --latency-unit has no effect: each ${quoted(name)} has its own unit`);
+    warnings.push(
+      `${file}: --latency-unit has no effect: every value of ${quoted(name)} is written with its own unit`,
+    );
   const warn = (text: string) => warnings.push(text);
   const meaning = findMeaning({ file, name, title }, { ...given, latencyUnit }, warn);
   if (cells === undefined || cells.unit === (meaning.latencyUnit ?? 'ms')) return meaning;
   throw graphError(
     file,
-    `some edges have ${quoted(name)} with a unit, and others as a plain number in ${meaning.latencyUnit ?? 'ms'}: write all with a unit, or all without`,
+    `some values of the edge attribute ${quoted(name)} have a unit, while others are plain numbers in ${meaning.latencyUnit ?? 'ms'}: write all values with a unit, or all without`,
     FIELD,
   );
 }
@@ -179,7 +181,7 @@ export function edgeLatency(
     const has = Number.isNaN(values[invalidIndex]) ? 'none' : values[invalidIndex];
     throw graphError(
       file,
-      `${needs}, but ${edgeText(source, invalidIndex)} has ${has}: give it a number from 0 up to an hour wherever it is listed. If its unit is not ${spec.latencyUnit ?? 'ms'}, use --latency-unit`,
+      `${needs}, but ${edgeText(source, invalidIndex)} has ${has}: on every line that lists this edge, give it a latency between 0 and one hour. If the values are not in ${spec.latencyUnit ?? 'ms'}, use --latency-unit`,
       FIELD,
     );
   }
@@ -219,7 +221,7 @@ function suggestOtherAttributes(source: GraphSource): string {
       ? 'no numeric attributes'
       : `only ${names.slice(0, 10).map(quoted).join(', ')}`;
   return likely === undefined
-    ? `${has}: add latencies to its file, or use another latency, such as 10ms..150ms`
+    ? `${has}: add latencies to the graph file, or use another latency setting, such as 10ms..150ms`
     : `${has}: if ${quoted(likely)} is the latency, use ${flagFor(likely)}`;
 }
 
@@ -235,8 +237,8 @@ function warnAboutUnusedAttributes(
   const hasLoss = source.listedEdges!.attributes.get('packet_loss')?.some((loss) => loss > 0);
   return [
     alternative !== undefined &&
-      `${source.name}: the latencies are the weights of the edges, although the edges also have ${quoted(alternative)}; to use that attribute, pass ${flagFor(alternative)}`,
+      `${source.name}: the edge weights are used as latencies, although the edges also have ${quoted(alternative)}; to use that attribute, pass ${flagFor(alternative)}`,
     hasLoss &&
-      `${source.name}: the packet_loss of its edges is not used; --loss sets one loss rate for all links`,
+      `${source.name}: the edge attribute packet_loss is not used; --loss sets one loss rate for all links`,
   ].filter((warning) => typeof warning === 'string');
 }

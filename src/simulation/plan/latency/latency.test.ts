@@ -123,7 +123,7 @@ test('the unit in a cell wins over the title, and a mix with other units is refu
   const { graphs } = await planOf('g.csv', `${head}a,b,1500 us\n`, edges);
   assert.is(graphs[0].latency.delays[0], 1500);
   const mixed = `${head}a,b,1500 us\nb,c,1500\n`;
-  assert.match(await problemOf(planOf('g.csv', mixed, edges)), /plain number in us: write all/);
+  assert.match(await problemOf(planOf('g.csv', mixed, edges)), /plain numbers in us: write all/);
   const inMs = await planOf('g.csv', mixed, { ...edges, latencyUnit: 'ms' });
   assert.equal([...inMs.graphs[0].latency.delays], [1500, 1500, 1_500_000, 1_500_000]);
 });
@@ -133,7 +133,7 @@ test('says what it assumes about the numbers of edges, and only that', async () 
     planOf('g.csv', `${title}source,target,latency\na,b,300\n`, { latency: 'edges' });
   const silent = await plan('');
   assert.match(silent.graphs[0].latencySummary, 'taken as ms (--latency-unit), not halved (--');
-  assert.match(silent.warnings[0], 'long for one way');
+  assert.match(silent.warnings[0], 'long for a one-way latency');
   const stated = await plan('# one-way times in ms\n');
   assert.match(stated.graphs[0].latencySummary, 'in ms, not halved; 300 ms one way');
   assert.equal([stated.warnings, stated.id], [[], silent.id]);
@@ -170,7 +170,7 @@ test('places nodes that are named after regions, and records that only if it mat
   assert.equal([...byAttribute.graphs[0].latency.regionOf], [2, 2, 0]);
   assert.match(
     await problemOf(planOf('g.txt', 'c a\na d\n', { regions })),
-    /node "d".*not a region in the table/,
+    /node "d".*not a region in the latency table/,
   );
 });
 

@@ -86,7 +86,7 @@ export function findLayout(table: Table, latencyColumn?: string): PairLayout | M
       : resolveColumn({ ...table, names: header }, latencyColumn, 'latency-column');
   if (latency === from || latency === to)
     throw table.error(
-      `--latency-column: ${quoted(latencyColumn!)} holds the sites: specify the column with the latencies`,
+      `--latency-column: ${quoted(latencyColumn!)} holds the site names: specify the column with the latencies`,
     );
   return { kind: 'pairs', header, from, to, latency };
 }

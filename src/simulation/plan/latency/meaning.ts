@@ -54,8 +54,12 @@ export function findMeaning(
   if (other !== undefined) {
     const both = `${quoted(text!)} mentions both round trips and one-way times`;
     if (roundTrip)
-      throw refuse(`${both}: use --round-trip true to halve the numbers, or --round-trip false`);
-    warn(`${file}: ${both}. The numbers are read as one-way; --round-trip halves them.`);
+      throw refuse(
+        `${both}: use --round-trip true to halve the numbers, or --round-trip false to read them as one-way times`,
+      );
+    warn(
+      `${file}: ${both}. The numbers are read as one-way times; if they are round trips, add --round-trip to halve them.`,
+    );
   }
   return { roundTrip, latencyUnit: latencyUnit ?? units[0] };
 }
@@ -96,9 +100,11 @@ export function warnIfLikelyRoundTrip(
   const reason = roundTripMentions(file.replace(/.*[/\\]/s, ''))[0]
     ? 'its name suggests round trips'
     : high > MAX_PLAUSIBLE_DELAY &&
-      `its latencies reach ${high / 1000} ms, which is long for one way`;
+      `its latencies reach ${high / 1000} ms, which is unusually long for a one-way latency`;
   return reason
-    ? [`${file}: ${reason}. If they are round trips, use --round-trip; if not, --round-trip false.`]
+    ? [
+        `${file}: ${reason}. If the latencies are round-trip times, use --round-trip; otherwise, use --round-trip false.`,
+      ]
     : [];
 }
 

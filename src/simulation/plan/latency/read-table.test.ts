@@ -172,7 +172,7 @@ test('says what is wrong with a table, and where', async () => {
     ['a;b;1.000\nb;a;2,5\n', /line 2.*has a point, but "2,5" has a decimal comma/],
     ['a,b,5\na,,5\n', /"" is not/],
     [',rome,london\nrome,1,2\nlondn,3,4\n', /line 3: the row "londn" has no column/],
-    [',a,b\na,1,2\nb,3,4\na,1,2\n', /line 4: the row "a" is already in line 2/],
+    [',a,b\na,1,2\nb,3,4\na,1,2\n', /line 4: the row "a" already appears in line 2/],
     ['a,b,slow\nb,a,5\n', /line 1.*is "slow"/],
     ['a|b|ms\n--|--|--\nc|d|1\n\na|b|ms\n--|--|--\n', /line 5: a second table/],
     [many, /more than 2500 sites/],

@@ -119,7 +119,7 @@ async function readRegions(
   ].filter(Boolean);
   if (unmatched.length > 0)
     table.warn(
-      `the matrix has ${unmatched.join(', and ')}. Each is read as a site: remove any that are not sites, and spell each site consistently.`,
+      `the matrix has ${unmatched.join(', and ')}. Each of these names is read as a site: remove rows and columns that are not sites, and spell each site consistently.`,
     );
   if (layout.kind === 'matrix' && reading.latencyColumn !== undefined)
     table.warn('--latency-column has no effect: this table is a matrix.');
@@ -196,7 +196,7 @@ function createCellReader(table: Table, meaning: LatencyMeaning) {
     const ms = value * factor;
     if (!(ms >= 0 && ms <= MAX_LATENCY_MS)) {
       throw error(
-        `the latency from ${quoted(sites.nameOf(from))} to ${quoted(sites.nameOf(to))} is ${quoted(textAt(row, cell))}: write a number from 0 up to an hour without thousands separators, such as 42.5. If its unit is not ${meaning.latencyUnit ?? 'ms'}, use --latency-unit`,
+        `the latency from ${quoted(sites.nameOf(from))} to ${quoted(sites.nameOf(to))} is ${quoted(textAt(row, cell))}: write a latency between 0 and one hour without thousands separators, such as 42.5. If the values are not in ${meaning.latencyUnit ?? 'ms'}, use --latency-unit`,
         row.line,
       );
     }
@@ -205,7 +205,7 @@ function createCellReader(table: Table, meaning: LatencyMeaning) {
     }
     if (samples.size() === MAX_SAMPLES)
       throw error(
-        `the table has more than ${MAX_SAMPLES} latencies, which is the limit: remove some`,
+        `the table has more than ${MAX_SAMPLES} latencies, which is the limit: remove some rows`,
         row.line,
       );
     samples.add(from, to, ms);
@@ -266,7 +266,7 @@ async function readMatrix(
   });
   const notSquare = (rows: string, line?: number) =>
     error(
-      `a matrix without names on both sides needs as many rows as columns, but this one has ${rows} rows of ${columns.length} numbers: ${LATENCY_TABLE.form}`,
+      `a matrix must be square unless both its rows and its columns are named, but this matrix has ${rows} rows of ${columns.length} numbers: ${LATENCY_TABLE.form}`,
       line,
     );
   const lines = new Map<number, number>();
@@ -279,7 +279,7 @@ async function readMatrix(
       : sites.addRow(lines.size, name, row.line);
     if (lines.has(sender)) {
       throw error(
-        `the row ${quoted(name!)} is already in line ${lines.get(sender)}: give each site one row`,
+        `the row ${quoted(name!)} already appears in line ${lines.get(sender)}: give each site one row`,
         row.line,
       );
     }

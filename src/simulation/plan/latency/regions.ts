@@ -81,7 +81,9 @@ function checkTable(regions: Regions): Float64Array {
   const known = unpacked?.packed === packed ? unpacked?.delays.deref() : undefined;
   const delays = known ?? regionDelays(regions);
   if (delays?.length !== names.length ** 2)
-    throw refuse(`ms must have ${names.length} rows of ${names.length} numbers, one for each name`);
+    throw refuse(
+      `the matrix ms must have ${names.length} rows of ${names.length} numbers: one row and one column for each region name`,
+    );
   if (packed !== undefined) unpacked = { packed, delays: new WeakRef(delays) };
   const find = createRegionSearch(names);
   const invalidIndex = names.findIndex(
@@ -89,7 +91,7 @@ function checkTable(regions: Regions): Float64Array {
   );
   if (invalidIndex === -1) return delays;
   throw refuse(
-    `${quoted(names[invalidIndex])} is not a valid, unique name: names must contain letters or digits, and differ in more than case`,
+    `${quoted(names[invalidIndex])} is not a valid, unique name: names must contain letters or digits, and two names must not differ only in case`,
   );
 }
 
@@ -215,13 +217,13 @@ export function regionLatency(
     const region = find(text);
     if (region !== undefined) return region;
     const has = !isByRegion
-      ? 'a name that is not a region in the table, unlike most nodes'
+      ? 'a name that is not a region in the latency table, although most other nodes are named after regions'
       : text === ''
         ? `no ${placement.attribute}`
         : `the unknown ${placement.attribute} ${quoted(text)}`;
     throw graphError(
       file,
-      `node ${quoted(labelOf(graph, node))} of the graph ${source.name} has ${has}: give each node one of ${listRegions(names)}, or give a table that has its region (--latency FILE.csv)`,
+      `node ${quoted(labelOf(graph, node))} of the graph ${source.name} has ${has}: give each node one of the regions ${listRegions(names)}, or provide a latency table that includes this node's region (--latency FILE.csv)`,
       FIELD,
     );
   });
@@ -229,7 +231,7 @@ export function regionLatency(
     ? `by their attribute ${quoted(placement!.attribute!)}`
     : (placement ?? findNames(source, regions))
       ? 'by their names'
-      : 'in equal shares, in node order';
+      : 'in groups of equal size, in node order';
   const summary = `nodes placed in ${new Set(regionOf).size} of ${names.length} regions ${how}`;
   return { latency: { kind: 'regions', count: names.length, delays, regionOf }, summary };
 }

@@ -204,7 +204,7 @@ function estimateMissing(
   const first = delays.findIndex(Number.isNaN);
   const createMissingError = (cell: number) =>
     refuse(
-      `there is no latency ${pairText(cell)}, and ${missing} of the ${pairs} pairs of sites have none: give one for each pair, in one direction or both, or remove the sites with gaps`,
+      `there is no latency ${pairText(cell)}, and ${missing} of the ${pairs} pairs of sites have no latency: give a latency for each pair, in one direction or both, or remove the sites with gaps`,
     );
   if (missing > MAX_ESTIMATED_SHARE * pairs) throw createMissingError(first);
   // Work from a copy, so that estimates use only measured latencies and never earlier estimates.
@@ -222,6 +222,6 @@ function estimateMissing(
     }
   }
   return [
-    `${missing} of the ${pairs} pairs of sites ${missing === 1 ? 'has' : 'have'} no latency, and ${missing === 1 ? 'uses' : 'use'} the fastest path through another site, such as ${delays[first] / 1000} ms ${pairText(first)}.`,
+    `${missing} of the ${pairs} pairs of sites ${missing === 1 ? 'has' : 'have'} no latency, and ${missing === 1 ? 'gets' : 'get'} the latency of the fastest path through another site, for example ${delays[first] / 1000} ms ${pairText(first)}.`,
   ];
 }

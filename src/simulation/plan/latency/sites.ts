@@ -45,7 +45,10 @@ export function createSites({ error }: Table): Sites {
   const byKey = new Map<string, Spelling[]>();
   const connected = new Map<number, readonly [Spelling, Spelling]>();
   const tooMany = (line?: number) =>
-    error(`the table has more than ${MAX_REGIONS} sites, which is the limit: remove some`, line);
+    error(
+      `the table has more than ${MAX_REGIONS} sites, which is the limit: remove some sites`,
+      line,
+    );
 
   function checkName(text: string, line: number): string {
     if (regionKey(text) === '' || text.length > MAX_REGION_NAME_LENGTH) {

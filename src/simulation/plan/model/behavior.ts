@@ -51,7 +51,7 @@ export function resolveBehavior(
     );
   }
   if (fanOut > 1 && !supports.fanOut) {
-    refuse('fanOut', `protocol ${name} has one partner per turn`, 'remove fanOut');
+    refuse('fanOut', `protocol ${name} supports only one partner per turn`, 'remove fanOut');
   }
   if (clock !== undefined && schedule !== 'asynchronous') {
     refuse(
@@ -63,7 +63,7 @@ export function resolveBehavior(
   if (sources !== undefined && start !== 'source') {
     refuse(
       'sources',
-      'sources sets the number of initially informed nodes, so it needs a start at a source',
+      'sources sets the number of initially informed nodes, so it applies only if a rumor starts at source nodes',
       'add start: source (--start source)',
     );
   }
@@ -71,21 +71,21 @@ export function resolveBehavior(
     if (!supports.interest) {
       refuse(
         'interest',
-        `nodes cannot lose interest with protocol ${name}`,
+        `protocol ${name} does not support the setting interest`,
         'use push-pull, push or pull',
       );
     }
     if (start !== 'source') {
       refuse(
         'interest',
-        'nodes can only lose interest in a rumor',
+        'the setting interest applies only to simulations that spread a rumor',
         'add start: source (--start source)',
       );
     }
     if (aggregate === 'mean') {
       refuse(
         'interest',
-        'a mean is not a rumor, and nodes cannot lose interest in it',
+        'the setting interest applies only to spreading a rumor, not to computing a mean',
         'set aggregate: minimum',
       );
     }

@@ -126,22 +126,25 @@ function resolveCrash(source: Selectable, { crash }: FaultSpec, isTimed: boolean
   const field = 'faults.crash';
   const { at, rate, recover, amnesia } = crash;
   if (at === undefined && rate === undefined) {
-    throw createFieldError(field, 'the crash time is missing: add at or rate');
+    throw createFieldError(field, 'the crash time is missing: add the field at or the field rate');
   }
   if (at !== undefined && rate !== undefined) {
-    throw createFieldError(`${field}.rate`, 'at and rate are both given: remove one');
+    throw createFieldError(
+      `${field}.rate`,
+      'the fields at and rate are both given: remove one of them',
+    );
   }
   if (amnesia && recover === undefined) {
     throw createFieldError(
       `${field}.amnesia`,
-      'it applies only to nodes that recover: add recover',
+      'this field applies only to nodes that recover: add the field recover',
     );
   }
   const nodes = resolveSelection(source, crash, field, rate !== undefined);
   if (at !== undefined && recover === undefined && countSelected(nodes) >= source.graph.nodeCount) {
     throw createFieldError(
       field,
-      'all nodes would be down permanently: choose fewer, or add recover (the mean time until a node is up again)',
+      'all nodes would be down permanently: choose fewer nodes, or add the field recover (the mean time until a node is up again)',
     );
   }
   // The random time until a node crashes. Its mean is chosen so that a running node crashes within one round with
@@ -175,7 +178,7 @@ function resolvePause(source: Selectable, pause: NonNullable<FaultSpec['pause']>
     );
     throw createFieldError(
       field,
-      `a single pause needs from and until, and repeated pauses (timed simulations only) need length and every: add ${missing.join(' and ')}`,
+      `a single pause needs the fields from and until, while repeated pauses (timed simulations only) need the fields length and every: add ${missing.join(' and ')}`,
     );
   }
   const span = resolveSpan(pause, field);
@@ -214,7 +217,7 @@ function resolveJoin(source: Selectable, join: NonNullable<FaultSpec['join']>): 
   if (countSelected(nodes) >= source.graph.nodeCount) {
     throw createFieldError(
       field,
-      'all nodes would join late, leaving none for them to contact: choose fewer',
+      'all nodes would join late, leaving no node for them to contact: choose fewer nodes',
     );
   }
   const contact =
@@ -222,7 +225,7 @@ function resolveJoin(source: Selectable, join: NonNullable<FaultSpec['join']>): 
   if (nodes.kind === 'nodes' && nodes.nodes.some((node) => node === contact)) {
     throw createFieldError(
       `${field}.contact`,
-      'it is one of the joining nodes: choose a node that is present from the start',
+      'the contact is one of the joining nodes: choose a node that is present from the start',
     );
   }
   return { nodes, at: parseTime(join.at), over: parseTime(join.over ?? 0), contact };
@@ -248,7 +251,10 @@ function resolvePartition(
       ? resolveSelection(source, partition, field, false)
       : selectCommunityMembers(source, partition, communities);
   if (peers === undefined && countSelected(nodes) >= nodeCount) {
-    throw createFieldError(field, 'all nodes are on one side, so no link would fail: choose fewer');
+    throw createFieldError(
+      field,
+      'all nodes are on one side of the partition, so no link would fail: choose fewer nodes',
+    );
   }
   const otherSide =
     peers === 'all'
@@ -261,7 +267,7 @@ function resolvePartition(
   ) {
     throw createFieldError(
       `${field}.peers`,
-      'both sides are the same node, so no link would fail: select others',
+      'both sides of the partition consist of the same node, so no link would fail: select other nodes',
     );
   }
   return {
@@ -283,7 +289,7 @@ function selectCommunityMembers(
   if ((share ?? count ?? nodes ?? where) !== undefined) {
     throw createFieldError(
       field,
-      'community already chooses the nodes: remove share, count, nodes and where',
+      'community already selects the nodes: remove the fields share, count, nodes and where',
     );
   }
   if (communities === null) {
@@ -317,7 +323,7 @@ function resolveDuration(lengths: LengthsSpec, field: string): Duration {
     if (shape === undefined) return { kind: 'exponential', mean };
     throw createFieldError(
       `${field}.shape`,
-      'an exponential distribution has no shape: remove it, or add distribution',
+      'an exponential distribution has no shape parameter: remove shape, or set distribution to weibull or pareto',
     );
   }
   if (shape === undefined) throw createFieldError(field, `${distribution} requires shape`);
@@ -364,14 +370,14 @@ function resolveSelection(
   const given = Object.entries(ways).filter(([, value]) => value !== undefined);
   if (given.length > 1) {
     const names = given.map(([key]) => key).join(' and ');
-    throw refuse(given[1][0], `${names} are given: remove all but one`);
+    throw refuse(given[1][0], `the fields ${names} cannot be combined: remove all but one`);
   }
   if (given.length === 0 && !defaultsToAll) {
-    throw refuse('', 'no nodes are chosen: add share, count, nodes or where');
+    throw refuse('', 'no nodes are selected: add one of the fields share, count, nodes or where');
   }
   if (selected !== undefined) return { kind: 'nodes', nodes: selected };
   if (count !== undefined && count > nodeCount) {
-    throw refuse('count', `count is ${count}, but the graph ${name} has ${nodeCount} nodes`);
+    throw refuse('count', `count is ${count}, but the graph ${name} has only ${nodeCount} nodes`);
   }
   if (nodes !== undefined) {
     return { kind: 'nodes', nodes: nodes.map((text) => namedNode(source, text, `${field}.nodes`)) };

@@ -52,7 +52,10 @@ test('the flags of faults take durations', async () => {
     [crash.share, crash.at, partition.from, partition.until],
     [0.3, '0ms', '0ms', '90s'],
   );
-  assert.match(await problemOf('--protocol flood --crash 1@0'), 'in a timed simulation, write 0s');
+  assert.match(
+    await problemOf('--protocol flood --crash 1@0'),
+    'for the start of a timed simulation, write 0s',
+  );
 });
 
 test('each protocol of a list is played once with each value that it uses', async () => {

@@ -264,13 +264,16 @@ test('a custom timed protocol has a checked shape, and may replace a built-in on
   const wait = PICKER.parameters.wait;
   const shapes = [
     [{ receive: undefined }, /receive: it must be a function/],
-    [{ kinds: ['a', 'a'] }, /kinds: it must name each kind once/],
+    [{ kinds: ['a', 'a'] }, /kinds: it must not list the same kind twice/],
     [{ kinds: ['=cmd'] }, /kinds.0: it must begin with a lower case letter/],
     [{ counters: { constructor: 'x' } }, /counters.constructor/],
     [{ parameters: { wait: { ...wait, aliases: ['wait'] } } }, /wait is already the name/],
     [{ parameters: { factor: wait } }, /parameters.factor/],
     [{ parameters: { wait: { ...wait, default: -1 } } }, /wait.default: it must be at least 0ms/],
-    [{ presets: { slow: { delay: 1 } } }, /slow.delay: it must be one of the parameters/],
+    [
+      { presets: { slow: { delay: 1 } } },
+      /slow.delay: it must be the name of a parameter that the protocol declares/,
+    ],
     [{ warmUp: '90s' }, /warmUp: it must be from 0/],
   ];
   for (const [more, problem] of shapes) {

@@ -82,7 +82,7 @@ export function withTime(
   if (spec.measurement !== undefined && !spec.live) {
     throw specError(
       'measurement',
-      'measurement has no meaning without live: add live: true (--live), or remove it',
+      'measurement applies only to live runs: add live: true (--live), or remove measurement',
     );
   }
   for (const [field, setting] of settingsWhere((candidate) => !appliesIn(candidate, mode))) {
@@ -101,7 +101,7 @@ export function withTime(
     const maxItemSize = amountText(MAX_LIVE_ITEM_BYTES, 'size');
     throw specError(
       'itemSize',
-      `itemSize is ${timed.itemSize}, but a live message has at most ${amountText(MAX_LIVE_MESSAGE_BYTES, 'size')} with its header: lower it (--item-size ${maxItemSize}), or remove live to simulate in memory`,
+      `itemSize is ${timed.itemSize}, but a message in a live run is limited to ${amountText(MAX_LIVE_MESSAGE_BYTES, 'size')}, including its header: lower the item size (--item-size ${maxItemSize}), or remove live to simulate in memory`,
     );
   }
   return timed;
@@ -141,14 +141,14 @@ function describeInapplicableSetting(
 ): string {
   const remove = `remove it (${toFlag(field)})`;
   if (mode === 'rounds' && appliesIn(setting, 'exchanges')) {
-    return `${field} has no meaning in rounds: make the simulation timed by adding latency (--latency ${DEFAULT_LATENCY}), or ${remove}`;
+    return `${field} has no meaning in a round-based simulation: make the simulation timed by adding latency (--latency ${DEFAULT_LATENCY}), or ${remove}`;
   }
   if (appliesIn(setting, 'broadcasts')) {
     return `${field} has no meaning for the exchange protocol ${protocol}: choose a broadcast protocol (--protocol ${TYPICAL_PROTOCOLS.broadcast}), or ${remove}`;
   }
   return mode === 'broadcasts'
     ? `${field} has no meaning for the broadcast protocol ${protocol}: ${remove}`
-    : `${field} has no meaning in a timed simulation, only in rounds: ${remove}`;
+    : `${field} applies only to round-based simulations, but this simulation is timed: ${remove}`;
 }
 
 /**
@@ -162,7 +162,7 @@ function checkFaultUnits({ faults }: SimulationSpec, mode: Mode): void {
     const field = `faults.${path.join('.')}`;
     throw specError(
       field,
-      `${field} has no meaning in rounds: make the simulation timed by adding latency (--latency ${DEFAULT_LATENCY}), or remove faults.${path[0]} (${toFlag(path[0])})`,
+      `${field} has no meaning in a round-based simulation: make the simulation timed by adding latency (--latency ${DEFAULT_LATENCY}), or remove faults.${path[0]} (${toFlag(path[0])})`,
     );
   }
   for (const { field, value } of faultTimes(faults)) {
@@ -192,13 +192,13 @@ function resolveBroadcastSettings(
   if (algorithm.strategy.learning !== undefined) {
     throw specError(
       'algorithm',
-      `${algorithm.name} learns from exchanges, and the broadcast protocol ${name} has none: choose another algorithm (--algorithm)`,
+      `${algorithm.name} learns from pairwise exchanges, but the broadcast protocol ${name} has no exchanges: choose another algorithm (--algorithm)`,
     );
   }
   if ((spec.start ?? 'source') !== 'source') {
     throw specError(
       'start',
-      `start ${spec.start} has no meaning for the broadcast protocol ${name}, whose nodes publish items: remove it (--start, --values); source (--source) selects the publishers`,
+      `start ${spec.start} has no meaning for the broadcast protocol ${name}, whose nodes publish items: remove it (--start, --values); to select the publishing nodes, use source (--source)`,
     );
   }
   if (isMembership(loaded.protocol)) rejectEdgeSettings(spec, name);
@@ -218,7 +218,7 @@ function fixWithoutEdges(field: string, value: unknown): string | undefined {
   if (field === 'connect' && value === 'edges') return 'remove it (--connect)';
   if (field === 'source' && value === 'max-degree') return 'name a node, or use --source random';
   if (field !== 'latency' || !/^edges(:|$)/.test(`${value}`)) return undefined;
-  return 'use a latency that every pair of nodes has, such as --latency 10ms..150ms or --latency regions';
+  return 'use a latency that is defined for every pair of nodes, such as --latency 10ms..150ms or --latency regions';
 }
 
 function rejectEdgeSettings(spec: SimulationSpec, protocol: string): void {
@@ -237,7 +237,7 @@ function resolveExchangeSettings(spec: SimulationSpec): Partial<SimulationSpec> 
   if (schedule !== 'ascending' && schedule !== 'asynchronous') {
     throw specError(
       'schedule',
-      `schedule ${schedule} has no meaning in a timed simulation: remove it to get one turn per period, or choose exponential waits (--schedule asynchronous)`,
+      `schedule ${schedule} has no meaning in a timed simulation: remove it to get one turn per period, or choose exponentially distributed times between turns (--schedule asynchronous)`,
     );
   }
   const limit = Math.min(
@@ -316,7 +316,9 @@ export function inferTimedKind(
   const { membership } = isMembership(protocol) ? protocol : {};
   const taken = Object.keys(counters).find((name) => isReservedColumn(name, !!membership, spec));
   if (taken !== undefined) {
-    throw inputError(`${file}: the counter ${taken} has the name of another column: rename it`);
+    throw inputError(
+      `${file}: the counter ${taken} has the same name as another result column: rename the counter`,
+    );
   }
   // The item size does not matter here: even with small items, a protocol can send messages that are large enough to be
   // limited by a congestion window.

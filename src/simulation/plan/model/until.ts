@@ -20,12 +20,15 @@ export function resolveUntil({
     throw createFieldError(`until${field}`, problem);
   };
   if (given.length > 0 && interest !== undefined) {
-    refuse('with interest, a run ends when no node spreads the rumor: remove until', '');
+    refuse(
+      'if interest is set, a run always ends when no node spreads the rumor: remove until',
+      '',
+    );
   }
   if ((coverage ?? fixed) !== undefined && given.length > 1) {
     const names = given.map(([name]) => name).join(' and ');
     refuse(
-      `${names} are given, but coverage and fixed cannot be combined with other fields: keep one`,
+      `${names} are given, but neither coverage nor fixed can be combined with another field: keep only one field`,
       '',
     );
   }

@@ -144,7 +144,7 @@ export function resolveWorkload(
     const maxItemSize = amountText(Math.floor(mostItemBytes), 'size');
     throw specError(
       'itemSize',
-      `itemSize is ${itemSize}, but an item of ${name} has at most ${maxItemSize}: lower it (--item-size ${maxItemSize})`,
+      `itemSize is ${itemSize}, but ${name} limits items to ${maxItemSize}: lower the item size (--item-size ${maxItemSize})`,
     );
   }
   const itemsDuration = items === 0 ? 1 : items * interval + DEFAULT_TAIL_MS * 1000;

@@ -61,7 +61,7 @@ export function checkNodes(document: Document, file: string, lines: LineCounter)
     aliased += anchor.size;
     if (aliased > MAX_ALIASED_VALUES) {
       throw inputError(
-        `aliases (*name) expand to more than ${MAX_ALIASED_VALUES} values: write the values out`,
+        `aliases (*name) expand to more than ${MAX_ALIASED_VALUES} values: replace the aliases with the values themselves`,
         { place },
       );
     }
@@ -86,12 +86,12 @@ export function checkNodes(document: Document, file: string, lines: LineCounter)
       const line = lineOf(first.key);
       if (!isSame(first.value, pair.value)) {
         throw inputError(
-          `${shown} is already on line ${line}, with another value: remove one of them`,
+          `the key ${shown} is already on line ${line}, with another value: remove one of them`,
           { place },
         );
       }
       repeated.push(
-        `${placeText(place)}: ${shown} is already on line ${line}, with the same value`,
+        `${placeText(place)}: the key ${shown} is already on line ${line}, with the same value`,
       );
     }
   }

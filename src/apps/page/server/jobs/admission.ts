@@ -70,12 +70,16 @@ const MAX_BYTES = 32 * 2 ** 20;
 /** Checks the number, size and names of files, before they are read. */
 function fileProblems(files: readonly UploadedFile[]): Problem[] {
   if (files.length > MAX_FILES)
-    return [requestProblem(`${files.length} files: at most ${MAX_FILES} are accepted at once`)];
+    return [
+      requestProblem(
+        `the request has ${files.length} files: at most ${MAX_FILES} are accepted at once`,
+      ),
+    ];
   const bytes = files.reduce((sum, { content }) => sum + content.length, 0);
   if (bytes > MAX_BYTES) {
     return [
       requestProblem(
-        `the files total ${Math.ceil(bytes / 2 ** 20)} MiB: at most ${MAX_BYTES / 2 ** 20} MiB are accepted; use gossip run for larger files`,
+        `the files total ${Math.ceil(bytes / 2 ** 20)} MiB: at most ${MAX_BYTES / 2 ** 20} MiB are accepted; for larger files, use the command gossip run`,
       ),
     ];
   }
@@ -117,7 +121,9 @@ export async function storedGraphs(
   );
   if (places.size > MAX_GRAPHS) {
     throw createRequestError([
-      requestProblem(`${places.size} stored graphs: at most ${MAX_GRAPHS} are accepted at once`),
+      requestProblem(
+        `the request refers to ${places.size} stored graphs: at most ${MAX_GRAPHS} are accepted at once`,
+      ),
     ]);
   }
   try {

@@ -25,7 +25,7 @@ const EXAMPLES: readonly Example[] = [
     name: 'karate',
     title: "Zachary's karate club",
     summary:
-      'Members of a karate club who met outside the club, before it split in two (Zachary 1977). A value reaches everyone within a few rounds. Does memory of earlier partners make it faster?',
+      'Members of a karate club who met outside the club, before it split in two (Zachary 1977). A value reaches everyone within a few rounds. Does it spread faster if nodes remember their earlier partners?',
     nodes: 34,
     edges: 78,
     repetitions: 100,
@@ -36,7 +36,7 @@ const EXAMPLES: readonly Example[] = [
     name: 'gnutella',
     title: 'Gnutella',
     summary:
-      'A published sample of the Gnutella peer-to-peer network in August 2002: long chains of hosts with few neighbors. Memory saves a quarter of the rounds.',
+      'A published sample of the Gnutella peer-to-peer network in August 2002: long chains of hosts with few neighbors. If nodes remember their earlier partners, a value needs a quarter fewer rounds to spread.',
     nodes: 1000,
     edges: 1170,
     repetitions: 30,

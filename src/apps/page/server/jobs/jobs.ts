@@ -186,7 +186,7 @@ export function createJobs(options: JobsOptions): Jobs {
     const job = jobs.find((job) => job.id === id);
     if (job !== undefined) return job;
     throw new ConnectError(
-      'no current or recent simulation has this id; older simulations are only in the results',
+      'no current or recent simulation has this id; look for older simulations in the stored results',
       Code.NotFound,
     );
   }

@@ -145,7 +145,7 @@ function createPrepareThread(seconds: number, signal: AbortSignal): PrepareThrea
 function limitExceededError(what: string): ConnectError {
   return createRequestError([
     requestProblem(
-      `reading these files takes more than ${what}: store large graphs as edge lists, or use gossip run`,
+      `reading these files takes more than ${what}: store large graphs as edge lists, or use the command gossip run`,
     ),
   ]);
 }

@@ -82,7 +82,7 @@ export async function prepare(request: PrepareRequest): Promise<Preparation> {
     const resources = { graphs: [...graphs, ...request.graphs], simulations };
     rejectDuplicateNames(resources.graphs);
     if (simulations.length === 0)
-      throw inputError('these files contain no Simulation, which defines what to run');
+      throw inputError('these files contain no Simulation resource, so there is nothing to run');
     const strategies = openStrategies(request.strategies, openProtocols(request.protocols));
     const planning = await planResources({ resources, strategies, maxBytes: MAX_UNPACKED_BYTES });
     const problems = planning.problems.flatMap(({ error, simulation }) =>
@@ -119,7 +119,7 @@ export async function prepare(request: PrepareRequest): Promise<Preparation> {
 function checkNotTimed({ name, timedKind }: SimulationPlan): GossipError | null {
   if (timedKind === undefined) return null;
   return inputError(
-    `${name} is a timed simulation, which the web UI can show but not start: start it with gossip run`,
+    `${name} is a timed simulation, which the web UI can show but not start: start it with the command gossip run`,
   );
 }
 
@@ -135,7 +135,7 @@ function checkMeasureDuration(
       announceBetweenness(source, { jobs, exact: false, notice });
     } catch (cause) {
       return inputError(
-        `betweenness of the ${source.graph.nodeCount} nodes of ${source.name} would take over ten minutes: choose another algorithm, or use gossip run with --exact or --sample`,
+        `computing the betweenness of the ${source.graph.nodeCount} nodes of ${source.name} would take over ten minutes: choose another algorithm, or use the command gossip run with --exact or --sample`,
         { field: 'spec.algorithm', cause },
       );
     }

@@ -138,7 +138,9 @@ function checkTrendSize(samples: number, runs: number): void {
       ? `${TREND_LIMITS.samples} combinations of execution and graph`
       : runs > TREND_LIMITS.runs && `${TREND_LIMITS.runs} runs`;
   if (over)
-    throw tooLarge(`these simulations have over ${over}: select fewer, or use gossip compare`);
+    throw tooLarge(
+      `these simulations have over ${over}: select fewer simulations, or use the command gossip compare`,
+    );
 }
 
 /** Implements SimulationService.compareSimulations. */

@@ -41,8 +41,8 @@ export function createFindSimulation(storage: Storage, ended: () => number): Fin
     if (isTimed === (kind === 'time')) return simulation;
     throw failedPrecondition(
       isTimed
-        ? `${folder} is a timed simulation, but this request needs a round-based one: watch it from the overview, or use gossip results or gossip compare`
-        : `${folder} is a round-based simulation, but this request needs a timed one: open it from the overview`,
+        ? `${folder} is a timed simulation, but this request needs a round-based simulation: watch it from the overview page, or run gossip results or gossip compare`
+        : `${folder} is a round-based simulation, but this request needs a timed simulation: open it from the overview page`,
     );
   };
 }

@@ -90,6 +90,6 @@ async function checkBetweennessDuration(
   if (seconds <= maxSeconds) return;
   const { secondsText } = await import('../../../../simulation/estimate/format.ts');
   throw inputError(
-    `betweenness of ${name} would take about ${secondsText(seconds)}: the limit is ${secondsText(maxSeconds)}`,
+    `computing the betweenness of ${name} would take about ${secondsText(seconds)}: the limit is ${secondsText(maxSeconds)}`,
   );
 }

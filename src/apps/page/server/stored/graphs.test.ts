@@ -120,7 +120,7 @@ test('returns measures of the whole graph for the seed of the simulation', () =>
     assert.equal(
       some.measures.map(({ name, meaning, value }) => [name, meaning, value]),
       [
-        ['density', 'share of node pairs that are edges', 2 / 199],
+        ['density', 'share of node pairs that are joined by an edge', 2 / 199],
         ['diameter', 'longest distance between two nodes', 100],
       ],
     );
@@ -198,7 +198,7 @@ test('shows a graph that is in memory but not in the results', () =>
       const call = reader(bare, { graphs }).getGraph(request);
       assert.match(
         await refused(call, Code.FailedPrecondition),
-        /random cannot be rebuilt .* values from such files only in run histories/,
+        /random cannot be rebuilt .* values from such a file are stored only in run histories/,
       );
     }
     const graphs = new Map([[sourceHash(source), source]]);

@@ -70,7 +70,7 @@ export function createOpenRun(
     if (history === null) throw missing(`there is no history of ${describeRunPlace(requested)}`);
     const graph = await tryLoadGraph(simulation, requested.graph);
     const problem =
-      'it has no manifest: the original Python implementation stores no seed, so the exchanges of its rounds are unknown';
+      'it has no manifest: the original Python implementation stores no seed, so the exchanges of this run cannot be reconstructed';
     return fromHistory(simulation, graph, history, problem);
   }
 
@@ -211,7 +211,9 @@ function parseHistory(rounds: ReturnType<typeof parseRounds>, place: string): St
     for (const [number, value] of Object.entries(held)) {
       const node = nodes.get(number);
       if (node === undefined || typeof value !== 'number') {
-        throw invalidHistory(`round ${index} has an invalid value or node: ${number.slice(0, 20)}`);
+        throw invalidHistory(
+          `round ${index} has an unknown node, or an invalid value for that node: ${number.slice(0, 20)}`,
+        );
       }
       now[node] = value;
     }

@@ -78,7 +78,7 @@ function codeProblem(
   const missing = findMissingCode(manifest!, strategies);
   if (missing !== null) {
     const { kind, name, flag, sha256 } = missing;
-    return `${name} is a custom ${kind} that this server does not have (load it with ${flag}; SHA-256 ${sha256})`;
+    return `${name} is a custom ${kind} that this server does not have (load it with ${flag}; its file must have the SHA-256 ${sha256})`;
   }
   return strategies.names().includes(algorithm)
     ? null

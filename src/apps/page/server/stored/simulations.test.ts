@@ -296,7 +296,7 @@ test('returns strategies with summaries and parameters', async () => {
   );
   const memory = strategies.find(({ name }) => name === 'weighted_factor_complex_memory')!;
   assert.is(memory.memory, Memory.COMPLEX);
-  assert.match(memory.summary, /previous partners weigh less/);
+  assert.match(memory.summary, /previous partners get a lower weight/);
   assert.is(memory.knows, 'the whole graph');
   const { type, properties } = JSON.parse(memory.parametersSchema);
   assert.is(type, 'object');

@@ -66,7 +66,7 @@ export function createGraphLoader(
     throw failedPrecondition(
       simulation.finished === 0
         ? `no run of ${folder} is finished yet: the graph ${name} can only be rebuilt from the results of a finished run`
-        : `the graph ${name} cannot be rebuilt from the results in ${folder}: results omit graph files over 1 MiB, and keep the node values from such files only in run histories`,
+        : `the graph ${name} cannot be rebuilt from the results in ${folder}: graph files over 1 MiB are not stored with the results, and the node values from such a file are stored only in run histories`,
     );
   }
 

@@ -157,7 +157,7 @@ export function getRecording(
     );
     if (other === undefined) return recording;
     throw failedPrecondition(
-      `${describeRunPlace(requested)} cannot be shown: replaying it gives a value of ${other.name} that differs from the stored value. Check it with gossip verify`,
+      `${describeRunPlace(requested)} cannot be shown: replaying it gives a value of ${other.name} that differs from the stored value. Run gossip verify to check the stored results`,
     );
   }
 
@@ -171,7 +171,7 @@ export function getRecording(
     checkRunExists(simulation, requested);
     const { isLive } = timedKindOf(simulation.manifest)!;
     if (predicted && !isLive)
-      throw invalid('predicted: only live runs have a prediction. Leave it out');
+      throw invalid('predicted: only live runs have a prediction. Leave this field out');
     const soFar = isLive && !predicted ? await feeds.read(requested) : null;
     if (soFar !== null) return limit(record, simulation, requested, request, signal, soFar);
     const key = JSON.stringify([requested, simulation.timestamp, item, predicted]);

@@ -21,7 +21,7 @@ const DEADLINE = 120_000;
 async function until(holds: () => boolean): Promise<void> {
   const end = performance.now() + DEADLINE;
   while (!holds()) {
-    assert.ok(performance.now() < end, 'the expected state was not reached');
+    assert.ok(performance.now() < end, 'the expected state was not yet reached');
     await new Promise((resolve) => setTimeout(resolve, 1));
   }
 }

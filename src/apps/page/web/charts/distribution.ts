@@ -150,7 +150,7 @@ export function distributionPicture(settings: DistributionPicture): Picture {
 
 const LEGEND_SENTENCES = [
   'Dot: one run; hollow if it did not converge.',
-  'Box: quartiles and median; line: minimum to maximum.',
+  'Box: quartiles and median. Whiskers: minimum and maximum.',
   'Diamond: mean with its 95 % confidence interval.',
 ];
 

@@ -39,8 +39,8 @@ export default function GraphMeasures({ folder, graph, isTime = true }: GraphMea
       )}
       {mainMeasures.value && (
         <p class="quiet remark">
-          Community detection is randomized and uses this simulation's seed. The preview and other
-          seeds may find more or fewer communities.
+          Community detection is randomized and uses this simulation's seed. The graph preview and
+          other seeds may find more or fewer communities.
         </p>
       )}
       {mainMeasures.value?.remarks.map((remark) => (

@@ -41,5 +41,6 @@ export function deserializeSetup(text: string, graph: Graph): Promise<HostConfig
 
 const BUILTIN: NodeCode = {
   loadProtocol: async ({ name }) => BUILTIN_PROTOCOLS[name as keyof typeof BUILTIN_PROTOCOLS],
-  loadStrategy: () => Promise.reject(new Error('an exported page has no strategies')),
+  loadStrategy: () =>
+    Promise.reject(new Error('an exported page cannot load the code of strategies')),
 };

@@ -56,8 +56,8 @@ export const ROUND_LESSONS: readonly Lesson[] = [
         </p>
         <p>
           Nobody leads, and nobody knows the whole network. Still, the rumor reaches everyone, and
-          quickly: while few nodes know it, their number multiplies in every round. Twice as many
-          nodes need only about one more round.
+          quickly: as long as few nodes know it, their number multiplies in every round. Twice as
+          many nodes need only about one more round.
         </p>
       </>
     ),
@@ -76,11 +76,12 @@ export const ROUND_LESSONS: readonly Lesson[] = [
       <>
         <p>
           In many networks, a few nodes have most of the links. Such a hub hears a rumor early,
-          because many neighbors call it. Then it tells everyone who calls.
+          because many neighbors call it. From then on, the hub passes the rumor to every node that
+          calls it.
         </p>
         <p>
-          The price is work. A hub takes part in many exchanges per round, while others wait for
-          their turn. Both networks here have about two links per node.
+          The price is load. A hub takes part in many exchanges per round, while other nodes wait
+          for their turn. In both networks here, a node has about four links on average.
         </p>
       </>
     ),
@@ -106,7 +107,8 @@ export const ROUND_LESSONS: readonly Lesson[] = [
       <>
         <p>
           People talk mostly to people near them. Within such a community, a rumor spreads quickly.
-          To reach the next community, it has to cross one of a few bridges.
+          To reach the next community, it has to cross a bridge: one of the few links between
+          communities.
         </p>
         <p>
           A node rarely calls across a bridge, since most of its neighbors are in its own community.
@@ -121,7 +123,7 @@ export const ROUND_LESSONS: readonly Lesson[] = [
       { label: 'Many', choices: plain(villages(0.03)) },
     ],
     result: (experiment) =>
-      `With these bridges, the rumor needs ${rounds(experiment)} rounds on average.`,
+      `With this many bridges between the communities, the rumor needs ${rounds(experiment)} rounds on average.`,
     communities: true,
   },
   {
@@ -131,12 +133,12 @@ export const ROUND_LESSONS: readonly Lesson[] = [
       <>
         <p>
           Calling the same neighbor twice is often a waste. On the right, nodes remember whom they
-          called, and prefer the others next time. Everything else is the same, even the random
+          called, and prefer other neighbors next time. Everything else is the same, even the random
           numbers.
         </p>
         <p>
-          Memory needs no knowledge of the network. A node only looks at its own past calls. The
-          timeline shows both runs at the same moment.
+          This memory needs no knowledge of the network, since a node only looks at its own past
+          calls. The timeline shows both runs at the same moment.
         </p>
       </>
     ),
@@ -175,7 +177,7 @@ export const ROUND_LESSONS: readonly Lesson[] = [
         </p>
         <p>
           On the right, all nodes call at the same time, and what they hear takes effect in the next
-          round. Results of two studies are comparable only if both use the same order.
+          round. Results of two studies are comparable only if both use the same order of turns.
         </p>
       </>
     ),
@@ -196,6 +198,6 @@ export const ROUND_LESSONS: readonly Lesson[] = [
       },
     })),
     result: (experiment) =>
-      `Over 30 runs, the rumor needs on average ${rounds(experiment)} rounds in turn, and ${rounds(experiment, 1)} all at once.`,
+      `Over 30 runs, the rumor needs on average ${rounds(experiment)} rounds if nodes take turns, and ${rounds(experiment, 1)} if they all call at once.`,
   },
 ];

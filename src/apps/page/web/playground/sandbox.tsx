@@ -113,7 +113,8 @@ function describeResult(sides: Parameters<typeof Rounds>[0]['sides']): string {
   const [firstMean, secondMean] = sides.map(meanRounds);
   if (secondMean === undefined) return `${firstMean.toFixed(1)} rounds on average.`;
   const [fast, slow] = firstMean <= secondMean ? [0, 1] : [1, 0];
-  if (firstMean.toFixed(1) === secondMean.toFixed(1)) return 'Both need the same number of rounds.';
+  if (firstMean.toFixed(1) === secondMean.toFixed(1))
+    return 'Both strategies need the same number of rounds.';
   const [few, many] = [firstMean, secondMean].sort((a, b) => a - b);
   return `${sides[fast].label} needs ${few.toFixed(1)} rounds, ${sides[slow].label} ${many.toFixed(1)}.`;
 }

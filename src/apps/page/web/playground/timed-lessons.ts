@@ -55,7 +55,7 @@ export const TIMED_LESSONS: readonly TimedLesson[] = [
     short: 'Loss',
     paragraphs: [
       'Real networks have no rounds: messages take time, and some never arrive. Here, each of 50 nodes calls a random other node five times a second, and a message takes 50 ms.',
-      'Nobody notices a loss, and nobody sends a message again. The next call simply does the job. So the rumor still reaches everyone, even if half of all messages are lost. It only takes longer.',
+      'No node notices a lost message, and no node sends it again. A later call simply passes the rumor on instead. So the rumor still reaches everyone, even if half of all messages are lost. It only takes longer.',
     ],
     question: 'How many messages are lost?',
     variants: [20, 35, 50].map((loss) => ({
@@ -73,7 +73,7 @@ export const TIMED_LESSONS: readonly TimedLesson[] = [
     short: 'Broadcast',
     paragraphs: [
       'With flooding, a node passes each new item on to all its peers. The item takes the shortest path, but most copies reach a node that already has the item.',
-      'Gossipsub passes an item on only to a few peers, its mesh. Plumtree drops each link that brought a duplicate, until a tree is left. Both merely announce the item to other peers, who can ask for it. That saves bytes, and costs time.',
+      'With gossipsub, a node passes an item on to only a few peers, called its mesh. With Plumtree, a node stops passing items over any link that brought a duplicate, until the remaining links form a tree. In both protocols, the other peers only get an announcement, and can then ask for the item. That saves bytes, but takes longer.',
     ],
     question: 'Which protocols?',
     variants: [
@@ -89,8 +89,8 @@ export const TIMED_LESSONS: readonly TimedLesson[] = [
     title: 'Noticing a crash',
     short: 'Crashes',
     paragraphs: [
-      'A crashed node cannot say so. With SWIM, each node probes another node every second. If no answer comes, even via other nodes, it spreads a suspicion. A suspect that does not refute the suspicion before a timeout is marked failed.',
-      'How long should that timeout be? Here, patient nodes wait four times as long as hasty ones. Hasty nodes notice a crash sooner. But a lost message looks just like a crash, so on a bad network, hasty nodes wrongly mark more running nodes as failed.',
+      'A crashed node cannot report its own crash. With SWIM, each node probes another node every second. If no answer comes, directly or via other nodes, it tells the cluster that it suspects that node. The suspected node is marked as failed unless it refutes the suspicion before a timeout.',
+      'How long should that timeout be? Here, the timeout of patient nodes is four times as long as that of hasty nodes. Hasty nodes notice a crash sooner. But a lost message looks just like a crash, so on a bad network, hasty nodes wrongly mark more running nodes as failed.',
     ],
     question: 'How many messages are lost?',
     variants: [0, 30].map((loss) => {

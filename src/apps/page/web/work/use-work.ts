@@ -5,7 +5,7 @@ import type { Progress } from './answer-requests.ts';
 const DEBOUNCE_MS = 150;
 
 const NO_WORKER =
-  'The simulator could not be started. The server may be unreachable or have a newer version: reload the page.';
+  'The simulator could not be started. The server may be unreachable, or it may have been updated since this page was loaded: reload the page.';
 
 /**
  * Runs each request in its own worker, and returns the progress of each. Never returns a stale result from an earlier

@@ -83,7 +83,7 @@ async function validate(request: AcceptRequest): Promise<Acceptance> {
     : await planWithCustomProtocol(plannableSpec, request, strategies);
   if (isTimed(plan.spec) && !spec.live && onHosts(deployment)) {
     throw inputError(
-      'spec.deployment: a timed simulation runs on workers, not on hosts: add deployment: memory, or live: true to measure on hosts',
+      'spec.deployment: a timed simulation runs on workers, not on hosts: add deployment: memory to simulate it, or add live: true to measure real runs on hosts',
     );
   }
   const accepted = acceptedGraphs(plan, unlisted);
@@ -113,7 +113,7 @@ async function validate(request: AcceptRequest): Promise<Acceptance> {
 function throttlingWarnings({ spec, deployment }: AcceptRequest): string[] {
   if (!spec.live || deployment.pod?.resources?.limits?.cpu === undefined) return [];
   return [
-    'hosts that reach spec.pod.resources.limits.cpu are paused, which makes runs late: set only requests.cpu, if the namespace allows it',
+    'hosts that reach spec.pod.resources.limits.cpu are throttled, which makes runs late: remove the limit and set only requests.cpu, if the namespace allows it',
   ];
 }
 
@@ -260,7 +260,7 @@ function noGraphError({ graphSelector }: SimulationSpec, namespace: string): Gos
     ([key, value]) => `${key}: ${value}`,
   );
   return inputError(
-    `spec.graphSelector ${labels.join(', ')} matches no Graph in the namespace ${namespace}; checking again until one exists`,
+    `spec.graphSelector ${labels.join(', ')} matches no Graph in the namespace ${namespace}; the operator keeps checking until a matching Graph exists`,
     { reason: 'NoGraph' },
   );
 }

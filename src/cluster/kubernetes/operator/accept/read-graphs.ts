@@ -43,7 +43,7 @@ export async function readGraphs(
   const names = await selectedNames(cluster, namespace, matchLabels, signal);
   if (names.length > MAX_GRAPHS) {
     throw inputError(
-      `spec.graphSelector matches ${names.length} Graphs, and one Simulation can have at most ${MAX_GRAPHS}: use several Simulations`,
+      `spec.graphSelector matches ${names.length} Graphs, but one Simulation can have at most ${MAX_GRAPHS}: use several Simulations`,
       { reason: 'NoGraph' },
     );
   }
@@ -56,7 +56,7 @@ export async function readGraphs(
     bytes += JSON.stringify(resource.spec ?? null).length;
     if (bytes > MAX_BYTES) {
       throw inputError(
-        `the Graphs that spec.graphSelector matches are larger than ${MAX_BYTES / 2 ** 20} MiB together: use several Simulations, or put the graphs into the storage (spec.source)`,
+        `the Graphs that spec.graphSelector matches are larger than ${MAX_BYTES / 2 ** 20} MiB together: use several Simulations, or put the graphs into the storage and refer to them with spec.source in each Graph`,
         { reason: 'InvalidSpec' },
       );
     }

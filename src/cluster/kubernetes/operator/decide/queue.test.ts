@@ -193,7 +193,10 @@ test('creates the hosts at once, suspended, and the runner when Kueue admits the
   const all = queued();
   assert.is(all.jobs().length, 1);
   assert.equal([all.get().status.state, reasonOf(all)], ['Queued', 'WaitingForQueue']);
-  assert.match(all.get().status.progress ?? '', /^waiting for Kueue to admit it to the queue lab;/);
+  assert.match(
+    all.get().status.progress ?? '',
+    /^waiting for Kueue to admit this Simulation to the queue lab;/,
+  );
   all.settle();
   assert.equal(all.calls, ['make 0'], 'it waits');
   all.admit();

@@ -49,11 +49,11 @@ export function startPermit({
     return waits(`for ${live.name} to end, since live Simulations would disturb each other`);
   if (active.length >= simulationsAtOnce)
     return waits(
-      `for one of ${active.length} Simulations to end (--simulations-at-once: ${simulationsAtOnce})`,
+      `for one of ${active.length} running Simulations to end (--simulations-at-once: ${simulationsAtOnce})`,
     );
   if (waitsForRoom(simulation) && active.length > 0)
     return waits(
-      'until no other Simulation is running, because the cluster had no room for it alongside others',
+      'until no other Simulation is running, because the cluster had no room for this Simulation alongside others',
     );
   return { alone: active.length === 0 };
 }
@@ -131,7 +131,7 @@ export function decideUnadmitted(context: DecisionContext): Decision | null {
   if (refusal !== undefined) return markFailed(context, { reason: 'NotMade', message: refusal });
   const why = {
     reason: WAITING_FOR_QUEUE,
-    message: `waiting for Kueue to admit it${queue === null ? '' : ` to the queue ${queue}`}; for details, run kubectl get workloads -n ${observed.simulation.namespace}`,
+    message: `waiting for Kueue to admit this Simulation${queue === null ? '' : ` to the queue ${queue}`}; for details, run kubectl get workloads -n ${observed.simulation.namespace}`,
   };
   // Remove any remaining runner, because it cannot work without its hosts.
   const hasLeftoverRunner = onHosts && player !== undefined;

@@ -169,7 +169,7 @@ test('Jobs of an operator without support for Kueue continue, and the next graph
   assert.equal(all.calls, ['make 0']);
   all.setJob('runner', over('Complete'));
   all.settle();
-  assert.match(all.get().status.progress ?? '', /^waiting for Kueue to admit it/);
+  assert.match(all.get().status.progress ?? '', /^waiting for Kueue to admit this Simulation/);
   assert.is(all.calls.at(-1), 'make 1');
 });
 

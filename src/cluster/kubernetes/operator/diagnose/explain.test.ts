@@ -78,7 +78,7 @@ for (const [what, status, words] of [
   [
     'explains a pod that ran out of memory',
     container({ terminated: { reason: 'OOMKilled', exitCode: 137 } }),
-    'OOMKilled: it needed more memory than its limit',
+    'OOMKilled: the pod needed more memory than its limit',
   ],
   [
     'explains a process that exited by the last line of its log',
@@ -115,7 +115,7 @@ test('for a failed Job, reports the pods that failed, not those that were remove
   const oom = container({ terminated: { reason: 'OOMKilled', exitCode: 137 } });
   const told = container({ terminated: { reason: 'Error', exitCode: 143 } });
   const pods = [pod({ ...oom, phase: 'Failed' }), pod(told)];
-  assert.is(explain(failed, pods, []), '1: OOMKilled: it needed more memory than its limit');
+  assert.is(explain(failed, pods, []), '1: OOMKilled: the pod needed more memory than its limit');
 });
 
 test('the explanation is never empty, and has a limited length', () => {

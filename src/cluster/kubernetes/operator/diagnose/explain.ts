@@ -136,7 +136,7 @@ function describeProblem(pod: Pod): string | null {
 }
 
 function describeFailure(reason = 'Error', exitCode: number, message = ''): string {
-  if (reason === 'OOMKilled') return 'OOMKilled: it needed more memory than its limit';
+  if (reason === 'OOMKilled') return 'OOMKilled: the pod needed more memory than its limit';
   const ending = parseTerminationMessage(message);
   const detail = ending !== null && 'error' in ending ? ending.error : message;
   return joinReason(`${reason} (exit code ${exitCode})`, detail.trim().split('\n').at(-1));

@@ -61,7 +61,7 @@ test('reports a lost pod once, with the cause', async () => {
   assert.is(await says({ ready: 2 }), null);
   assert.is(await says({ ready: 3 }), null);
   pod(2, KILLED, third);
-  const said = 'a worker was lost: OOMKilled: it needed more memory than its limit';
+  const said = 'a worker was lost: OOMKilled: the pod needed more memory than its limit';
   assert.is(await says({ ready: 2 }), said);
   assert.is(await says({ ready: 2, failed: 1 }), null);
   pod(2, { phase: 'Pending' });

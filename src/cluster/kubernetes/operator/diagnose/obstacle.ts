@@ -26,12 +26,15 @@ const MAX_MESSAGE_LENGTH = 500;
  */
 const REMEDIES: readonly (readonly [message: RegExp, remedy: string])[] = [
   [/serviceaccount "[^"]*" not found/, 'install deploy/namespace in this namespace'],
-  [/PriorityClass/, 'create it, or set another one in spec.pod.priorityClassName'],
+  [
+    /PriorityClass/,
+    'create the PriorityClass, or name an existing PriorityClass in spec.pod.priorityClassName',
+  ],
   [/couldn't find key|non-existent/, 'add the key'],
   [/(secret|configmap) "[^"]*" not found/, 'create it in this namespace'],
   [
     /image/i,
-    'set an image that the machines can pull, under images: in the installed Kustomize overlay',
+    'in the installed Kustomize overlay, set the images field to an image that the machines can pull',
   ],
 ];
 

@@ -51,7 +51,7 @@ function leaseServer(fails: () => 'before' | 'after' | null = () => null) {
   const asked = async <T>(act: () => T): Promise<T> => {
     await sleep(0);
     const how = fails();
-    if (how === 'before') throw new Error('not reached');
+    if (how === 'before') throw new Error('not yet reached');
     const answer = structuredClone(act());
     if (how === 'after') throw new Error('no answer');
     return answer;
@@ -115,7 +115,7 @@ timedTest(
     await sleep(50);
     assert.equal(leaders, ['a']);
     await a.leave();
-    assert.equal(leaders.includes('a'), false, 'it has ended when the campaign has');
+    assert.equal(leaders.includes('a'), false, 'it has ended as soon as the campaign has');
     // Without a release, this would take an hour.
     await leads('b');
     const renewed = server.lease()?.metadata?.resourceVersion;

@@ -132,7 +132,9 @@ export async function campaign(
       const wanted = releasedLease(lease, new Date());
       await cluster.update(LEASE, wanted, singleAttempt(poll));
     } catch (error) {
-      notice(`cannot release the Lease, which will expire: ${(error as Error).message}`);
+      notice(
+        `cannot release the leader election Lease, so it will be left to expire: ${(error as Error).message}`,
+      );
     }
   }
 

@@ -208,7 +208,7 @@ function watchManagedNamespace(
     state = 'refused';
     settle();
     notice(
-      `cannot run Simulations in the namespace ${namespace}: the operator's Roles are missing there; install deploy/namespace; trying again …`,
+      `cannot run Simulations in the namespace ${namespace}: the operator's Roles are missing there; install deploy/namespace in that namespace; trying again …`,
     );
     void leaveIfIdle();
   }
@@ -283,7 +283,7 @@ function labeledNamespaces(
   function onRefused(): void {
     settle();
     notice(
-      `--namespace-selector ${selector}: the operator is not allowed to read namespaces; install deploy/cluster-reader, which has the ClusterRole; trying again …`,
+      `--namespace-selector ${selector}: the operator is not allowed to read namespaces; install deploy/cluster-reader, which contains the required ClusterRole; trying again …`,
     );
   }
 

@@ -84,7 +84,7 @@ function defineMetrics(
     {
       name: 'gossip_operator_namespaces',
       type: 'gauge',
-      help: 'Number of namespaces by state: played (the operator runs their Simulations) or refused (its Roles are missing).',
+      help: 'Number of namespaces by state: "played" if the operator runs Simulations in the namespace, "refused" if the namespace lacks the Roles that the operator needs.',
       labels: ['state'],
       read: () => counted('state', leader()?.namespaces),
     },

@@ -23,24 +23,26 @@ export default createFamily({
     gamma: real(
       -10,
       10,
-      'strength of the preference for nodes of similar degree; negative prefers different degrees',
+      'strength of the preference for nodes of similar degree; a negative value favors nodes of different degree',
     ).default(0.5),
     phi: real(
       0,
       1e9,
-      'added to the size of each community when a new node chooses one; high values make sizes similar',
+      'constant added to each community size when a new node picks its community in proportion to size; high values make the sizes similar',
     ).default(1),
     epsilon: real(
       1e-30,
       1,
-      'added to the number of common neighbors, so that nodes without any can be chosen',
+      'constant added to the number of common neighbors, so that nodes with no common neighbors can also be chosen',
     ).default(1e-7),
-    b: probability('probability of an extra edge to each neighbor of a new neighbor').default(0),
+    b: probability(
+      'when a node gains a neighbor, the probability that it is also connected to each node adjacent to that neighbor',
+    ).default(0),
     program: z
       .boolean('it must be true or false')
       .optional()
       .describe(
-        "follow the FARZ authors' implementation where it differs from the paper: a node picks among nodes with common neighbors (or at random if there are none), degrees are compared by the square of their difference, and epsilon is the probability of a random neighbor (default: false)",
+        "follow the FARZ authors' implementation where it differs from the paper: a node connects only to nodes with which it shares a neighbor (or to a random node if there are none), degrees are compared by the square of their difference, and epsilon is the probability of connecting to a random node (default: false)",
       ),
   }),
   sizeOf: ({ nodeCount, m, b }) => ({

@@ -122,7 +122,7 @@ function requireEdges(sizes: Uint32Array, inside: number, between: number): void
 function requireWithin(field: string, value: number, min: number, max: number): void {
   if (value >= min && value <= max) return;
   throw inputError(
-    `${field} is ${value}, but communities of these sizes allow ${min} to ${max}: change ${field}, nodeCount or communityCount`,
+    `${field} is ${value}, but communities of these sizes allow ${min} to ${max} such edges: change ${field}, nodeCount or communityCount`,
     { field },
   );
 }

@@ -23,8 +23,12 @@ const PARAMETERS = z.strictObject({
   nodeCount: nodeCount(),
   averageDegree: real(1, 2 ** 31, 'average degree of the nodes'),
   maximumDegree: integer(1, 'highest degree of a node'),
-  degreeExponent: real(0, 10, 'exponent of the power law of degrees (tau 1)').default(2),
-  sizeExponent: real(0, 10, 'exponent of the power law of community sizes (tau 2)').default(1),
+  degreeExponent: real(0, 10, 'exponent of the power-law degree distribution (tau 1)').default(2),
+  sizeExponent: real(
+    0,
+    10,
+    'exponent of the power-law distribution of community sizes (tau 2)',
+  ).default(1),
   mixing: probability("share of each node's neighbors that are in other communities (mu)"),
   minimumCommunitySize: integer(1, 'minimum number of nodes in a community'),
   maximumCommunitySize: integer(1, 'maximum number of nodes in a community'),
@@ -107,7 +111,7 @@ function createDegreeDistribution(parameters: Parameters): Distribution {
     throw fieldProblem(
       'maximumCommunitySize',
       `a node with ${maximumDegree} neighbors has ${Math.floor((1 - mixing) * maximumDegree)} of them in its community: ` +
-        'raise maximumCommunitySize above that, raise mixing, or lower maximumDegree',
+        'raise maximumCommunitySize above that number, raise mixing, or lower maximumDegree',
     );
   }
   const distribution = powerLawOfMean(averageDegree, maximumDegree, parameters.degreeExponent);
@@ -116,7 +120,7 @@ function createDegreeDistribution(parameters: Parameters): Distribution {
     'averageDegree',
     averageDegree > maximumDegree
       ? 'averageDegree is above maximumDegree: lower averageDegree'
-      : `degrees from 1 to ${maximumDegree} have an average above ${averageDegree}: raise averageDegree or degreeExponent, or lower maximumDegree`,
+      : `with this exponent, degrees from 1 to ${maximumDegree} always have an average above ${averageDegree}: raise averageDegree or degreeExponent, or lower maximumDegree`,
   );
 }
 

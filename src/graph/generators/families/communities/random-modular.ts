@@ -101,7 +101,7 @@ function tryToMake(
     if (Math.abs(found - modularity) <= Math.max(TOLERANCE, 2 / ends))
       return { graph: joined.graph, communities: layout.communities };
   }
-  return `the modularity was ${found.toFixed(3)}, not ${modularity}: lower communityCount, degree or modularity`;
+  return `the modularity was ${found.toFixed(3)}, not the requested ${modularity}: lower communityCount, degree or modularity`;
 }
 
 /** Returns the share of edges that would be within communities by chance. Newman's modularity subtracts this term. */
@@ -160,6 +160,6 @@ function createDegreeDistribution(parameters: Parameters): Distribution {
   throw degreeError(
     degree > nodeCount - 1
       ? `${nodeCount} nodes have at most ${nodeCount - 1} neighbors each: lower degree`
-      : `${name} degrees of ${nodeCount} nodes cannot have the average ${degree}: ${degree < 3 ? 'raise' : 'lower'} degree, or choose another degreeDistribution`,
+      : `a ${name} degree distribution on ${nodeCount} nodes cannot have the average ${degree}: ${degree < 3 ? 'raise' : 'lower'} degree, or choose another degreeDistribution`,
   );
 }

@@ -28,7 +28,7 @@ export default createFamily({
     equalSizedCommunities: z
       .boolean('it must be true or false')
       .default(true)
-      .describe('give all communities the same size; false: random sizes'),
+      .describe('give all communities the same size; if false, the sizes are random'),
   }),
   sizeOf: (parameters) => {
     const { nodeCount, communityCount } = parameters;

@@ -124,7 +124,7 @@ function parseProbabilities(text: string, count: number): number[][] {
       if (matrix[i][j] === matrix[j][i]) continue;
       const [below, above] = [matrix[i][j], matrix[j][i]];
       throw matrixError(
-        `row ${i + 1}, column ${j + 1} is ${below}, but row ${j + 1}, column ${i + 1} is ${above}; edges have no direction, so both must be equal`,
+        `row ${i + 1}, column ${j + 1} is ${below}, but row ${j + 1}, column ${i + 1} is ${above}; edges have no direction, so the matrix must be symmetric`,
       );
     }
   }

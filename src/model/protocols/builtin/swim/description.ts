@@ -26,32 +26,35 @@ export const DESCRIPTION: ProtocolDescription = {
   title: 'SWIM',
   citation: 'Das, Gupta and Motivala 2002',
   methods: [
-    'SWIM is modeled as hashicorp/memberlist 0.7 runs it. Each node keeps a list of all members and probes them one at a time, first directly and then through helpers. A member that does not answer is suspected, and declared dead unless it refutes the suspicion before a timeout. Updates are piggybacked on probes and sent in rounds of gossip, in datagrams that are not retransmitted. The initial nodes start with full member lists.',
+    'SWIM is modeled as implemented in hashicorp/memberlist 0.7. Each node keeps a list of all members and probes them one at a time, first directly and then through other members. A member that does not answer is suspected, and declared dead unless it refutes the suspicion before a timeout. Updates are piggybacked on probes and sent in rounds of gossip, in datagrams that are not retransmitted. The initial nodes start with full member lists.',
     {
-      text: 'With the TCP fallback, a probe without an ack is also repeated on a stream.',
+      text: 'With the TCP fallback, a probe that is not acknowledged is also repeated on a stream.',
       when: { tcpFallback: true },
     },
     {
-      text: 'In a push-pull, two nodes exchange their full member lists on a stream. The lists are counted uncompressed, so the real memberlist sends fewer bytes.',
+      text: 'In a push-pull, two nodes exchange their full member lists on a stream. The simulation counts the uncompressed size of the lists, so the real memberlist library sends fewer bytes.',
       when: { pushPullInterval: true },
     },
     {
-      text: `With ${LIFEGUARD}, a node that may itself be at fault probes more slowly, a suspicion lasts longer unless others confirm it, and a suspect is notified of the suspicion when it is probed.`,
+      text: `With ${LIFEGUARD}, a node probes more slowly if there are signs that it is unhealthy itself. A suspicion has a longer timeout unless other nodes confirm it. A probe of a suspected member tells that member about the suspicion.`,
       when: { lifeguard: true },
     },
     {
-      text: `Without ${LIFEGUARD}, the probe rate is constant, and each suspicion has the shortest timeout.`,
+      text: `Without ${LIFEGUARD}, the probe rate is constant, and every suspicion uses the minimum suspicion timeout.`,
       when: { lifeguard: false },
     },
     {
       text: 'Nodes try to reconnect to dead members, as Serf does.',
       when: { reconnectInterval: true },
     },
-    { text: "An item of SWIM is an update of its source's metadata.", when: { items: true } },
+    {
+      text: 'In SWIM, each published item is an update of the metadata of the node that publishes it.',
+      when: { items: true },
+    },
   ],
   caveats: [
     {
-      text: 'member lists are counted uncompressed, whereas memberlist compresses them',
+      text: 'the simulation counts the uncompressed size of member lists, whereas the memberlist library compresses them',
       about: ['bytes_per_s', 'bytes_per_s_push_pull'],
     },
     {

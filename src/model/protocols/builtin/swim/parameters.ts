@@ -96,7 +96,7 @@ export const SETTINGS = {
     },
     retransmitMult: {
       ...count(
-        'each update is sent this many times per decimal digit of the number of nodes (memberlist: RetransmitMult; Consul: retransmit_mult)',
+        'how many times a node sends each update, as a multiple of the number of decimal digits in the node count (memberlist: RetransmitMult; Consul: retransmit_mult)',
         4,
         1,
       ),
@@ -104,7 +104,7 @@ export const SETTINGS = {
     },
     suspicionMult: {
       ...count(
-        'a suspect is declared dead after at least this many probe intervals times log10 of the number of nodes (memberlist: SuspicionMult; Consul: suspicion_mult)',
+        'scales the minimum time until a suspect is declared dead, which is this value * log10(number of nodes) * probeInterval (memberlist: SuspicionMult; Consul: suspicion_mult)',
         4,
         1,
       ),
@@ -112,7 +112,7 @@ export const SETTINGS = {
     },
     pushPullInterval: {
       ...duration(
-        'the time between two exchanges of full member lists, for up to 32 nodes (longer with more); 0: never (memberlist: PushPullInterval; Consul: fixed)',
+        'the time between two exchanges of full member lists; it is scaled up for more than 32 nodes, and 0 disables these exchanges (memberlist: PushPullInterval; Consul: fixed)',
         30_000,
         0,
       ),
@@ -128,21 +128,21 @@ export const SETTINGS = {
     },
     reconnectInterval: {
       ...duration(
-        'the time between two attempts by the cluster to reconnect to a dead node; 0: never, as in memberlist without Serf (Serf: ReconnectInterval; Consul: fixed)',
+        'the time between two attempts to reconnect to a dead node, over the whole cluster; 0 disables reconnecting, as in memberlist without Serf (Serf: ReconnectInterval; Consul: fixed)',
         30_000,
         0,
       ),
       aliases: ['ReconnectInterval'],
     },
     tcpFallback: on(
-      'whether a probe without an ack is repeated over TCP (memberlist: not DisableTcpPings; Consul: on)',
+      'whether an unacknowledged probe is repeated over TCP (memberlist: the opposite of DisableTcpPings; Consul: on)',
     ),
     lifeguard: on(
-      'whether nodes wait longer when they may be at fault themselves, or when no other node confirms a suspicion (memberlist: AwarenessMaxMultiplier 8, SuspicionMaxTimeoutMult 6; Consul: on)',
+      'whether a node uses longer timeouts if it may be unhealthy itself, or if no other node confirms its suspicion (memberlist: AwarenessMaxMultiplier 8, SuspicionMaxTimeoutMult 6; Consul: on)',
     ),
     coordinates: {
       description:
-        'whether the ack of a ping carries network coordinates (Serf: not DisableCoordinates; Consul: on)',
+        'whether the ack of a ping carries network coordinates (Serf: the opposite of DisableCoordinates; Consul: on)',
       type: 'boolean',
       default: false,
     },

@@ -161,7 +161,7 @@ const GOSSIP: Timer = { kind: 'gossip' };
 
 export default {
   summary:
-    "memberlist's protocol: a node probes its members in turn, and gossips about who is alive",
+    "memberlist's protocol: a node probes the other members in turn, and gossips about who is alive",
   ...SETTINGS,
   membership: { views: 'full', bytesPerMember: 6, supersedes: true },
   kinds: ['ping', 'ack', 'ping_req', 'nack', 'gossip', 'tcp_ping', 'tcp_ack', 'push_pull'],

@@ -42,7 +42,7 @@ const MAX_WAITING = 8;
 const MAX_RUNS_READ = 50_000;
 /** The maximum number of values in all curves of a report. It is limited because the curves are held in memory. */
 const MAX_CURVE_VALUES = 4_000_000;
-const LARGE_REPORT_HINT = 'use gossip compare --report for a report of this size';
+const LARGE_REPORT_HINT = 'run gossip compare --report to write a report of this size';
 
 /** Implements SimulationService.getReport. `signal` stops the worker threads. */
 export function getReport(

@@ -96,8 +96,8 @@ function QuestionView({ name, params }: { name: Name; params: URLSearchParams })
           ))}
         </div>
         <p class="quiet">
-          Bars are means. Once there are five runs, they have 95 % confidence intervals.{' '}
-          {question.notes(trial.sides).join(' ')}
+          Bars show means over the runs. Once five runs have finished, the bars also show 95 %
+          confidence intervals. {question.notes(trial.sides).join(' ')}
         </p>
         <div class="row">
           <h2>The same numbers in a terminal</h2>

@@ -148,8 +148,8 @@ const CRASH: Question = {
   words: crashWords,
   charts: (sides) => (sides.length > 1 ? CRASH_COMPARED : CRASH_CHARTS),
   notes: () => [
-    'The nodes run SWIM as memberlist does. In each run, one node crashes.',
-    'Each message is lost independently. Bursts of loss and overloaded nodes cause more false alarms. Byte counts exclude transport headers and assume no compression.',
+    'The nodes run SWIM as implemented in the memberlist library. In each run, one node crashes.',
+    'Each message is lost independently. In a real network, bursts of loss and overloaded nodes cause more false alarms. Byte counts exclude transport headers and assume no compression.',
   ],
 };
 
@@ -231,13 +231,14 @@ const BROADCAST: Question = {
     const hasLoss = sides.some(({ options }) => options.faults?.loss !== undefined);
     return [
       hasStreams &&
-        'Each node has up to 20 peers, over TCP with slow start. A run has 20 items from random nodes, one every 3 s.',
-      protocols.includes('plumtree') && 'Plumtree floods the first item, which builds its tree.',
+        'Each node is connected to up to 20 peers, over TCP with slow start. In each run, random nodes publish a total of 20 items, one every 3 s.',
+      protocols.includes('plumtree') &&
+        'Plumtree floods the first item in order to build its broadcast tree.',
       protocols.includes('push-pull') &&
-        `${hasStreams ? 'Push-pull has a different workload, so it is not ranked' : 'With push-pull'}: each node knows all others and calls one every 200 ms, and a run has one item. Bytes are counted only until all nodes have the item, but real nodes would keep sending.`,
+        `${hasStreams ? 'Push-pull has a different workload, so it is not ranked' : 'With push-pull'}: each node knows all other nodes and calls one of them every 200 ms, and each run spreads a single item. Bytes are counted only until all nodes have the item, but real nodes would keep sending.`,
       hasStreams &&
         hasLoss &&
-        'Between peers, a lost packet is sent again, which takes time but is not counted in the bytes.',
+        'TCP retransmits lost packets between peers. Retransmissions take time, but are not included in the byte counts.',
       'Byte counts exclude transport headers.',
     ].filter((note) => note !== false);
   },

@@ -71,7 +71,7 @@ test('does not rank push-pull, and says so if it would win', () => {
 test('a protocol that misses deliveries cannot win, and has no time', () => {
   const { headline, details } = broadcastWords([spread('flood', 77, 900, 0.6), MESH, TREE]);
   assert.match(headline, /^Of those that delivered every item, mesh is faster/);
-  assert.match(details.join(' '), 'Flood made 60 % of the deliveries');
+  assert.match(details.join(' '), 'Flood made 60 % of the expected deliveries');
   assert.not.match(details.join(' '), '77');
 });
 
@@ -91,7 +91,7 @@ test('says what a change saves, and then what it costs', () => {
   assert.is(changed(MESH), 'With this, these runs show no clear difference.');
   assert.is(
     changed(spread('a', 10, 10, 0.9)),
-    'With this, 90 % of the deliveries were made, compared with 100 %.',
+    'With this, 90 % of the expected deliveries were made, compared with 100 %.',
   );
 });
 
@@ -137,7 +137,10 @@ test('bytes that a backlog cuts short do not win', () => {
     p99_ms: 900,
     delivered: 1,
   });
-  assert.match(broadcastWords([drained, MESH]).details.at(-1), 'With busy, items came faster');
+  assert.match(
+    broadcastWords([drained, MESH]).details.at(-1),
+    'With busy, items were published faster',
+  );
 });
 
 test.run();

@@ -58,7 +58,7 @@ export function crashWords(results: readonly SideResults[], change?: string): An
   const alarms =
     perDay === 0
       ? 'In these runs, no running node was marked failed'
-      : `Running nodes were marked failed at a rate of ${rateDigits(perDay)} a day in the whole cluster`;
+      : `Running nodes were wrongly marked failed at a rate of ${rateDigits(perDay)} a day in the whole cluster`;
   const price = [`The price: each node sends ${meanText(side, perSecond)}.`, `${alarms}.`];
   if (!isComplete(side)) {
     return {
@@ -83,8 +83,8 @@ function crashChange(results: readonly SideResults[], change: string): AnswerTex
   const alarms = (isMore || isFewer) && `there are ${isMore ? 'more' : 'fewer'} false alarms`;
   const wrongly =
     before.value + after.value === 0
-      ? 'In neither case was a running node marked failed.'
-      : `Per node and hour, running nodes were marked failed ${formatValue(after.value, deaths)} times instead of ${formatValue(before.value, deaths)}${alarms ? '' : ', which may be due to chance'}.`;
+      ? 'In neither case was a running node wrongly marked failed.'
+      : `Per node and hour, running nodes were wrongly marked failed ${formatValue(after.value, deaths)} times instead of ${formatValue(before.value, deaths)}${alarms ? '' : ', but this difference may be due to chance'}.`;
   const bytes = `Each node sends ${describeDifference(results, perSecond)}.`;
   if (!results.every(isComplete)) {
     return {
@@ -172,7 +172,7 @@ function sideTexts(results: readonly SideResults[]): string[] {
       .map((side) =>
         hasBacklog(side)
           ? backlogText(side)
-          : `${capitalized(side.label)} made ${shareText(side)} of the deliveries before the run ended.`,
+          : `${capitalized(side.label)} made ${shareText(side)} of the expected deliveries before the run ended.`,
       ),
   ];
 }
@@ -181,7 +181,7 @@ function loadTexts(results: readonly SideResults[]): string[] {
   const labels = results.filter(({ rows }) => isUnsustainable(rows)).map(({ label }) => label);
   if (labels.length === 0) return [];
   return [
-    `With ${LIST.format(labels)}, items came faster than the busiest node could send them, so further items may take longer.`,
+    `With ${LIST.format(labels)}, items were published faster than the busiest node could send them, so further items may take longer.`,
   ];
 }
 
@@ -194,15 +194,18 @@ function broadcastChange(results: readonly SideResults[], change: string): Answe
   const cutShort = results.filter(({ rows }) => findClaimProblem(rows, perItem) !== null);
   if (cutShort.length > 0) {
     return {
-      headline: `With ${LIST.format(cutShort.map(({ label }) => label))}, the network does not keep up, so the two are not compared.`,
+      headline: `With ${LIST.format(cutShort.map(({ label }) => label))}, the network does not keep up with the load, so the two cases are not compared.`,
       details: cutShort.map(backlogText),
     };
   }
   const bytes = `A node sends ${describeDifference(results, perItem, ' per item')}.`;
   if (!results.every(isComplete)) {
     return {
-      headline: `With ${change}, ${shareText(other)} of the deliveries were made, compared with ${shareText(base)}.`,
-      details: ['Times cover only the deliveries that were made, so they are not compared.', bytes],
+      headline: `With ${change}, ${shareText(other)} of the expected deliveries were made, compared with ${shareText(base)}.`,
+      details: [
+        'Delivery times are not compared, because they would leave out the items that never arrived.',
+        bytes,
+      ],
     };
   }
   const time = timeChange(results, reach, 'items take');

@@ -77,7 +77,9 @@ export function Pictures({
         />
       )}
       {finals.size > 1 && (
-        <p class="quiet small">Marked nodes hold the final value of their run.</p>
+        <p class="quiet small">
+          Highlighted nodes hold the final value of the run that their graph shows.
+        </p>
       )}
       {all.length > shown.length && (
         <p class="quiet small">

@@ -120,7 +120,10 @@ test('the caption explains an empty t99', () => {
   ];
   assert.equal(explainMissingT99(told({})), []);
   assert.equal(explainMissingT99(told({ t99: 3, maxLoad: 2 })), []);
-  assert.match(explainMissingT99(told({ maxLoad: 2 }))[0], 't99 has no mean if a run never');
+  assert.match(
+    explainMissingT99(told({ maxLoad: 2 }))[0],
+    'The mean of t99 is not shown if, in at least one run,',
+  );
 });
 
 test('warns about several graphs and about executions that cannot be compared', () => {

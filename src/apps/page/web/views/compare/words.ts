@@ -59,7 +59,9 @@ export function speedUpText({ speedUp, unpaired }: Pick<Compared, 'speedUp' | 'u
 /** Returns a note that explains the empty cells in the t99 column, if there are any. */
 export function explainMissingT99(all: readonly Pick<Compared, 'summary'>[]): string[] {
   return all.some(({ summary }) => summary?.maxLoad !== undefined && summary.t99 === undefined)
-    ? ['t99 has no mean if a run never gets the final value to 99 % of the nodes.']
+    ? [
+        'The mean of t99 is not shown if, in at least one run, the final value never reaches 99 % of the nodes.',
+      ]
     : [];
 }
 

@@ -33,7 +33,7 @@ export function Chosen({
       choices.some(({ folder }) => folder === job.folder),
   );
   const why = isRunning
-    ? 'You can compare these when all of them are finished.'
+    ? 'You can compare these simulations when all of them are finished.'
     : chosen.length < 2
       ? 'Select another simulation to compare.'
       : chosen.length > MAX_COMPARED

@@ -148,7 +148,8 @@ export function Detail({
       </Scroll>
       {total('cutOff') > 0 && (
         <p class="quiet">
-          {cutOffText(total('cutOff'), total('runs'))}. The round statistics include these runs.
+          {cutOffText(total('cutOff'), total('runs'))}. These runs are included in the statistics
+          for the number of rounds.
         </p>
       )}
       {measured !== '' && (

@@ -26,8 +26,9 @@ export function TimedSimulations({ simulations }: { simulations: readonly Simula
     <section class="stored timed" aria-labelledby="timed">
       <h2 id="timed">Timed simulations</h2>
       <p class="quiet">
-        Select a simulation to watch its messages. Values are means over its runs. Times include
-        only the nodes that received an item. For rankings, use <code>gossip compare</code>.
+        Select a simulation to watch its messages. Each value is the mean over all runs. Times
+        include only the nodes that received an item. To rank the simulations, run{' '}
+        <code>gossip compare</code>.
       </p>
       <QuestionLinks />
       {error !== undefined && <p class="notice wrong">{error}</p>}

@@ -23,7 +23,7 @@ export function Welcome() {
       <div class="notice">
         <p>
           No simulations in <Name text={server.storage} /> yet. This server is read-only. To add
-          simulations, write results there with <code>gossip run --results</code>.
+          simulations, run <code>gossip run --results</code> with that location.
         </p>
         <QuestionLinks />
       </div>
@@ -33,7 +33,8 @@ export function Welcome() {
     <section class="welcome">
       <p class="answer-text">How fast does a value spread on a network?</p>
       <p class="lead">
-        And whom should a node talk to? Run an example, or drop your own graph on this page.
+        And which neighbor should a node talk to? Run an example, or drop your own graph on this
+        page.
       </p>
       <p class="row">
         <a class="button main" href={placeLink('start')}>

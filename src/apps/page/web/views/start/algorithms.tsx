@@ -35,9 +35,10 @@ export function Algorithms({
     <fieldset class="algorithms" aria-describedby={`${id}-help ${id}-problem`}>
       <legend>Strategies</legend>
       <p id={`${id}-help`} class="quiet">
-        How a node selects its partner. Each strategy runs as a separate simulation with the same
-        seed, so you can compare them. Memory lowers the weight of a neighbor after the first
-        exchange. Complex memory lowers it after each exchange, until the node's value changes.
+        A strategy determines how a node selects its partner. Each strategy runs as a separate
+        simulation with the same seed, so you can compare them. With memory, a neighbor is less
+        likely to be selected after the first exchange. With complex memory, the probability drops
+        after every exchange, and is reset when the node's value changes.
       </p>
       <p id={`${id}-problem`} class="wrong" aria-live="polite">
         {problem}
@@ -108,8 +109,8 @@ export function ParameterFields({
     <fieldset>
       <legend>Parameters</legend>
       <p class="quiet">
-        Enter one value, or a list to sweep, such as 0.25, 0.5. Each combination runs as a separate
-        execution.
+        Enter one value, or a list of values to try, such as 0.25, 0.5. Each combination runs as a
+        separate execution.
       </p>
       <div class="fields">
         {[...users].map(([name, { schema, of }]) => (

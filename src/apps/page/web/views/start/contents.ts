@@ -38,14 +38,14 @@ export async function readContents(file: PreviewFile): Promise<Contents> {
   if (/\.gz$/i.test(file.name))
     return {
       ...nothing,
-      problem: `${truncateName(file.name)} is compressed, so it has no preview. The server checks it.`,
+      problem: `${truncateName(file.name)} is compressed, so it has no preview. The server will still validate the file.`,
     };
   const isJson = /\.json$/i.test(file.name) && file.size <= MAX_JSON_BYTES;
   if (isJson && !(await file.text()).includes('apiVersion')) return namedAfter(file.name);
   if (file.size > MAX_YAML_BYTES) {
     return {
       ...nothing,
-      problem: `${truncateName(file.name)} is too large for a preview. The server checks it.`,
+      problem: `${truncateName(file.name)} is too large for a preview. The server will still validate the file.`,
     };
   }
   return contentsOfYaml(file.name, await file.text());

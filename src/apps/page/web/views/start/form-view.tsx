@@ -155,7 +155,7 @@ export function FormView({
           <div class="fields">
             <Field
               label="Name"
-              help="Name of the results. The name of the strategy is appended."
+              help="The name under which the results are stored. The name of the strategy is appended to it."
               problem={problemOf('name')}
             >
               {(described) => (

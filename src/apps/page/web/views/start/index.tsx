@@ -114,7 +114,9 @@ function describeContents(
       ? ''
       : `${counted(simulations.length, 'Simulation')}: ${formatNames(simulations.map(({ name }) => name))}`,
   ].filter(Boolean);
-  return parts.join('; ') || 'Contains no Graph or Simulation of gossip.io/v1.';
+  return (
+    parts.join('; ') || 'Contains no Graph or Simulation resource with apiVersion gossip.io/v1.'
+  );
 }
 
 function formatNames(names: readonly string[]): string {

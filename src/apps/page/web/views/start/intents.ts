@@ -24,13 +24,13 @@ const INTENTS: readonly Intent[] = [
   },
   {
     title: 'How fast do nodes agree?',
-    summary: 'Neighbors average their values, like sensors.',
+    summary: 'Neighbors average their values, as in a sensor network.',
     algorithms: ['default'],
     fields: { aggregate: 'mean' },
   },
   {
     title: 'What if messages are lost?',
-    summary: 'Spread a rumor with 20 % loss, and without loss.',
+    summary: 'Compare how a rumor spreads with 20 % message loss and with no loss.',
     algorithms: ['default'],
     fields: { start: 'source', 'faults.loss': '0.2', [CONTROL]: 'yes' },
   },

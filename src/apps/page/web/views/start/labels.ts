@@ -13,7 +13,7 @@ function selection(fault: string, verb: string): Record<string, FieldText> {
   return {
     [`faults.${fault}.share`]: [
       `Share of nodes that ${verb}`,
-      'Such as 0.1 for 10 %. Each run selects the nodes again at random.',
+      'For example, 0.1 means 10 %. Each run selects a new random set of nodes.',
     ],
     [`faults.${fault}.count`]: [`Number of nodes that ${verb}`, 'Use this instead of a share.'],
   };
@@ -24,15 +24,15 @@ function lengths(field: string, state: string): Record<string, FieldText> {
   return {
     [`faults.churn.${field}.mean`]: [
       `Mean rounds ${state}`,
-      `How long a node is ${state} each time, on average.`,
+      `The average number of consecutive rounds for which a node is ${state}.`,
     ],
     [`faults.churn.${field}.distribution`]: [
       `Distribution of rounds ${state}`,
-      'How much the durations vary. Pareto produces a few very long durations.',
+      'Determines how much the durations vary. The Pareto distribution produces a few very long durations.',
     ],
     [`faults.churn.${field}.shape`]: [
       `Shape for rounds ${state}`,
-      'Only for Weibull (at least 0.5) and Pareto (at least 1.1).',
+      'The shape parameter of the Weibull distribution (at least 0.5) or the Pareto distribution (at least 1.1). Other distributions do not use it.',
     ],
   };
 }
@@ -49,7 +49,7 @@ const FIELD_TEXTS = new Map(
     favor: ['Favored neighbors'],
     randomInitialization: [
       'Random start values',
-      'Draws start values from 0 to 100. By default, this happens only if the graph has no values.',
+      'Gives each node a random start value from 0 to 100. By default, random values are used only if the graph has no node values.',
     ],
     visualize: [
       'Save pictures',
@@ -63,33 +63,36 @@ const FIELD_TEXTS = new Map(
     fanOut: ['Fan-out', 'Number of partners that a node chooses in each turn.'],
     tolerance: [
       'Tolerance',
-      'Nodes agree when the range of their values has fallen to this share of the initial range.',
+      'The nodes count as agreeing once the range of their values (maximum minus minimum) has shrunk to this fraction of the initial range.',
     ],
-    orderNodes: ['Order of named nodes', 'As in the file (the default), or sorted by name.'],
+    orderNodes: [
+      'Order of named nodes',
+      'Keep the nodes in the order of the graph file (the default), or sort them by name.',
+    ],
     connect: [
       'If the graph is disconnected',
-      'Use only the largest connected component, join the components with random edges, or leave the graph as it is. The default is the largest component, unless the rounds are limited.',
+      'Use only the largest connected component, join the components with random edges, or leave the graph as it is. The default is the largest component. If you set a round limit, the default is to leave the graph as it is.',
     ],
     start: [
       'Start values',
-      "The graph's values, the node numbers, random values, or a rumor at a source. By default, the graph's values if it has any, or else random ones.",
+      "Nodes can start with the values stored in the graph, their node numbers, random values, or a rumor that only a source node knows. The default is the graph's values, or random values if the graph has none.",
     ],
     source: [
       'Informed node',
-      'The nodes that know the rumor at the start: names such as ann,bob, or random, or max-degree.',
+      'The nodes that know the rumor at the start. Enter node names such as "ann,bob", or "random", or "max-degree" for the node with the most neighbors.',
     ],
     sources: ['Number of informed nodes', 'The nodes are chosen at random, unless you name them.'],
     'clock.rate': [
       'Turns per round',
-      "1, degree, or the name of a numeric node attribute in the graph's file.",
+      "The average number of turns that a node takes per round. Enter 1, or 'degree' for the node's number of neighbors, or the name of a numeric node attribute in the graph's file.",
     ],
     redraw: [
       'Draw start values for each',
-      'With "graph", all runs on a graph share their start values. With "run", each run draws new ones.',
+      'With "graph", all runs on a graph share their start values. With "run", each run draws new start values.',
     ],
     communities: [
       'Communities',
-      "Louvain (the default) detects communities. Planted uses the communities from the graph's file or generator.",
+      "With 'louvain' (the default), communities are detected by the Louvain algorithm. With 'planted', they are taken from the graph's file or generator.",
     ],
     maxRounds: [
       'Round limit',
@@ -97,24 +100,24 @@ const FIELD_TEXTS = new Map(
     ],
     measureDecimals: [
       'Decimals of measures',
-      'Strategies use measures rounded to this many decimals. The default is 4, or no rounding above 1,000 nodes.',
+      'Graph measures are rounded to this many decimals before strategies use them. The default is 4, or no rounding for graphs with more than 1,000 nodes.',
     ],
     nodes: ['Nodes without a graph', 'Leave this empty to use the selected graph.'],
     'interest.after': [
       'Exchanges that count',
-      'With "feedback", only exchanges with a node that already knew the rumor count. With "blind", all exchanges count.',
+      'Which exchanges count toward a node giving up on the rumor. With "feedback", an exchange counts only if the other node already knew the rumor. With "blind", all exchanges count.',
     ],
     'interest.by': [
       'How a node gives up',
-      'With "counter", a node stops spreading the rumor after k counted exchanges. With "coin", it stops with probability 1/k after each one.',
+      'With "counter", a node stops spreading the rumor after k counted exchanges. With "coin", it stops with probability 1/k after each counted exchange.',
     ],
     'interest.k': [
       'Exchanges until it gives up (k)',
-      'Nodes never give up unless you change a field in this group. Then k is 1 by default.',
+      'By default, nodes never stop spreading the rumor. Setting any field in this group turns on loss of interest, and k then defaults to 1.',
     ],
     'faults.loss': [
       'Share of lost messages',
-      'Such as 0.05 for 5 %. Requests and replies are lost independently.',
+      'For example, 0.05 means 5 %. Requests and replies are lost independently.',
     ],
     ...selection('crash', 'crash'),
     'faults.crash.at': ['Round of the crash', 'The nodes are down from this round on.'],
@@ -134,11 +137,11 @@ const FIELD_TEXTS = new Map(
     ...selection('partition', 'are cut off'),
     'faults.partition.community': [
       'Community that is cut off',
-      'Use this instead of a share or a number. It needs planted communities.',
+      'Cuts off a whole community instead of a share or a number of nodes. The communities must be planted, that is, defined by the graph file or generator.',
     ],
     'faults.partition.from': [
       'Round of the split',
-      'Links between the two sides fail from this round on.',
+      'Links between the cut-off nodes and all other nodes fail from this round on.',
     ],
     'faults.partition.until': ['Round of the repair', 'The links work again from this round on.'],
     'faults.partition.oneWay': [
@@ -154,14 +157,17 @@ const FIELD_TEXTS = new Map(
       'Round in which they resume',
       'The nodes are up again from this round on.',
     ],
-    'until.among': ['Nodes that must agree', 'The nodes that are up (the default), or all nodes.'],
+    'until.among': [
+      'Nodes that must agree',
+      'Require agreement only among the nodes that are up (the default), or among all nodes.',
+    ],
     'until.rounds': [
       'Rounds of agreement',
       'The nodes must agree for this many consecutive rounds.',
     ],
     'until.coverage': [
       'Share of nodes to reach',
-      'Ends a run when this share of all nodes holds the final value, such as 0.99.',
+      'Ends a run when this share of all nodes holds the final value. For example, 0.99 means 99 %.',
     ],
     'until.fixed': ['Fixed number of rounds', 'Ends each run after exactly this many rounds.'],
   }),

@@ -24,7 +24,9 @@ export function Outcome({
       {unfinished && <p class="wrong">Correct the marked fields to continue.</p>}
       {needsToken && !isChecking && (
         <p class="wrong">
-          {storedToken() === '' ? 'Enter the token of this server.' : 'The token is invalid.'}
+          {storedToken() === ''
+            ? 'Enter the access token for this server.'
+            : 'The token is invalid.'}
         </p>
       )}
       {problems.length > 0 && <ProblemList problems={problems} />}

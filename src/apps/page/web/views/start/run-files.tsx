@@ -42,7 +42,7 @@ export function RunFiles({
     <section aria-label="Simulations in your files">
       {missing.length > 0 && (
         <p>
-          Additional graphs that these Simulations select:{' '}
+          These Simulations also use graphs that are not in your files:{' '}
           {missing.map((graph) => (
             <span key={graphParam(graph)}>
               <Name text={graph.name} /> ({graph.kind === 'example' ? 'an example' : 'stored'}){' '}

@@ -216,7 +216,7 @@ function Explanations({ scenes, labels, subjects, node, onSelect, onTime }: Expl
             {beliefs && <Beliefs {...given} node={subject!} />}
             {beliefs && <Notable {...given} />}
             {item === 0 && !beliefs && subject !== null && (
-              <p class="quiet">Select an item to see its path to this node.</p>
+              <p class="quiet">Select an item to see the path that it took to reach this node.</p>
             )}
             {Object.entries(lists).map(
               ([name, list]) =>

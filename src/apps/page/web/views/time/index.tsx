@@ -128,7 +128,7 @@ const TimeView: PageView = ({ params }) => {
         {loaded.isPending ? 'Simulating the run again…' : loaded.value.problem}
         {recording.isRunning &&
           (recording.length > 0
-            ? 'This run is in progress. Its prediction appears when it ends.'
+            ? 'This run is in progress. When it ends, a simulated prediction of the run appears for comparison.'
             : 'The nodes are warming up.')}
       </p>
       {recording.outcomes.is_late === 1 && (
@@ -166,8 +166,8 @@ const TimeView: PageView = ({ params }) => {
         <Outcomes sides={sides} />
         {recording.isLive && (
           <p class="quiet">
-            A live run measures when messages leave and when copies of items arrive. Other messages
-            are drawn with the modeled latency, even if they were lost.
+            A live run records when each message is sent, but records arrival times only for copies
+            of items. All other messages are drawn with the modeled latency, even if they were lost.
           </p>
         )}
       </TimedFigure>
@@ -215,7 +215,8 @@ function useChoiceOfExecutions(
     ),
     besideKey: beside ?? (current?.about.isLive ? PREDICTION : NOTHING),
     error:
-      error ?? (current || isPending ? undefined : `${folder} has no such graph or execution.`),
+      error ??
+      (current || isPending ? undefined : `Simulation ${folder} has no such graph or execution.`),
   };
 }
 

@@ -114,7 +114,8 @@ export function Path({ scene, node, onSelect, onTime }: ExplanationProps & { nod
       </ol>
       {recording.isLive && (
         <p class="quiet">
-          A live run measures when nodes receive an item, but not what the time is spent on.
+          A live run measures when nodes receive an item, but not what caused the delays along the
+          way.
         </p>
       )}
     </div>

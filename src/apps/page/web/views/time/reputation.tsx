@@ -50,7 +50,7 @@ export function Beliefs({ scene, node, onTime }: ExplanationProps & { node: numb
     <>
       {noticed && (
         <p class="finding">
-          All nodes have noticed its crash after {timeText(noticed.sinceCrash!)}.
+          All nodes have noticed this node's crash after {timeText(noticed.sinceCrash!)}.
         </p>
       )}
       <Entries
@@ -58,7 +58,7 @@ export function Beliefs({ scene, node, onTime }: ExplanationProps & { node: numb
         entries={milestones.map(
           (milestone): Entry => [milestone.time, milestoneText(milestone, names, hasFullViews)],
         )}
-        none={hasFullViews ? 'It stays up, and nobody suspects it.' : 'It stays up.'}
+        none={hasFullViews ? 'This node stays up, and no other node suspects it.' : 'It stays up.'}
         onTime={onTime}
       />
       <Entries

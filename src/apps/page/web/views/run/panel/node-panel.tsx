@@ -73,7 +73,7 @@ export function NodePanel(props: NodePanelProps) {
         {rumor === null ? '.' : ' the rumor.'}
         {props.faults !== '' && ` This node is ${props.faults}.`}
         {seen !== undefined &&
-          ` It took part in ${counted(seen.participations, 'exchange')} up to round ${seen.values.length - 1}.`}
+          ` This node took part in ${counted(seen.participations, 'exchange')} up to round ${seen.values.length - 1}.`}
       </p>
       {rumor !== null ? (
         <RumorChanges values={values} rumor={rumor} onRound={onRound} />
@@ -112,7 +112,7 @@ function RumorChanges({
   onRound: (round: number) => void;
 }) {
   const changes = findRumorChanges(values, rumor);
-  if (changes.length === 0) return <p>It does not learn the rumor in this run.</p>;
+  if (changes.length === 0) return <p>This node does not learn the rumor in this run.</p>;
   return (
     <p>
       {changes.slice(0, INITIAL_ROWS).map(({ round, text }) => (
@@ -209,18 +209,18 @@ function LastPick({ history, rumor, onSelect }: NodeHistoryProps & { rumor: numb
         {describeLoss(exchange.fate)}. {describeValueChange(exchange, rumor)}
       </p>
       {choice.draws.length === 0 ? (
-        <p>It asks every neighbor in each turn, so no partner was drawn at random.</p>
+        <p>This node asks every neighbor in each turn, so no partner was drawn at random.</p>
       ) : (
         <>
           <p>
-            It drew from {counted(rows.length, 'neighbor')} by their weights. The selected neighbor
-            had weight {formatNumber(partner.weight)}, a chance of <b>{percent(partner.chance)}</b>{' '}
-            in one draw.
+            It drew from {counted(rows.length, 'neighbor')} at random, in proportion to their
+            weights. The selected neighbor had weight {formatNumber(partner.weight)}, a chance of{' '}
+            <b>{percent(partner.chance)}</b> in one draw.
           </p>
           <details>
             <summary>The draw in numbers</summary>
             <p>
-              Weights by neighbor position, starting at 0:{' '}
+              The weights of the neighbors, in order (the first has position 0):{' '}
               {choice.neighbors.map(({ weight }) => formatNumber(weight)).join(', ')}
             </p>
             <p class="derivation">{choice.derivation}</p>

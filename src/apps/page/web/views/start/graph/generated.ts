@@ -55,7 +55,7 @@ export const PAGE_FAMILIES: readonly PageFamily[] = [
   {
     name: 'simple-popularity',
     title: 'Communities',
-    summary: 'Groups with many edges inside and few between them.',
+    summary: 'Groups of nodes, with many edges within each group and few edges between groups.',
     sliders: [
       nodes,
       { name: 'communityCount', label: 'Communities', low: 1, high: 10, step: 1, defaultValue: 4 },
@@ -66,7 +66,8 @@ export const PAGE_FAMILIES: readonly PageFamily[] = [
   {
     name: 'watts-strogatz',
     title: 'Small world',
-    summary: 'A ring of near neighbors, with some edges moved to random nodes.',
+    summary:
+      'A ring in which each node is linked to its nearest neighbors. Some edges are rewired to random nodes.',
     sliders: [
       nodes,
       { name: 'neighbors', label: 'Neighbors', low: 2, high: 12, step: 2, defaultValue: 4 },
@@ -85,7 +86,7 @@ export const PAGE_FAMILIES: readonly PageFamily[] = [
   {
     name: 'grid',
     title: 'Grid',
-    summary: 'Rows and columns, as for sensors in a field.',
+    summary: 'Nodes arranged in rows and columns, like sensors in a field.',
     sliders: [
       { name: 'rows', label: 'Rows', low: 2, high: 25, step: 1, defaultValue: 8 },
       { name: 'columns', label: 'Columns', low: 2, high: 25, step: 1, defaultValue: 12 },

@@ -65,8 +65,8 @@ export function GraphPreview({
         })}
       </dl>
       <figcaption class="quiet">
-        Community detection is randomized. Each simulation uses its own seed, and may find more or
-        fewer communities.
+        Community detection is randomized. Each simulation uses its own seed, so it may find more or
+        fewer communities than this preview.
       </figcaption>
     </figure>
   );
