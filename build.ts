@@ -61,7 +61,8 @@ const lazyBuiltins: Plugin = {
 
 /**
  * Puts the code of `gossip run` into one chunk instead of a hundred. esbuild has no option for this: it creates a chunk
- * for each set of dynamic imports that share code, so this makes every dynamic import depend on that code.
+ * for each set of dynamic imports that share code. This plugin therefore makes every dynamic import depend on the code
+ * of `gossip run`.
  */
 const oneChunkForRun: Plugin = {
   name: 'one-chunk-for-run',
@@ -88,7 +89,10 @@ const inlineUnicodeData: Plugin = {
   },
 };
 
-/** Lets esbuild bundle grpc-js for OpenTelemetry's gRPC exporter, which loads it in two ways that esbuild cannot follow. */
+/**
+ * Lets esbuild bundle grpc-js for OpenTelemetry's gRPC exporter. The exporter loads grpc-js in two ways that esbuild
+ * cannot follow.
+ */
 const bundleGrpcExporter: Plugin = {
   name: 'bundle-grpc-exporter',
   setup({ onResolve, onLoad, resolve }) {
@@ -98,7 +102,7 @@ const bundleGrpcExporter: Plugin = {
       ({ path, kind, resolveDir }) =>
         kind === 'require-call' ? null : resolve(path, { kind: 'require-call', resolveDir }),
     );
-    // It also uses import(), which loses the named exports of CommonJS: see checkDynamicImports.
+    // The exporter also uses import(), which loses the named exports of a CommonJS module: see checkDynamicImports.
     onResolve({ filter: /^@grpc\/grpc-js$/ }, ({ path, kind }) =>
       kind === 'dynamic-import' ? { path, namespace: 'grpc' } : null,
     );
@@ -143,7 +147,8 @@ async function bundle(entryPoints: string[], ...plugins: Plugin[]): Promise<stri
     entryPoints,
     outdir: DIST,
     outbase: '.',
-    // Chunks must be as deep as src/base/runtime/program-files.ts, which finds the root folder from its URL.
+    // Chunks must be at the same folder depth as src/base/runtime/program-files.ts, which finds the root folder from
+    // its own URL.
     chunkNames: 'src/base/chunks/[name]-[hash]',
     platform: 'node',
     target: 'node22',

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// This file is JavaScript, so that a Node that cannot load the program can still say why.
+// This file is plain JavaScript, so that it can print an error even on a Node version that cannot load the program.
 import module from 'node:module';
 
 const [major, minor] = process.versions.node.split('.').map(Number);

@@ -63,9 +63,9 @@ export function contentHash(graph: Graph): Uint8Array {
  * Computes the SHA-256, in hex, of all fields of a graph source that affect results. The fields `labels`, `file` and
  * `warnings` are not hashed. The order of `properties` affects the hash, because results list them in that order.
  *
- * The source's adjacency list is hashed only if it differs from the canonical text that `adjacencyText` returns, since
- * only then does it change the results. A graph therefore has the same hash whether it comes from a file or from a
- * Graph resource.
+ * The source's adjacency list changes the results only if it differs from the canonical text that `adjacencyText`
+ * returns, so it is hashed only in that case. A graph therefore has the same hash whether it comes from a file or from
+ * a Graph resource.
  */
 export function sourceHash(source: GraphSource): string {
   const { name, graph, graphType, valueList, communities, properties, adjacencyText } = source;

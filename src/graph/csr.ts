@@ -10,7 +10,10 @@ export interface BuiltGraph {
   readonly doubles: number;
 }
 
-/** Neighbor lists up to this length are sorted by insertion sort, which is faster for them than the built-in sort. */
+/**
+ * Neighbor lists up to this length are sorted by insertion sort, which is faster than the built-in sort for short
+ * lists.
+ */
 const shortRow = 32;
 
 /**

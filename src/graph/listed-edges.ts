@@ -12,8 +12,8 @@ export interface ListedEdges {
   /** Numeric attributes by name, then by edge; NaN if an edge has no value. */
   readonly attributes: ReadonlyMap<string, Float64Array>;
   /**
-   * If these are the edges of a subgraph, the full graph and its edges. They are needed to decide whether the file
-   * lists every edge in both directions.
+   * The full graph and its edges. Set only if this list belongs to a subgraph. The full list is needed to decide
+   * whether the file lists every edge in both directions.
    */
   readonly whole?: { readonly graph: Graph; readonly edges: ListedEdges };
 }

@@ -34,8 +34,8 @@ const MAX_SHOWN = 3;
 /** Names longer than this are truncated in messages. */
 const MAX_SHOWN_LENGTH = 200;
 /**
- * The first lookups scan all nodes, and an index is built only after this many lookups. Building the index costs as
- * much as many scans, so it pays off only for tables, which look up every row.
+ * The first lookups scan all nodes, and an index is built only after this many lookups. Building the index is far more
+ * expensive than one scan. It pays off only for tables, which need a lookup for every row.
  */
 const MAX_SCANS_BEFORE_INDEX = 16;
 /** When searching for similar names to suggest, the known names are split into this many batches. */

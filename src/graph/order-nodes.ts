@@ -23,8 +23,8 @@ export function orderNodes(
 }
 
 /**
- * Returns the source for the subgraph induced by `nodes`. Its node i is node `nodes[i]` of the given source. Each node
- * keeps its label or numeric id, start value, community and attributes.
+ * Returns the source for the subgraph induced by `nodes`. Node i of the subgraph is node `nodes[i]` of the given
+ * source. Each node keeps its label or numeric id, start value, community and attributes.
  *
  * @param nodes distinct node indices; must be in ascending order unless the nodes have text labels
  */

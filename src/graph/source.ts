@@ -20,7 +20,7 @@ export interface Origin {
   readonly connect: 'edges' | 'largest' | 'none';
   /** The version of the generators. A different version may produce a different graph. */
   readonly generator: number;
-  /** Set if this graph was selected from several generated candidates because a measure was near a target value. */
+  /** Set if this graph was selected from several generated candidates for having a measure near a target value. */
   readonly near?: {
     readonly measure: string;
     readonly value: number;
@@ -44,8 +44,8 @@ export const RESOURCE_FORMAT = 'Graph resource';
 /** A graph with its metadata, read from a Graph resource or from a file in another format. */
 export interface GraphSource {
   /**
-   * metadata.name, or the file's name without extension. It must be a DNS-1123 subdomain, because it becomes a folder
-   * and a Kubernetes name.
+   * metadata.name, or the file's name without extension. It must be a DNS-1123 subdomain, because it is used as a
+   * folder name and as a Kubernetes name.
    */
   readonly name: string;
   /** metadata.labels. Simulations select graphs by the label `series`. */
@@ -102,7 +102,10 @@ export interface GraphSource {
   readonly reading?: Reading;
   /** A summary of how the file was read: the format and its columns, and phrases such as "dropped 2 self-loops". */
   readonly read?: { readonly format: string; readonly details: readonly string[] };
-  /** The titles and comments above an edge list with numeric attributes, which may describe what the values mean. */
+  /**
+   * The titles and comments at the top of an edge list that has numeric attributes. This text may describe what the
+   * attribute values mean.
+   */
   readonly title?: string;
   /** The units of the edge attributes that the file writes as durations, such as "30 ms". */
   readonly cellUnits?: ReadonlyMap<string, CellUnit>;

@@ -45,7 +45,7 @@ export interface HostConfiguration extends ChoiceSettings {
   readonly endsCutOff?: true;
   /** Set for a timed simulation, which runs on the event engine instead of in rounds. */
   readonly time?: TimeSettings;
-  /** The implementation of the protocol named in `time`, if the workload is a broadcast. */
+  /** The implementation of the protocol that the field `time` names. Set if the workload is a broadcast. */
   readonly timedProtocol?: TimedProtocol;
 }
 

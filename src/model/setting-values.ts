@@ -14,8 +14,8 @@ import {
 export type SettingValues = Readonly<Record<string, number | string>>;
 
 /**
- * The settings that `settingValues` leaves out. Each of them either is part of the graph or its start values, or only
- * selects which runs are simulated, or has no effect on the runs.
+ * The settings that `settingValues` leaves out. They fall into three groups: settings that describe the graph or its
+ * start values, settings that only select which runs are simulated, and settings that have no effect on the runs.
  */
 const OMITTED_SETTINGS: readonly SettingName[] = [
   ...(['orderNodes', 'connect', 'randomInitialization', 'seed', 'repetitions'] as const),
@@ -48,8 +48,8 @@ export function settingValues(spec: Partial<SimulationSpec>): SettingValues {
   const filled: Record<string, unknown> = {
     ...Object.fromEntries(values),
     source: isSource ? String(spec.source ?? 'random') : undefined,
-    // Only the value `nodes` is kept under this key. A single rate for all nodes already appears as the number
-    // `upload_mbit`, and an unlimited rate is omitted.
+    // The key `upload` is only used for `upload: nodes`, which gives each node its own rate. A single rate for all
+    // nodes already appears under the key `upload_mbit`, and an unlimited rate is omitted.
     upload: spec.upload === 'nodes' ? spec.upload : undefined,
     nodeTable: spec.nodeTable && SETTINGS.nodeTable.text(spec.nodeTable),
     uplink: spec.uplink,

@@ -29,8 +29,10 @@ import {
 } from './time/settings.ts';
 
 /**
- * How a simulation runs: in rounds (`rounds`), timed with an exchange protocol (`exchanges`), or timed with a timed
- * protocol (`broadcasts`).
+ * How a simulation runs:
+ * - `rounds`: in rounds
+ * - `exchanges`: as a timed simulation of an exchange protocol
+ * - `broadcasts`: as a timed simulation of a broadcast or membership protocol (a `TimedProtocol`)
  */
 export type Mode = 'rounds' | 'exchanges' | 'broadcasts';
 
@@ -68,9 +70,8 @@ export interface Setting {
    */
   readonly default?: unknown;
   /**
-   * The value that the planner fills in when a new simulation omits the setting. Only declared if that value is a
-   * constant and differs from `default`. Analysis results only mention the setting if its value differs from this
-   * value.
+   * The value that the planner fills in when a new simulation omits the setting. Declare it only if it is a constant
+   * and differs from `default`. Analysis results only mention the setting if its value differs from `assumed`.
    */
   readonly assumed?: number | string;
   /** Describes the default in the help, if the default is not a single value. */
@@ -81,8 +82,8 @@ export interface Setting {
    */
   readonly isNodeSetting?: true;
   /**
-   * Set to false to leave the setting out of a simulation's id. This is for settings that the id already reflects
-   * through the simulation's graphs or executions.
+   * Set to false to leave the setting out of a simulation's id. Use this if the setting already affects the id
+   * indirectly, by changing the simulation's graphs or executions.
    */
   readonly isInId?: false;
   /**
@@ -101,8 +102,8 @@ export interface Setting {
    */
   text?(value: never): string;
   /**
-   * If set, the setting accepts only one value on the command line and in studies, and this text explains why in the
-   * error message. If not set, the setting accepts a list of values, and each value is simulated.
+   * The reason why the setting accepts only one value on the command line and in studies. It is shown in the error
+   * message. Without this field, the setting accepts a list of values, and each value is simulated.
    */
   readonly singleValueReason?: string;
   /** Set to false if the setting is not available in study files. */

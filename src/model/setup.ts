@@ -91,9 +91,9 @@ export async function loadSetup<Given extends Setup>(
 }
 
 /**
- * Validates a received setup. The graph itself is not validated here; the code that built it is responsible for that.
+ * Validates a received setup. The graph is not validated here, because the code that built the graph must validate it.
  *
- * @param formatPath converts the path of a field to the name by which the sender of the setup knows it, for error
+ * @param formatPath converts a field's path to the name that the sender of the setup uses for that field; used in error
  * messages
  * @throws GossipError `input`, naming the invalid field
  */
@@ -122,8 +122,9 @@ export function parseSetup(
  */
 const MAX_FAULTS = 16;
 /**
- * The lower limit, in rounds, for how long an outage keeps a node up or down. For a random duration, the limit applies
- * to its mean, scale or minimum. Shorter durations would need many random draws per round.
+ * The minimum time, in rounds, for which an outage can keep a node up or down. If the duration is random, this limit
+ * applies to the `mean`, `scale` or `minimum` of its distribution. Shorter durations would need many random draws per
+ * round.
  */
 const MIN_DURATION_ROUNDS = 0.001;
 

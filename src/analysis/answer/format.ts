@@ -53,7 +53,7 @@ export function chooseNotation(value: number, { dimension, decimals = 2 }: Quant
 
 /**
  * Formats a share as a percentage. Uses enough decimals to show two significant digits of the distance to 0 % or 100 %,
- * whichever is nearer, as in 99.9987. As a result, no other share is rounded to 0 % or 100 %.
+ * whichever is nearer, as in 99.9987. As a result, a share is shown as 0 % or 100 % only if it has exactly that value.
  */
 function percentDigits(share: number): string {
   if (share === 0 || share === 1) return `${100 * share}`;

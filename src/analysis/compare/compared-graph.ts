@@ -63,7 +63,7 @@ export interface ComparedGraph {
   readonly rows: readonly ComparedRow[];
   /**
    * The indices in `rows` of the rows that no other row beats significantly. They form a 95 % confidence set for the
-   * best row, which is the fastest row when ranking by rounds.
+   * best row. When ranking by rounds, the best row is the fastest one.
    */
   readonly fastest: readonly number[];
   /** Like `fastest`, but only among rows whose nodes need no knowledge of the graph. */

@@ -19,7 +19,10 @@ export interface SeriesRow extends Combination, Pick<Sample, 'knows'> {
   /** The range of possible ranks. Null if there are fewer than 5 graphs. */
   readonly ranks: Ranks | null;
   readonly isBaseline: boolean;
-  /** The geometric mean of the per-graph ratios to the baseline. Above 1, this row is better than the baseline. */
+  /**
+   * The geometric mean of the per-graph ratios to the baseline. A value above 1 means that this row is better than the
+   * baseline.
+   */
   readonly ratio: number;
   /**
    * The 95 % confidence interval of `ratio` (Student's t on the log ratios), corrected for multiple comparisons. Null

@@ -107,7 +107,10 @@ export function compare(samples: readonly Sample[], by: ComparisonRequest = {}):
   };
 }
 
-/** Runs `work`, and rewrites its errors to name request fields or library options instead of command-line flags. */
+/**
+ * Runs `work`. If it throws, rewrites the error message to name request fields or library options instead of
+ * command-line flags.
+ */
 export function withoutFlags<T>(work: () => T): T {
   try {
     return work();

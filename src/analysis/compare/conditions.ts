@@ -12,7 +12,7 @@ export interface Conditions {
   readonly sha256: string | null;
   readonly nodes: number | null;
   readonly edges: number | null;
-  /** How a disconnected input graph was made connected. Absent if that was not done. */
+  /** How a disconnected input graph was made connected. Absent if no such change was made. */
   readonly connection?: Connection;
   /** The family and parameters that the graph was generated from. Absent if unknown. */
   readonly origin?: Origin;
@@ -44,8 +44,8 @@ export interface EndFields {
 }
 
 /**
- * Infers what runs do once crashes have made some nodes permanently unreachable: they either end or go on. Returns null
- * if the faults include no permanent crash that could cause this.
+ * Infers whether runs end or go on once crashes have made some nodes permanently unreachable. Returns null if the
+ * faults include no permanent crash that could make nodes unreachable.
  */
 export function inferCutOffRule({ faults = '', end = '' }: EndFields): 'end' | 'go on' | null {
   if (end.includes(', or until')) return 'end';

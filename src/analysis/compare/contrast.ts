@@ -22,8 +22,8 @@ import { outcomeIn } from './statistic.ts';
  */
 export interface Contrast {
   /**
-   * The baseline's mean divided by this sample's mean, or the inverse if higher values are better. Above 1, this sample
-   * is better.
+   * The baseline's mean divided by this sample's mean, or the inverse if higher values are better. A ratio above 1
+   * means that this sample is better.
    */
   readonly ratio: number;
   /** 95 % confidence interval of the ratio. It contains 1 if and only if the p-value is at least 0.05. */
@@ -33,7 +33,7 @@ export interface Contrast {
    * comparisons and capped at 1.
    */
   readonly probability: number | null;
-  /** Probability that a run of this sample is better than a run of the baseline; ties count half. */
+  /** Probability that a run of this sample is better than a run of the baseline. A tie counts as half a win. */
   readonly superiority: number;
   /**
    * The number of pairs of runs that use the same random draws. Null if there are fewer than 5 such pairs, in which
@@ -160,8 +160,8 @@ export function isSameRun(run: ComparedRun, other: ComparedRun, outcome?: RunOut
  * Returns the confidence interval of a ratio of means, and the p-value for the hypothesis that the ratio is 1. Returns
  * null if the runs do not vary, or vary too much for an interval.
  *
- * Both are corrected for multiple comparisons (Bonferroni), so all intervals together cover their true ratios with 95 %
- * confidence. An interval contains 1 if and only if its p-value is at least 0.05.
+ * The interval and the p-value are corrected for multiple comparisons (Bonferroni), so all intervals together cover
+ * their true ratios with 95 % confidence. An interval contains 1 if and only if its p-value is at least 0.05.
  */
 function testRatio(
   means: TwoMeans,

@@ -18,9 +18,9 @@ import { pointsIn, type Trend } from './trend/trend.ts';
 type Cells = Readonly<Record<string, Cell>>;
 
 /**
- * Formats a comparison as CSV. The rows are the candidates of a choice or the points of a requested trend, if there is
- * one, and otherwise the rows of the ranking. Timed rows follow round-based rows. Columns that do not apply to a row
- * are left empty.
+ * Formats a comparison as CSV. If the comparison has a choice or a requested trend, the rows are the choice's
+ * candidates or the trend's points. Otherwise, they are the rows of the ranking. Timed rows follow round-based rows.
+ * Columns that do not apply to a row are left empty.
  *
  * @param further additional tables, each starting with its header row. Their rows are appended and their columns are
  * merged by name.

@@ -22,7 +22,7 @@ function isAgreement(end: string): boolean {
   return /^until all nodes (that are up )?agree$/.test(end);
 }
 
-/** Returns a sentence that says when runs end, unless all runs end on agreement. */
+/** Returns a sentence that says when runs end. Returns an empty list if all runs end when the nodes agree. */
 export function describeNonDefaultEnds(ends: readonly string[]): string[] {
   return ends.every(isAgreement) ? [] : [`Runs last ${endsText(ends)}.`];
 }

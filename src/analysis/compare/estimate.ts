@@ -208,8 +208,8 @@ export function estimateCell(estimate: Estimate, statistic: Statistic, unknown =
   const remarks = [
     isCensored && `${unfinished} of ${runs} ${reason}: ${shareRangeText(unfinished, runs)}`,
     share < 1 && `${partial!.runs} of ${partial!.allRuns} runs`,
-    // With one crash per run, the share of detected crashes equals the share of runs in the previous remark, so do not
-    // repeat it.
+    // With one crash per run, the share of detected crashes equals the share of runs that the previous remark already
+    // shows. Do not show it twice.
     detected !== undefined &&
       Math.abs(detected - share) > 1e-9 &&
       `${percentText(detected)} detected`,

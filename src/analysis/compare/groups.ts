@@ -140,7 +140,8 @@ function createGroup(samples: readonly Sample[], by: ComparedBy, main?: MainOutc
 
 /**
  * Returns the samples that can serve as the baseline. They all have the baseline algorithm and the same behavior
- * settings. A member is compared with the first of them that has the member's seed, if there is one.
+ * settings. Each member of the group is compared with the first of these samples that has the same seed as the member,
+ * if there is one.
  */
 function findBaselineSamples(
   samples: readonly Sample[],

@@ -1,4 +1,4 @@
-/** Excludes late runs from all comparisons. A live run is late if a host was too busy to keep up with its clock. */
+/** Excludes late runs from all comparisons. A live run is late if a host was too busy to keep up with real time. */
 import { GossipError, inputError } from '../../base/errors/index.ts';
 import type { Sample } from './samples.ts';
 import type { Experiment } from './support/claim.ts';

@@ -42,8 +42,8 @@ export function comparisonMessage(samples: readonly Sample[], requestedBaseline:
       ? defaultBaseline(samples.map(({ algorithm }) => algorithm))
       : requestedBaseline - 1;
   const chosen = samples[baseline];
-  // If several samples have the baseline's algorithm, the first is the baseline, so move the chosen sample to the
-  // front.
+  // If several samples have the baseline's algorithm, the first of them becomes the baseline. So move the chosen sample
+  // to the front.
   const ordered =
     requestedBaseline === 0 ? samples : [chosen, ...samples.filter((sample) => sample !== chosen)];
   const comparison = compareByRounds(ordered, {

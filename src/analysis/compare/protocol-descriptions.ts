@@ -128,9 +128,9 @@ export function withObserved(kind: TimedKind, runs: readonly ObservedRun[]): Tim
 }
 
 /**
- * Checks whether an outcome is meaningful for a row's protocol. This can be false only for membership protocols with
- * full views. A protocol without probes has no false suspicions. In a protocol without a suspect state, the time of the
- * first suspicion is just the time of the first death.
+ * Checks whether an outcome is meaningful for a row's protocol. The result can be false only for membership protocols
+ * with full views. A protocol without probes has no false suspicions. In a protocol without a "suspect" state, the time
+ * of the first suspicion is just the time of the first death.
  */
 export function isMeaningful(
   { timedKind }: Pick<DescribedRow, 'timedKind'>,

@@ -140,7 +140,7 @@ function readRoundConditions({
         end: describeEnd(spec, isCutOffEnded),
       }),
       ...otherConditions(spec),
-      // A different seed draws different start values, which alone can make runs slower or faster.
+      // A different seed draws different start values, and that difference alone can make runs slower or faster.
       ...(isDrawn && redraw === 'graph' && { 'seed of the start': String(seed) }),
       rules: String(rules),
     },

@@ -37,8 +37,8 @@ export interface Sample extends Combination {
   /** The Gossip version that produced the runs. Null if unknown. */
   readonly version: string | null;
   /**
-   * Set if these runs are outdated: the first later revision of the simulation rules that corrected a result that they
-   * recorded.
+   * Set if these runs are outdated, because a later revision of the simulation rules corrected one of their recorded
+   * results. Holds the number of the first such revision.
    */
   readonly correctedIn?: number;
   /** The planned number of runs. Null if unknown. */

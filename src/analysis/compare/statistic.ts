@@ -114,7 +114,7 @@ function reachesAll(run: ComparedRun, { conditions, settings }: Experiment): boo
 }
 
 /**
- * Explains why it can be unknown whether runs reached all nodes. The text starts in lowercase, so it can follow a
+ * Explains why it is not always known whether runs reached all nodes. The text starts in lowercase, so it can follow a
  * colon.
  */
 export const explainUnknownReach = (): string =>
@@ -316,8 +316,8 @@ export function isDetection({ subject, dimension }: Statistic): boolean {
 export function valuesIn(experiments: readonly Experiment[], statistic: Statistic): number[] {
   const { read, missing, isNullable } = findSource(statistic);
   const values = experiments.flatMap((experiment) => {
-    // A missing agreement time normally means that the outcome does not apply. Only if the experiment has a fault that
-    // ends does it mean that the views failed to agree.
+    // A missing agreement time normally means that the outcome does not apply. It means that the views failed to agree
+    // only if the experiment has a fault that ends.
     const isAwaited =
       isNullable && missing && (statistic.subject !== 'agreement' || hasEndingFault(experiment));
     return experiment.runs.map((run) => {

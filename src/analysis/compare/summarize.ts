@@ -35,8 +35,8 @@ export interface OutcomeMean {
   /** Whether the mean is only a lower bound, because runs ended too early. */
   readonly isLowerBound?: true;
   /**
-   * The summary of only those runs that have a value, and their number. Set only for timed runs, and only if some runs
-   * lack a value.
+   * The summary of only those runs that have a value, and the number of those runs. Set only for timed runs, and only
+   * if some runs lack a value.
    */
   readonly partial?: { readonly runs: number } & Pick<OutcomeMean, 'mean' | 'interval'>;
 }

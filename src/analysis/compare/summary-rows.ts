@@ -30,8 +30,8 @@ export interface SummaryRow extends RunsSummary, StartTexts {
    */
   readonly nodes: number | null;
   /**
-   * How a disconnected input graph was made connected. Absent if that was not done, or if the row summarizes several
-   * graphs.
+   * How a disconnected input graph was made connected. Absent if no such change was made, or if the row summarizes
+   * several graphs.
    */
   readonly connection?: Connection;
   /**
@@ -49,7 +49,7 @@ export interface SummaryRow extends RunsSummary, StartTexts {
   /** How many turns each node takes per round: "1", "degree", or the name of a node attribute. */
   readonly clock: string;
   readonly aggregate: string;
-  /** Simulated faults, such as "loss 0.05"; "none" without any. */
+  /** Simulated faults, such as "loss 0.05", or "none" if there are no faults. */
   readonly faults: string;
   /** The other conditions that the simulation sets, keyed by readable name. Absent if there are none. */
   readonly conditions?: Readonly<Record<string, string>>;
@@ -73,8 +73,8 @@ export interface SummaryRow extends RunsSummary, StartTexts {
   /** Why the runs do not support a comparison. Absent if they do. */
   readonly objection?: Objection;
   /**
-   * The network size as estimated from the nodes' values at the end. Set only if nodes compute the mean and the sources
-   * start with 1 and all other nodes with 0.
+   * The network size as estimated from the nodes' values at the end. Set only if nodes compute the mean, the sources
+   * start with 1, and all other nodes start with 0.
    */
   readonly size?: SizeEstimate | null;
   /**
@@ -277,8 +277,8 @@ function computeRange(values: readonly (number | null)[]): Interval | null {
 }
 
 /**
- * The network size as nodes can estimate it. If the sources start with 1 and all other nodes with 0, the mean value
- * equals the number of sources divided by the number of nodes.
+ * The network size that nodes can estimate from their values. If the sources start with 1 and all other nodes with 0,
+ * the mean value equals the number of sources divided by the number of nodes.
  */
 interface SizeEstimate {
   /** The size computed from the mean of all values at the end. */

@@ -16,8 +16,8 @@ export function medianLatencies(runs: readonly Pick<LiveRun, 'hosts'>[]): number
 
 /**
  * Returns the latencies between the hosts of live runs as a region table for `--latency`. If the runs come from several
- * measurements, uses the measurement with the most hosts. In a tie, uses the most recent one. Late runs are used only
- * if that measurement has no other runs.
+ * measurements, uses the measurement with the most hosts. In a tie, uses the most recent measurement. Late runs are
+ * used only if all runs of the selected measurement were late.
  *
  * @param notice receives a message if the table omits runs or is based on late runs
  */

@@ -62,7 +62,7 @@ interface PredictOptions {
  * Adds a prediction to each live run: reads the run's latencies from its trace, and simulates the run with those
  * latencies. Stores nothing.
  *
- * @throws GossipError `input` if a trace is missing or invalid. If `options.signal` aborts, throws its reason.
+ * @throws GossipError `input` if a trace is missing or invalid. If `options.signal` aborts, throws the abort reason.
  */
 export async function withPredictions(
   storage: Storage,

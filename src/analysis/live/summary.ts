@@ -11,8 +11,8 @@ import { medianLatencies } from './latencies.ts';
 import type { LiveRun, LiveSample } from './predict.ts';
 
 /**
- * The minimum number of runs for a confidence interval of measured minus predicted. The minimum is low because there
- * are only 5 runs by default, and one or two of them are often late.
+ * The minimum number of runs for a confidence interval of the difference between measured and predicted values. The
+ * minimum is low because there are only 5 runs by default, and one or two of them are often late.
  */
 export const MIN_LIVE_RUNS = 3;
 
@@ -115,8 +115,8 @@ function selectShownOutcomes(sample: LiveSample): OutcomeName[] {
   const runs = sample.runs.flatMap((run) => [run, ...(run.predicted ? [run.predicted] : [])]);
   const { isMean, views } = sample.timedKind!;
   const further: Partial<Record<OutcomeName, OutcomeName[]>> = {
-    // If nodes compute a mean, it counts as delivered to all of them at the same moment, so quantiles of the delivery
-    // time would add nothing.
+    // If nodes compute a mean, the result counts as delivered to all nodes at the same moment, so quantiles of the
+    // delivery time would add nothing.
     mean_ms: isMean ? ['mean_error'] : ['p50_ms', 'p99_ms', 'max_ms'],
     // If every node tracks all members (full views), most traffic is for membership and not for items.
     bytes_per_s: views === 'full' ? [] : ['bytes_per_item', 'duplicates'],

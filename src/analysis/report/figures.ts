@@ -51,8 +51,8 @@ export interface FigureData {
 }
 
 /**
- * The figures of a comparison. In the list of figures for a graph or a series of graphs, the most important figure
- * comes first.
+ * The figures of a comparison. Each graph, and each series of graphs, has its own list of figures, in which the most
+ * important figure comes first.
  */
 export interface Figures {
   /** The figures that answer the user's question: which combination to choose, and how an outcome depends on a variable. */
@@ -137,7 +137,7 @@ export function createFigures(compared: Comparison, { spreads, measures }: Figur
     ...(isTimed && !isShared ? createTimedFigures(comparison, [index], spreads, names) : []),
     ...createGraphFigures(comparison, index, spreads, names),
   ]);
-  // Put the first figure of every table before the second figure of any table.
+  // Interleave the lists: take the first figure of each table, then the second figure of each table, and so on.
   const ranked = (series.length > 0 ? series : graphs)
     .flatMap((figures) => [...figures.entries()])
     .sort(([position], [other]) => position - other)
@@ -171,8 +171,8 @@ function captioned(
 }
 
 /**
- * Returns the baseline's full row name, because other rows may have the same algorithm. The name omits the seed,
- * because each seed can have a separate baseline.
+ * Returns the full name of the baseline's row. The algorithm name alone is not enough, because other rows may have the
+ * same algorithm. The result omits the seed, because each seed can have a separate baseline.
  */
 function baselineIn(
   rows: readonly (Named & { readonly isBaseline: boolean })[],
@@ -184,8 +184,8 @@ function baselineIn(
 }
 
 /**
- * Checks whether a table is ranked by rounds or by a time. Only then are its ratios speed-ups, unlike ratios of traffic
- * or of false deaths.
+ * Checks whether a table is ranked by rounds or by a time. Only the ratios in such a table are speed-ups. Ratios of
+ * traffic or of false deaths are not.
  */
 function hasSpeedUps(table: ComparedGraph): boolean {
   return ['rounds', 'time'].includes(rankedStatistic(table).dimension);

@@ -38,8 +38,8 @@ export async function measureCompared(
   const known = new Map<string | null, GraphMeasures['findings'] | null>([[null, null]]);
   for (const graph of graphs) {
     const { sha256, isNetwork } = graph.conditions;
-    // If the runs used a network instead of a given graph, each protocol has its own graph, so there is no single graph
-    // to measure.
+    // If timed runs specify only a node count, each protocol uses its own graph, so there is no single graph to
+    // measure.
     if (isNetwork) known.set(sha256, null);
     if (!known.has(sha256)) known.set(sha256, await measure(graph, MEASURED));
   }

@@ -71,7 +71,7 @@ export function createSpreadCollector(): SpreadCollector {
     spread() {
       const [kind] = kinds;
       if (kinds.size !== 1 || kind === null) return null;
-      // Spreading the lengths into Math.max would fail if there are very many curves.
+      // `Math.max(...lengths)` would fail if there are very many curves.
       const count = curves.reduce((max, { length }) => Math.max(max, length), 0);
       const over = (summary: (values: number[]) => number) =>
         Array.from({ length: count }, (_, index) =>

@@ -7,8 +7,8 @@ import type { StoredSimulation } from './simulations.ts';
 export type Fields = ReadonlyMap<string, readonly Cell[]>;
 
 /**
- * Fields that are left out, either because they differ only when another field differs, or because the list of
- * simulations already shows them.
+ * Fields that are not collected. Each either differs only when another field differs too, or is already shown in the
+ * list of simulations.
  */
 const IMPLIED = ['id', 'version', 'nodes', 'edges'];
 /** Maximum number of executions whose fields are collected. A parameter sweep can have very many. */

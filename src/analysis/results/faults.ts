@@ -47,9 +47,9 @@ function isBeforeEnd({ settings }: WithSettings, moment: string): boolean {
 }
 
 /**
- * Checks whether the protocol keeps full views, and a fault ends (or nodes join) before the runs end. Only in that case
- * can a missing `agreed_ms` mean that the views had not agreed yet. If nodes recover at random times, the fault may end
- * in only some of the runs.
+ * Checks two conditions: the protocol keeps full views, and a fault ends (or nodes join) before the runs end. Only if
+ * both hold can a missing `agreed_ms` mean that the views had not agreed yet. If nodes recover at random times, the
+ * fault may end in only some of the runs.
  */
 export function hasEndingFault(
   simulation: WithSettings & { readonly timedKind?: Partial<TimedKind> },
@@ -60,7 +60,7 @@ export function hasEndingFault(
   return simulation.timedKind?.views === 'full' && isEnding;
 }
 
-/** Checks whether message loss or another fault that disturbs the nodes' views stays active until the runs end. */
+/** Checks whether a fault that disturbs the nodes' views, such as message loss, stays active until the runs end. */
 export function hasLastingFault(simulation: WithSettings): boolean {
   const isLasting = (fault: Fault) =>
     hasFault(simulation, fault) && !isBeforeEnd(simulation, `${fault}_until_ms`);

@@ -32,8 +32,8 @@ function splitLocation(where: string): { parent: string; folder: string } | null
 }
 
 /**
- * Checks whether the storage was opened directly at one simulation's folder, named `folder`, instead of at a folder
- * that contains simulations.
+ * Checks whether the root of the storage is the folder of a single simulation, rather than a folder that contains
+ * simulations. `folder` is the name of the root folder.
  */
 async function isSimulation(storage: Storage, folder: string): Promise<boolean> {
   const file = manifestKey(folder).slice(folder.length + 1);

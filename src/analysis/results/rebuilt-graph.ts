@@ -18,8 +18,8 @@ const MAX_GRAPH_BYTES = 2 ** 28;
 const MAX_GENERATED_BYTES = 2 ** 26;
 
 /**
- * Rebuilds one of a manifest's graphs from the stored results. Returns null if that yields no graph with the SHA-256
- * that the manifest records.
+ * Rebuilds one of a manifest's graphs from the stored results. Returns null if the graph cannot be rebuilt, or if its
+ * SHA-256 differs from the hash in the manifest.
  *
  * Results in storage format 1 do not contain the graph itself. In that case, the adjacency list and properties come
  * from a run summary, the node names from nodes.csv, and the start values from round 0 of the history. A graph that was
@@ -105,8 +105,8 @@ async function storedGraph(
   if (bytes === null || bytes.length > MAX_GRAPH_BYTES) return null;
   try {
     const value: unknown = JSON.parse(new TextDecoder().decode(bytes));
-    // Set the memory budget for generating graphs to zero. Stored graphs always list their edges, so they never need
-    // generating, and an untrusted file could otherwise request any amount of memory.
+    // Set the memory budget for generating graphs to zero. Stored graphs always list their edges, so they never have to
+    // be generated. Without this limit, an untrusted file could request any amount of memory.
     const room = { bytes: 0 };
     return parseGraphResource(value, `${storage.describe()}/${key}`, () => undefined, room);
   } catch (error) {

@@ -149,7 +149,7 @@ interface Comparison {
   readonly notice: (text: string) => void;
 }
 
-/** Creates the comparison function for runs that are stored as separate objects. */
+/** Creates the comparison function for runs that are each stored in their own objects, not in blocks. */
 function compareObjects(
   storage: Storage,
   { plan, manifest, signal, notice }: Comparison,

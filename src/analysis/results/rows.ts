@@ -29,8 +29,8 @@ const BLOCK_READ_CONCURRENCY = 2;
 
 /**
  * Yields the rows of a simulation's finished runs in the order of runs.csv: by graph, execution and run. Reads runs.csv
- * if it is complete, and otherwise the stored objects of the runs. To save memory, it holds only a few objects and the
- * storage keys for one graph at a time.
+ * if that file is complete. Otherwise, reads the stored objects of the runs. To save memory, it holds only a few
+ * objects at a time, and only the storage keys of one graph.
  *
  * @param graphs names of the graphs to read, or null for all graphs
  * @throws GossipError `input` if an object's content does not match its key. The message names the line and the field.

@@ -34,14 +34,14 @@ export interface StoredSimulation {
    */
   readonly manifest: Manifest | null;
   /**
-   * The kind of stored object by which the simulation's runs are found: Gossip's run records (`finished`), or the
-   * summaries that the original Python implementation writes (`summary`).
+   * The kind of stored object that is used to find the simulation's runs. `finished` means Gossip's run records.
+   * `summary` means the summaries that the original Python implementation writes.
    */
   readonly kind: StoredRun['kind'];
   /**
    * Whether runs.csv exists and contains all runs. This is always false without a manifest, because the file may then
-   * be incomplete. Several runners (one per graph) may each write the file, and the last one to do so may not have seen
-   * all runs of the others.
+   * be incomplete. Several runners (one per graph) may each write the file, and the runner that writes last may not
+   * have seen all runs of the other runners.
    */
   readonly hasRunsCsv: boolean;
 }

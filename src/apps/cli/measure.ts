@@ -199,8 +199,8 @@ async function* tables(graphs: AsyncIterable<MeasuredGraph>, by: Measures): Asyn
 
 /**
  * Writes a JSON object that is keyed by graph name. Each entry has the graph's measures, the error margins of estimated
- * measures, and remarks. If there are custom measures, it also has the SHA-256 of their source files and of the files
- * that they import.
+ * measures, and remarks. If there are custom measures, the entry also has the SHA-256 of their source files and of the
+ * files that those source files import.
  */
 async function* json(graphs: AsyncIterable<MeasuredGraph>, by: Measures): AsyncGenerator<string> {
   const files = Object.values(by).flatMap(({ file }) => file ?? []);

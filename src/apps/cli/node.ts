@@ -79,7 +79,7 @@ async function serve(flags: NodeFlags): Promise<number> {
     const node = isPublishedNode() ? await publishedNode(flags) : await host(flags);
     code = await Promise.race([node.stopped.then(() => 0), interrupted.promise]);
     // Shutdown has begun. Stop listening to standard input, so that the process does not exit with code 1 if the parent
-    // closes it now.
+    // closes that stream now.
     if (flags.withParent) process.stdin.removeAllListeners();
     await node.stop(STOP_DEADLINE_MS);
   } finally {
@@ -144,8 +144,8 @@ async function host(flags: NodeFlags) {
 }
 
 /**
- * Opens the custom strategies and protocols that a runner may ask this host to use. Returns undefined if no code folder
- * is configured. That case skips a slow import, so that hosts start fast.
+ * Opens the custom strategies and protocols that a runner may ask this host to use. If no code folder is configured,
+ * returns undefined and skips a slow import, so that hosts start fast.
  */
 async function openNodeCode(flags: CodeFlags): Promise<NodeCode | undefined> {
   const folders = codeFolders(flags);

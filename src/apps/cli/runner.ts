@@ -159,8 +159,8 @@ async function onHosts(paths: readonly string[], flags: RunnerFlags): Promise<nu
     const isLive = plans.some(({ spec }) => spec.live);
     let opened = 0;
     return {
-      // For live runs, default to one node per host. An address can serve several hosts, so this spreads every graph
-      // over all addresses in --hosts, even the smallest graph.
+      // For live runs, default to one node per host. This default spreads even the smallest graph over all addresses in
+      // --hosts. It also works for larger graphs, because an address can serve several hosts.
       nodesPerHost: nodesPerHost ?? (isLive ? 1 : Math.ceil(maxNodeCount(plans) / hosts.length)),
       processes: hosts.length,
       runsAtOnce,

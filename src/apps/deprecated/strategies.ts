@@ -57,8 +57,9 @@ export {
 } from '../../simulation/plugins/index.ts';
 
 /**
- * The names of the built-in strategies that were added after the first ten. This deprecated API does not list them.
- * They may learn during a run, and would fail on the view objects that older programs construct and pass to a strategy.
+ * The names of the built-in strategies that were added after the first ten. This deprecated API does not list them,
+ * because they may learn during a run. They would fail if an older program passed them a view object that it
+ * constructed itself.
  */
 const NEWER_STRATEGIES: readonly string[] = Object.keys(STRATEGY.builtin).slice(10);
 

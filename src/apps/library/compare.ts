@@ -21,8 +21,8 @@ import {
 import type { Row, Simulation, TimedRow } from './simulation.ts';
 
 /**
- * Options for which an array does not mean a list of alternatives to compare. As in `simulate`, the whole array is one
- * value, such as several source nodes or the rows of a table.
+ * Options whose array values are not lists of alternatives to compare. As in `simulate`, the whole array is one value,
+ * such as several source nodes or the rows of a table.
  */
 const UNSWEPT_OPTIONS = ['source', 'nodeTable', 'communities'] as const;
 
@@ -66,7 +66,7 @@ export interface CompareOptions
    * among them, and otherwise the first.
    */
   readonly baseline?: string;
-  /** Whether to also include the ranking in an answer that reports a trend or the cheapest combination. Default: false. */
+  /** Whether to also include the ranking when the answer reports a trend or the cheapest combination. Default: false. */
   readonly details?: boolean;
 }
 

@@ -55,8 +55,8 @@ export interface SimulateOptions extends Omit<SettingOptions, 'communities' | 'n
   /** The number of nodes to sample for estimating betweenness centrality. By default, betweenness is computed exactly. */
   readonly sample?: number;
   /**
-   * The name of the simulation. In the result rows, the name of the algorithm is appended to it. Default: the name of
-   * the graph.
+   * The name of the simulation. The result rows contain this name followed by the name of the algorithm. Default: the
+   * name of the graph.
    */
   readonly name?: string;
   /** Whether the result includes the values of all nodes after each round. Default: false. */

@@ -9,7 +9,7 @@ type Arguments<Options> =
   | [options: Options & ({ readonly nodes: number } | { readonly nodeTable: unknown })];
 
 /**
- * The options whose presence makes a simulation timed. The name of a built-in timed protocol does so only if the option
+ * The options whose presence makes a simulation timed. The name of a built-in timed protocol counts only if the option
  * `protocols` is absent, because `protocols` may define a custom exchange protocol with the same name.
  */
 type TimedTrigger =
@@ -23,9 +23,9 @@ type TimedTrigger =
   | { readonly protocol: `${string}+${string}` };
 
 /**
- * Simulates gossip in memory, on a graph or on a number of `nodes`. It returns the same rows that the command `gossip
- * run` writes to `runs.csv` for the same seed, on Node, on Deno and in browsers. The simulation is timed if the options
- * include `latency`, `period` or a timed protocol.
+ * Simulates gossip in memory, on a graph or on a number of `nodes`. For the same seed, it returns the same rows that
+ * the command `gossip run` writes to `runs.csv`. The rows are identical on Node, on Deno and in browsers. The
+ * simulation is timed if the options include `latency`, `period` or a timed protocol.
  *
  * @throws GossipError that names the invalid option, or the invalid line of the graph. If the signal aborts, throws its
  * reason.

@@ -23,7 +23,7 @@ export interface Row {
   readonly exchanges: number;
   /**
    * The number of exchanges in which a node receives a value that is better than its previous value. For the aggregate
-   * mean, any different value counts. The previous value is the node's value before the exchange. In a synchronous
+   * `mean`, any different value counts. The previous value is the node's value before the exchange. In a synchronous
    * round, it is the value before the round.
    */
   readonly useful: number;
@@ -35,8 +35,9 @@ export interface Row {
   readonly max_load: number;
   /**
    * The share of all nodes that have crashed or are outside the largest connected component. It is above 0 if the run
-   * was cut off: nodes were permanently unreachable, so the run ended without converging once no value could change.
-   * The column exists only if the simulation has a crash without `recover`, or if the simulated graph is disconnected.
+   * was cut off. A run is cut off if some nodes are permanently unreachable: it then ends, without converging, as soon
+   * as no value can change anymore. The column exists only if the simulation has a crash without `recover`, or if the
+   * simulated graph is disconnected.
    */
   readonly cut_off?: number;
   /** The id of the simulation, as in the name of its results folder; null for custom strategies and protocols. */
@@ -103,8 +104,8 @@ type SharedColumn =
  */
 export interface TimedRow extends Pick<Row, SharedColumn> {
   /**
-   * Whether all items were delivered. With an exchange protocol, it means that the surviving nodes agree on a value.
-   * With a membership protocol, it also requires that each node's view of its peers is correct.
+   * Whether all items were delivered. With an exchange protocol, `true` means that the surviving nodes agree on a
+   * value. With a membership protocol, `true` also requires that each node's view of its peers is correct.
    */
   readonly converged: boolean;
   /** The length of the run after the warm-up. */
@@ -134,8 +135,8 @@ export interface TimedRow extends Pick<Row, SharedColumn> {
   /** The total bytes that a surviving node sends per item, excluding transport headers. */
   readonly bytes_per_item: number;
   /**
-   * The bytes and the datagrams that a surviving node sends per second, and the bytes per second of the node that sends
-   * the most. All three are null if the run ends immediately.
+   * The traffic fields: the bytes per second and the datagrams per second that a surviving node sends, and the bytes
+   * per second of the node that sends the most. All three fields are null if the run ends immediately.
    */
   readonly bytes_per_s: number | null;
   readonly datagrams_per_s: number | null;

@@ -101,7 +101,7 @@ export function joinErrors(errors: readonly GossipError[]): GossipError {
 
 /** A location in the input. */
 export interface Place {
-  /** Path or name of the file or another source. */
+  /** The path of the file, or the name of the source if it is not a file. */
   readonly file: string;
   /** Line and column start at 1. */
   readonly line?: number;

@@ -20,8 +20,8 @@ export interface CodeHashes {
  * The version of code that is allowed to run. It is given as a `CodeHashes` object, as a fingerprint string, or as null
  * for built-in code.
  *
- * If only the hash of the entry file is given, the imports are not checked. This supports earlier releases, which did
- * not record the hashes of imports.
+ * If only the hash of the entry file is given, the imports are not checked. This keeps compatibility with earlier
+ * releases of Gossip, which did not record the hashes of imports.
  */
 export type ExpectedCode = CodeHashes | string | null;
 

@@ -1,4 +1,4 @@
-/** Reads custom code with the local files that it imports, without running any of it. */
+/** Reads custom code and the local files that it imports, without running any of the code. */
 import { createHash } from 'node:crypto';
 import { readFile, realpath, stat } from 'node:fs/promises';
 import { posix } from 'node:path';

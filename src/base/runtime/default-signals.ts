@@ -3,7 +3,7 @@ import { setImmediate } from 'node:timers/promises';
 const SIGNALS = ['SIGINT', 'SIGTERM'] as const;
 
 /**
- * Runs work that may block this thread for a long time or forever, such as custom code. Signal listeners cannot run
+ * Runs work, such as custom code, that may block this thread for a long time or forever. Signal listeners cannot run
  * while the thread is blocked, so they are removed until the work ends. In the meantime, SIGINT and SIGTERM terminate
  * the process immediately.
  */

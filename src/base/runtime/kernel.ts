@@ -27,7 +27,7 @@ const MAX_PAGES = 2 ** 16 - 1;
 const CACHE_LINE_BYTES = 64;
 /**
  * The number of bytes left unused at the start of the memory. The WebAssembly modules are compiled on the assumption
- * that no data is stored below this address.
+ * that no data is stored in these bytes.
  */
 const RESERVED_BYTES = 1024;
 

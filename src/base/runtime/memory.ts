@@ -52,7 +52,8 @@ export function getMemoryLimits(): MemoryLimits {
     memory = process.getBuiltinModule('node:os').totalmem();
     memory = Math.min(memory, process.constrainedMemory() || Infinity);
   } catch {
-    // The runtime did not report a limit. Keep the default, or the total memory if that was already read.
+    // The runtime did not report a limit. Keep the current value of `memory`: the machine's total memory if reading it
+    // succeeded, and otherwise `UNKNOWN_MEMORY`.
   }
   return { memory, heap: heapLimit(), oldSpace: oldSpaceLimit() };
 }

@@ -60,9 +60,9 @@ export function createListSchema<T extends z.ZodType>(item: T) {
 }
 
 /**
- * Returns a list schema that also accepts a single value, which it wraps in a one-element list. The generated JSON
- * Schema still allows only a list, because a Kubernetes API server cannot validate the items of a field that has
- * several types.
+ * Returns a list schema that also accepts a single value and wraps that value in a one-element list. The generated JSON
+ * Schema still allows only a list, because a Kubernetes API server cannot validate list items if the field may also
+ * have another type.
  */
 export function orOne<List extends z.ZodArray>(list: List) {
   const asList = (value: unknown) =>

@@ -47,8 +47,8 @@ export function rateInterval(
  * The basic estimate is the dispersion: the variance between runs, divided by the variance that Poisson counts would
  * have. With few runs, the dispersion is imprecise, so it is inflated by the safety factor (t / z)². Here, t is the
  * quantile of Student's t distribution and z is the normal quantile. The result is the larger of two values:
- * - dispersion × (t / z)², where t has one degree of freedom fewer than there are runs.
- * - 1 + (dispersion - 1) × (t / z)², where t has one degree of freedom for each run that has events.
+ * - dispersion × (t / z)², where the degrees of freedom of t are the number of runs minus 1.
+ * - 1 + (dispersion - 1) × (t / z)², where the degrees of freedom of t are the number of runs with events.
  *
  * The result is capped at the total number of events, which amounts to treating all events as one cluster. If there is
  * only one run, its events are always treated as one cluster.

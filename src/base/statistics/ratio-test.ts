@@ -20,7 +20,7 @@ const ROUNDING = 1e-13;
 export interface TwoMeans {
   readonly numerator: number;
   readonly denominator: number;
-  /** Variances of the two means, and their covariance. */
+  /** The variance of each of the two means, and the covariance of the two means. */
   readonly variances: readonly [numerator: number, denominator: number, both: number];
   /** The degrees of freedom of each variance. For paired samples, the two numbers are equal. */
   readonly freedoms: readonly [numerator: number, denominator: number];
@@ -100,7 +100,7 @@ export function ratioInterval(means: TwoMeans, level: number): Interval | null {
 /** Finds one bound of the interval by bisection. */
 function findBound(isOutside: (ratio: number) => boolean, outside: number, inside: number): number {
   while (Math.abs(outside - inside) > 1e-12 * inside) {
-    // Bisect at the geometric mean while the bounds are far apart, as they are initially.
+    // While `outside` and `inside` are far apart, as they are initially, bisect at their geometric mean.
     const middle =
       outside > 4 * inside || inside > 4 * outside
         ? Math.sqrt(outside * inside)
@@ -145,11 +145,12 @@ const MIN_VARIANCE = 1e-12;
  * Returns null if there are fewer than two groups, or if a ratio is 0 or not finite.
  *
  * The logarithms of the ratios are compared by Welch's analysis of variance (B. L. Welch, On the comparison of several
- * mean values, Biometrika 38, 1951). Their standard errors come from the delta method.
+ * mean values, Biometrika 38, 1951). The standard errors of the logarithms come from the delta method.
  *
- * Welch's test is analogous to Cochran's Q test, which gives too many false positives if variances are estimated from
- * few values. Welch's test is designed for that case, but very small groups still affect it. With 20 groups of 5 pairs
- * each, its false positive rate is 20 % at a significance level of 10 %.
+ * Welch's test is analogous to Cochran's Q test. Cochran's test gives too many false positives if variances are
+ * estimated from few values. Welch's test is designed for that case, but it too gives excess false positives if the
+ * groups are very small. With 20 groups of 5 pairs each, its false positive rate is 20 % at a significance level of 10
+ * %.
  */
 export function sameRatioProbability(groups: readonly TwoMeans[]): number | null {
   const logs = groups.map(({ numerator, denominator }) => Math.log(numerator / denominator));
@@ -240,8 +241,8 @@ export function runsNeeded(
 }
 
 /**
- * Returns the 20 % quantile of the ratio sample variance / true variance, for the given degrees of freedom. Dividing a
- * sample variance by this number gives the upper 80 % confidence limit of the true variance.
+ * Returns the 20 % quantile of (sample variance / true variance), for the given degrees of freedom. Dividing a sample
+ * variance by this number gives the upper 80 % confidence limit of the true variance.
  */
 function lowVarianceShare(freedom: number): number {
   // The Wilson-Hilferty approximation (1931) of the chi-squared quantile.

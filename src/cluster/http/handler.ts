@@ -9,8 +9,8 @@ export type HttpHandler = ReturnType<typeof connectNodeAdapter>;
 export type HttpRequest = Parameters<HttpHandler>[0];
 
 /**
- * The maximum number of distinct errors to log. Without a limit, callers could flood the log by provoking ever new
- * errors.
+ * The maximum number of distinct errors to log. Without a limit, callers could flood the log by provoking many
+ * different errors.
  */
 const MAX_LOGGED_ERRORS = 100;
 const logged = new Set<string>();

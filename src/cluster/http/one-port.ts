@@ -37,8 +37,9 @@ const MAX_STREAMS = 32;
 const RESET_LIMITS = { streamResetBurst: 256, streamResetRate: 128 };
 
 /**
- * Serves HTTP/1.1 and HTTP/2 on one port, on Node and on Deno. An HTTP/1.1 server listens, and checks the first bytes
- * of each connection. If they are "PRI" (the HTTP/2 preface), it passes the connection to an HTTP/2 server.
+ * Serves HTTP/1.1 and HTTP/2 on one port, on Node and on Deno. An HTTP/1.1 server listens on the port and checks the
+ * first bytes of each connection. If the bytes are "PRI" (the HTTP/2 preface), the connection is passed to an HTTP/2
+ * server.
  *
  * @param load loads the handler. It is called when a connection first sends data, so that an unused port costs little
  * @param setting the flag or variable that sets the port, for messages
@@ -163,10 +164,10 @@ export type FairQueue = (address: string, work: () => void) => void;
 
 /**
  * Creates a scheduler that runs one task per turn of the event loop, and shares the turns fairly among remote
- * addresses. Each turn runs the newest task of the address that has the fewest queued tasks.
+ * addresses. Each turn picks the address with the fewest queued tasks, and runs that address's newest task.
  *
- * An address with many tasks therefore cannot starve the other addresses. Those addresses wait for at most one task
- * from each address.
+ * An address with many tasks therefore cannot starve the other addresses. An address with a single task waits for at
+ * most one task from each other address.
  */
 export function createFairQueue(): FairQueue {
   const waiting = new Map<string, (() => void)[]>();

@@ -12,8 +12,8 @@ export interface SilentConnections {
 }
 
 /**
- * The default limit on connections that have not sent anything yet. Legitimate callers send data immediately, so only
- * idle connections count toward the limit for long.
+ * The default limit on connections that have not sent anything yet. Legitimate callers send data immediately, so their
+ * connections count toward the limit only briefly.
  */
 const DEFAULT_MAX_CONNECTIONS = 256;
 

@@ -19,8 +19,8 @@ import type { ProcessWatcher } from './liveness.ts';
 /** Executes live runs on configured hosts, one at a time. */
 export interface LiveRun {
   /**
-   * Always 0. The executor gives a run slot only repetitions higher than this number, and live repetitions can be
-   * executed in any order.
+   * Always 0, because live repetitions can be executed in any order. The executor reuses a run slot only for a
+   * repetition that is higher than the slot's `repetition`, so 0 allows every repetition.
    */
   readonly repetition: 0;
   /**
@@ -186,8 +186,9 @@ function estimateClockOffset(links: Links, host: number): number {
 }
 
 /**
- * Returns an upper bound on the difference between any two hosts' clocks after they have been corrected by `offsets`. A
- * measured offset is wrong by at most half the round-trip time, however that time is split between the two directions.
+ * Returns an upper bound on the difference between any two hosts' clocks after the clocks have been corrected by
+ * `offsets`. A measured offset is wrong by at most half the round-trip time, no matter how that time is split between
+ * the two directions.
  */
 function computeClockUncertainty(links: Links, offsets: readonly number[]): number {
   const bound = (a: number, b: number) =>

@@ -33,7 +33,10 @@ export interface ProcessSettings extends Sharing {
   readonly runsAhead?: boolean;
 }
 
-/** A run slot: the state on the hosts in which runs are executed one after another. Concurrent runs use separate slots. */
+/**
+ * A run slot, which is the state that the hosts keep for one run. A slot is reused for one run after another.
+ * Concurrent runs use separate slots.
+ */
 type Run = RemoteRun | LiveRun;
 
 /** A set of host processes. If any process fails, the whole set is replaced. */
@@ -83,7 +86,7 @@ export function createProcessExecutor(settings: ProcessSettings): Executor {
 
   /**
    * Waits for a free run slot on hosts that are configured for `setup`. If the hosts have a different configuration,
-   * their current runs must finish before they are reconfigured.
+   * they are reconfigured after their current runs have finished.
    */
   async function acquire(setup: RunSetup, repetition: number): Promise<[Deployment, Run]> {
     const { nodeCount } = setup.host.graph;

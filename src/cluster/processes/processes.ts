@@ -206,8 +206,8 @@ function killChild(child: ChildProcess): Promise<void> {
 
 const FEWER_PROCESSES_HINT = 'use fewer processes (--processes)';
 /**
- * The hint to show if a process aborts or hangs without an error message. Some runtimes do that when they cannot start
- * threads.
+ * The hint to show if a process aborts or hangs without an error message. Some runtimes fail silently like this when
+ * they cannot start threads.
  */
 const EXHAUSTION_HINT = `the process may have reached the thread limit (ulimit -u) or the memory limit: raise the limit, or ${FEWER_PROCESSES_HINT}`;
 const NO_THREADS = `this user cannot start more processes or threads: raise the limit (ulimit -u, or the container's process limit), or ${FEWER_PROCESSES_HINT}`;

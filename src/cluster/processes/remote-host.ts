@@ -57,8 +57,8 @@ export function createRemoteHosts(
   runsAhead = true,
 ): HostsInProcesses {
   let shares: readonly (readonly NodeRange[])[] = [];
-  // The epoch numbers the hosts' configurations and must always increase. It normally starts at the current time, but a
-  // host may report a higher epoch if a previous runner's clock was ahead of ours.
+  // The epoch is the sequence number of the hosts' configuration, and must always increase. It normally starts at the
+  // current time, but a host may report a higher epoch if a previous runner's clock was ahead of ours.
   let epoch = processes.reduce((latest, { epoch = 0 }) => Math.max(latest, epoch), Date.now());
 
   /**

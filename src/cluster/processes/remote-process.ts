@@ -29,7 +29,7 @@ export type IsComputing = (milliseconds: number, signal?: AbortSignal) => Promis
 
 /**
  * Creates a function that checks whether a local process is using the CPU. A process that neither uses the CPU nor
- * responds is hung. Returns undefined on systems other than Linux, which do not provide this information.
+ * responds is hung. Returns undefined on systems other than Linux, because CPU use is read only on Linux.
  */
 export function createCpuActivityCheck(pid: number | undefined): IsComputing | undefined {
   if (process.platform !== 'linux' || pid === undefined) return undefined;

@@ -20,8 +20,8 @@ import { pickCounts, ZERO_COUNTS } from '../../model/node/counters.ts';
 /** The cost of the exchanges between hosts in a run. */
 interface HostTraffic {
   /**
-   * Number of bytes that the hosts sent to each other. Excludes TCP overhead, and the traffic of rounds that the hosts
-   * executed in advance but that the run has not used.
+   * Number of bytes that the hosts sent to each other, excluding TCP overhead. A round that the hosts executed in
+   * advance counts only once the run has used it.
    */
   readonly bytes: number;
   /** Number of exchanges that were retried. */
@@ -37,7 +37,7 @@ interface HostTraffic {
  */
 export interface RemoteRun
   extends Pick<Host, 'reset' | 'play' | 'values' | 'participations' | 'timeOf' | 'damage'> {
-  /** The repetition of the last run; 0 before the first. */
+  /** The repetition number of the most recent run, or 0 before the first run. */
   readonly repetition: number;
   /** Returns the traffic of the current run up to the last call to `play`. */
   traffic(): HostTraffic;
@@ -77,14 +77,14 @@ const INITIAL_BATCH_ROUNDS = 4;
 const MAX_BATCH_ROUNDS = 64;
 /**
  * Controls how many rounds a run requests per call once earlier runs have finished. The first call requests the mean
- * number of rounds of those earlier runs. Each later call requests this fraction of that mean.
+ * number of rounds of those earlier runs. Each later call requests that mean multiplied by this constant.
  */
 const EXTRA_BATCH_FRACTION = 1 / 8;
 
 /**
  * Creates the run slot with the index `lane`. If `settings.runsAhead` is set, hosts execute several rounds per call, so
- * they may execute a few rounds after the run has ended. That pays off because, on a small graph, a call costs more
- * than a round. Rounds after convergence do not affect any result.
+ * they may execute a few rounds after the run has ended. The extra rounds are worth it, because on a small graph a call
+ * costs more than a round. Rounds after convergence do not affect any result.
  */
 export function createRemoteRun(lane: number, settings: RunsSettings): RemoteRun {
   const { configuration, shares, rounds: past, runsAhead } = settings;

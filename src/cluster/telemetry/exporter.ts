@@ -145,7 +145,7 @@ function readPemOption(option: string, notice: (text: string) => void): Buffer |
 
 /**
  * Returns an HTTP agent that reports error responses. The agent is needed because the exporter discards the status and
- * body of a response if it retries the request, as it does after status 429.
+ * body of a response whenever it retries the request, for example after status 429.
  */
 function createReportingAgent(
   scheme: string,
@@ -191,8 +191,8 @@ function extractErrorMessage(body: Buffer, type: string): string {
 }
 
 /**
- * Returns the reason for a failed export. gRPC messages already begin with the status code. If every address of a host
- * name refuses the connection, the error has a code but no message.
+ * Returns the reason for a failed export. gRPC messages already begin with the status code. If a host name resolves to
+ * several addresses and all of them refuse the connection, the error has a code but no message.
  */
 function describeExportFailure({ error }: ExportResult): string {
   return error?.message || `${(error as NodeJS.ErrnoException).code}`;

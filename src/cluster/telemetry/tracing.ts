@@ -4,9 +4,10 @@ import { listSetVariables, oneOf, otlpNames, readVariable } from './variables.ts
 export type { Tracing } from './opentelemetry.ts';
 
 /**
- * The OpenTelemetry variables that pods inherit from the operator. Three kinds are left out. Headers are left out
- * because they contain credentials. Certificate paths refer to files in the operator's container, and the service name
- * identifies the operator.
+ * The OpenTelemetry variables that pods inherit from the operator. Three kinds of variables are left out:
+ * - headers, because they contain credentials
+ * - certificate paths, because they refer to files in the operator's container
+ * - the service name, because it identifies the operator
  */
 const INHERITED_VARIABLES = [
   ...['ENDPOINT', 'PROTOCOL', 'INSECURE', 'TIMEOUT', 'COMPRESSION'].flatMap(otlpNames),

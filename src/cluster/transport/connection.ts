@@ -87,8 +87,8 @@ export function createConnection(traffic: Traffic, events: ConnectionEvents): Fr
   function write(): void {
     flushing = false;
     if (socket === null || ending || error !== null) return;
-    // While the socket's write buffer is full, hold messages back until they fill a batch. The memory overhead of a
-    // queued write is larger than a small message itself.
+    // While the socket's write buffer is full, hold messages back until they fill a batch. Each queued write has a
+    // memory overhead, which for a small message would exceed the size of the message.
     if (isFull && buffered > 0 && buffered < BATCH_BYTES) return;
     const bytes = frames.finish();
     if (bytes.length === 0) return;

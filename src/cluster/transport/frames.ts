@@ -94,9 +94,9 @@ export function writeMessage(frames: BinaryWriter, content: Uint8Array, size: nu
 }
 
 /**
- * Extracts the `message` field from a frame without using the protobuf decoder, which is faster. This works only for
- * frames in the layout that `writeMessage` produces. Returns null for any other frame, which must then be decoded with
- * `readFrame`.
+ * Extracts the `message` field from a frame directly, because that is faster than using the protobuf decoder. This
+ * works only for frames in the layout that `writeMessage` produces. Returns null for any other frame, which must then
+ * be decoded with `readFrame`.
  */
 export function tryReadMessage(frame: Uint8Array): Uint8Array | null {
   if (frame[0] !== MESSAGE_TAG) return null;

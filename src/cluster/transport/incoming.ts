@@ -231,8 +231,8 @@ function createResponder(
   }
 
   function closeAfterStop(): void {
-    // Refuse the whole connection. Every request received so far has been answered, so this refusal tells the peer that
-    // any request still without an answer was not applied.
+    // Refuse the whole connection. This host has answered every request that it has received so far. The peer can
+    // therefore conclude from the refusal that none of its unanswered requests were applied.
     refuseConnection(connection, stopped);
   }
 

@@ -19,7 +19,8 @@ export interface Reassembler {
 /**
  * Returns a factory that creates a reassembler for each connection. Whenever the partially received messages of all
  * connections exceed `maxBytes` bytes in total, the oldest of these messages is dropped. This keeps a stalled sender
- * from blocking other senders. The `onDropped` callback of the affected connection must then close that connection.
+ * from blocking other senders. The connection that loses a message is notified through its `onDropped` callback, which
+ * must close the connection.
  */
 export function createReassemblerFactory(
   onMessage: MessageHandler,

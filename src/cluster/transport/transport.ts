@@ -7,10 +7,7 @@ import { GossipError } from '../../base/errors/index.ts';
 export interface ExchangeRequest {
   /** Identifies the configuration of the hosts, an integer 0..2^53-1. A later configuration has a greater epoch. */
   readonly epoch: number;
-  /**
-   * The zero-based index of the run that the exchange belongs to, among the runs that execute concurrently. Less than
-   * 2^32.
-   */
+  /** The zero-based index of this exchange's run among the runs that execute concurrently. Less than 2^32. */
   readonly lane: number;
   /** Counted from 1. */
   readonly repetition: number;
@@ -32,8 +29,8 @@ export interface ExchangeRequest {
   /** Flags as in peer.proto; absent if they are 0. */
   readonly flags?: number;
   /**
-   * True if this request is not a real exchange. It then only tells the hosts of the initiator's other neighbors which
-   * partner the initiator picked.
+   * True if this request is not a real exchange, but only announces which partner the initiator picked. Such requests
+   * go to the hosts of the initiator's other neighbors.
    */
   readonly pickOnly: boolean;
 }
@@ -138,7 +135,10 @@ export function noTraffic(): Traffic {
   return { sentBytes: 0, receivedBytes: 0, connections: 0, retries: 0 };
 }
 
-/** Why a peer refuses an exchange, as in proto/gossip/v1/peer.proto; `unspecified` if its handler failed. */
+/**
+ * Why a peer refuses an exchange, as in proto/gossip/v1/peer.proto. The reason is `unspecified` if the peer's handler
+ * failed.
+ */
 export type RefusalReason =
   | 'unspecified'
   | 'wrong-token'

@@ -33,8 +33,8 @@ export interface Agreement {
   /** Records that a node has been reset to its start value. */
   restart(node: number): void;
   /**
-   * Records that a message with the final value (the correct result) is in transit and will arrive at `time`. Until
-   * then, the run does not end if the running nodes agree on a different value.
+   * Records that a message with the final value (the correct result) is in transit and will arrive at `time`. Until it
+   * arrives, the run continues even if the running nodes agree on a different value.
    */
   expect(time: number): void;
   end(): Pick<TimedMeasurements, 'spread' | 'value' | 'meanError'>;

@@ -7,8 +7,8 @@ import { MAX_FULL_VIEW_NODES } from '../../model/time/settings.ts';
 import type { OverlaySummary } from './measurements.ts';
 
 /**
- * The beliefs, indexed by their numeric code. Alive has the code 0, which is what a new typed array contains. In a run
- * without failures, the large array of beliefs is therefore never written, and uses no physical memory.
+ * The beliefs, indexed by their numeric code. `alive` has the code 0, and a new typed array is filled with zeros. In a
+ * run without failures, the large array of beliefs is therefore never written, and uses no physical memory.
  */
 export const BELIEFS: readonly Belief[] = ['alive', 'suspect', 'dead', 'unknown'];
 export const [ALIVE, SUSPECT, DEAD, UNKNOWN] = BELIEFS.keys();
@@ -16,16 +16,16 @@ export const [ALIVE, SUSPECT, DEAD, UNKNOWN] = BELIEFS.keys();
 /** What each node believes about each other node, as indexes into `BELIEFS`. */
 export interface Beliefs {
   get(node: number, peer: number): number;
-  /** Sets a belief and returns the belief actually stored. Partial views store a dead peer as unknown. */
+  /** Sets a belief and returns the belief actually stored. Partial views store `unknown` in place of `dead`. */
   set(node: number, peer: number, belief: number): number;
   /**
    * Calls `visit` for every peer for which the node has a belief other than `unknown`. It may also be called for peers
    * whose belief is `unknown`.
    */
   forEach(node: number, visit: (peer: number, belief: number) => void): void;
-  /** Returns the peers that the node believes alive or suspect, in ascending order. */
+  /** Returns the peers that the node believes to be `alive` or `suspect`, in ascending order. */
   view(node: number): number[];
-  /** Resets all of the node's beliefs to unknown. */
+  /** Resets all of the node's beliefs to `unknown`. */
   clear(node: number): void;
 }
 

@@ -95,8 +95,8 @@ function throwPickUnsupported(): never {
 
 /**
  * Implements a node's `pick` method with the configured strategy. If the strategy has memory, a node lowers its weight
- * for each neighbor that it picks. When the node receives a new item, its weights are reset, just as they are when its
- * value changes in an exchange protocol. The `plain` kind of memory never resets weights.
+ * for each neighbor that it picks. When the node receives a new item, its weights are reset. This corresponds to the
+ * reset after a change of value in an exchange protocol. The `plain` kind of memory never resets weights.
  */
 function createPicks(
   { configuration, repetition }: RunContext,

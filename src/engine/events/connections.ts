@@ -37,7 +37,10 @@ export interface Connections {
    */
   isBusy(from: number, to: number): boolean;
   write(outgoing: Outgoing): void;
-  /** Returns the number of messages on the persistent stream to a peer whose last segment has not been sent yet. */
+  /**
+   * Returns the number of messages on the persistent stream to a peer, counting only messages whose last segment has
+   * not been sent yet.
+   */
   backlog(from: number, to: number): number;
   /**
    * Returns the total size of the incomplete messages that are delayed by congestion rather than by a fault. These are
@@ -86,8 +89,8 @@ interface Connection {
   inFlight: number;
   lastSent: number;
   /**
-   * The time at which the connection began to lose all of its segments. Null if any segment of the latest flight got
-   * through.
+   * The time since which every segment sent on this connection has been lost. Null if any segment of the latest flight
+   * got through.
    */
   stalledSince: number | null;
   /** The multiplier of the retransmission timeout (RTO), which doubles with each consecutive timeout. */
@@ -132,8 +135,8 @@ export function createConnections(context: ConnectionContext): Connections {
   const { settings, scheduler, network } = context;
   const { event } = scheduler.queue;
   /**
-   * The open connections, keyed by sender and then by receiver. A dialed connection, which is opened for a single
-   * message, has a unique negative number as its second key instead of the receiver.
+   * The open connections, keyed by sender and then by receiver. A dialed connection is opened for a single message, so
+   * its second key is not the receiver but a unique negative number.
    */
   const open = new Map<number, Map<number, Connection>>();
   let dialed = 0;
@@ -290,8 +293,8 @@ function startFlights(context: ConnectionContext, connection: Connection): void 
       segments * (SEGMENT_BYTES + HEADER_BYTES) - (flight.hasLastSegment ? write.spare : 0);
     context.uplinks.addFlight(from, to, bytes, () => {
       onFlightSent(context, connection, flight);
-      // This callback runs while the uplink is releasing its entries, when nothing may be added to it. So start the
-      // next flight in a separate event.
+      // This callback runs while the uplink is releasing its entries, and nothing may be added to the uplink during
+      // that time. So start the next flight in a separate event.
       if (freeWindow(connection) > 0 && writes.some(hasUnsent))
         wakeAt(context, connection, event.time);
     });
@@ -379,8 +382,9 @@ function wakeAt(context: ConnectionContext, connection: Connection, time: number
 }
 
 /**
- * Processes the acknowledgments and losses that the sender has learned about by `now`, and removes those flights from
- * the unacknowledged list. After a retransmission timeout, this applies to every flight that has left the uplink.
+ * Processes the acknowledgments and losses that the sender has learned about by `now`, and removes the corresponding
+ * flights from the unacknowledged list. After a retransmission timeout, every flight that has left the uplink is
+ * processed and removed.
  */
 function settleFlights(connection: Connection, now: number): void {
   const { window, inFlight, oldest, newest } = connection;

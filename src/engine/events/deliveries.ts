@@ -55,8 +55,8 @@ interface Origin {
 }
 
 /**
- * Upper limit for the number of nodes times the number of items that have not yet reached all nodes. Each combination
- * of such an item and a node takes up to 12 bytes.
+ * Upper limit for the number of nodes multiplied by the number of unfinished items. An item is unfinished until it has
+ * reached all nodes, and takes up to 12 bytes per node until then.
  */
 const MAX_UNFINISHED = 2 ** 27;
 

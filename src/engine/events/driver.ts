@@ -170,8 +170,8 @@ function createNodes(run: RunContext, program: Program, scheduler: Scheduler) {
   const states: unknown[] = Array.from({ length: protocol.start ? nodeCount : 0 });
   const statuses = new Uint8Array(nodeCount);
   /**
-   * The incarnation number of each node, which counts how many times the node has lost its state. Timers that were set
-   * by an earlier incarnation are ignored, and so are reports about whether its messages could be delivered.
+   * The incarnation number of each node, which counts how many times the node has lost its state. Timers that an
+   * earlier incarnation set are ignored. Delivery reports for the messages of an earlier incarnation are also ignored.
    */
   const incarnations = new Uint32Array(nodeCount);
   /** The deferred calls of each paused or crashed node. */

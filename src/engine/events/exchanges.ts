@@ -125,8 +125,8 @@ export function createExchanges(
     agreement.hear(id, datagram.hops, hasChanged);
     if (memory === null) return;
     if (hasChanged) forget(memory, offsets[id], offsets[id + 1]);
-    // Record the contact in the node's partner memory. An initiator already did so when it sent the request, so it must
-    // do so again only if its value has changed, which may have reset its memory.
+    // Record the contact in the node's partner memory. An initiator already recorded it when it sent the request. The
+    // initiator records it again only if its value has changed, because the change may have reset its memory.
     if (hasChanged || !isReply) remember(memory, slot);
   }
 
@@ -167,10 +167,10 @@ export function createExchanges(
 }
 
 /**
- * Moves a rumor away from randomly drawn sources that cannot spread it. This applies only if the sources are drawn anew
- * for each run. A source is replaced if it is down at the start or crashes permanently. Its replacement is a random
- * node that is running and never crashes permanently, if such a node is left. The sources of broadcast items are chosen
- * by the same rule.
+ * Replaces randomly drawn sources of a rumor that cannot spread the rumor. This applies only if the sources are drawn
+ * anew for each run. A source is replaced if it is down at the start or crashes permanently. Its replacement is a
+ * random node that is running and never crashes permanently, if such a node is left. The sources of broadcast items are
+ * chosen by the same rule.
  */
 export function moveToSurvivingSources(run: RunContext, values: Float64Array): void {
   const { configuration, time, repetition, faults } = run;

@@ -65,7 +65,7 @@ export interface Spread {
   readonly items: number;
   /**
    * `pairs` is the number of expected deliveries, counted as (item, node) pairs. A node is expected to receive an item
-   * if it was running when another node published the item, and it survives the run. `delivered` is how many of the
+   * if the node survives the run and was running when another node published the item. `delivered` is how many of the
    * expected deliveries happened.
    */
   readonly pairs: number;
@@ -102,7 +102,7 @@ export interface Spread {
  * source. As in `Spread`, an expected delivery is counted as an (item, node) pair.
  */
 export interface Updates {
-  /** Number of expected deliveries that did not happen, but where the node has a newer item from the same source. */
+  /** Number of expected deliveries in which the node never received the item, but has a newer item from the same source. */
   readonly superseded: number;
   /**
    * The expected deliveries (`newestPairs`) and the actual deliveries (`newestDelivered`), counting only the newest
@@ -113,8 +113,8 @@ export interface Updates {
 }
 
 /**
- * What nodes believed, compared with what was true. A node counts as up unless it has crashed or has not joined yet, so
- * slow, paused and partitioned nodes are up. Only the beliefs of nodes that are up count.
+ * What nodes believed, compared with what was true. A node counts as up unless it has crashed or has not joined yet.
+ * Nodes that are slow, paused or partitioned therefore count as up. Only the beliefs of nodes that are up are measured.
  */
 export interface Membership {
   /**
@@ -125,8 +125,9 @@ export interface Membership {
   readonly detected: number;
   /**
    * How long it took to detect a crash. `firstSuspect` is the time until any node suspects the crashed node.
-   * `firstDead` is the time until any node believes it dead. `allDead` is the time until no node has it in its view.
-   * Each time is the mean over the crashes that reached that stage, or null if no crash did.
+   * `firstDead` is the time until any node believes that the crashed node is dead. `allDead` is the time until the
+   * crashed node is no longer in any view. Each time is the mean over the crashes that reached that stage, or null if
+   * no crash reached it.
    */
   readonly times: Readonly<Record<'firstSuspect' | 'firstDead' | 'allDead', number | null>>;
   /** The total uptime of all nodes. */
@@ -134,20 +135,21 @@ export interface Membership {
   /** Failed probes of nodes that were up. */
   readonly falseSuspicions: number;
   /**
-   * `falseDeaths` counts how often a node that was up was declared dead while no other node believed it dead yet.
-   * `healthyDeaths` is the same count, restricted to nodes that are not affected by any fault except message loss.
+   * `falseDeaths` counts how often a node was declared dead although it was up. A declaration counts only if no other
+   * node already believed that node to be dead. `healthyDeaths` is the same count, restricted to nodes that are not
+   * affected by any fault except message loss.
    */
   readonly falseDeaths: number;
   readonly healthyDeaths: number;
   /**
-   * The fraction of the other nodes about which a node's view is wrong, averaged over nodes and time. A view is wrong
-   * about a node if it includes the node while it is down, or omits it while it is up. Null unless every node tracks
-   * all other nodes (full views).
+   * The fraction of its peers about which a node's view is wrong, averaged over nodes and time. A view is wrong if it
+   * includes a peer that is down, or omits a peer that is up. Null unless every node tracks all other nodes (full
+   * views).
    */
   readonly wrongShare: number | null;
   /**
    * With full views: the time from the end of the last fault until all views are correct and no node is suspected. Null
-   * if that did not happen during the run.
+   * if the run never reached that state.
    */
   readonly agreed: number | null;
   /** With partial views, the overlay of the nodes that are up at the end. */
@@ -187,8 +189,8 @@ export interface Traffic {
   /** Bytes to nodes in other regions; 0 without regions. */
   readonly crossRegionBytes: number;
   /**
-   * The total size of the messages that have not been sent by the end of the run, because they are waiting for upload
-   * bandwidth or for room in a congestion window. Absent if there are none, or in a live run.
+   * The total size of the messages that are still waiting for upload bandwidth, or for room in a congestion window, at
+   * the end of the run. Absent if no messages are waiting, and always absent in a live run.
    */
   readonly backlogBytes?: number;
 }
@@ -206,8 +208,8 @@ export interface TracedMessage {
   /** When the node sent the message. Negative during the warm-up. */
   readonly sent: number;
   /**
-   * When the message left the sender's uplink. If the message was split into segments by a congestion window, this is
-   * when the last of its segments to get through was sent, or when the message timed out.
+   * When the message left the sender's uplink. A congestion window may split a message into segments. In that case,
+   * this is the send time of the last segment that got through, or the time at which the message timed out.
    */
   readonly left: number;
   /**

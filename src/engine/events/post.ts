@@ -59,7 +59,10 @@ export interface Post {
     bytes: number,
     isUrgent: boolean,
   ): void;
-  /** Returns the number of messages on the persistent stream to a peer that have not been completely sent. */
+  /**
+   * Returns the number of messages on the persistent stream to a peer, counting only messages that have not been
+   * completely sent.
+   */
   backlog(from: number, to: number): number;
   /** Drops the messages that a node has queued but not sent yet. */
   discard(node: number): void;

@@ -73,8 +73,8 @@ interface Pool {
 }
 
 /**
- * How much an event with an object payload adds to `Queue.weight`, where a plain event adds 1. A plain event takes 16
- * bytes, and an event with an object takes about this many times as much memory.
+ * How much an event with an object payload adds to `Queue.weight`. A plain event adds 1 and takes 16 bytes. An event
+ * with an object takes about `OBJECT_WEIGHT` times 16 bytes.
  */
 export const OBJECT_WEIGHT = 8;
 

@@ -44,7 +44,7 @@ export interface Scheduler {
  */
 const MAX_EVENTS_PER_INSTANT = 2 ** 25;
 
-/** Creates the scheduler of a run that ends at this time. */
+/** Creates the scheduler of a run that ends at the time `end`. */
 export function createScheduler(end: number): Scheduler {
   return { queue: createQueue(), end, atOnce: 0, instant: 0 };
 }
@@ -76,8 +76,8 @@ export function scheduleAction(
 }
 
 /**
- * Adds objects that are waiting outside the queue, such as unsent messages, to the count that limits the number of
- * pending events. Pass a negative number to subtract them again. Throws if the limit is exceeded.
+ * Counts objects that are waiting outside the queue, such as unsent messages, toward the limit on pending events. Pass
+ * a negative number to subtract them again. Throws if the limit is exceeded.
  */
 export function hold({ queue }: Scheduler, objects: number): void {
   queue.weight += objects * OBJECT_WEIGHT;

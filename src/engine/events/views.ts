@@ -50,10 +50,7 @@ export function createViews(run: RunContext, isFull: boolean): Views {
   const tally = createTally(up, isFull, warmUp);
   const detections = createDetections();
   const alarms = { falseSuspicions: 0, falseDeaths: 0, healthyDeaths: 0 };
-  /**
-   * When each node last lost its state and started afresh. 0 means that this has not happened to the node since the run
-   * began.
-   */
+  /** When each node last lost its state and started afresh, or 0 if the node has not lost its state during the run. */
   const started = new Float64Array(nodeCount);
   let recovered = Infinity;
   let agreed: number | null = null;
@@ -152,8 +149,8 @@ export function createViews(run: RunContext, isFull: boolean): Views {
 
 /**
  * Creates the implementation of `MembershipNode.contact`, which chooses the node through which another node joins. It
- * prefers the nodes that have been running longest. A recently started node is a poor choice: if its own join fails,
- * all nodes that join through it are also cut off from the rest.
+ * prefers the nodes that have been running longest. A recently started node is a poor choice, because its own join may
+ * still fail. That node would then be cut off from the rest, along with all nodes that joined through it.
  */
 function createContacts(
   { configuration, faults, repetition }: RunContext,
@@ -183,13 +180,16 @@ function createContacts(
  */
 function createTally(up: Uint8Array, isFull: boolean, warmUp: number) {
   /**
-   * For each node and belief, the number of nodes that hold that belief about the node. The count for unknown is not
+   * For each peer and belief, the number of nodes that hold that belief about the peer. The count for `unknown` is not
    * maintained.
    */
   const counts = new Int32Array(BELIEFS.length * up.length);
   const count = (node: number, belief: number) => counts[BELIEFS.length * node + belief];
   const listing = (node: number) => count(node, ALIVE) + count(node, SUSPECT);
-  /** The number of entries in all views that name a node that is down (index 0) or up (index 1). */
+  /**
+   * The total number of entries in all views. Index 0 counts the entries for nodes that are down, and index 1 counts
+   * the entries for nodes that are up.
+   */
   const entries = [0, 0];
   let upCount = up.reduce((sum, flag) => sum + flag, 0);
   let [suspects, since, upTime, wrongTime] = [0, warmUp, 0, 0];

@@ -98,9 +98,9 @@ export function createHostedRun(
   const last = warmUp + time.duration - 1;
   const real = createDelay(configuration, time.network.measured!, repetition);
   const facts = createFactList();
-  // Measure the lateness of the nodes' timers separately from that of the host's periodic clock checks (ticks). A long
-  // run has many more ticks than timers. In a single histogram, the ticks would hide late timers, although the timers
-  // are what affects the results.
+  // Measure lateness separately for the nodes' timers and for the host's periodic clock checks (ticks). The timers are
+  // what affects the results, but a long run has many more ticks than timers. In a single histogram, the ticks would
+  // hide late timers.
   const [timers, ticks] = [createLatenessMeter(), createLatenessMeter()];
   const counts = { sent: 0, sentBytes: 0, received: 0, delivered: 0 };
   const record: Recorder['record'] = (type, node, peer, detail, amount) =>
@@ -150,8 +150,8 @@ export function createHostedRun(
     counts,
     receive({ from, to, left, message }) {
       counts.received++;
-      // Make the receive time strictly later than the send time. That way, a message is never received before it was
-      // sent in the trace, even if the two hosts' clocks disagree.
+      // Make the receive time strictly later than the send time. That way, the trace never shows a message as received
+      // before it was sent, even if the two hosts' clocks disagree.
       driver.receive(Math.max(clock(), left + 1), to, from, message);
     },
     advance() {
@@ -180,7 +180,7 @@ export function createHostedRun(
   };
 }
 
-/** Records what the nodes report. The trackers that the functions below create write to it. */
+/** Records what the nodes report. The functions below create trackers that write to this recorder. */
 interface Recorder extends Pick<Hosting, 'holds'> {
   readonly counts: HostedCounts;
   record(type: number, node: number, peer: number, detail: number, amount: number): void;

@@ -1,7 +1,7 @@
 /**
- * Computes the outcomes of a live run from its trace. The judge runs the event engine without any nodes, which
- * simulates only the faults and the workload, in virtual time. It feeds the recorded events (facts) of the trace to the
- * same trackers that measure a simulated run. Times are microseconds since the nodes started.
+ * Computes the outcomes of a live run from its trace. The judge runs the event engine in virtual time without any
+ * nodes, so the engine simulates only the faults and the workload. The judge feeds the recorded events (facts) of the
+ * trace to the same trackers that measure a simulated run. Times are microseconds since the nodes started.
  */
 import { inputError } from '../../base/errors/index.ts';
 import type { HostConfiguration } from '../../model/index.ts';
@@ -187,7 +187,7 @@ function createMeters(configuration: HostConfiguration, repetition: number, obse
     }
     // Process the simulated events up to just before `now`, so that this fact precedes the events scheduled for the
     // same instant. This matches the event engine, where a recovering node acts before the checks at that instant. A
-    // publish fact is the exception, because the simulated publication at `now` must be processed first.
+    // fact of the type `publish` is the exception, because the simulated publication at `now` must be processed first.
     if (!advanceTo(now, type === FACT.publish ? now : now - 1)) return false;
     const isSize = amount >= 0 && amount <= MAX_LIVE_MESSAGE_BYTES;
     if (isBelow(type, FACT.publish) && isBelow(detail, kinds.length || 1) && isSize) {

@@ -137,9 +137,9 @@ export function createFactList(): FactList {
 }
 
 /**
- * Returns the names of the protocol's counters. The trace refers to a counter by its index in this list. If names are
- * stored with the workload, they take precedence, because the protocol may have gained counters since the trace was
- * stored.
+ * Returns the names of the protocol's counters. The trace refers to a counter by its index in this list. Names that are
+ * stored with the workload take precedence over the protocol's current names, because the protocol may have gained
+ * counters since the trace was stored.
  */
 export function tracedCounters({ time, timedProtocol }: HostConfiguration): readonly string[] {
   const { workload } = time!;
@@ -150,8 +150,8 @@ export function tracedCounters({ time, timedProtocol }: HostConfiguration): read
 }
 
 /**
- * Returns a copy of the configuration whose network settings also contain the real latencies that were measured between
- * these hosts. A simulation adds them to the modeled latencies.
+ * Returns a copy of the configuration, with the real latencies that were measured between these hosts added to its
+ * network settings. A simulation adds the measured latencies to the modeled latencies.
  */
 export function withMeasuredLatencies(
   configuration: HostConfiguration,

@@ -92,8 +92,8 @@ export function createEngine(
    */
   let holding = 0;
   /**
-   * The node that was most recently found to be spreading the rumor. The next search for a spreading node starts here.
-   * This node, or a node with a slightly higher index, is usually still spreading, so the search ends early.
+   * The node that was most recently found to be spreading the rumor. The next search for a spreading node starts at
+   * this node. Usually this node, or a node with a slightly higher index, is still spreading, so the search ends early.
    */
   let spreader = 0;
 

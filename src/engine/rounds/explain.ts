@@ -19,8 +19,8 @@ export interface Explanation {
 }
 
 /**
- * The last partner pick of a node, with its explanation. It also has the resulting exchange and the weights that the
- * node used, one per neighbor.
+ * The last partner pick of a node, with its explanation, the resulting exchange, and the weights that the node used
+ * (one per neighbor).
  */
 export interface ExplainedPick extends Explanation {
   readonly exchange: LastExchange;
@@ -43,9 +43,9 @@ export interface ExplainedChoice {
 }
 
 /**
- * Repeats the computation by which a node picked a partner, and explains each step. The steps mirror those in
- * choice.ts. If the node chooses several partners per turn or has a learning strategy, they mirror those in partners.ts
- * instead.
+ * Repeats the computation by which a node picked a partner, and explains each step. The steps normally mirror the code
+ * in choice.ts. If the node chooses several partners per turn or has a learning strategy, they mirror the code in
+ * partners.ts instead.
  *
  * @param nameOf returns the label of a node
  */

@@ -1,6 +1,7 @@
 /**
  * The fast simulation loop. The WebAssembly kernel in kernel/fast lists the exchanges of a round. For built-in
- * protocols, it also performs them. It works directly on the arrays that hold the nodes' state.
+ * protocols, the kernel also performs the exchanges. The kernel works directly on the arrays that hold the nodes'
+ * state.
  */
 import { FAST } from '../../base/gen/kernel.ts';
 import { loadKernel } from '../../base/runtime/kernel.ts';
@@ -22,8 +23,8 @@ interface KernelFunctions {
   /** Begins a round. `final` is the value that all nodes hold once the run has converged. */
   begin(final: number): void;
   /**
-   * Simulates the turns `from` to `to` - 1. In a synchronous round, only lists their exchanges, which `end` then
-   * performs. For a custom protocol, returns the number of exchanges listed.
+   * Simulates the turns `from` to `to` - 1. In a synchronous round, this method only lists the exchanges of those
+   * turns, and the `end` method performs them later. For a custom protocol, returns the number of exchanges listed.
    */
   play(from: number, to: number): number;
   end(): void;
@@ -34,8 +35,8 @@ const BLOCK = 512;
 const NO_KEY = { k0: 0, k1: 0 };
 
 /**
- * Creates an engine that uses the fast WebAssembly loop. Call this only if `chooseLoop` does not return 'general' for
- * the simulation. Returns null if the kernel does not load, cannot hold the graph, or would not give exactly the same
+ * Creates an engine that uses the fast WebAssembly loop. Do not call this if `chooseLoop` returns 'general' for the
+ * simulation. Returns null if the kernel does not load, cannot hold the graph, or would not give exactly the same
  * results as the general loop.
  */
 export function createFast(configuration: HostConfiguration): Engine | null {
@@ -182,7 +183,7 @@ function listArrays(
     pickWords: new Uint32Array(block),
     requestWords: new Uint32Array(block * fanOut),
     replyWords: new Uint32Array(block * fanOut),
-    /** The exchanges of one block of turns or, in a synchronous round, of all blocks. */
+    /** The exchanges of one block of turns. In a synchronous round, this array holds the exchanges of all blocks. */
     exchanges: new Uint32Array(WORDS_PER_EXCHANGE * listed),
     /**
      * Scratch space for one turn: the neighbors picked so far, the weights of the remaining neighbors, and the running

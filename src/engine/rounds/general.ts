@@ -22,7 +22,7 @@ import {
 export interface Exchange {
   initiator: number;
   partner: number;
-  /** The index in the graph's `neighbors` of the edge to the partner (`slot`) and of the reverse edge (`back`). */
+  /** Two indexes into the graph's `neighbors`. `slot` is the edge to the partner, and `back` is the reverse edge. */
   slot: number;
   back: number;
   /** The position of this exchange among the exchanges of the round. */

@@ -16,8 +16,8 @@ export type Loop = 'lanes' | 'fast' | 'general';
 
 /**
  * Describes which values of a setting a loop supports. `ANY` allows every value, a list allows the listed values, and a
- * function allows the values for which it returns true. If the setting is an object, an object with a `Support` for
- * each field describes it.
+ * function allows the values for which it returns true. A setting that is an object is described field by field, with
+ * one `Support` per field.
  */
 type Support =
   | typeof ANY
@@ -32,8 +32,8 @@ const MEMORIES = ['none', 'plain', 'complex'];
 const SEQUENTIAL_SCHEDULES = ['ascending', 'shuffled', 'random', 'asynchronous'];
 const PROTOCOLS = ['push-pull', 'push', 'pull', 'push-sum', 'flow-updating'];
 /**
- * The settings for which every loop supports any value, because all loops use the same code to read them. `rates`
- * matters only with the `asynchronous` schedule.
+ * Every loop supports any value of these settings, because all loops use the same code to read them. `rates` matters
+ * only with the `asynchronous` schedule.
  */
 const SHARED = {
   graph: ANY,
@@ -75,9 +75,9 @@ const BUILT_IN: Supported = {
   faults: FAULTS,
 };
 /**
- * The settings that the fast loop supports with any protocol, including custom protocols. `CUSTOMS` further excludes
- * computing a mean while faults are simulated. That case needs a `Balance`, which only the general loop tracks for a
- * custom protocol.
+ * The settings that the fast loop supports with any protocol, including custom protocols. `CUSTOMS` adds one
+ * restriction: it excludes computing a mean while faults are simulated. That case needs a `Balance`, and for a custom
+ * protocol, only the general loop tracks a `Balance`.
  */
 const CUSTOM: Supported = {
   ...BUILT_IN,
@@ -91,8 +91,8 @@ const CUSTOMS: readonly Supported[] = [
 ];
 
 /**
- * The lanes loop is used only if the number of runs times the number of nodes is at least this large. For smaller
- * simulations, preparing the lanes takes more time than it saves.
+ * The lanes loop is used only if the number of runs multiplied by the number of nodes reaches this threshold. For
+ * smaller simulations, preparing the lanes takes more time than it saves.
  */
 const MIN_LANE_NODES = 500;
 

@@ -8,7 +8,8 @@ const APPEND_LIMIT = 9e14;
  * Parses a decimal such as -0.25 from ASCII codes, with the same result as `Number`. This function exists because
  * reading a weighted edge list takes twice as long with `Number`.
  *
- * @returns NaN if the text is not a plain decimal, or has more than 15 digits before the point or more than 22 after it
+ * @returns NaN if the text is not a plain decimal, or has more than 15 digits before the point, or more than 22 digits
+ * after the point
  */
 export function parseDecimal(codes: Uint8Array, start: number, end: number): number {
   const isNegative = codes[start] === MINUS;

@@ -5,7 +5,7 @@ import type { Reading } from './reading.ts';
 
 /** The information about edge direction from the file and from the user's options. */
 interface Direction extends Pick<Reading, 'direction'> {
-  /** 1 for each listed edge that the file marks as directed; null if no edge is. */
+  /** 1 for each listed edge that the file marks as directed; null if no edge is marked as directed. */
   readonly isArc: Uint8Array | null;
   /** True if the file does not specify whether its edges are directed. */
   readonly mayBeArcs?: boolean;
@@ -14,7 +14,7 @@ interface Direction extends Pick<Reading, 'direction'> {
 
 /**
  * A file that does not say whether it is directed may list each edge in both directions. If at least this fraction of
- * its edges are duplicates, they are treated as directed arcs, and each arc is checked for a reverse arc.
+ * the file's edges are duplicates, the edges are treated as directed arcs, and each arc is checked for a reverse arc.
  */
 const MIN_DUPLICATE_FRACTION = 0.01;
 

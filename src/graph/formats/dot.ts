@@ -14,9 +14,9 @@ const MAX_ITEMS = 1 << 21;
 const KEYWORD = /^(node|edge|graph|digraph|subgraph|strict)$/i;
 
 /**
- * Matches the constructs that must be removed before parsing, because the parser rejects them in some valid positions:
- * comments, the "] [" between two attribute lists, and the name of a subgraph used as an edge endpoint. The pattern
- * also matches quoted strings and HTML labels, so that their contents can be kept unchanged.
+ * Matches the constructs that must be removed before parsing, because the parser rejects them in some positions where
+ * DOT allows them. These are comments, the "] [" between two attribute lists, and the name of a subgraph used as an
+ * edge endpoint. The pattern also matches quoted strings and HTML labels, so that their contents can be kept unchanged.
  */
 const TO_SIMPLIFY =
   /("[^"\\]*(?:\\.?[^"\\]*)*"?|<(?:[^<>]|<[^<>]*>)*>)|\/\*.*?(?:\*\/|$)|(?:\/\/|#)[^\r\n]*|\]\s*\[|(-[->])\s*subgraph\b\s*(?:\w+\s*)?(?=\{)/gis;

@@ -66,8 +66,8 @@ function describeIssue(
   const path: PropertyKey[] = [];
   let found = value;
   for (const key of issue.path) {
-    // The schema wraps a single value in a list. The input then has no list at this point, so skip the list index in
-    // the path.
+    // If the schema has wrapped a single value in a list, the path contains a list index but the input has no list
+    // there. Skip that index.
     if (typeof key === 'number' && !Array.isArray(found)) continue;
     path.push(key);
     found = (found as Record<PropertyKey, unknown>)?.[key];

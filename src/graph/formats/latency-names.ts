@@ -84,11 +84,12 @@ export function isOtherMeasure(name: string): boolean {
 }
 
 /**
- * Returns the column or attribute names that most likely hold the typical latency. These are the latency names without
- * a statistic, such as "rtt", together with the names of means. Names of medians are used if there are no means.
+ * Returns the column or attribute names that most likely hold the typical latency. These are the latency names that
+ * mention no statistic, such as "rtt", and the names that mention a mean. If no name mentions a mean, the names that
+ * mention a median are used instead.
  *
- * If no such name exists, returns the names of extremes, such as the minimum or p99. More than one result means that
- * the choice is ambiguous.
+ * If none of these names exist, returns the names that mention an extreme, such as the minimum or p99. More than one
+ * result means that the choice is ambiguous.
  */
 export function findLatencyNames(names: readonly string[]): string[] {
   const isLatency = (words: string) => LATENCY.test(words);

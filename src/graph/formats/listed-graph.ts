@@ -31,9 +31,11 @@ export interface ListedEdge {
 const IDS = /^(id|key|suid|channel_id)$/i;
 
 /**
- * Passes nodes and edges to a collector. Nodes are named by their labels if these are unique, otherwise by their ids.
+ * Passes nodes and edges to a collector. Nodes are named by their labels if the labels are unique, otherwise by their
+ * ids.
  *
- * @returns the name of the format. If the nodes have labels that could not be used, the reason is appended.
+ * @returns the name of the format. If the nodes have labels but could not be named by them, the reason is appended to
+ * the format's name.
  * @throws GossipError `input` if two nodes have the same id, or an edge ends at a node that is not listed
  */
 export function collectListed(

@@ -187,8 +187,8 @@ function findLists(json: UnknownRecord, file: string): Lists {
   if (has(all, 'data') && !has(all, 'source')) {
     const items = all.map((element) => toRecord(toRecord(element).data));
     const isEdge = (item: UnknownRecord) => item.source !== undefined && item.target !== undefined;
-    // If the file has a separate node list, its length shows which items are nodes. This is safer than `isEdge`,
-    // because a node may have an attribute named "source".
+    // If the file has a separate node list, use the length of that list to tell which items are nodes. This is safer
+    // than `isEdge`, because a node may have an attribute named "source".
     const count = Array.isArray(elements.nodes) ? elements.nodes.length : undefined;
     return {
       format: 'JSON of Cytoscape',
@@ -298,8 +298,8 @@ const ENDS = ['source', 'target'] as const;
 
 /**
  * Reads the edges, which refer to nodes by id. If the node ids are strings, a numeric endpoint is instead an index into
- * the node list, as in d3 and networkx 1. Such an index is rejected as ambiguous if it is also the id of a different
- * node.
+ * the node list, as in d3 and in version 1 of networkx. Such an index is rejected as ambiguous if it is also the id of
+ * a different node.
  */
 function* readEdges(
   lists: Lists,

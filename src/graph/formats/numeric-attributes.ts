@@ -21,8 +21,8 @@ export function findNumericAttributes(graph: Graph, attributes: NodeAttributes):
   const found = new Map<string, Float64Array | string>();
   for (const [name, texts] of attributes) {
     if (!texts.values().some(isNumeric)) continue;
-    // Allocate only as many entries as the attribute has values, so that an attribute that few nodes have uses little
-    // memory.
+    // Allocate only as many entries as the attribute has values. This saves memory if only a few nodes have the
+    // attribute.
     const values = new Float64Array(Math.min(texts.size, graph.nodeCount));
     let node = 0;
     for (; node < graph.nodeCount; node++) {

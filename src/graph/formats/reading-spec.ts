@@ -128,8 +128,8 @@ export function isSwitch(field: string): boolean {
 }
 
 /**
- * Appends a hint to a message that mentions CLI flags of `Reading`, such as "--skip-lines is the field skipLines". The
- * hint is for users who set these options as fields instead of flags.
+ * Appends a hint to a message that mentions CLI flags of `Reading`. An example of a hint is "--skip-lines is the field
+ * skipLines". The hint is for users who set these options as fields instead of flags.
  */
 function withFieldNames(message: string): string {
   const words = new Set(message.match(/(?<![\w-])--[a-z-]+/g));
@@ -144,7 +144,7 @@ function withFieldNames(message: string): string {
   return `${message} (here, ${fields.map(([flag, field]) => `${flag} is the field ${field}`).join(', and ')})`;
 }
 
-/** Calls `read`, and applies `withFieldNames` to its error or its warnings. */
+/** Calls `read`, and applies `withFieldNames` to the error that `read` throws or the warnings that it returns. */
 export async function withFieldNameHints<Read extends { readonly warnings: readonly string[] }>(
   read: () => Promise<Read>,
 ): Promise<Read> {

@@ -39,7 +39,10 @@ export interface Reading {
   readonly skipLines?: number;
   /** The cell separator: `comma`, `semicolon`, `tab`, `blank`, `pipe`, or a single character. */
   readonly separator?: string;
-  /** Whether "#ann" begins a comment or is a label. "# ann" at the beginning of a line is always a comment. */
+  /**
+   * True if "#ann" begins a comment, and false if it is a label. "# ann" at the beginning of a line is always a
+   * comment.
+   */
   readonly comments?: boolean;
   /**
    * Unquoted cell values that stand for a missing node. The special value `none` means that every value is a node. By

@@ -12,9 +12,9 @@ const IN_UTF8 = /[\xc2-\xdf][\x80-\xbf]|[\xe0-\xef][\x80-\xbf]{2}|[\xf0-\xf4][\x
 type Origin = Pick<Collector, 'file' | 'warn'>;
 
 /**
- * Reads the first items of a stream, and returns them with a new stream that still includes them.
+ * Reads the first items of a stream. Returns these items, and a new stream that yields all items from the beginning.
  *
- * @param length items are read until their total length exceeds this
+ * @param length items are read until their total length exceeds this number
  */
 export async function peek<T extends { readonly length: number }>(
   stream: AsyncGenerator<T>,
@@ -46,10 +46,10 @@ export function encodingFromBom([first, second]: Uint8Array): string {
 }
 
 /**
- * Decodes a file in blocks of whole lines, without its byte order mark. A file that is neither UTF-8 nor UTF-16 is
- * read as Windows-1252, with a warning.
+ * Decodes a file in blocks of whole lines, without its byte order mark. A file that is neither UTF-8 nor UTF-16 is read
+ * as Windows-1252, with a warning.
  *
- * @throws GossipError `input` if it mixes encodings, or a line has more than 256 MiB
+ * @throws GossipError `input` if the file mixes encodings, or a line has more than 256 MiB
  */
 export async function* textBlocks(
   chunks: AsyncGenerator<Uint8Array>,
@@ -86,9 +86,9 @@ export async function* textBlocks(
 }
 
 /**
- * Checks whether a text is mostly Windows-1252: its other non-ASCII bytes outnumber its valid UTF-8 sequences by more
- * than ten to one. Two Windows-1252 letters can form a valid UTF-8 sequence by chance, but such accidents stay below
- * that ratio.
+ * Checks whether a text is mostly Windows-1252. Returns true if the bytes that are invalid in UTF-8 outnumber the valid
+ * multibyte UTF-8 sequences by more than ten to one. Two Windows-1252 letters can form a valid UTF-8 sequence by
+ * chance, but too rarely to change the result.
  */
 function hasMoreLegacy(byByte: string): boolean {
   const parts = byByte.split(IN_UTF8);

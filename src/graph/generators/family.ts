@@ -23,9 +23,9 @@ export interface Size {
 /**
  * A family of graphs. Each family has one file in `families` and one entry in `FAMILIES`.
  *
- * All random numbers must come from `src/base/random`. They may depend only on the key and on what they are drawn for,
- * such as the index of a node. Logarithms and powers must also come from that module, because its functions give the
- * same result on every JavaScript engine.
+ * All random numbers must come from `src/base/random`. Each number may depend only on the key and on what the number is
+ * drawn for, such as the index of a node. Logarithms and powers must also come from that module, because its functions
+ * give the same result on every JavaScript engine.
  */
 export interface Family<P extends z.ZodObject = z.ZodObject> {
   /** A one-line description that helps to choose a family. */

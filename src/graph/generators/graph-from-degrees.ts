@@ -117,8 +117,8 @@ function shuffledStubs(offsets: Uint32Array, draw: () => number): Uint32Array {
 export function realizeDegrees(offsets: Uint32Array): Uint32Array | null {
   const nodeCount = offsets.length - 1;
   const missing = Uint32Array.from({ length: nodeCount }, (_, i) => offsets[i + 1] - offsets[i]);
-  // Nodes in descending order of remaining degree. When only some of the nodes with the same remaining degree are
-  // connected, they are taken from the end of their group, so the array stays sorted.
+  // Nodes in descending order of remaining degree. A step may connect only some of the nodes that have the same
+  // remaining degree. It then takes the last of those nodes, so that the array stays sorted.
   const order = Uint32Array.from(missing.keys()).sort((a, b) => missing[b] - missing[a]);
   const filled = offsets.slice();
   const neighbors = new Uint32Array(offsets[nodeCount]);

@@ -39,8 +39,9 @@ interface GrowingNeighbors {
 }
 
 /**
- * The layout of a node's record of `SIZE` integers. It holds the node's mark (at offset 0), its degree, and the index
- * at which its neighbor list starts. The rest of the record holds the neighbor list itself, as long as it fits.
+ * The layout of a node's record of `SIZE` integers. The record holds the node's mark (at offset 0), its degree, and the
+ * index at which its neighbor list starts. If the neighbor list is short enough, it is stored in the rest of the
+ * record.
  */
 const SIZE = 16;
 const DEGREE = 1;

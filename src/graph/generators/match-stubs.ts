@@ -78,8 +78,9 @@ function removeFrom({ offsets, lengths, neighbors }: NeighborRows, node: number,
 
 /**
  * Limits on the attempts to repair invalid edges, given the number of stubs (edge endpoints). `triesForOne` applies to
- * a single edge, and `triesForAll` to all edges together. In a dense graph, an edge may need many attempts to find an
- * unconnected pair of nodes, and there may be none. Large graphs are sparse, so a few attempts per edge are enough.
+ * a single edge, and `triesForAll` to all edges together. In a dense graph, repairing an edge may take many attempts to
+ * find an unconnected pair of nodes, and such a pair may not exist. Large graphs are sparse, so a few attempts per edge
+ * are enough.
  */
 const triesForOne = (slots: number) => 4 * slots + 100;
 const triesForAll = (slots: number) => 5 * slots + Math.min(100 * slots, 1e7) + 1000;
@@ -167,8 +168,8 @@ function surplusEdges(
 
 /**
  * Repairs the invalid edge (u, v). Each attempt draws a random edge (x, y), and tries to replace the two edges with (u,
- * x) and (v, y). If both new edges are valid, the repair is done. If only one is valid, it is kept, and the invalid
- * edge becomes the new (u, v).
+ * x) and (v, y). If both new edges are valid, the repair is done. If only one new edge is valid, it is kept, and the
+ * repair continues with the other new edge as (u, v).
  *
  * @returns the number of attempts, or `maxTries` + 1 if the repair failed and the edge was dropped
  */

@@ -24,7 +24,7 @@ export function real(minimum: number, maximum: number, description: string) {
     .describe(description);
 }
 
-/** Maximum length of a text parameter, as in resources and manifests. */
+/** Maximum length of a text parameter. Resources and manifests have the same limit. */
 export const MAX_TEXT_LENGTH = 10_000;
 
 /**

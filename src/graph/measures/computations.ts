@@ -22,7 +22,7 @@ export interface GraphMeasureOptions extends SumOptions {
   readonly sample?: number;
   /**
    * The graph's content hash as 32-bit words (see `wordsOfHash`), if already known. It must be given if the graph's
-   * labels have been removed, because the hash depends on them and could not be recomputed.
+   * labels have been removed, because the hash cannot be recomputed without the labels.
    */
   readonly words?: readonly number[];
   /** The community of each node in the Louvain partition, if known. */
@@ -32,8 +32,8 @@ export interface GraphMeasureOptions extends SumOptions {
 /**
  * The maximum work for exact results, measured as nodes * (nodes + 2 * edges). For example, 10,000 nodes with 20,000
  * edges reach this limit and take a few seconds. On larger graphs, distances and betweenness are estimated from a
- * sample of nodes. The sample size is chosen to take about the same time, but stays between `MIN_PIVOTS` and
- * `MAX_PIVOTS`.
+ * sample of nodes. The sample size is chosen so that the estimate needs about this much work, but it stays between
+ * `MIN_PIVOTS` and `MAX_PIVOTS`.
  */
 const EXACT_WORK = 5e8;
 const MIN_PIVOTS = 100;

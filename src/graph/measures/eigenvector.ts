@@ -93,8 +93,8 @@ function makePositive(vector: Float64Array): void {
 
 /**
  * Refines the eigenvector by power iteration with A + I, where A is the adjacency matrix. Peripheral nodes can have
- * entries smaller than the rounding errors of the large entries, and this step gives them the same relative accuracy.
- * Nodes in other connected components keep their entries of 0.
+ * entries smaller than the rounding errors of the large entries. This step gives those small entries the same relative
+ * accuracy as the large entries. Nodes in other connected components keep their entries of 0.
  */
 function polish(graph: Graph, vector: Float64Array): void {
   const product = new Float64Array(vector.length);

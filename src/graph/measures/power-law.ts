@@ -13,8 +13,9 @@ export interface PowerLawFit {
  * Shalizi, M. E. J. Newman: Power-law distributions in empirical data, 2009). Returns null if all nonzero degrees are
  * equal.
  *
- * The results match the Python package powerlaw up to version 1.5, which was used to measure the graphs of the original
- * Python implementation. Version 2.0 gives different results, because it treats tied degrees as separate points.
+ * The results match the Python package `powerlaw` up to version 1.5. That package was used to measure the graphs of the
+ * original Python implementation. Version 2.0 of the package gives different results, because it treats tied degrees as
+ * separate points.
  */
 export function powerLaw(graph: Graph): PowerLawFit | null {
   const counts = new Map<number, number>();

@@ -97,9 +97,9 @@ export function mayBeCommunity(name: string): boolean {
 
 /**
  * Finds the attribute or column that holds the communities. Returns `community` if that name exists, and otherwise the
- * only name that `mayBeCommunity` accepts. Returns undefined if it accepts none.
+ * only name that `mayBeCommunity` accepts. Returns undefined if `mayBeCommunity` accepts no name.
  *
- * @throws GossipError `input` if it accepts several names and none of them is `community`
+ * @throws GossipError `input` if `mayBeCommunity` accepts several names and none of them is `community`
  */
 export function findCommunityAttribute(
   names: Iterable<string>,

@@ -1,6 +1,6 @@
 /**
  * Reads the communities and start values that users specify along with a graph. For each of the two, the user gives a
- * name. It is treated as a file if that file exists, and otherwise as a node attribute.
+ * name. The name refers to a file if that file exists, and otherwise to a node attribute.
  */
 
 import { statSync } from 'node:fs';
@@ -110,7 +110,7 @@ export async function readNodeData(
   };
 }
 
-/** Checks whether a path exists and is not a directory, so pipes count as files. */
+/** Checks whether a path exists and is not a directory. A pipe therefore counts as a file. */
 function isFile(path: string): boolean {
   try {
     return !statSync(path).isDirectory();

@@ -29,7 +29,7 @@ export interface RoundFaults {
   readonly restarted: readonly number[];
   /**
    * The key of the random draws that decide which messages are lost. The counter of a draw is the exchange's position
-   * in the round. Its attempt number is 0 for the request and 1 for the reply.
+   * in the round. The attempt number of a draw is 0 for the request and 1 for the reply.
    */
   readonly lossKey: Key;
   /**
@@ -94,8 +94,8 @@ export function createFaults(simulation: FaultsConfiguration): Faults | null {
     );
 
   /**
-   * Advances the outages to `round`. If they have already reached that round, they are replayed from the start of the
-   * run. If rounds are skipped, nodes that restarted in those rounds are not reported as restarted.
+   * Advances the outages to `round`. If the outages have already reached that round, they are recomputed from the start
+   * of the run. If rounds are skipped, nodes that restarted in those rounds are not reported as restarted.
    */
   function seekToRound(round: number): void {
     if (round <= current) beginOutages();

@@ -39,7 +39,7 @@ export function createOutage(outage: Outage, nodeCount: number): OutageState {
   let next = new Float64Array(0);
   let changes = new Uint32Array(0);
   let bits = new Uint8Array(0);
-  /** The time, in rounds, up to which (inclusive) no node's state changes. `advance` can skip its work until then. */
+  /** No node's state changes up to and including this time, in rounds. `advance` can skip its work until then. */
   let stableUntil = 0;
   let lengths: Key = { k0: 0, k1: 0 };
 

@@ -4,7 +4,7 @@ import type { RoundFaults } from './faults.ts';
 
 /**
  * Tracks where the sum of all start values has gone, for protocols that conserve this sum. After each round, the total
- * of `heldBy` and `missingAt` over all nodes equals the initial sum, up to rounding. Both are computed from a single
+ * of `heldBy` and `missingAt` over all nodes equals the initial sum, up to rounding. Both methods use only a single
  * node's local state, so the result does not depend on how nodes are assigned to hosts.
  */
 export interface Balance {

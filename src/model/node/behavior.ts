@@ -48,8 +48,8 @@ export interface Behavior {
   isSpreading(node: number): boolean;
   /**
    * Whether a node will never pass the rumor on. This is the case if the node is permanently down, or is not spreading
-   * the rumor. It is also the case if all of its neighbors are permanently down and it cannot lose interest without
-   * them.
+   * the rumor. It is also the case if all of the node's neighbors are permanently down, unless its unanswered requests
+   * still count toward losing interest.
    */
   isStuck(node: number, faults: RoundFaults | null): boolean;
   /**
@@ -183,8 +183,8 @@ export function createBehavior(
     isStuck(node, faults) {
       if (!isSpreading(node) || faults?.isGone(node)) return true;
       const { offsets, neighbors } = graph;
-      // With the `blind` rule, unanswered requests also count toward losing interest. Such a node can therefore lose
-      // interest even if it has no reachable neighbor.
+      // With the `blind` rule, unanswered requests also count toward losing interest. A node can then lose interest
+      // even if it has no reachable neighbor.
       const isBlind = interest?.after === 'blind' && speakers !== 'partner';
       for (let slot = offsets[node]; slot < offsets[node + 1]; slot++) {
         if (isBlind || !faults?.isGone(neighbors[slot])) return false;

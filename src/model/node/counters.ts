@@ -1,7 +1,7 @@
 /**
- * The per-round counters, all set to zero. Every counter listed here is reported in a run's outcomes, whichever loop,
- * shard or host simulates the run. To increment a counter, write `counters.of(node, round).name++` in a function that
- * runs exactly once per counted event. Do not count during partner selection, because shards may repeat that step.
+ * The per-round counters, all set to zero. Every counter listed here is reported in a run's outcomes, no matter which
+ * loop, shard or host simulates the run. To increment a counter, write `counters.of(node, round).name++` in a function
+ * that runs exactly once per counted event. Do not count during partner selection, because shards may repeat that step.
  */
 export const ZERO_COUNTS = {
   exchanges: 0,

@@ -108,9 +108,9 @@ export function createCutOff(configuration: HostConfiguration): CutOff {
   }
 
   /**
-   * Whether the run has settled without converging. This requires that the nodes of each component agree within
-   * `tolerance`. It also requires that the stopping rule cannot be met as long as every value stays between the minimum
-   * and maximum of its component.
+   * Whether the run has settled without converging. Two conditions must hold. First, the nodes of each component agree
+   * within `tolerance`. Second, the stopping rule cannot be met by any values that lie between the minimum and maximum
+   * of their component.
    */
   function isSettledApart({ values, faults, beginning: { final } }: RunState, tolerance: number) {
     let maxLow = -Infinity;
@@ -163,7 +163,7 @@ export function createCutOff(configuration: HostConfiguration): CutOff {
     count(state) {
       const { faults, beginning, isStuck } = state;
       const tolerance = aggregate === 'mean' ? beginning.allowed : 0;
-      // Without faults the components never change, and scanning them is faster than scanning all edges.
+      // Without faults the components never change, and scanning the components is faster than scanning all edges.
       const readsEdges = faults !== null || isCustom;
       if (hasInterest ? !isStuck : readsEdges && canNeighborsChange(state, tolerance)) return 0;
       for (let node = 0; faults !== null && node < nodeCount; node++) {

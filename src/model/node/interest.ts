@@ -35,8 +35,9 @@ export interface Interests {
   /** Records an exchange in which a node sent the rumor as the partner. */
   recordAsPartner(node: number, wasNews: boolean): void;
   /**
-   * Finishes a node's round. All exchanges that `recordAsPartner` recorded in this round count as a single exchange.
-   * That exchange counts as informing the other node if the rumor was new to at least one initiator.
+   * Finishes a node's round. All exchanges that `recordAsPartner` recorded in this round count as a single exchange. If
+   * the rumor was new to at least one of their initiators, this single exchange counts as one that informed the other
+   * node.
    */
   endRound(node: number, round: number): void;
 }

@@ -8,9 +8,9 @@ import { startValues } from './start.ts';
 /** What happened in one completed round: its counters, and when nodes received the final value. */
 export interface RoundActivity extends Readonly<Counts> {
   /**
-   * When nodes received the final value, with one entry per node. Each entry is the position, within the round, of the
-   * exchange that delivered the value. Sorted in ascending order. Empty unless the schedule is `asynchronous` and the
-   * aggregate is a minimum or maximum.
+   * When nodes received the final value, with one entry for each node that received it in this round. Each entry is the
+   * position, within the round, of the exchange that delivered the value. Sorted in ascending order. Empty unless the
+   * schedule is `asynchronous` and the aggregate is a minimum or maximum.
    */
   readonly arrivals: readonly number[];
 }

@@ -10,7 +10,7 @@ export type Start =
   | { readonly kind: 'values'; readonly values: Float64Array }
   | { readonly kind: 'numbers' }
   | { readonly kind: 'random' }
-  /** The run spreads a rumor, which at first only the source nodes (one or several) know. */
+  /** The run spreads a rumor. At first, only the source nodes (one or several) know it. */
   | {
       readonly kind: 'source';
       readonly source:

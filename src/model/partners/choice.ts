@@ -20,8 +20,8 @@ export interface Choice {
   readonly offsets: Uint32Array;
   readonly neighbors: Uint32Array;
   /**
-   * Alias tables for weighted sampling. Without memory, they exist if there are weights. With memory, they exist if
-   * some node's degree is at least `LARGE_DEGREE`. Otherwise null.
+   * Alias tables for weighted sampling, or null if none are needed. If memory is disabled, they are needed if there are
+   * weights. If memory is enabled, they are needed if some node's degree is at least `LARGE_DEGREE`.
    */
   readonly tables: AliasTables | null;
   /**

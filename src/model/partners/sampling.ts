@@ -23,7 +23,7 @@ export function aliasTables(offsets: Uint32Array, weights: Float64Array): AliasT
     const end = offsets[node + 1];
     let sum = 0;
     for (let slot = begin; slot < end; slot++) sum += weights[slot];
-    if (!(sum > 0)) continue; // keep is 1 everywhere, so the pick is uniform
+    if (!(sum > 0)) continue; // `keep` is 1 for all slots, so the pick is uniform
     let small = 0;
     let large = largest;
     for (let slot = begin; slot < end; slot++) {

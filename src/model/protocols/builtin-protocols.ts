@@ -18,8 +18,8 @@ export const BUILTIN_PROTOCOLS = {
 export const PUSH_PULL: Protocol = pushPull;
 
 /**
- * Whether nodes converge to the exact mean with this protocol, rather than to a nearby value. Custom protocols are
- * assumed to do so.
+ * Whether nodes converge to the exact mean with this protocol, rather than to a nearby value. Returns true for all
+ * custom protocols, which are assumed to reach the exact mean.
  */
 export function findsMean(protocol = 'push-pull'): boolean {
   const builtIn: Readonly<Record<string, Protocol>> = BUILTIN_PROTOCOLS;

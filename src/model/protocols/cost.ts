@@ -20,8 +20,8 @@ export interface HeapCost {
   readonly item?: number;
   readonly link?: number;
   /**
-   * The maximum number of additional bytes per link when several items spread at the same time, for each item beyond
-   * the first.
+   * When several items spread at the same time, each item beyond the first needs at most this many additional bytes per
+   * link.
    */
   readonly overlap?: number;
 }

@@ -5,9 +5,9 @@
  */
 
 /**
- * A set of conditions, all of which a run must meet. Each key is the name of a parameter, `items`, `warmUp`, or a fault
- * such as `partition`. The value `true` requires that setting to be enabled, above 0 or present, and `false` requires
- * the opposite. Durations in `below` are in milliseconds.
+ * A set of conditions, all of which a run must meet. Each key is `items`, `warmUp`, the name of a parameter, or the
+ * name of a fault such as `partition`. The value `true` requires that setting to be enabled, above 0 or present, and
+ * `false` requires the opposite. Durations in `below` are in milliseconds.
  */
 export type RunConditions = Readonly<Record<string, boolean | { readonly below: number }>>;
 
@@ -26,8 +26,8 @@ export interface Caveat extends ConditionalText {
   /** The outcomes next to which the caveat is shown. Default: all outcomes. */
   readonly about?: readonly string[];
   /**
-   * Whether the caveat explains why the outcomes listed in `about` can be missing from a run, however long the run
-   * lasts. If true, the caveat is only shown when those outcomes are missing from some runs.
+   * Whether the caveat explains why the outcomes listed in `about` can be missing from a run, no matter how long the
+   * run lasts. If true, the caveat is only shown when those outcomes are missing from some runs.
    */
   readonly explainsAbsence?: boolean;
 }

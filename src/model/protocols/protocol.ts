@@ -33,8 +33,9 @@ export interface Participant {
    */
   readonly said: Float64Array;
   /**
-   * With the `synchronous` schedule, this is the number of exchanges in this round of whichever of the two nodes has
-   * more. It is always 0 with the other schedules, where exchanges take effect one at a time.
+   * With the `synchronous` schedule, take the number of exchanges that each of the two nodes has in this round. This
+   * field is the larger of the two numbers. It is always 0 with the other schedules, where exchanges take effect one at
+   * a time.
    */
   readonly exchanges: number;
 }
@@ -93,9 +94,9 @@ export interface Protocol {
   /**
    * Writes the node's outgoing message, and must fill every element of `message`.
    *
-   * It may also modify `kept` and `keptForNeighbor`, with one restriction. If the protocol sets `supports.synchronous`,
-   * it may only modify them if `speakers` is `initiator`. The reason is that the messages of a synchronous round have
-   * no defined order.
+   * `say` may also modify `kept` and `keptForNeighbor`, with one restriction. If the protocol sets
+   * `supports.synchronous`, `say` may modify these arrays only if `speakers` is `initiator`. The reason is that the
+   * messages of a synchronous round have no defined order.
    */
   say(node: Participant, message: Float64Array): void;
   /** Updates the node with the message from the other node. Not called if that message has no payload. */

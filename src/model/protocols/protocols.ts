@@ -133,8 +133,8 @@ export const JOINED_PROTOCOLS = TIMED_NAMES.flatMap((upper) =>
  */
 export function createProtocols(registry = createRegistry(PROTOCOL)): Protocols {
   /**
-   * Takes a name such as `a+b`, and returns the protocol whose file stands for the whole combination. This is the
-   * custom protocol if there is one, and otherwise the first protocol.
+   * Takes a name such as `a+b`, and returns the protocol whose file is reported as the file of the combination. This is
+   * the custom protocol if there is one, and otherwise the first protocol.
    */
   const mainPart = (name: string) => name.split('+').find(registry.isCustom) ?? name.split('+')[0];
   return {
@@ -169,7 +169,7 @@ function validateNameParts(parts: readonly string[], isCustom: (name: string) =>
 
 /**
  * Returns the protocol that is actually run. If `protocol` is a membership protocol that cannot publish items itself,
- * this adds flooding on top of it to spread the items. Any other protocol is returned unchanged.
+ * flooding is added on top to spread the items. Any other protocol is returned unchanged.
  */
 export function withFlooding(protocol: TimedProtocol): TimedProtocol {
   if (!isMembership(protocol) || protocol.publish !== undefined) return protocol;

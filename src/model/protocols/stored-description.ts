@@ -101,8 +101,8 @@ export const storedDescriptionSchema: z.ZodType<StoredDescription> = createSchem
 ).stored;
 
 /**
- * Returns a protocol's description, if it has one. Protocols written before this field existed may use it for a plain
- * string, which is ignored.
+ * Returns a protocol's description, if it has one. Protocols written before the `description` field was introduced may
+ * have a plain string under that name. Such a string is ignored.
  */
 export function findDescription({ description }: TimedProtocol): ProtocolDescription | undefined {
   return typeof description === 'object' && description !== null ? description : undefined;

@@ -1,8 +1,8 @@
 /**
  * A timed protocol is a state machine that performs no I/O. A driver (the code that runs the protocol) calls the
  * protocol's handlers one at a time, and no simulated time passes during a handler. Handlers act only through their
- * `node` argument. They also use it to report events, such as the delivery of an item. The driver computes all outcomes
- * of a run from these events.
+ * `node` argument. They also use `node` to report events, such as the delivery of an item. The driver computes all
+ * outcomes of a run from these events.
  */
 import { toRecord } from '../../base/schema/record.ts';
 import type { ProtocolCost } from './cost.ts';
@@ -11,7 +11,7 @@ import type { ProtocolDescription } from './description.ts';
 /** Identifies a published item. Items are numbered from 0 in the order in which they are published. */
 export type Item = number;
 
-/** A node's belief about a peer. The peers that it believes alive or suspect form its view. */
+/** A node's belief about a peer. A node's view consists of the peers for which its belief is `alive` or `suspect`. */
 export type Belief = 'alive' | 'suspect' | 'dead' | 'unknown';
 
 /** The node on which a handler is running. The object is reused for other nodes, so do not keep a reference to it. */
@@ -149,12 +149,13 @@ export interface TimedDefaults {
 export interface MembershipDeclaration {
   /**
    * The kind of view that each node maintains:
-   * - `full`: each node lists all other nodes. The initial nodes start as a cluster in which all believe each other
-   *   alive.
+   * - `full`: each node lists all other nodes. The initial nodes start as a cluster in which every node believes that
+   *   all others are alive.
    * - `partial`: each node has a few neighbors, and starts with none.
    *
-   * A node that joins later, or restarts without its state, knows no peers. With full views, messages are also lost
-   * during the warm-up. This lets the rate of false alarms reach its steady state before outcomes are counted.
+   * A node that joins later, or restarts without its state, knows no peers. With full views, simulated message loss
+   * also applies during the warm-up. This lets the rate of false alarms reach its steady state before outcomes are
+   * counted.
    */
   readonly views: 'full' | 'partial';
   /** With full views, the memory that a node needs for each other node, in bytes. Default: 100. */
@@ -273,8 +274,8 @@ export interface TimedProtocol<
   /**
    * Called once for each message to `peer` that was sent on a stream and was not delivered within the stream timeout.
    *
-   * If the protocol runs on top of a membership protocol, this is called in two other cases instead: when a neighbor
-   * leaves the node's view, and after each message from a node that is not a neighbor.
+   * If the protocol runs on top of a membership protocol, timeouts do not call this handler. It is instead called when
+   * a neighbor leaves the node's view, and after each message from a node that is not a neighbor.
    */
   unreachable?(node: TimedNode<State, Message, Timer, Values> & More, peer: number): void;
   /**

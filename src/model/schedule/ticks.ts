@@ -36,8 +36,9 @@ export interface Ticks {
 }
 
 /**
- * Returns the upper limit on the mean number of ticks per round in a graph: 1000 per node, or the sum of all degrees if
- * that is larger. Higher rates would make a single round take almost forever.
+ * Returns the upper limit on the mean number of ticks per round in a graph. The limit is 1000 times the number of
+ * nodes, or the sum of all degrees, whichever is larger. With higher clock rates, a single round would take almost
+ * forever.
  */
 export function maxTicksPerRound({
   nodeCount,
@@ -106,8 +107,8 @@ export function createTicks(
 }
 
 /**
- * Returns the Poisson CDF: the probabilities of at most 0, 1, 2, … events, up to the last value that a double can
- * distinguish from 1.
+ * Returns the Poisson CDF: the probabilities of at most 0, 1, 2, … events. The list ends at the last probability that
+ * is distinguishable from 1 in double precision.
  */
 function cumulativePoisson(mean: number): number[] {
   const sums: number[] = [];

@@ -30,8 +30,9 @@ export interface Order {
    */
   readonly rateTables: AliasTables | null;
   /**
-   * Selects the counter that is passed to the random number generator for a turn. If true, it is the turn's position in
-   * the round, which is necessary if a node can have several turns per round. If false, it is the node index.
+   * Selects the counter that is passed to the random number generator for a turn. If true, the counter is the turn's
+   * position in the round. This is necessary if a node can have several turns per round. If false, the counter is the
+   * node index.
    */
   readonly drawsByPlace: boolean;
   /** Whether nodes have Poisson clocks (the `asynchronous` schedule). */

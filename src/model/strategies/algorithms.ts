@@ -53,8 +53,8 @@ export interface LoadedStrategy extends CodeHashes {
 }
 
 /**
- * The available algorithms. Each built-in or custom strategy provides up to three: without memory, with plain memory,
- * and with complex memory.
+ * The available algorithms. Each built-in or custom strategy provides up to three algorithms: one without memory, one
+ * with plain memory, and one with complex memory.
  */
 export interface Strategies extends Registry<LoadedStrategy> {
   /** The available protocols. */

@@ -22,8 +22,8 @@ export interface StrategyCase {
 const EXCHANGES = [0, 6];
 
 /**
- * Creates the test cases for a strategy. Every example node is tested with the default parameters. It is also tested
- * with one parameter at a time set to each of that parameter's extreme values.
+ * Creates the test cases for a strategy. Every example node is tested with the default parameters, and with each
+ * extreme value of each parameter. Only one parameter at a time is set to an extreme value.
  */
 export function createStrategyCases(strategy: Strategy): StrategyCase[] {
   const defaults = Object.fromEntries(

@@ -85,8 +85,8 @@ function attempt(strategy: Strategy, testCase: StrategyCase, fill: Fill): Outcom
     get(target, key) {
       if (key in target || typeof key === 'symbol') return Reflect.get(target, key);
       problems.set('measures listed', unlisted(key));
-      // Return the undeclared measure anyway. Returning undefined would cause follow-up errors, which would also be
-      // reported.
+      // Return the measure even though the strategy did not declare it. Returning undefined would cause further errors,
+      // and those would be reported too.
       return MEASURES.includes(key as Measure)
         ? padded(node.measures[key as Measure], fill.beyond)
         : undefined;

@@ -11,7 +11,8 @@ const weightingParamA = {
 
 /**
  * Creates a strategy that gives neighbor j the weight a * base(j) + (1 - a) * measure(j), where a is `weightingParamA`.
- * Both terms are first normalized by dividing by their sum over the node's neighbors, unless that sum is 0.
+ * base(j) and measure(j) are normalized first: each is divided by its own sum over the node's neighbors, unless that
+ * sum is 0.
  *
  * @param summary a one-line description
  */

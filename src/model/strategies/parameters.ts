@@ -3,7 +3,10 @@ import { inputError, nearest } from '../../base/errors/index.ts';
 import { quoted } from './name.ts';
 import type { ParameterSchema, Parameters } from './strategy.ts';
 
-/** The parameters that come first in a sweep, in this order, if the algorithm has them. Later parameters vary faster. */
+/**
+ * The parameters that come first in a sweep, in this order, if the algorithm has them. As in nested loops, the first
+ * parameter changes slowest from one execution to the next.
+ */
 const SWEPT = ['factor', 'priorPartnerFactor', 'weightingParamA'];
 
 /**

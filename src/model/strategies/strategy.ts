@@ -94,8 +94,8 @@ export interface Learning {
   /**
    * Updates the node's state with the data that a neighbor sent. `neighbor` is the sender's position in the node's
    * neighbor list, starting at 0. During this call, `lastMet[neighbor]` has not been updated yet, so it holds the round
-   * of that neighbor's previous message. With the protocols push and push-sum, this is only called on the partner, not
-   * on the initiator.
+   * of that neighbor's previous message. With the protocols `push` and `push-sum`, `hear` is only called on the
+   * partner, not on the initiator.
    */
   hear?(view: View, parameters: Parameters, neighbor: number, told: Float64Array): void;
 }

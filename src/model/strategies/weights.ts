@@ -61,8 +61,8 @@ export function weigh(
     }
     if (!(sum > 0)) fallbacks++;
   }
-  // Uniform weights are normally dropped (null), which makes them all 1. That would change the behavior of a node whose
-  // weights are all 0. With memory, weights of 1 are lowered for earlier partners, whereas weights of 0 stay 0, so the
-  // node keeps picking uniformly. The array is therefore kept if there is such a node.
+  // If every node weights its neighbors equally, the array is normally replaced with null, which means that all weights
+  // are 1. But keep the array if some node has only weights of 0. With memory, such a node must keep picking uniformly.
+  // Its weights of 0 stay 0, whereas weights of 1 would be lowered for earlier partners.
   return { slots: isUniform && fallbacks === 0 ? null : slots, fallbacks };
 }

@@ -42,8 +42,8 @@ export interface CongestionWindow {
 
 interface Epoch {
   /**
-   * The position on CUBIC's growth curve (t - K), in seconds spent sending. It is 0 when the curve reaches the window
-   * size before the latest loss (W_max), and negative before that.
+   * The position on CUBIC's growth curve (t - K), in seconds. Only time spent sending counts. The position is 0 when
+   * the curve reaches W_max (the window size before the latest loss), and negative until then.
    */
   sincePeak: number;
   /** The window size that TCP Reno would have reached by now (W_est). */
@@ -72,7 +72,10 @@ export function retransmissionTimeout(roundTrip: number): number {
   return roundTrip + MIN_RTO;
 }
 
-/** Halves the window once for every RTO that the connection was idle, but not below the initial window. */
+/**
+ * Halves the window once for each retransmission timeout (RTO) that fits into the connection's idle time. The window is
+ * not reduced below its initial size.
+ */
 export function restartAfterIdle(window: CongestionWindow, idle: number, roundTrip: number): void {
   const timeout = retransmissionTimeout(roundTrip);
   if (idle <= timeout) return;

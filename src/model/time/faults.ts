@@ -32,8 +32,8 @@ export interface TimedFaults {
   /** Whether a node is present from the start. A node that joins later counts as crashed until it joins. */
   isFounder(node: number): boolean;
   /**
-   * Whether no fault, other than random message loss, affects a node at any time in the run. A partition only counts as
-   * affecting the nodes that it selects, not the nodes on the other side (`peers`).
+   * Whether a node is unaffected by faults for the whole run. Random message loss does not count as a fault here. A
+   * partition counts only for the nodes that it selects, not for the nodes on the other side (`peers`).
    */
   isHealthy(node: number): boolean;
   isCrashed(node: number, time: number): boolean;
@@ -58,8 +58,9 @@ export interface TimedFaults {
 }
 
 /**
- * The times at which the nodes of an outage go down and come back. The times of node i are times[offsets[i]..offsets[i
- * + 1]). They alternate, starting with a time at which the node goes down.
+ * The times at which the nodes of an outage go down and come back. The entries of node i in `times` run from index
+ * `offsets[i]` up to, but excluding, `offsets[i+1]`. They alternate between going down and coming back, starting with
+ * going down.
  */
 interface Changes extends Pick<Outage, 'forgets' | 'isPause'> {
   readonly offsets: Uint32Array;
@@ -77,8 +78,8 @@ interface Span {
 const MAX_CHANGES = 2 ** 23;
 
 /**
- * Draws the faults of a repetition (counted from 1). Random selections pick the same nodes as they would if the
- * simulation ran in rounds.
+ * Draws the faults of a repetition (counted from 1). A fault that selects nodes at random picks the same nodes in a
+ * timed simulation as in a round-based simulation.
  *
  * @throws GossipError `input` if nodes go down and come back too often
  */

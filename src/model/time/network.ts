@@ -31,8 +31,9 @@ export interface Network {
    */
   travel(from: number, to: number, transport: Transport, time: number): number;
   /**
-   * Returns the arrival time of a message that is sent in segments. `time` is when its last missing segment is sent.
-   * The caller has already determined that this segment is not lost. Otherwise like `travel`.
+   * Like `travel`, but for a message that is sent in segments. Returns the message's arrival time. `time` is when the
+   * sender sends the last segment that the receiver still lacks. The caller has already determined that this segment is
+   * not lost.
    */
   complete(from: number, to: number, transport: Transport, time: number): number;
   /**
@@ -40,7 +41,7 @@ export interface Network {
    * never completes.
    */
   handshake(from: number, to: number, time: number): number;
-  /** Returns the round-trip time between two nodes that is used to model their congestion window. */
+  /** Returns the round-trip time between two nodes, for use in modeling their congestion window. */
   roundTrip(from: number, to: number): number;
   /** Whether a packet sent at `time` is lost because of a partition or a crashed receiver. */
   isBlocked(from: number, to: number, time: number): boolean;

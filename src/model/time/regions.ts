@@ -8,8 +8,8 @@ import * as z from 'zod';
 export const MAX_REGIONS = 2500;
 /**
  * Tables with up to this many regions are stored as plain numbers (`ms`). Larger tables are stored in binary form
- * (`packed`). A Simulation resource cannot have more regions than this, because its spec must fit into a pod's
- * environment variable (128 KiB).
+ * (`packed`). This is also the maximum number of regions in a Simulation resource, because the resource's spec must fit
+ * into a pod's environment variable (128 KiB).
  */
 export const MAX_LISTED_REGIONS = 100;
 /** Maximum length of a region's name. */

@@ -59,8 +59,8 @@ export const UPLINKS = ['fair', 'fifo'] as const;
 export interface NetworkSettings {
   readonly latency: Latency;
   /**
-   * The measured latency between the processes of a live run, which is added to `latency`. Also set for the simulation
-   * that predicts that live run. It is stored as a region table in which each process is one region.
+   * The measured latency between the processes of a live run. It is added to `latency`. The simulation that predicts
+   * the live run has this field too. The value is a region table in which each process is one region.
    */
   readonly measured?: RegionLatency;
   /** The mean of an exponentially distributed extra delay per message; 0 for none. */
@@ -73,7 +73,7 @@ export interface NetworkSettings {
   /** Defaults to `fair`. */
   readonly uplink?: (typeof UPLINKS)[number];
   readonly streams: (typeof STREAMS)[number];
-  /** How long a write on a stream is retransmitted before it times out. */
+  /** How long a sender keeps retransmitting a message on a stream before the message times out. */
   readonly streamTimeout: number;
 }
 
@@ -155,8 +155,8 @@ export const MAX_LIVE_MESSAGE_BYTES = 2 ** 24;
 /** Maximum number of items in a run. */
 export const MAX_ITEMS = 1_000_000;
 /**
- * Limits how many messages and timers can be pending in a run. Each counts toward this limit with a weight: 1 if its
- * value is a plain number, and 8 if its value is an object.
+ * Limits how many messages and timers can be pending in a run. A message or timer counts as 1 toward this limit if its
+ * value is a plain number, and as 8 if its value is an object.
  */
 export const MAX_PENDING_WEIGHT = 2 ** 25;
 

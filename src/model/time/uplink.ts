@@ -7,8 +7,8 @@ export interface Uplink<Message> {
   /**
    * Queues a message. Times are in microseconds, and must not decrease between calls.
    *
-   * @param overtaken if given, the new message is inserted in front of this queued message, instead of at the end. It
-   * must belong to the same flow, and must not be the flow's first message.
+   * @param overtaken a message that is already queued. If given, the new message is inserted in front of `overtaken`
+   * instead of at the end. `overtaken` must belong to the same flow, and must not be the flow's first message.
    */
   add(time: number, flow: number, bytes: number, message: Message, overtaken?: Message): void;
   /**
@@ -41,7 +41,7 @@ interface QueuedMessage<Message> {
 
 /**
  * Sent messages stay in the queue's array until at least this many have accumulated. Most uplinks are discarded before
- * that, so removing sent messages earlier would be wasted work.
+ * they have sent this many messages, so compacting the array earlier would be wasted work.
  */
 const MIN_COMPACTION = 32;
 

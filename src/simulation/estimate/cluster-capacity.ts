@@ -62,8 +62,8 @@ export function checkClusterCapacity(
 }
 
 /**
- * Suggests a `nodesPerHost` value with which all hosts fit. A higher value means fewer hosts, but each needs more
- * memory.
+ * Suggests a `nodesPerHost` value with which all hosts fit into the cluster. A higher value means fewer hosts, but each
+ * host needs more memory.
  */
 function suggestNodesPerHost(
   machines: readonly Machine[],

@@ -126,9 +126,9 @@ export function findLargestSizes(graphs: readonly GraphSizes[]): GraphSizes {
 }
 
 /**
- * Merges the estimated resources with the resources that a Simulation specifies. If the Simulation sets a request or a
- * limit for a resource, neither the estimated request nor the estimated limit for that resource is used. As in
- * Kubernetes, a limit without a request also serves as the request.
+ * Merges the estimated resources with the resources that a Simulation specifies. If the Simulation sets either a
+ * request or a limit for a resource, both estimates for that resource (request and limit) are ignored. As in
+ * Kubernetes, a missing request defaults to the limit.
  */
 function mergeResources(
   ours: PodResources,

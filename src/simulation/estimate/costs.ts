@@ -37,9 +37,9 @@ export const EXCHANGE = {
 } as const;
 export const CACHED_SLOTS = 2_000_000;
 /**
- * The time per exchange in the `lanes` loop, which simulates several runs at once with vector instructions, as a
- * fraction of the `EXCHANGE` time. The value lies between the ratios that bench/rounds.ts measures for algorithms
- * without memory and with memory.
+ * The time per exchange in the `lanes` loop, as a fraction of the `EXCHANGE` time. That loop simulates several runs at
+ * once with vector instructions. bench/rounds.ts measures this fraction separately for algorithms with and without
+ * memory, and this value lies between the two results.
  */
 export const LANES_TIME_FACTOR = 0.25;
 /**
@@ -113,9 +113,10 @@ export const SECRET = { assignment: 1800, graph: 90 } as const;
  * limit matters because V8 collects garbage earlier under a lower limit).
  * - `slot`, `weight`: per slot of the graph
  * - `address`: per host
- * - `planned`: per node of the graph and concurrent run
- * - `played`: per node on this host and concurrent run. At most `mostPlayed` of these are counted, because no more than
- *   that many have a pending message.
+ * - `planned`: per node of the graph, for each concurrent run
+ * - `played`: per node on this host, for each concurrent run
+ * - `mostPlayed`: caps the count that `played` is multiplied by (nodes × concurrent runs), because at most this many
+ *   nodes have a pending message
  */
 export const HOST = {
   process: 38e6,
@@ -132,7 +133,7 @@ export const HOST = {
  * - `slot`: per slot of the graph
  * - `community`: per slot of the graph, for detecting communities
  * - `host`: per host
- * - `planned`: per node of the graph and concurrent run
+ * - `planned`: per node of the graph, for each concurrent run
  */
 export const RUNNER = {
   process: 180e6,
@@ -181,7 +182,8 @@ export const TIMED_RUN_BYTES = {
 export const VIEWS = {
   /**
    * Bytes per node, excluding the member lists. `full` applies to full views, and `partial` to partial views.
-   * `partialBelow` replaces `partial` if a broadcast protocol that keeps its state in objects runs on top.
+   * `partialBelow` replaces `partial` if a broadcast protocol runs on top of the membership protocol and keeps its
+   * state in objects.
    */
   full: 12_000,
   partial: 16_000,
@@ -189,8 +191,8 @@ export const VIEWS = {
   /** Bytes per pair of nodes, for a protocol that does not declare `bytesPerMember`. */
   member: 100,
   /**
-   * The cost of one node handling a membership update about one member. `news` is the memory in bytes, and `newsTime`
-   * is the time in seconds. `newsWaiting` is how much its pending timers count toward `MAX_PENDING_WEIGHT`.
+   * The cost for one node to handle a membership update about one member. `news` is the memory in bytes, and `newsTime`
+   * is the time in seconds. `newsWaiting` is how much the update's pending timers count toward `MAX_PENDING_WEIGHT`.
    */
   news: 800,
   newsWaiting: 7,
@@ -208,8 +210,10 @@ export const VIEWS = {
   /** Seconds per pair of nodes to initialize the member lists. */
   startSeconds: 2.7e-8,
   /**
-   * The number of events per node. `quiet` is per second without any activity, and `item` is per published item.
-   * `change` is multiplied by the square root of the number of members whose status changes.
+   * The number of events per node.
+   * - `quiet`: per probe interval, while nothing else happens
+   * - `item`: per published item
+   * - `change`: multiplied by the square root of the number of members whose status changes
    */
   events: {
     full: { quiet: 4, item: 20, change: 35 },

@@ -35,8 +35,8 @@ const SPREAD_MICROS = 1e6;
 
 /**
  * Estimates the work of a timed run without simulating it. Assumes that each item crosses each edge in both directions,
- * as with flooding, and that each node has one timer per second. This overestimates protocols that use a mesh or a
- * tree, which send several times fewer messages.
+ * as with flooding, and that each node has one timer per second. The estimate is too high for protocols that use a mesh
+ * or a tree, because they send only a fraction of the messages that flooding sends.
  */
 export function guessEvents(
   { graph, time }: Pick<Setup, 'graph' | 'time'>,
@@ -64,8 +64,8 @@ export function guessEvents(
 }
 
 /**
- * Returns whether the protocol stores node state in JavaScript objects rather than typed arrays, as far as the spec
- * alone tells. This also works for a spec that has not been through the planner.
+ * Returns whether the protocol stores node state in JavaScript objects rather than typed arrays. The answer is based
+ * only on the spec, without loading custom code. The spec need not have been through the planner.
  */
 export function keepsObjects(spec: SimulationSpec): boolean {
   const { protocol = 'push-pull' } = spec;

@@ -31,7 +31,7 @@ export interface Quota {
   readonly name: string;
   /** The quota's limits by resource name (its `spec.hard` field). */
   readonly hard: Readonly<Record<string, string>>;
-  /** Whether it has scopes or a scopeSelector. */
+  /** Whether the quota has `scopes` or a `scopeSelector`. */
   readonly scoped?: boolean;
 }
 
@@ -41,8 +41,8 @@ const MAX_SECRET_BYTES = 2 ** 20;
 const MAX_PODS_PER_JOB = 100_000;
 
 /**
- * Returns a message for each resource of which the simulation needs more than the cluster's limits allow. Each message
- * is a sentence without a final period.
+ * Compares the simulation's needs with the cluster's limits, and returns a message for each limit that is exceeded.
+ * Each message is a sentence without a final period.
  */
 export function findLimitViolations(
   cluster: ClusterNeeds,
@@ -170,7 +170,7 @@ export interface Machine {
    * has a taint.
    */
   readonly taints: readonly Taint[];
-  /** The total that its pods may request, by resource (pods, cpu, memory …). */
+  /** The total that all pods on the machine may request, by resource (`pods`, `cpu`, `memory`, …). */
   readonly allocatable: Readonly<Record<string, string>>;
 }
 

@@ -116,7 +116,7 @@ function estimateMinFacts(plan: SimulationPlan, planned: PlannedGraph, execution
   if (Object.keys(plan.spec.faults ?? {}).some((fault) => fault !== 'loss')) return probes;
   const flooded = Math.max(nodeCount - 1, 2 * edgeCount - nodeCount + 1);
   const copies = Math.min(flooded, minCopies * (nodeCount - 1));
-  // Each copy of an item adds two entries to the trace: a send and a delivery. A protocol that probes packs several
-  // copies into one datagram, so for such a protocol only the delivery is counted.
+  // Each copy of an item adds two entries to the trace: a send and a delivery. However, a protocol that sends probes
+  // packs several copies into one datagram. For such a protocol, only the delivery is counted.
   return probes + workload.items * copies * (probes > 0 ? 1 : 2);
 }

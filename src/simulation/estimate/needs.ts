@@ -46,7 +46,7 @@ export interface Needs {
    * sizes can use different loops. A simulation that runs on hosts always uses the loop `shards`.
    */
   readonly loops: readonly (GraphSizes['loop'] | 'shards')[];
-  /** Number of host processes, host pods or worker pods; 0 in memory. */
+  /** The number of host processes, host pods or worker pods; 0 if the simulation runs in memory. */
   readonly processes: number;
   /** The number of threads that execute runs. Only set for a membership protocol that is simulated in a single process. */
   readonly threads?: number;
@@ -56,10 +56,7 @@ export interface Needs {
   readonly cluster: ClusterNeeds | null;
   readonly results: ResultsNeeds;
   readonly time: TimeNeeds;
-  /**
-   * A message for each resource of which the simulation needs more than the limits allow. Each is a sentence without a
-   * final period.
-   */
+  /** A message for each limit that the simulation's needs exceed. Each message is a sentence without a final period. */
   readonly problems: readonly string[];
   /** Additional notes, as sentences without a final period. */
   readonly notes: readonly string[];
@@ -167,8 +164,8 @@ function withViews(sizes: SimulationSizes, views: ViewSizes, jobs: number, limit
 }
 
 /**
- * Returns a message for each reason why a run of a membership protocol would be rejected in the cluster, such as
- * needing more memory than a worker pod's limit.
+ * Returns the reasons why a run of a membership protocol would be rejected in the cluster, one message per reason. For
+ * example, the run may need more memory than a worker pod's limit allows.
  */
 function viewsOnWorkers({ views, graphs }: SimulationSizes, { holders, runner }: ClusterNeeds) {
   if (views === undefined) return [];

@@ -106,7 +106,7 @@ export function workerResources(
 }
 
 /**
- * Returns the NODE_OPTIONS value for a pod with this memory limit, which lets the heap use 75 % of the limit. By
+ * Returns the NODE_OPTIONS value for a pod with this memory limit. The value lets the heap use 75 % of the limit. By
  * default V8 allows only half of the limit, which is too little for detecting the communities of a large graph.
  */
 export function nodeOptions(memoryLimit: string): string {

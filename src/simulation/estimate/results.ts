@@ -6,7 +6,7 @@ export interface ResultsNeeds {
   readonly bytes: number;
 }
 
-/** The sizes, in bytes, of the stored objects and CSV lines whose size is about the same in every simulation. */
+/** The sizes, in bytes, of stored objects and CSV lines. These sizes are about the same in every simulation. */
 const MANIFEST = 1000;
 const ROW = 360;
 const SUMMARY = 300;

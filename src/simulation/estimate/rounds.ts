@@ -28,9 +28,9 @@ const GROWTH = 2;
 /**
  * Estimates the number of rounds per run without pilot runs, using a formula for well-connected graphs. In such graphs,
  * a rumor known to a fraction s of the nodes reaches all nodes in O(log 1/s) rounds (Karp et al., Randomized Rumor
- * Spreading, 2000). The number of rounds needed to get within a given distance of the mean has the same order of growth
- * (Boyd et al., Randomized Gossip Algorithms, 2006). The estimate is accurate to a factor of 2 to 3, except on paths,
- * rings and grids.
+ * Spreading, 2000). When nodes compute a mean, the number of rounds until their values are within a given distance of
+ * that mean has the same order of growth (Boyd et al., Randomized Gossip Algorithms, 2006). The estimate is accurate to
+ * a factor of 2 to 3, except on paths, rings and grids.
  */
 export function modelRounds(sizes: SimulationSizes): RoundsEstimate {
   return {

@@ -28,8 +28,8 @@ export interface SimulationSizes {
   /** The measures that the strategy needs. */
   readonly measures: readonly Measure[];
   /**
-   * Whether the strategy reads edge attributes. A strategy with neither edge attributes nor measures is assumed to pick
-   * uniformly.
+   * Whether the strategy reads edge attributes. A strategy that reads neither edge attributes nor measures is assumed
+   * to pick partners uniformly.
    */
   readonly readsEdges?: boolean;
   readonly aggregate: 'minimum' | 'maximum' | 'mean';
@@ -45,8 +45,9 @@ export interface SimulationSizes {
   /** Absent without a membership protocol. */
   readonly views?: ViewSizes;
   /**
-   * The values of `keepsObjects` and `views` that the Kubernetes operator uses to size pods. They can differ from the
-   * fields above, because the operator does not load custom code and derives them from the protocol's name alone.
+   * The values of `keepsObjects` and `views` that the Kubernetes operator uses to size pods. The operator does not load
+   * custom code, so it derives these values from the protocol's name alone. They can therefore differ from the fields
+   * above.
    */
   readonly named?: Pick<SimulationSizes, 'keepsObjects' | 'views'>;
   /** Absent unless the simulation is live. */
@@ -62,7 +63,7 @@ export interface SimulationSizes {
 export interface BehaviorSizes {
   /** Number of exchanges per turn. */
   readonly fanOut: number;
-  /** Whether only one of the two nodes sends its value, which takes about twice as many rounds. */
+  /** Whether only one of the two nodes in an exchange sends its value. Runs then take about twice as many rounds. */
   readonly isOneSided: boolean;
 }
 

@@ -109,8 +109,10 @@ function estimateUpdateCount(sizes: ViewSizes, nodes: number, within: number): n
 
 /**
  * Estimates how many members become suspect because of message loss during `within` seconds, assuming one probe per
- * second. A suspicion requires the direct probe and all three indirect probes to fail. A probe that is repeated over
- * TCP only prevents a suspicion if the reply comes quickly, so this fallback is ignored unless streams are `reliable`.
+ * second. A member becomes suspect if the direct probe and all three indirect probes fail.
+ *
+ * A fallback probe over TCP only prevents a suspicion if its reply comes quickly. The estimate therefore ignores the
+ * fallback probe unless `streams` is `reliable`.
  */
 function suspectedMembers({ faults, streams }: ViewSizes, nodes: number, within: number): number {
   const kept = streams === 'reliable' ? 1 : 1 - (faults?.loss ?? 0);
@@ -167,8 +169,8 @@ export function viewBytes(sizes: ViewSizes, nodes: number, threads = 1): number 
 }
 
 /**
- * Additional threads are only used as long as the process stays within this fraction of the memory. The rest is left
- * for other programs.
+ * Additional threads are only used as long as the process stays within this fraction of the available memory. The
+ * remaining memory is left for other programs.
  */
 const MAX_MEMORY_FRACTION = 0.75;
 
@@ -265,8 +267,8 @@ export function findViewsProblem(
 }
 
 /**
- * Every machine is assumed to have at least this many bytes available. For runs that need less, the available memory is
- * not queried.
+ * Every machine is assumed to have at least this many bytes of memory available. If a run needs less than this, the
+ * actual available memory is not queried.
  */
 const ASSUMED_AVAILABLE_BYTES = 2 ** 28;
 

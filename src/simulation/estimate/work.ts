@@ -20,8 +20,8 @@ import {
 import type { GraphSizes, SimulationSizes } from './sizes.ts';
 
 /**
- * How many exchanges hosts execute, relative to how many a run needs. Hosts execute rounds in batches, so they usually
- * continue for some rounds after the run has ended.
+ * The number of exchanges that hosts execute, divided by the number of exchanges that a run needs. Hosts execute rounds
+ * in batches, so they usually continue for some rounds after the run has ended.
  */
 const OVERSHOOT_FACTOR = 1.15;
 /** The number of calls that the runner makes to each host during one run. */
@@ -129,8 +129,8 @@ export function runOnHosts(
   const message = MESSAGE.among + (MESSAGE.alone - MESSAGE.among) / concurrentNodes;
   const remoteExchanges =
     exchangesPerRound(sizes, graph) * (1 - Math.min(nodesPerHost, nodes) / nodes);
-  // If the algorithm remembers earlier partners, a node's choice of partner must also be sent to the hosts of all its
-  // neighbors.
+  // If the algorithm remembers earlier partners, a node's choice of partner must also be sent to every host that holds
+  // one of the node's neighbors.
   const messagesPerExchange =
     sizes.memory === 'none' ? 1 : 1 + Math.min((2 * edges) / nodes, nodes / nodesPerHost);
   return {

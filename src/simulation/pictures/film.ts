@@ -8,7 +8,7 @@ export interface GifFrame {
 /** Runs with fewer rounds than this get interpolated frames between rounds. */
 const FEW_ROUNDS = 10;
 const FRAMES_BETWEEN = 4;
-/** Maximum number of frames of longer runs. */
+/** The maximum number of frames in an animation. Longer runs show only some of their rounds. */
 const MAX_FRAMES = 100;
 
 /**

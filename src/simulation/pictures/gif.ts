@@ -18,10 +18,10 @@ const SAME = 255;
 /**
  * Draws an animated GIF of a run.
  *
- * @param background the background pixels, which are rendered once for all runs because drawing the edges takes most of the
- * time
+ * @param background the background pixels. They are rendered once for all runs, because drawing the edges takes most of
+ * the time.
  * @param values the values of all nodes for each round, starting at round 0
- * @param signal aborts between two frames by throwing its reason
+ * @param signal checked between frames; if it has been aborted, its reason is thrown
  */
 export async function drawGif(
   renderer: Renderer,

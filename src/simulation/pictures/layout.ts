@@ -14,8 +14,8 @@ export interface GraphLayout {
  */
 const MAX_EXACT_FORCE_NODES = 1000;
 /**
- * Graphs with up to this many nodes count as small. Their layout gets more iterations. Their nodes are drawn so large
- * that they could overlap, so a spacious layout also pushes them apart.
+ * Graphs with up to this many nodes count as small. The layout of a small graph gets more iterations. Its nodes are
+ * drawn so large that they could overlap, so a spacious layout (`isSpacious`) also pushes the nodes apart.
  */
 const SMALL_GRAPH_NODES = 300;
 /** The number of final iterations in which a spacious layout (`isSpacious`) prevents nodes from overlapping. */
@@ -149,8 +149,9 @@ function extent(coordinates: Float64Array): number {
 }
 
 /**
- * Computes the initial positions. The nodes of each community are arranged in a spiral. The centers of the spirals lie
- * on a circle, on which each community gets an arc in proportion to its number of nodes.
+ * Computes the initial positions. The nodes of each community are arranged in a spiral, and the centers of the spirals
+ * lie on a circle. Each community gets an arc of that circle, whose length is proportional to the community's number of
+ * nodes.
  */
 function createInitialLayout(
   nodeCount: number,

@@ -12,8 +12,8 @@ const MAX_NODES = 2000;
 const MAX_EDGES = 20_000;
 
 /**
- * Returns the largest number of rounds that a run on this graph can have and still get GEXF files and pictures. Returns
- * 0 if the graph is too large for any.
+ * Returns the maximum number of rounds that a run on this graph can have and still get GEXF files and pictures. Returns
+ * 0 if the graph is so large that no run gets them.
  */
 export function maxPicturedRounds({ nodeCount, edgeCount }: Graph): number {
   return Math.max(0, Math.min(MAX_ROUNDS, Math.floor(MAX_ELEMENTS / (nodeCount + edgeCount)) - 1));

@@ -36,7 +36,7 @@ export async function claim(storage: Storage, folder: string, wanted: Manifest):
 /**
  * Adjusts the plans so that a resumed simulation keeps its original stopping behavior. Current versions end a run when
  * its nodes are permanently cut off from each other (`endsCutOff`), but earlier versions did not. If any of the plans
- * was started without that rule, it is also disabled for the plans that have not started yet. This keeps all
+ * was started without that rule, the rule is also disabled for the plans that have not started yet. This keeps all
  * simulations of one command comparable.
  *
  * @throws GossipError `input` if a stored manifest is invalid

@@ -55,8 +55,8 @@ export const LISTABLE_SETTINGS = [
 
 /**
  * Settings that only apply if another setting has a specific value. For example, `clock` only applies if `schedule` is
- * `asynchronous`. If the user lists several schedules including that value, `clock` is left out of the combinations
- * with the other schedules.
+ * `asynchronous`. If the user lists `asynchronous` together with other schedules, `clock` is left out of the
+ * combinations that use those other schedules.
  */
 const ONLY_WITH: Readonly<Record<string, readonly [setting: string, value: string]>> = {
   source: ['start', 'source'],
@@ -149,9 +149,8 @@ export async function planCombinations({
 }
 
 /**
- * When a command lists several protocols, a protocol may get other settings than it would get alone, so that all
- * protocols do the same work. Returns a warning that lists those settings for one simulation, or an empty array if
- * there are none.
+ * When a command lists several protocols, their settings may be adjusted so that all of them do the same work. Returns
+ * a warning that lists the adjusted settings of one simulation, or an empty array if no setting was adjusted.
  */
 function describeShared(
   { plan: { spec, protocol, timedKind }, shared }: PlannedSimulation,
@@ -219,9 +218,9 @@ function normalizeLists(lists: Lists): Lists {
 }
 
 /**
- * Normalizes a list of fault settings. A fault whose share, count or rate is 0 affects no nodes, and is replaced with
- * 0. Entries with such a fault serve as the control case of a sweep. If several of them become identical, only the
- * first is kept.
+ * Normalizes a list of `faults` values. A fault whose `share`, `count` or `rate` is 0 affects no nodes, so the whole
+ * fault is replaced with the number 0. List entries with such a fault serve as the control case of a sweep. If the
+ * replacement makes several of these entries identical, only the first is kept.
  */
 function normalizeFaults(values: readonly unknown[]): Fields[] {
   const controls = new Set<string>();
@@ -243,8 +242,9 @@ function normalizeFaults(values: readonly unknown[]): Fields[] {
 
 /** Returns the combinations to run, omitting settings from the combinations in which they would have no effect. */
 function listEffectiveCombinations(lists: Lists): Fields[] {
-  // If several tolerances are listed, they only apply to combinations that compute the mean. A single tolerance is kept
-  // for every aggregate, because it is part of the simulation's id.
+  // If several tolerances are listed, they only apply to combinations that compute the mean. If there is only one
+  // tolerance, it is kept in all combinations, whatever their `aggregate`, because the tolerance is part of the
+  // simulation's id.
   const needs: typeof ONLY_WITH =
     lists.tolerance?.length > 1 ? { ...ONLY_WITH, tolerance: ['aggregate', 'mean'] } : ONLY_WITH;
   let all: Fields[] = [{}];

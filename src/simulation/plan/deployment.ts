@@ -150,7 +150,7 @@ export const deploymentSpec = z.strictObject({
     .max(1000)
     .optional()
     .describe('with deployment: memory, number of workers that share the runs (default: 1)'),
-  // YAML 1.1 parsers such as kubectl's read `off` as false, but ours reads it as a string.
+  // The YAML 1.1 parser of kubectl, like other YAML 1.1 parsers, reads `off` as false. Our parser reads it as a string.
   tls: z
     .preprocess((value) => (value === 'off' ? false : value === 'on' ? true : value), z.boolean())
     .optional()

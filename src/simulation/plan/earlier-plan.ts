@@ -28,8 +28,8 @@ export interface Defaulted {
   readonly streams: boolean;
   readonly streamTimeout: boolean;
   /**
-   * Whether the command lists a membership protocol. If it did, earlier versions used that protocol's run duration for
-   * every listed protocol that publishes items.
+   * Whether the command lists a membership protocol. For such a command, earlier versions applied the membership
+   * protocol's run duration to every listed protocol that publishes items.
    */
   readonly hasMembership: boolean;
 }
@@ -71,9 +71,10 @@ export function findEarlierPlan(
 }
 
 /**
- * Returns the plan that older versions of Gossip, from before congestion windows were modeled, would have made for the
- * same command. Unlike `findEarlierPlan`, this needs no manifest. It is used to resume an interrupted command: the
- * simulations that never started have no manifest, but should match the simulations that did start.
+ * Returns the plan that an older version of Gossip would have made for the same command. This means a version that did
+ * not yet model congestion windows. Unlike `findEarlierPlan`, this function needs no manifest. It is used to resume an
+ * interrupted command: the simulations that never started have no manifest, but should match the simulations that did
+ * start.
  *
  * @param given the spec before planning
  * @param latestRules the latest revision of the simulation rules that the earlier version supported
@@ -129,7 +130,8 @@ export function defaultedStreams(
 
 /**
  * Restores the former defaults of the stream settings, if the spec `stored` was written by a version that did not model
- * congestion windows. Such versions only recorded `streams` if it was `reliable`, which is how they are recognized.
+ * congestion windows. Such a spec is recognized by its `streams` field, which those versions only recorded if its value
+ * was `reliable`.
  */
 function withFormerStreams(
   spec: SimulationSpec,

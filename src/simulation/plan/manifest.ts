@@ -122,8 +122,8 @@ const format2 = z
     /** The earliest revision of the simulation rules that reproduces these runs. See rules.ts. */
     rules: z.int().min(1),
     /**
-     * Whether runs stop when nodes are permanently cut off. Absent if that cannot happen, or if such runs continue to
-     * `maxRounds`.
+     * Whether runs stop when nodes are permanently cut off. Absent if nodes cannot be permanently cut off in this
+     * simulation, or if runs with such nodes continue until `maxRounds`.
      */
     endsCutOff: z.literal(true).optional(),
     /**
@@ -157,8 +157,9 @@ const format2 = z
         /** The edge attributes that the runs use; absent if there are none. */
         edgeAttributes: createListSchema(z.string()).optional(),
         /**
-         * The graph's hash without edge attributes and latency data. Comparisons use it to recognize the same graph in
-         * simulations that do not use such data. Present only if the runs use such data.
+         * The graph's hash without edge attributes and latency data. Present only if the runs use such data.
+         * Comparisons use this hash to match the graph with the same graph in other simulations that do not use such
+         * data.
          */
         unweightedSha256: sha256.optional(),
         ...measured,
@@ -270,8 +271,8 @@ export function rulesOf(manifest: Manifest): number {
 }
 
 /**
- * Returns a warning if a stored simulation was recorded before a correction that would change its results. Returns null
- * if its results are up to date.
+ * Returns a warning if a stored simulation was recorded before Gossip received a correction that would change the
+ * simulation's results. Returns null if the results are up to date.
  */
 export function describeOutdated(manifest: Manifest): string | null {
   const problems = missingCorrections(manifest, rulesOf(manifest)).map(({ problem }) => problem);
@@ -307,8 +308,8 @@ export function resolveDescribedKind(manifest: Manifest | null): TimedKind | und
   const kind = timedKindOf(manifest);
   if (!kind?.isBroadcast || kind.description !== undefined) return kind;
   const { spec, protocol: custom } = manifest!;
-  // A protocol that was passed to the library as an object has no file named after it, so take its name from the end of
-  // `custom.file`.
+  // If a protocol was passed to the library as an object, there is no file named after the protocol. In that case, take
+  // the protocol's name from the end of `custom.file`, after the last dot.
   const customName = custom && (parsePluginName(custom.file) ?? custom.file.replace(/.*\./s, ''));
   const protocol = findBuiltIn(spec.protocol!, customName);
   return { ...kind, description: protocol && storeDescription(protocol, spec.preset) };

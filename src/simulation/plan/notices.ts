@@ -49,7 +49,10 @@ export function collectNotices(plan: Planned): string[] {
 const FILE_ORDER =
   'nodes take turns in the order in which the file lists them, so reordering the file can change the results; to sort nodes by name instead, set orderNodes: name (--order-nodes name)';
 
-/** Checks whether nodes take turns in the order of the graph's file, so that the order of its lines affects the results. */
+/**
+ * Checks whether nodes take turns in the order in which the graph's file lists them. If so, the order of the file's
+ * lines affects the results.
+ */
 export function runsInFileOrder({ graph }: GraphSource, spec: SimulationSpec): boolean {
   return (
     !isTimed(spec) &&
@@ -60,8 +63,8 @@ export function runsInFileOrder({ graph }: GraphSource, spec: SimulationSpec): b
 }
 
 /**
- * Removes the notice about node order from a plan. Use it when also printing `summarizeReadGraphs`, whose output has
- * the same information.
+ * Removes the notice about node order from a plan. Call it if you also print the output of `summarizeReadGraphs`, which
+ * has the same information.
  */
 export function withoutOrderNotice<Plan extends { readonly warnings: readonly string[] }>(
   plan: Plan,

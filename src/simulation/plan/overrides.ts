@@ -116,7 +116,7 @@ export function rejectDuplicateParameter({ place, spec }: SimulationSource): voi
   );
 }
 
-/** Throws GossipError `input` if an overriding parameter is not used by any algorithm or protocol. */
+/** Throws GossipError `input` if the overrides set a parameter that no algorithm or protocol uses. */
 export function rejectUnusedParameters(
   overrides: Overrides,
   all: readonly LoadedSimulation[],

@@ -24,8 +24,8 @@ import { simulationId } from './simulation-id.ts';
  * Rebuilds the plan that a manifest describes.
  *
  * @param place the name of the manifest in messages
- * @param graphs all or some of the manifest's graphs, in manifest order; for a disconnected graph, the graph that was
- * actually simulated
+ * @param graphs all or some of the manifest's graphs, in manifest order. If a graph was disconnected, pass the version
+ * that was actually simulated.
  * @throws GossipError `input` if a graph or the custom code has changed, or the id does not match the manifest
  */
 export async function planFromManifest(
@@ -73,7 +73,8 @@ export async function planFromManifest(
 
 /**
  * Returns a registry that loads only the version of the code that the manifest recorded. If the manifest has no hashes
- * of imported files, the loaded code reports none either, so that imports do not affect the simulation id.
+ * of imported files, these hashes are also omitted from the loaded code, so that imports do not affect the simulation
+ * id.
  */
 function pinVersion<Loaded extends CodeHashes>(
   registry: Registry<Loaded>,
@@ -124,8 +125,8 @@ export function findBetweennessSample({ graphs }: Manifest): number | null {
 export interface CustomCode extends CodeHashes {
   readonly kind: CodeKind;
   /**
-   * The name of the strategy or protocol in the simulation's spec. If the spec combines two protocols, this is the name
-   * of only the custom protocol.
+   * The name of the strategy or protocol in the simulation's spec. If the spec combines two protocols, this is only the
+   * custom protocol's name, not the combined name.
    */
   readonly name: string;
   /** The path of the code's file on the machine that started the simulation. */

@@ -68,8 +68,8 @@ export interface PlannedGraph {
   /** The delays between nodes; null in a round-based simulation. */
   readonly latency: Latency | null;
   /**
-   * Describes which graph data the delays come from. It is appended to the summary line that is printed for the graph's
-   * file.
+   * Describes which graph data the delays come from. This text is appended to the summary line that is printed for the
+   * graph's file.
    */
   readonly latencySummary?: string;
   /** Each node's upload rate, in bits per second. Present only with the setting `upload: nodes`. */
@@ -107,8 +107,8 @@ export const computeGraphHashes = oncePerSource((source) => ({
 /**
  * Plans a simulation on one graph.
  *
- * @param connection set this if `read` is the graph that an earlier plan actually simulated. It describes how that plan
- * made the graph connected.
+ * @param connection how an earlier plan made the graph connected. Pass it if `read` is the graph that the earlier plan
+ * actually simulated.
  * @throws GossipError `input` if the spec does not match the graph
  */
 export async function planGraph(

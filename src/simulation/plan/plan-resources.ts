@@ -74,10 +74,7 @@ export interface PlannedSimulation {
   readonly plan: SimulationPlan;
   /** Whether the seed was chosen at random because none was given. */
   readonly drawn: boolean;
-  /**
-   * The settings that were added only to give this Simulation the same workload as the other protocols that it was
-   * requested with.
-   */
+  /** The settings that were added only so that all protocols in the same request have the same workload. */
   readonly shared?: Partial<SimulationSpec>;
 }
 

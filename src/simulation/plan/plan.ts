@@ -75,8 +75,8 @@ export interface SimulationPlan {
   readonly until: Until | null;
   /**
    * Whether runs stop when nodes are permanently cut off. False if nodes cannot be cut off, and for simulations that
-   * were stored before this rule existed. The flag is not part of the id, so that the same command still finds and
-   * resumes those older simulations.
+   * were stored before this rule existed. This field is not part of the id, so that rerunning the original command
+   * still finds and resumes those older simulations.
    */
   readonly endsCutOff: boolean;
   /** Determines the outcome columns of a timed simulation; absent for a round-based simulation. */
@@ -111,8 +111,8 @@ export async function planSimulation(
 /**
  * Plans a Simulation on graphs that have already been selected, and keeps their order.
  *
- * @param connections set this if `selected` holds the graphs that an earlier plan actually simulated. Each entry
- * describes how that plan made the graph connected.
+ * @param connections how an earlier plan made each graph connected. Pass it if `selected` holds the graphs that the
+ * earlier plan actually simulated.
  * @throws GossipError `input` if the Simulation cannot run
  */
 export async function planOn(
@@ -199,8 +199,8 @@ export async function planOn(
     until,
     endsCutOff:
       !isTimed(spec) &&
-      // Without crashes, a custom `maxRounds` is how users choose how long to simulate a disconnected graph, so such
-      // runs do not stop early.
+      // Runs without crashes do not stop early if `maxRounds` differs from its default. Users set that field to choose
+      // how long to simulate a disconnected graph.
       (full.faults?.crash !== undefined || full.maxRounds === DEFAULT_MAX_ROUNDS) &&
       planned.some(({ source }) => canBeCutOff(full, source.graph)),
     ...(timedKind && { timedKind }),
@@ -211,8 +211,8 @@ export async function planOn(
 }
 
 /**
- * Returns the defaults that apply only to new simulations. They must not be added to a stored spec, in which a missing
- * field has a meaning of its own.
+ * Returns the defaults that apply only to new simulations. They must not be added to a stored spec, because there the
+ * absence of a field already has a meaning.
  */
 function newSimulationDefaults(spec: SimulationSpec): Partial<SimulationSpec> {
   return {
@@ -283,7 +283,7 @@ export function withSeed(plan: SimulationPlan, seed: number): SimulationPlan {
   const { nodes, peers, nodeTable, orderNodes: order } = plan.spec;
   if (nodes === undefined || peers === undefined) return { ...withFields(plan, { seed }), seed };
   // The random graph that is generated from `nodes` depends on the seed, so regenerate it. Nothing else in the plan
-  // depends on its edges.
+  // depends on the graph's edges.
   const { graph, origin } = orderNodes(
     generateNodesGraph({ nodes, peers, nodeTable, isListed: true }, seed),
     order,

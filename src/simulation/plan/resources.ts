@@ -128,8 +128,8 @@ export function rejectDuplicateNames(graphs: readonly GraphSource[]): void {
 }
 
 /**
- * Matches the file names of less common graph formats. When a folder is read, these files are used only as a fallback:
- * if it has no resource files and no files that pass `isGraphFile`.
+ * Matches the file names of less common graph formats. These files are read from a folder only if the folder has no
+ * resource files and no files that pass `isGraphFile`.
  */
 const OTHER_FILE = /^out\.|\.(sif|dot|gv|graph|metis|dat|cyjs|xlsx|gr|col|clq|dimacs|paj)(\.gz)?$/i;
 const MAX_NAMED_FILES = 5;

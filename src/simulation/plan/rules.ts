@@ -13,8 +13,8 @@ import type { Parameters } from '../../model/strategies/index.ts';
 import type { TimedKind } from '../record/timed-outcomes.ts';
 
 /**
- * The fields of a plan or manifest that determine whether a correction affects it. No strategy or protocol code has to
- * be loaded for that.
+ * The fields of a plan or manifest that determine whether a correction affects the simulation. They are available
+ * without loading any strategy or protocol code.
  */
 interface Simulation {
   readonly spec: SimulationSpec;
@@ -52,8 +52,8 @@ export const CORRECTIONS = {
 } as const satisfies Record<string, Correction>;
 
 /**
- * The parameters that were added to built-in protocols in later versions. Each value is the one to assume for a stored
- * execution that predates the parameter.
+ * The parameters that were added to built-in protocols in later versions. Each entry gives the value to assume for
+ * executions that were stored before the parameter existed.
  */
 export const ADDED_PARAMETERS: Parameters = { outboundQueue: 0, coordinates: 'false' };
 

@@ -25,11 +25,11 @@ const MAX_PROCESSES = 256;
  * work that it does for a single run.
  */
 export const MAX_CONCURRENT_RUNS = 32;
-/** A process is fully busy once its number of nodes times the number of concurrent runs reaches this value. */
+/** A process is fully busy once (nodes in the process) × (concurrent runs) reaches this value. */
 const SATURATING_NODES = 500;
 /**
- * Limits the default number of concurrent runs: the graph's number of nodes times that number may not exceed this
- * value. Each process plans ahead for that many nodes.
+ * The default number of concurrent runs is limited so that (nodes in the graph) × (concurrent runs) does not exceed
+ * this value. That product is the number of nodes for which each process plans ahead.
  */
 const MAX_PLANNED_NODES = 400_000;
 

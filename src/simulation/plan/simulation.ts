@@ -31,8 +31,8 @@ const repetitions = SETTINGS.repetitions.schema
   .describe(`${SETTINGS.repetitions.help} (default: 1; ${LIVE_REPETITIONS} if live)`);
 
 /**
- * Maximum length of a node table in a Simulation resource, in characters. It is lower than elsewhere, because the spec
- * must fit into a pod's environment variable, which is limited to 128 KiB.
+ * Maximum length of a node table in a Simulation resource, in characters. This limit is lower than for other node
+ * tables, because the spec must fit into a pod's environment variable, which is limited to 128 KiB.
  */
 const MAX_NODE_TABLE_LENGTH = 32_000;
 const nodeTable = z

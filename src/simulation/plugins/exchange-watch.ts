@@ -31,11 +31,11 @@ const READ_ONLY_ARRAYS = {
 } as const;
 
 /**
- * Wraps a protocol for one run, and reports the rules that it breaks. The wrapper declares that both nodes send a
- * message, so that the engine calls it for both sides of every exchange.
+ * Wraps a protocol for one run, and reports the rules that the protocol breaks. The wrapper declares that both nodes
+ * send a message, so that the engine calls the wrapper for both sides of every exchange.
  *
- * The wrapper keeps the real messages and node states itself, and gives the engine only indices to them. This lets it
- * defer the calls to the protocol and make them in reverse order.
+ * The wrapper stores the real messages and node states itself, and gives the engine only their indices. The wrapper can
+ * therefore defer the calls to the protocol and make them in reverse order.
  */
 export function watchExchanges(protocol: Protocol, watch: Watch): Protocol {
   const { summary, aggregates, supports, speakers, numbers } = protocol;
@@ -137,8 +137,8 @@ export function watchExchanges(protocol: Protocol, watch: Watch): Protocol {
       const heard = sentMessages[index[0]];
       const isNews = heard.message && prepareCall('isNews', node, heard.message);
       callOrDefer('isNews', () => (heard.isNews = isNews?.() === true));
-      // Always return false, so that the engine calls `isNews` for both nodes. After a true result for the first node,
-      // it might skip the second.
+      // Always return false, so that the engine calls `isNews` for both nodes. If the result for the first node were
+      // true, the engine might skip the second node.
       return false;
     },
     hear(node, index) {

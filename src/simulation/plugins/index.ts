@@ -33,8 +33,8 @@ export interface CodeFolders {
 }
 
 /**
- * Returns the loaders for protocols and strategies, for nodes that are configured by another process. That process can
- * refer only to code in these folders. It identifies the code by name and SHA-256, never by path.
+ * Returns the protocol and strategy loaders for nodes that another process configures. That process can refer only to
+ * code in these folders. It identifies the code by name and SHA-256, never by path.
  *
  * @throws GossipError `input` if a folder cannot be read, or the name of a file in it is not allowed
  */

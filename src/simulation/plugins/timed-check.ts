@@ -177,8 +177,8 @@ export function checkTimedProtocol(
 }
 
 /**
- * The parameter values to test, and the protocol's `afterFaults` for those values: the time that it needs to recover
- * from faults, in milliseconds.
+ * The parameter values to test, and the protocol's `afterFaults` for those values. `afterFaults` is the time that the
+ * protocol needs to recover from faults, in milliseconds.
  */
 interface Settings {
   readonly parameters: TimedValues;

@@ -53,7 +53,7 @@ export type TimedRule =
 
 /** Maximum number of messages and timers per simulated second, across all nodes. */
 const MAX_EVENTS_PER_SECOND = 50_000;
-/** The number of handler calls, counted from the start of a run, that are recorded and replayed. */
+/** The number of handler calls to record and replay. Later calls in a run are not recorded. */
 const RECORDED_CALLS = 5000;
 
 /** One call of a handler, with every call that it made to `node`. */
@@ -71,7 +71,7 @@ interface Call {
   readonly requests: { method: string; given: unknown[]; answer: unknown }[];
 }
 
-/** The state and the pending timers of one node. The watcher stores them instead of the engine. */
+/** The state and the pending timers of one node. They are stored by the watcher, not by the engine. */
 interface NodeRecord {
   state?: unknown;
   readonly timers: Map<unknown, unknown>;

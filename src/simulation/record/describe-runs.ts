@@ -70,8 +70,9 @@ const PREFIXES =
   /^(bytes_per_s|property|parameter|setting|graph|crash|churn|partition|pause|until|interest)_/;
 
 /**
- * Settings that were introduced later, when a protocol could already have a counter of the same name. To keep such
- * protocols working, each of these names is reserved only in simulations that use the setting.
+ * Settings that were introduced in later versions. Existing protocols may already have a counter with the same name as
+ * one of them. To keep such protocols working, each of these names is reserved only in simulations that use the
+ * setting.
  */
 const ADDED_SETTINGS = [
   'uplink',

@@ -9,7 +9,7 @@ import { historyWriter } from '../storage/index.ts';
 export interface RoundsToRecord {
   readonly history: HistoryKind;
   /**
-   * Keep all node values of each round for visualization, unless the run takes more than this many rounds. Default: 0,
+   * If a run takes at most this many rounds, all node values of each round are kept for visualization. Default: 0,
    * which keeps no values.
    */
   readonly pictureRounds?: number;

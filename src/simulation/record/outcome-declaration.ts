@@ -111,7 +111,7 @@ export interface OutcomeDeclaration {
   /**
    * The importance of the outcome's column in the tables that `gossip run` and `gossip compare` print. An outcome gets
    * such a column only if it has both a priority and a summary. If a table is too wide, the columns with the highest
-   * number are dropped first. Priority 1 is never dropped.
+   * priority number are dropped first. Columns with priority 1 are never dropped.
    */
   readonly priority?: Priority;
 }

@@ -105,8 +105,8 @@ const complement = (share?: number) =>
  * Checks whether all nodes hold the final value at the end of a run without faults. `converged` alone does not prove
  * this. With some protocols, nodes agree on a value other than the true mean, and `t99` is then null.
  *
- * Rows from the original Python implementation never have `t99`. They are recognized by their missing `exchanges`, and
- * for them `converged` is enough.
+ * Rows from the original Python implementation never have `t99`. Such rows are recognized because they also lack
+ * `exchanges`. For them, `converged` is enough.
  */
 const isAllReached = ({ converged, t99, exchanges }: ImplyingRow) =>
   converged && (t99 !== null || exchanges === null);

@@ -18,8 +18,8 @@ export interface RecordedExecution extends RowsOrigin {
   /** Whether the curves of runs are stored with their rows. */
   readonly hasCurves: boolean;
   /**
-   * Returns the fields that all run summaries share. They are computed on demand, because that takes a pass over the
-   * graph and is not needed for runs that are stored in blocks.
+   * Returns the fields that all run summaries share. They are computed on demand, because computing them takes a pass
+   * over the graph, and runs that are stored in blocks do not need them.
    */
   summarize(): Omit<Summary, 'rounds'>;
 }

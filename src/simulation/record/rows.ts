@@ -152,8 +152,8 @@ async function findRows(
 
 /**
  * Yields all run indices of a range, from coarse to fine: first indices that are far apart, then the indices in
- * between. Each worker executes its runs in order, so unfinished runs form contiguous gaps, which this order finds
- * quickly.
+ * between. Each worker executes its runs in order, so unfinished runs form contiguous gaps. Searching from coarse to
+ * fine finds such a gap quickly.
  */
 export function* coarseToFine(part: Part): Generator<number> {
   const size = sizeOfPart(part);

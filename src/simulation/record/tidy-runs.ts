@@ -52,8 +52,8 @@ const FAULTS_WITH_SELECTION = [
 ] as const;
 
 /**
- * The value that fills each column if a simulation has no value for it. For a setting, this is the value that has no
- * effect. For data that only a manifest could provide, it is `unknown`.
+ * The value that fills each column if a simulation has no value for it. For a setting, the fill value is the one at
+ * which the setting has no effect. For data that only a manifest could provide, the fill value is `unknown`.
  */
 const ABSENT: ReadonlyMap<string, number | string> = new Map<string, number | string>([
   ...['factor', 'prior_partner_factor', 'weighting_param_a'].map((name) => [name, 1] as const),
@@ -67,8 +67,8 @@ const ABSENT: ReadonlyMap<string, number | string> = new Map<string, number | st
 ]);
 
 /**
- * Returns the value that fills a column in the rows of a simulation that the column does not apply to. Returns null for
- * an outcome column, which stays empty.
+ * Returns the fill value for a column that does not apply to a simulation. Returns null for an outcome column, which
+ * stays empty.
  */
 export function absentCell({ name, type }: Column): Cell {
   if (Object.hasOwn(OUTCOME, name) && !UNRESERVED.includes(name)) return null;
@@ -150,8 +150,8 @@ const IMPLIED = OUTCOMES.filter(({ implied }) => implied !== undefined);
  * Returns the columns and cells for exporting the runs of several simulations as one table.
  *
  * @param manifests the manifest of each simulation; null for a simulation from the original Python implementation
- * @param measures the names of the columns that the caller adds. If a setting has the same name as one of these
- * columns, a custom parameter or a counter, its column gets the prefix `setting_`.
+ * @param measures the names of the columns that the caller adds. A setting's column gets the prefix `setting_` if its
+ * name is already used by one of these columns, by a custom parameter, or by a counter.
  * @param hasNull whether the output format uses null for a setting that does not apply, as JSON does
  */
 export function tidyRuns(

@@ -1,8 +1,8 @@
 /**
  * The file format of a live run's trace: gzip-compressed CSV with one row per recorded event (called a fact). The first
- * line is a comment with a JSON object that identifies the run and holds its hosts' measurements. The last line is a
- * comment with the hash of all other lines. A live run cannot be reproduced, so the hash is the only way to detect
- * corruption.
+ * line is a comment with a JSON object that identifies the run and holds the measurements of the run's hosts. The last
+ * line is a comment with the hash of all other lines. A live run cannot be reproduced, so the hash is the only way to
+ * detect corruption.
  */
 import { createHash } from 'node:crypto';
 import { createGunzip, gzipSync } from 'node:zlib';
@@ -122,7 +122,7 @@ export async function readTraceFile(
     for await (const piece of createGunzip({ chunkSize: 2 ** 16 }).end(bytes)) {
       const lines = (rest + piece.toString('latin1')).split('\n');
       rest = lines.pop()!;
-      // Hashing each line on its own takes several times as long.
+      // Hash many lines at once, because hashing each line on its own takes several times as long.
       const end = lines.findIndex((line) => line.startsWith(HASH));
       const hashed = end === -1 ? lines : lines.slice(0, end);
       if (!isWhole && hashed.length > 0) hash.update(`${hashed.join('\n')}\n`, 'latin1');

@@ -1,4 +1,4 @@
-/** Stores and loads the trace of a live run, from which its outcomes and its prediction are derived. */
+/** Stores and loads the trace of a live run. The run's outcomes and its prediction are derived from this trace. */
 import { GossipError, inputError } from '../../base/errors/index.ts';
 import type { LiveMeasurements } from '../../engine/live/judge.ts';
 import { createFactList, type FactList, type TraceHead } from '../../engine/live/trace.ts';
@@ -11,9 +11,9 @@ import type { Storage } from '../storage/storage.ts';
 /**
  * Stores a live run's trace, and returns the measurements for the run's row.
  *
- * The run may already have a stored trace, if an earlier runner was killed before it wrote the row, or if another
- * runner is executing the same run. The existing trace is then kept, and the returned measurements are computed from
- * it.
+ * The run may already have a stored trace. That happens if an earlier runner was killed before it wrote the row, or if
+ * another runner is executing the same run. The existing trace is then kept, and the returned measurements are computed
+ * from it.
  */
 export async function storeTrace(
   storage: Storage,

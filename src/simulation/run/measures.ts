@@ -93,10 +93,10 @@ export function createMeasurer(options: MeasurerOptions): Measurer {
 }
 
 /**
- * Reports the estimated time to compute a graph's exact betweenness, if it is long enough to notice.
+ * Reports the estimated time to compute a graph's exact betweenness, if that time is long enough to notice.
  *
  * @param estimate estimates the seconds from the graph and the number of worker threads
- * @throws GossipError `input` if it would take over ten minutes and `exact` is not set
+ * @throws GossipError `input` if the computation would take over ten minutes and `exact` is not set
  */
 export function announceBetweenness(
   { graph, name }: MeasurableGraph['source'],

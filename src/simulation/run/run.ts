@@ -207,21 +207,23 @@ async function openExecutor(
 }
 
 /**
- * Computes the measures of a plan's graphs, and returns the plan's manifest. Call it for all plans before writing
- * anything, because it throws if a measure is undefined on a graph.
+ * Computes the measures of a plan's graphs, and returns the plan's manifest. This function throws if a measure is
+ * undefined on a graph, so call it for all plans before writing anything.
  */
 async function measured(plan: SimulationPlan, part: Part, options: RunOptions): Promise<Manifest> {
   const { measures } = plan.algorithm.strategy;
   const graphs: MeasuredGraph[] = [];
   for (const [index, graph] of plan.graphs.entries()) {
     const isSimulatedHere = sizeOfPart(intersectParts(part, partOfGraph(plan, index))) > 0;
-    // Skip betweenness for graphs that this worker does not simulate: it is slow, and the manifest does not include it.
+    // Skip betweenness for graphs that this worker does not simulate. Betweenness is slow to compute, and the manifest
+    // does not include it.
     const wanted = isSimulatedHere
       ? measures
       : measures.filter((measure) => measure !== 'betweenness');
     const found = await options.measurer.measure(graph, wanted, plan.seed);
     graphs.push({
-      // Record planted communities too, because their file may be missing when the simulation is reproduced.
+      // Record planted communities too, because the file that defines them may be missing when the simulation is
+      // reproduced.
       communities: found.communities ?? graph.communities,
       betweennessSample: measures.includes('betweenness') ? options.sample : null,
     });

@@ -61,9 +61,9 @@ interface ActiveSimulation {
 /**
  * Yields tasks for the runs that are not finished yet, ordered by graph, execution and repetition.
  *
- * It also stores each simulation's shared objects. The manifest is written before the first run, each execution's
- * average when that execution finishes, and runs.csv after the last run. The row of each finished run is added to its
- * simulation's `rows` in `finished`.
+ * It also stores each simulation's shared objects. The manifest is written before the first run. An execution's average
+ * is written when that execution finishes, and runs.csv is written after the last run. The row of each finished run is
+ * added to its simulation's `rows` in `finished`.
  *
  * @param threads the number of threads that execute the runs
  */

@@ -50,8 +50,8 @@ export async function prepareFolder(path: string): Promise<void> {
 }
 
 /**
- * Checks whether a path is a folder or a link to one. It is synchronous because every write calls it, and going through
- * the thread pool would take longer than the check itself.
+ * Checks whether a path is a folder or a link to one. The check is synchronous because it runs for every write, and
+ * going through the thread pool would take longer than the check itself.
  */
 function isFolder(path: string): boolean {
   try {

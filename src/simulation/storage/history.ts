@@ -33,7 +33,7 @@ const [BREAK, OPEN, CLOSE] = ['\n   ', '   "', '": _'].map((text) =>
 
 /**
  * Creates a writer for the nodes with these ids, in turn order. The text is kept in memory and takes about 17 bytes per
- * node and round. It is written directly as bytes, because creating a string for each value takes twice as long.
+ * node per round. The text is written directly as bytes, because creating a string for each value takes twice as long.
  */
 export function historyWriter(numbers: ArrayLike<number>): HistoryWriter {
   const finished: Uint8Array[] = [];

@@ -1,8 +1,8 @@
 /**
- * The keys of a simulation's stored objects. Some keys match those of the original Python implementation, so that its
- * tools can find the objects. Those tools list `<simulation folder>/<graph>/`, so Gossip stores its additional files
- * outside that folder, under `_gossip/`. That name cannot collide with a graph's folder, because graph names are
- * DNS-1123 subdomains and never start with '_'.
+ * The keys of a simulation's stored objects. Some keys match those of the original Python implementation, so that the
+ * Python tools can find the objects. Those tools list `<simulation folder>/<graph>/`, so Gossip stores its additional
+ * files outside that folder, under `_gossip/`. The name `_gossip` cannot collide with a graph's folder, because graph
+ * names are DNS-1123 subdomains and never start with '_'.
  */
 import { inputError } from '../../base/errors/index.ts';
 import { isKey } from './storage.ts';
@@ -135,9 +135,9 @@ interface StoredCode {
 }
 
 /**
- * Returns the key of the entry file of a simulation's custom code. If the code imports files from parent folders with
- * `..`, the key includes that many levels of the file's parent folders. The relative imports of the stored copy then
- * still resolve, and they all stay inside `_strategies` or `_protocols`.
+ * Returns the key of the entry file of a simulation's custom code. If the code's imports go up n levels with `..`, the
+ * key includes the entry file's n nearest parent folders. The relative imports of the stored copy then still resolve,
+ * and all imported files stay inside `_strategies` or `_protocols`.
  */
 export function codeKey(folder: string, { kind, file, imports = {} }: StoredCode): string {
   const depth = Math.max(0, ...Object.keys(imports).map((path) => splitImport(path)?.up ?? 0));
@@ -216,7 +216,7 @@ function runPart({ run, repetitions }: Pick<RunPlace, 'run' | 'repetitions'>): s
 
 /**
  * A worker's claim on a stretch, that is, a contiguous range of a simulation's runs. `worker` and `stretch` are 0-based
- * indices. Which runs they refer to depends on the total number of workers, `workers`.
+ * indices. The runs that these indices refer to depend on `workers`, the total number of workers.
  */
 export interface RunLease {
   readonly workers: number;

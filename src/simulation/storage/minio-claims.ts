@@ -53,9 +53,11 @@ export function isClaim(name: string): boolean {
 }
 
 /**
- * Returns a function that prepares to write an object unless it already exists. Given the object's name and a `Send`,
- * that function returns an attempt. Calling the attempt resolves to whether the object was written, and it can be
- * called again after an error. The very first attempt also detects whether the server supports conditional writes.
+ * Returns a function that prepares a write of an object that must not replace an existing object. That function takes
+ * the object's name and a `Send`, and returns an `attempt` function.
+ *
+ * `attempt()` tries the write, and resolves to whether the object was written. It can be called again after an error.
+ * The very first attempt also detects whether the server supports conditional writes.
  */
 export function createIfAbsentAttempts(
   { client, bucket, server, write, remove }: Bucket,
@@ -75,8 +77,8 @@ export function createIfAbsentAttempts(
     });
 
   /**
-   * Detects whether the server supports conditional writes, by trying to overwrite this writer's own claim object. If
-   * the server ignores the condition, the object is overwritten, so no real result can be used for the test.
+   * Detects whether the server supports conditional writes, by trying to overwrite this writer's own claim object. The
+   * test must not use a real result, because a server that ignores the condition would overwrite that result.
    */
   async function probeConditionalWrites(claim: string): Promise<boolean> {
     await write(claim, '');
@@ -95,7 +97,7 @@ export function createIfAbsentAttempts(
 
   /**
    * Throws the error for a failed read or listing. A permission error gets its own message, because the generic message
-   * would suggest that write permission is missing, although the user has it.
+   * would wrongly suggest that the user lacks write permission.
    */
   function throwReadError(cause: unknown): never {
     if (!isForbidden(cause)) throw cause;

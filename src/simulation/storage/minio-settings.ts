@@ -72,8 +72,8 @@ const schema = z.object({
 
 /**
  * Reads the S3 settings from the environment variables that docs/operate/storage.md lists. The AWS_* variables are used
- * only if the credentials also come from AWS_* variables. A shell often has these variables set for a different server,
- * and that server's token or region would break requests to this server.
+ * only if the credentials also come from AWS_* variables. The reason is that a shell often has AWS_* variables set for
+ * a different server, whose token or region would break requests to this server.
  *
  * @param what the name of whatever needs the variables; error messages start with it
  * @throws GossipError `input` that names each missing or invalid variable
@@ -148,9 +148,9 @@ export function minioSettings(environment: Environment, what: string): MinioSett
 }
 
 /**
- * Chooses the environment variable to read for each setting. With AWS credentials, this is the first variable that is
- * set. If none is set, it is the variable that an error message should ask for. Without AWS credentials, it is always
- * the MINIO_* variable.
+ * Chooses the environment variable to read for each setting. With AWS credentials, it chooses the first of the
+ * setting's variables that is set. If none is set, it chooses the variable that an error message should ask for.
+ * Without AWS credentials, it always chooses the MINIO_* variable.
  */
 function chooseVariables(environment: Environment, hasAws: boolean): MinioSettings['variables'] {
   const chosen = Object.entries(VARIABLES).map(([setting, names]) => [

@@ -32,8 +32,7 @@ export function* parseRunsCsv(
     (column, index) =>
       index < first.length || (Object.hasOwn(row.shape, column) && !first.includes(column)),
   );
-  // The table of a timed simulation omits those of the `RUN_COLUMNS` that would always be empty. Fill them in with
-  // null.
+  // The table of a timed simulation omits any `RUN_COLUMNS` that would always be empty. Fill those columns with null.
   const empty = RUN_COLUMNS.filter((name) => name in row.shape && !first.includes(name));
   const nulls = empty.map((name) => [name, null]);
   let record = 0;

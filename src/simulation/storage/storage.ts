@@ -93,8 +93,8 @@ export function parsePrefixFolder(prefix: string): string {
 }
 
 /**
- * Compares keys by their UTF-8 bytes, as S3 does. JavaScript's own string order differs from that for characters above
- * U+FFFF.
+ * Compares keys by their UTF-8 bytes, as S3 does. JavaScript's own string order differs from this byte order for
+ * characters above U+FFFF.
  */
 export function compareKeys(a: string, b: string): number {
   return Buffer.compare(Buffer.from(a), Buffer.from(b));

@@ -10,7 +10,10 @@ import {
 export interface Summary {
   /** When the simulation first started, as YYYY-MM-DD-HH-MM-SS. */
   readonly timestamp: string;
-  /** The round after which all values were equal; in an average, the mean over runs. */
+  /**
+   * The round after which all values were equal. In the summary of an average, this is the mean of that round over all
+   * runs.
+   */
   readonly rounds: number;
   readonly algorithm: string;
   /**
@@ -26,7 +29,7 @@ export interface Summary {
   readonly algorithmMetadata: Readonly<Record<string, PythonValue>>;
 }
 
-/** The graph's part of a summary. */
+/** The part of a summary that describes the graph. */
 export interface GraphMetadata {
   /** `graphProperties` as written in the resource. */
   readonly properties: Readonly<Record<string, PythonValue>>;

@@ -24,8 +24,8 @@ export function caveatSentences(rows: readonly Row[]): string[] {
 }
 
 /**
- * Explains that some updates were never delivered because newer updates superseded them, using the row in which this
- * happened most. Returns an empty list if it happened in no row.
+ * Explains that some updates were never delivered because newer updates superseded them. The numbers come from the row
+ * with the highest share of superseded updates. Returns an empty list if no update was superseded.
  */
 function supersededSentences(rows: readonly Row[]): string[] {
   const share = (row: Row) => (row.timedKind?.hasUpdates && row.outcomes?.superseded?.mean) || 0;

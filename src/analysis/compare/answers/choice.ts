@@ -252,8 +252,8 @@ function incompleteText({ cases, requirements }: Choice, { name }: Alternative):
 }
 
 /**
- * Returns warnings for a timed combination: if it did not deliver everything, or if its bytes per item omit the traffic
- * after nodes agree.
+ * Returns warnings for a combination with timed runs. Warns if the combination did not deliver everything, or if its
+ * bytes per item omit the traffic that is sent after the nodes agree.
  */
 function timedTexts({ cases, requirements, cost }: Choice, { name }: Alternative): string[] {
   const matching = cases.flatMap(({ candidates }) =>
@@ -329,8 +329,8 @@ function roundDuration(duration: number): string {
 }
 
 /**
- * Lists the estimates with which a combination misses its limits. They are taken from the case in which it misses a
- * limit by the most.
+ * Lists a combination's estimates that miss their limits. The estimates come from the case in which the combination is
+ * furthest from meeting a limit.
  */
 function missedText({ cases, requirements, ofCases }: Choice, nearest: Alternative): string {
   const isWorst = (candidate: Candidate) =>

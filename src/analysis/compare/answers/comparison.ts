@@ -1,6 +1,6 @@
 /**
- * Builds the answer for `gossip compare`, studies, the library and the web UI. It consists of a choice, a trend, a
- * ranking, or several of them.
+ * Builds the answer for `gossip compare`, studies, the library and the web UI. The answer consists of one or more of
+ * these: a choice, a trend and a ranking.
  */
 import { type Answer, type Note, warnings } from '../../answer/answer.ts';
 import { listText } from '../../answer/format.ts';
@@ -55,8 +55,8 @@ export function createComparisonAnswer(comparison: Comparison): Answer {
     ],
     conclusions: [
       ...questions.flatMap((parts) => parts.conclusions),
-      // If there is a choice, skip this warning: the choice already mentions the overload with each affected
-      // requirement.
+      // If there is a choice, skip this warning: the choice already mentions the overload for each requirement that it
+      // affects.
       ...warnings(
         'excess-load',
         !choice &&

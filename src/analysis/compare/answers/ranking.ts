@@ -199,7 +199,8 @@ export function namedRows(
  * Returns the conclusions of a ranking. Conclusions about each series of graphs come first. Conclusions about
  * individual tables follow if there are only a few tables.
  *
- * @param range if single-row tables were merged into one table, the sentence that states its lowest and highest value
+ * @param range the sentence that states the lowest and highest value in the merged table, if single-row tables were
+ * merged into one
  */
 export function rankingConclusions(
   comparison: Comparison,
@@ -242,8 +243,8 @@ function slowdownConclusions({ graphs, slowdowns = [] }: Comparison, { rowName }
 }
 
 /**
- * Names the row that is the sole winner in the most tables. Applies only if there are more than two tables, because the
- * headline then has no room for a sentence about each table.
+ * Names the row that is the sole winner in the largest number of tables. Applies only if there are more than two
+ * tables, because the headline then has no room for a sentence about each table.
  */
 function commonLeader(graphs: readonly ComparedGraph[], { rowName }: Names): string | false {
   const leaders = graphs.flatMap(({ rows, fastest, rankedBy }) =>

@@ -42,8 +42,8 @@ import {
 import type { Wording } from './wording.ts';
 
 /**
- * Random start values range from 0 to 100, so about 1 in 101 nodes already starts with the minimum. Results on graphs
- * with at least this many nodes get a warning that says so.
+ * Results on graphs with at least this many nodes get a warning about random start values. These values range from 0 to
+ * 100, so about 1 in 101 nodes already starts with the minimum.
  */
 const MANY_NODES = 200;
 

@@ -87,7 +87,7 @@ function intervalNotes(rows: readonly OutcomeRow[], tables: readonly Table[]): N
   const hasRates = rows.some(({ estimates }) => estimates.false_deaths?.events !== undefined);
   const scope = hasIntervals && `95 % intervals generalize to ${[...populations].join(', or ')}.`;
   // Readers may wrongly generalize a result from one graph or one set of start values, so state which runs the
-  // intervals generalize to. For a simulated network of a given size, that is obvious, because the question concerns
+  // intervals generalize to. A simulated network of a given size needs no such reminder, because the question concerns
   // only that network.
   const isObvious = rows.every((row) => row.conditions.isNetwork && !isLive(row));
   return [

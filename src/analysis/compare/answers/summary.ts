@@ -53,7 +53,7 @@ interface Line extends PlacedRow {
 /** The additions to the table that depend on the kind of simulation. */
 interface Extras<Row> {
   readonly hasSpeedUps: boolean;
-  /** The rows that each summarize a single sample, as opposed to several graphs (default: all rows). */
+  /** The rows that each summarize one sample. Rows that combine several graphs are excluded (default: all rows). */
   readonly sampleRows?: readonly Row[];
   readonly columns?: readonly ColumnSpec<Row>[];
   readonly notes?: readonly Note[];

@@ -181,8 +181,8 @@ export const TIMED_WORDING: Wording = {
 };
 
 /**
- * Extends the duplicates column to show the first item separately. This happens only if its number of duplicates
- * differs so much from that of later items that an overall mean would be misleading.
+ * Extends the duplicates column to show the first item separately. The first item is shown only if its number of
+ * duplicates differs so much from the later items that an overall mean would be misleading.
  */
 function withFirstItem(column: OutcomeColumn): OutcomeColumn {
   return {

@@ -19,8 +19,8 @@ import { BASELINE_CELL } from './ranking.ts';
 import type { AnswerParts } from './rows.ts';
 
 /**
- * The table has one column per value of the trend's `by` variable. If there are more values than this, it has one row
- * per value instead.
+ * The table has one column per value of the trend's `by` variable. If the variable has more values than this limit, the
+ * table has one row per value instead.
  */
 const MAX_COLUMNS = 5;
 

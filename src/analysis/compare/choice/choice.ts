@@ -96,8 +96,8 @@ export interface Alternative {
   readonly cost: Pick<Estimate, 'value'>;
   readonly verdict: Verdict;
   /**
-   * If the verdict is `undecided`, this says why the runs cannot decide it. If the verdict is `meets`, this says why
-   * the cost is not comparable. Absent if there is no such problem.
+   * If the verdict is `undecided`, this says why the runs cannot give a verdict. If the verdict is `meets`, this says
+   * why the cost is not comparable. Absent if there is no such problem.
    */
   readonly objection?: Objection;
   /** Whether this is the cheapest combination that meets the requirements and has no objection. */

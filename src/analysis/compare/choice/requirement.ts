@@ -50,8 +50,8 @@ export interface Evidence {
   /** Set only for a rate, and only if `runsToDecide` is not null. */
   readonly exposure?: Exposure;
   /**
-   * Why runs like these cannot decide the requirement, no matter how many are added. Absent if the runs are a valid
-   * test of the requirement.
+   * Why these runs cannot decide the requirement, even if more runs of the same kind are added. Absent if the runs are
+   * a valid test of the requirement.
    */
   readonly objection?: Objection;
   /**
@@ -146,8 +146,8 @@ export function isUpper({ relation }: Requirement): boolean {
 }
 
 /**
- * Checks whether the test of a requirement has to assume that there are no extreme outliers. This applies only to some
- * means. The other tests are either exact or test a rate.
+ * Checks whether the test of a requirement has to assume that there are no extreme outliers. Only some tests of means
+ * need this assumption. All other tests are either exact or test a rate.
  */
 export function assumesNoOutliers({ statistic }: Requirement): boolean {
   // `delivered` lies between 0 and 1, but is treated as unbounded here. Without the assumption about outliers, showing
@@ -279,7 +279,7 @@ function rateTest(samples: readonly Sample[], requirement: Requirement): Test {
     isPromising: rate === limit || isBelow === isUpper(requirement),
     isDecided(runs, level) {
       // Model further runs as copies of the observed runs. If `runs` exceeds `MANY_RUNS`, each copy stands for several
-      // runs, and its event count is scaled to have the variance of their sum.
+      // runs. The copy's event count is then scaled so that it has the same variance as the total count of those runs.
       const copies = Math.ceil(Math.min(runs, MANY_RUNS) / seen.length);
       const runsPerCopy = runs / (copies * seen.length);
       const scaled = seen.map(({ events, exposure }) => ({

@@ -72,8 +72,8 @@ export function distinguish(
       () => 'condition',
     );
   }
-  // Each command draws a new seed, and that alone should not split a plotted line in two. Add seed, folder and
-  // execution one at a time, and stop as soon as all samples can be told apart.
+  // Each command draws a new seed, but a different seed alone should not split a plotted line in two. So add the
+  // variables `seed`, `folder` and `execution` one at a time, and stop as soon as all samples can be told apart.
   for (const name of ['seed', 'folder', 'execution'] as const) {
     const keys = samples.map(({ conditions: { graph, sha256 } }, index) =>
       JSON.stringify([sha256 ?? graph, cells[index]]),

@@ -12,7 +12,7 @@ import { distinguish, distinguishRows, withoutContained } from './distinguish.ts
 import { type Levels, levelsText, levelTexts, levelValue, type Variable } from './variables.ts';
 
 /**
- * Something that needs a row name. With `folder`, it is a row of one table. Without `folder`, it is a combination that
+ * Something that needs a row name. If `folder` is set, it is a row of one table. Otherwise, it is a combination that
  * appears in several tables.
  */
 export type Named = Combination & Partial<Pick<ComparedRow, 'folder' | 'execution' | 'graph'>>;
@@ -49,7 +49,7 @@ export function samplesInTables(tables: readonly ComparedGraph[]): Sample[] {
   );
 }
 
-/** Matches the variables that only tell repeated simulations of the same combination apart. */
+/** Matches the variables whose only purpose is to distinguish repeated simulations of the same combination. */
 const REPEAT_VARIABLES = /^(simulation_)?(seed|folder|execution)$/;
 
 /** Creates names that are consistent over all tables of a comparison. */
@@ -84,8 +84,8 @@ export function createNames({ graphs }: { readonly graphs: readonly ComparedGrap
       rowVariables.filter(({ name }) => rowLevels !== undefined || !REPEAT_VARIABLES.test(name)),
     );
     const cell = textCell(subjectOf(row, kind.rowSubject), details);
-    // If the row already has a name, keep it. That name may have been chosen to be unique within a larger set of rows
-    // than this one.
+    // If the row already has a name, keep it. That name may have been chosen to be unique among more rows than this
+    // comparison has.
     return row.name === undefined || row.name === cell.text ? cell : textCell(row.name);
   }
 

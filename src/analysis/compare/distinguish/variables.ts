@@ -50,8 +50,8 @@ export interface PlacedSample {
 }
 
 /**
- * The experimental design of a set of samples: the variables in which they differ. Two samples have the same value of
- * every variable only if they ran on different graphs.
+ * The experimental design of a set of samples: the variables in which they differ. Any two samples that ran on the same
+ * graph differ in at least one variable.
  */
 export interface Design {
   readonly variables: readonly Variable[];

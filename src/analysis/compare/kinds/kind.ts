@@ -8,15 +8,15 @@ import type { Kinds } from '../statistic.ts';
 import type { MainOutcomes } from './main-outcomes.ts';
 
 /**
- * A kind of simulation: round-based or timed. Timed includes membership and live runs. Only runs of the same kind are
- * compared.
+ * A kind of simulation: round-based or timed. Membership runs and live runs count as timed. Only runs of the same kind
+ * are compared.
  */
 export interface Kind {
   /** Also used in texts, as in "runs in rounds". */
   readonly name: 'rounds' | 'time';
   /** The variable that a row's name starts with. */
   readonly rowSubject: 'algorithm' | 'protocol';
-  /** The variables whose levels `--baseline` accepts to identify a row. */
+  /** The variables whose levels can be passed to `--baseline` to identify a row. */
   readonly baselineVariables: readonly Kind['rowSubject'][];
 
   /** Returns the outcomes to include in summaries of these samples, provided that their runs have them. */

@@ -51,8 +51,8 @@ export function resolveTimedDefaults({ timedKind, settings, conditions }: Sample
 }
 
 /**
- * Returns the settings of timed samples. Where the absence of a setting has a meaning, such as an unlimited upload
- * rate, that meaning is filled in as an explicit value.
+ * Returns the settings of timed samples. If an absent setting implies a value, such as an unlimited upload rate, that
+ * value is filled in explicitly.
  */
 function readTimedSettings(samples: readonly Sample[]): Record<string, Level>[] {
   const has = (name: string) => samples.some(({ settings }) => name in settings);
@@ -121,7 +121,7 @@ function withCounts(
 
 /**
  * Returns the parameters of each sample. If a sample was stored before a parameter existed, the value is taken from
- * `ADDED_PARAMETERS`. Otherwise, the sample would appear to have the same value as newer samples.
+ * `ADDED_PARAMETERS`. Without that value, the old sample would appear to have the same value as newer samples.
  */
 function withAddedParameters(samples: readonly Sample[]): Sample['parameterValues'][] {
   const all = samples.map(({ parameterValues }) => ({ ...parameterValues }));

@@ -15,8 +15,8 @@ export interface Experiment extends Pick<Sample, 'settings'> {
 }
 
 /**
- * A statement about an outcome that an answer would make. With `below` or `above`, it says that the outcome is on one
- * side of a limit. Without them, it relies on the exact value, as a rank or a ratio does.
+ * A statement that an answer would make about an outcome. If `below` or `above` is set, the claim is that the outcome
+ * is on one side of a limit. Otherwise, the claim relies on the exact value, as a rank or a ratio does.
  */
 export interface Claim {
   /**

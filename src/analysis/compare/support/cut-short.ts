@@ -20,8 +20,8 @@ import {
 import { durationFlag, faultName, faultWindows, readWorkload, timeText } from './timeline.ts';
 
 /**
- * With an exchange protocol, a node that missed an item is assumed to be able to receive it for this many more periods,
- * or for `DEFAULT_TAIL_MS` if that is longer.
+ * With an exchange protocol, assume that a node that missed an item can still receive it within this many periods, or
+ * within `DEFAULT_TAIL_MS` if that is longer.
  */
 const SETTLING_PERIODS = 50;
 /**
@@ -69,8 +69,8 @@ function findUnsettledItems(experiment: Experiment, claim: Claim): Problem | nul
   if (subject === 'traffic rate' || isNegligible) return null;
   const { items, lastItem, duration } = readWorkload(experiment);
   const stopped = incomplete.filter((run) => run.duration_ms! >= duration);
-  // Checks whether nodes that were down would have received the rumor after coming back. If nothing was delivered, they
-  // would not, because the rumor was lost. The exception is a source that was only paused.
+  // Checks whether nodes that were down would have received the rumor after coming back. If nothing was delivered, the
+  // rumor was lost and they would not have received it, unless the source was only paused.
   const wouldReturn = (run: ComparedRun) =>
     hasFault(experiment, 'pause') || (hasRecoveries(experiment) && run.delivered! > 0);
   if (incomplete.some((run) => run.duration_ms! < duration && wouldReturn(run))) {
@@ -127,8 +127,8 @@ function isUplinkBusy(experiment: Experiment, run: ComparedRun): boolean {
 }
 
 /**
- * Checks whether a run ended with a real send backlog, as opposed to the few messages that are being sent at any
- * moment.
+ * Checks whether a run ended with a real send backlog. The few messages that are being sent at any given moment do not
+ * count as a backlog.
  */
 function isOverloaded(experiment: Experiment, run: ComparedRun): boolean {
   const { timedKind, settings } = experiment;
@@ -272,7 +272,8 @@ function findShortOutages(experiment: Experiment, claim: Claim): Problem | null 
 
 /**
  * Objects if runs ended before all nodes detected a crash or agreed on their views. Such a run counts as infinitely
- * slow. However, it proves that a time limit is exceeded only if it continued for at least that long after the fault.
+ * slow. However, it proves that a time limit is exceeded only if the time from the fault to the end of the run is at
+ * least that limit.
  */
 function findUnsettledViews(experiment: Experiment, claim: Claim): Problem | null {
   const isAgreement = claim.outcome === 'agreed_ms';

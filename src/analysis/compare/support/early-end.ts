@@ -3,8 +3,8 @@ import { hasFault } from '../../results/faults.ts';
 import type { Claim, Experiment, Objection } from './claim.ts';
 
 /**
- * Objects to a claim that rounds or messages stay below a limit if runs ended early. That happens if the rumor was
- * lost, or if runs did not wait for nodes that would have come back.
+ * If runs ended early, objects to a claim that rounds or messages stay below a limit. Runs end early if the rumor was
+ * lost, or if they did not wait for nodes that would have come back.
  */
 export function findEarlyEnd(experiment: Experiment, claim: Claim): Objection | null {
   const { settings, runs, timedKind } = experiment;

@@ -52,8 +52,8 @@ function missedByRuns(experiment: Experiment, window: FaultWindow): Problem | nu
   const missed = runs.filter((run) =>
     timedKind ? from >= duration || run.duration_ms! < from : from > 1 && run.num_rounds! < from,
   );
-  // Object only if most runs missed the fault. If just the fastest runs finish before it, that is a valid result and
-  // not a flaw of the experiment.
+  // Object only if most runs missed the fault. If just the fastest runs finish before the fault begins, the result is
+  // valid and the experiment is not flawed.
   if (2 * missed.length <= runs.length) return null;
   const which =
     missed.length === runs.length ? 'the runs' : `${missed.length} of ${runs.length} runs`;

@@ -5,8 +5,8 @@ import { uplinkRate } from './cut-short.ts';
 import { faultName, faultWindows, readWorkload } from './timeline.ts';
 
 /**
- * Returns the caveats for a limit that is met. Each is a clause that names a property of the workload on which that
- * result depends.
+ * Returns the caveats for a limit that is met. Each is a clause that names a property of the workload on which meeting
+ * the limit depends.
  */
 export function findProvisos(experiment: Experiment, claim: Claim): string[] {
   const { timedKind } = experiment;

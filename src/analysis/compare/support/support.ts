@@ -69,7 +69,7 @@ function findLateness({ timedKind, runs }: Experiment): Objection | null {
 
 /**
  * Objects if the outcome does not apply to the protocol. For example, a protocol without probes always has 0 false
- * suspicions, but should not be ranked best for that reason.
+ * suspicions, but that should not make it the best in a ranking.
  */
 function findInapplicable({ timedKind }: Experiment, { outcome }: Claim): Objection | null {
   const feature = findMissingFeature(timedKind, outcome);

@@ -37,8 +37,8 @@ export type Objections = ReadonlyMap<Sample, Objection>;
 /**
  * Splits the variables into two lists. `compared` distinguishes the competing combinations, and `ofPlaces`
  * distinguishes the cases in which they compete. A categorical `by` variable, such as the protocol, can be in
- * `compared`. A numeric `by` never is, because the question is then how the outcome changes with it, not which value is
- * best.
+ * `compared`. A numeric `by` variable is never in `compared`, because the question is then how the outcome changes with
+ * that variable, not which value is best.
  */
 function splitRoles({ variables }: Design, by: Variable | null) {
   const compared = variables.filter(

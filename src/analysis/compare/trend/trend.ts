@@ -67,8 +67,8 @@ export interface Trend {
   /** The ratios that are omitted from `degradations` because of an objection. Absent if there are none. */
   readonly withheldRatios?: readonly WithheldRatio[];
   /**
-   * Sentences that explain why some points support no conclusion. The same sentences begin `findings`; this field
-   * provides them separately for figure captions. Absent if there are none.
+   * Sentences that explain why some points support no conclusion. The same sentences are at the start of `findings`;
+   * this field provides them separately for figure captions. Absent if there are none.
    */
   readonly disputes?: readonly string[];
   /** The conclusions, as sentences. */
@@ -109,7 +109,7 @@ export interface TrendPoint extends Estimate {
   readonly at: Level | null;
   /** The number of graphs whose runs this point summarizes. */
   readonly graphs: number;
-  /** Why this point is excluded from findings and ratios. Absent if its runs support them. */
+  /** Why this point is excluded from findings and ratios. Absent if the point is not excluded. */
   readonly objection?: Objection;
 }
 

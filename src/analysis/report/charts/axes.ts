@@ -38,8 +38,8 @@ export function valueAxis(values: readonly number[], isLog?: boolean): Axis {
 }
 
 /**
- * Times get a logarithmic axis if the largest exceeds the smallest by more than this factor, because one slow protocol
- * would otherwise hide the differences between the others.
+ * Times get a logarithmic axis if the largest time is more than this many times the smallest. On a linear axis, one
+ * slow protocol would hide the differences between the others.
  */
 export const LOG_TIME_AXIS_RATIO = 10;
 

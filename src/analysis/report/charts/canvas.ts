@@ -6,7 +6,7 @@ import type { FigurePalette } from './palette.ts';
 export interface Canvas {
   readonly document: Document;
   readonly palette: FigurePalette;
-  /** Whether the figure spans one column of a two-column paper instead of both. The narrow width also fits phones. */
+  /** Whether the figure spans only one column of a two-column paper. The narrow width also fits phones. */
   readonly isNarrow: boolean;
 }
 

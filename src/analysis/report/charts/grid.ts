@@ -67,8 +67,8 @@ export function columnsFor(panels: number, maxColumns: number): number {
 }
 
 /**
- * Assigns panels to grid cells. If possible, each column shows one level of a single variable. That variable is the one
- * with the most levels, among those with at most `maxColumns` levels. Otherwise, the grid is filled row by row.
+ * Assigns panels to grid cells. If possible, each column shows one level of a single variable: the variable that has
+ * the most levels without exceeding `maxColumns`. If no variable is suitable, the grid is filled row by row.
  */
 export function assignCells(
   panels: readonly { readonly levels: Levels }[],

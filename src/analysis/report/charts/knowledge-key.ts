@@ -15,8 +15,8 @@ export function listKnowledgeKinds(rows: readonly Knowing[]): (Knowledge | null)
 }
 
 /**
- * Checks whether a figure needs a legend for its colors. It does if its rows require different levels of graph
- * knowledge, because each level has its own color.
+ * Checks whether a figure needs a legend for its colors. A legend is needed if the rows require different levels of
+ * graph knowledge, because each level has its own color.
  */
 export function hasKnowledgeKey(rows: readonly Knowing[]): boolean {
   return listKnowledgeKinds(rows).length > 1;

@@ -7,8 +7,8 @@ export interface FigurePalette {
   readonly quiet: string;
   readonly line: string;
   /**
-   * This color and the next two show how much an algorithm needs each node to know: nothing, its neighbors, or the
-   * whole graph.
+   * This color and the next two show what an algorithm requires each node to know: nothing, the node's neighbors, or
+   * the whole graph.
    */
   readonly nothing: string;
   readonly neighbors: string;
@@ -51,8 +51,8 @@ export const LIGHT_DARK = Object.fromEntries(
 ) as unknown as FigurePalette;
 
 /**
- * Returns the color that shows how much of the graph an algorithm needs nodes to know. `knows` is null if this
- * information is unavailable.
+ * Returns the color that shows how much each node must know about the graph to run an algorithm. `knows` is null if
+ * this information is unavailable.
  */
 export function knowledgeColor(knows: Knowledge | null, palette: FigurePalette): string {
   if (knows === null) return palette.quiet;

@@ -187,8 +187,8 @@ function overlap(a: Box, b: Box): boolean {
 }
 
 /**
- * Checks whether a line segment passes through a box. It does if the box overlaps the segment's bounding box and has
- * corners on both sides of the line.
+ * Checks whether a line segment passes through a box. This is the case if the box overlaps the segment's bounding box
+ * and has corners on both sides of the line.
  */
 function crosses({ x1, y1, x2, y2 }: Box, box: Box): boolean {
   const [left, top] = [Math.min(x1, x2), Math.min(y1, y2)];

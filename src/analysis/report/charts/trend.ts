@@ -163,8 +163,8 @@ function drawDots(canvas: Canvas, given: Trend, axis: Axis): SVGSVGElement {
     trend.ofLines,
     false,
   );
-  // If each row is labeled with its name, different styles only help to match rows across panels. Use one style if
-  // there is a single panel, or if there are too few colors.
+  // If each row is labeled with its name, different styles are useful only for matching rows across panels. Use one
+  // style if there is a single panel, or if there are too few colors.
   const isPlain = by === null && (trend.panels.length === 1 || styles.size > HUES);
   const [plain] = styles.values();
   const dots = by === null ? 1 : Math.max(...trend.panels.map(({ lines }) => lines.length));

@@ -254,7 +254,8 @@ function renderSources(rows: readonly DescribedSample[], command: string): Html 
   const graphTable = texts(
     'Graphs',
     ['graph', 'nodes', 'edges', 'SHA-256'],
-    // Omit networks: their graphs are generated from the settings in each folder.
+    // Omit runs that specify only a node count (`isNetwork`): their graphs are generated from the settings in each
+    // folder.
     rows.flatMap(({ conditions: { graph, nodes, edges, sha256, isNetwork } }) =>
       isNetwork ? [] : [[graph, nodes, edges, sha256]],
     ),

@@ -10,7 +10,7 @@ export async function svgToPdfBuffer(
   font: Buffer,
 ): Promise<Buffer> {
   const size: [number, number] = [width * POINTS, height * POINTS];
-  // Pass an empty font to skip the default, Helvetica, which loads from a file that the bundle does not contain.
+  // Pass an empty font name, so that the default font (Helvetica) is not loaded. Its file is not in the bundle.
   const pdf = new Pdf({ size, margin: 0, font: '', info: { Title: title } });
   const bytes = buffer(pdf);
   pdf.registerFont('Inter', font).scale(POINTS);

@@ -11,15 +11,18 @@ export interface ArchivedObject {
   readonly key: string;
   /** Size in bytes. */
   readonly size: number;
-  /** The content, in chunks. It can only be read before the iteration advances to the next object, and may be skipped. */
+  /**
+   * The content, in chunks. It can only be read before the iteration advances to the next object. Callers do not have
+   * to read it.
+   */
   readonly pieces: AsyncIterable<Uint8Array>;
 }
 
 /** Maximum size of an object in bytes. Storing an object requires holding all of it in memory. */
 const MAX_OBJECT_BYTES = 2 ** 30;
 /**
- * Limits on the bytes that the tar format adds. The first is for each entry's header, and the second for the zero
- * padding at the end of the archive.
+ * Limits on the overhead of the tar format, in bytes. The first constant limits the header of each entry. The second
+ * limits the zero padding at the end of the archive.
  */
 const MAX_ENTRY_OVERHEAD_BYTES = 4096;
 const MAX_END_PADDING_BYTES = 2 ** 20;

@@ -27,8 +27,8 @@ import {
 const MAX_OBJECTS = 2_000_000;
 
 /**
- * Validates the names and sizes of the entries in an archive, and returns the simulation that all its objects belong
- * to.
+ * Validates the names and sizes of the entries in an archive. Returns the simulation to which all objects in the
+ * archive belong.
  *
  * @param maxBytes maximum unpacked size of the archive, in bytes
  * @throws GossipError `input` that names the invalid object
@@ -172,7 +172,8 @@ const CHECKS: Readonly<Partial<Record<ObjectKind, Check>>> = {
  * Validates the content of an archive's run records, traces and custom code.
  *
  * @param maxBytes maximum unpacked size of the archive, in bytes
- * @throws GossipError `input` that names an object that does not match its key or belongs to another simulation
+ * @throws GossipError `input` if an object does not match its key or belongs to another simulation. The message names
+ * the object.
  */
 export async function checkObjects(
   file: string,

@@ -7,8 +7,8 @@ import type { StoredSimulation } from '../simulations.ts';
 import type { PackedObject } from './pack.ts';
 
 /**
- * Matches a run-time import of a local file. It is needed for results from earlier versions of Gossip, which did not
- * record the imports of custom code.
+ * Matches a run-time import of a local file. This pattern is needed for results from earlier versions of Gossip, which
+ * did not record the imports of custom code.
  */
 const IMPORT =
   /\b(?:import|export)\b(?!\s*type\b)(?:[\w\s{},*$]{0,1000}\bfrom)?[\s(]{0,9}['"]\.\.?\//;

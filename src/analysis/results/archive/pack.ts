@@ -83,8 +83,8 @@ export async function packInto(
 
 /**
  * The order in which the objects of a simulation are written: lower ranks first. The manifest comes first, because it
- * identifies the simulation. An object that marks other objects as complete is written after them. As a result, a
- * partially written simulation is recognized as incomplete, and its missing runs can be executed later.
+ * identifies the simulation. An object that marks other objects as complete is written after those objects. As a
+ * result, a partially written simulation is recognized as incomplete, and its missing runs can be executed later.
  */
 export const RANKS = [0, 1, 2, 3, 4] as const;
 

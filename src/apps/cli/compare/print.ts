@@ -22,8 +22,8 @@ export type ComparisonFormat = (typeof COMPARISON_FORMATS)[number];
  * Formats a comparison. If there are live runs, appends a comparison of those runs with their simulated predictions.
  *
  * @param comparison null if all runs were late (a host fell behind its clock)
- * @param explain whether the `table` format includes all findings, settings and definitions, as the other formats
- * always do
+ * @param explain whether the `table` format includes all findings, settings and definitions. The other formats always
+ * include them.
  * @param further additional answers to append in the human-readable formats
  */
 export function formatComparison(

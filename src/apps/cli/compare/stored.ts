@@ -69,8 +69,9 @@ export async function readSamples(
     for await (const simulation of chosenSimulations(place, flags, failed)) {
       signal.throwIfAborted();
       const { folder, algorithm, manifest } = simulation;
-      // Two simulations can have the same id, and so the same folder name, but differ in whether their runs stop early
-      // when nodes are permanently unreachable. Add that to the key, so that neither is skipped as a duplicate.
+      // Two simulations can have the same id, and so the same folder name, but follow different rules: only one of them
+      // ends its runs early when nodes are permanently unreachable. Include this rule in the key, so that neither
+      // simulation is skipped as a duplicate.
       const key = `${folder} ${manifest !== null && endsCutOff(manifest)}`;
       if (seen.has(key)) {
         if (manifest?.spec.live) await rejectNameCollision(seen.get(key)!, place.storage, folder);

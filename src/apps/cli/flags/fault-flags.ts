@@ -148,8 +148,8 @@ function partitionFields(text: string): object {
 }
 
 /**
- * Builds the `from` and `until` fields of a fault. A `from` of 0 without a unit is read as 0s if `beside`, another time
- * in the same flag value, is a duration. This is unambiguous, because there is no round 0.
+ * Builds the `from` and `until` fields of a fault. `beside` is another time in the same flag value. If `beside` is a
+ * duration, a `from` of 0 without a unit is read as 0s. This is unambiguous, because there is no round 0.
  */
 function toSpanFields(from: Time, until: Time, beside = until): object {
   return {

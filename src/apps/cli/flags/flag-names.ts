@@ -10,7 +10,7 @@ import { SETTING_FLAGS } from './setting-flags.ts';
 export const COMMAND_LINE = 'the command line';
 
 /**
- * Matches a suggested fix that the planner words both as a field and as a flag, such as "add start: source (--start
+ * Matches a suggested fix in a planner error that names both a field and its flag, such as "add start: source (--start
  * source)".
  */
 const FIX =
@@ -26,8 +26,8 @@ const FIELD =
  * Rewrites a planner error to use flag names instead of field names. An error about a setting that came from a file is
  * returned unchanged.
  *
- * @param flags the parsed flags. A setting that has a flag here counts as coming from the command line, because flags
- * override files.
+ * @param flags the parsed flags. If a setting appears in `flags`, it counts as coming from the command line, because
+ * flags override files.
  */
 export function withFlagNames(error: GossipError, flags: object): GossipError {
   const [, setting = ''] = /^spec\.(?:faults\.)?(\w+)/.exec(error.field ?? '') ?? [];

@@ -41,8 +41,8 @@ export interface SettingFlags
   readonly algorithm?: readonly string[];
   readonly parameter?: Record<string, (number | string)[]>;
   /**
-   * `communities` and `clock` are not split at commas here, but later, because they may name a file or an attribute
-   * whose name contains a comma.
+   * The values of `communities` and `clock` are split at commas later, not here, because they may be the name of a file
+   * or attribute that contains a comma.
    */
   readonly communities?: string;
   readonly clock?: SimulationSpec['clock'];

@@ -11,9 +11,9 @@ export function isList({ flags, variadic }: Option): boolean {
 }
 
 /**
- * Makes a command reject empty values, flags that are repeated but do not take a list, and flags without their value.
- * Without the last check, commander would take the next flag as the value. Each problem is thrown as a GossipError
- * `input` that names the flag or argument.
+ * Makes a command reject three mistakes: an empty value, a repeated flag that does not take a list, and a flag whose
+ * value is missing. If a value is missing, commander would otherwise take the next flag as the value. Each problem is
+ * thrown as a GossipError `input` that names the flag or argument.
  */
 export function addFlagValidation(command: Command): void {
   const given = new Set<Option>();

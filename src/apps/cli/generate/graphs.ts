@@ -157,8 +157,8 @@ export function validateGraphName(written: string, name: string | undefined): vo
 }
 
 /**
- * Generates graphs one after the other. If several graphs would have the same name, they are named name, name-1, name-2
- * and so on, as in the original Python implementation.
+ * Generates graphs one after the other. If several graphs would have the same name, they are named `NAME`, `NAME-1`,
+ * `NAME-2` and so on, as in the original Python implementation.
  *
  * @param near the --near criterion by which the graphs were selected. It is recorded in each graph's `origin`.
  */

@@ -187,6 +187,7 @@ function parseSweep(flag: ParameterFlag, text: string | true): Sweep {
 function interpolate({ from, to, isDrawn }: Range, share: number, isInteger: boolean): number {
   if (!isInteger) return Number((from + (to - from) * share).toPrecision(10));
   if (!isDrawn) return Math.round(from + (to - from) * share);
-  // Rounding down makes both ends of the range as likely as the values between them.
+  // Round down instead of to the nearest integer, so that all integers in the range are equally likely, including both
+  // ends.
   return Math.min(from, to) + Math.floor((Math.abs(to - from) + 1) * share);
 }

@@ -1,4 +1,7 @@
-/** Formats errors from commander's argument parser, such as an unknown flag, like Gossip's other errors, and adds hints. */
+/**
+ * Formats errors from commander's argument parser (such as an unknown flag) in the style of Gossip's other errors, and
+ * adds hints.
+ */
 import type { Command } from 'commander';
 import { nearest } from '../../../base/errors/index.ts';
 import { formatCommandPath } from './command.ts';
@@ -17,7 +20,7 @@ export class UsageError extends Error {
 
 /**
  * Returns the message of a usage error, with hints appended. For an unknown flag, the hints list the other commands
- * that accept it. They also suggest a similarly spelled flag or command, and point to --help.
+ * that accept that flag. The hints also suggest a similarly spelled flag or command, and point to --help.
  *
  * @param loadCommands loads all commands. It is slow, so it is called only for an unknown flag.
  */

@@ -50,8 +50,8 @@ interface ExportSource {
 /** Maximum number of nodes per graph, so that a browser can replay a run without noticeable delay. */
 const MAX_NODES = 20_000;
 /**
- * Limits on the total number of runs, and of neighbor weights, in all exported simulations. With more, the page would
- * far exceed its maximum file size.
+ * Limits on the total number of runs and the total number of neighbor weights in all exported simulations. Above these
+ * limits, the page would far exceed its maximum file size.
  */
 const MAX_RUNS = 100_000;
 const MAX_WEIGHTS = 4_000_000;

@@ -47,8 +47,8 @@ async function queryCapacity(
     const where = namespace ?? cluster.namespace;
     const quotas = await listQuotas(cluster, where, options);
     const machines = await listMachines(cluster, options);
-    // An empty list of quotas can also mean that the namespace does not exist. This is not checked, because it would
-    // require permission to list namespaces.
+    // An empty list of quotas can also mean that the namespace does not exist. Do not check whether it exists, because
+    // that would require permission to list namespaces.
     const inQuotas =
       quotas.length === 0
         ? `The namespace ${where} has no quota.`

@@ -83,7 +83,8 @@ export function describeFeatures({ aggregates, keepsMean, supports }: ProtocolRo
 
 /**
  * One protocol in the output of `gossip protocols`. The fields `speakers`, `aggregates` and `supports` only apply to
- * exchange protocols. For a timed protocol, they are null, empty and all false, respectively.
+ * exchange protocols. For a timed protocol, `speakers` is null, `aggregates` is empty, and all fields of `supports` are
+ * false.
  */
 export interface ProtocolRow
   extends Pick<Protocol, 'summary' | 'aggregates' | 'keepsMean' | 'supports'> {

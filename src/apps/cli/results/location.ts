@@ -63,9 +63,9 @@ export async function runInterruptible(
 }
 
 /**
- * Runs an action without handling Ctrl-C, so that Ctrl-C kills the process immediately. Use it for actions that cannot
- * leave partially written files. Ctrl-C then works even if the output pipe is blocked or a strategy never returns.
- * Passes the action's exit code to `done`.
+ * Runs an action without handling Ctrl-C, so that Ctrl-C kills the process immediately, even if the output pipe is
+ * blocked or a strategy never returns. Use this function only for actions that never leave partially written files
+ * behind. Passes the action's exit code to `done`.
  */
 export async function runStoppable(
   done: (code: number) => void,

@@ -69,7 +69,7 @@ export function answerSettings(
 
 /**
  * Rejects simulations that run on different connected components of the same graph. Measures are printed once per graph
- * name, so it would be unclear which component they describe.
+ * name, so it would be unclear which component the measures describe.
  */
 function rejectDifferingComponents(plans: readonly SimulationPlan[]): void {
   const graphs = plans.flatMap((plan) => plan.graphs);
@@ -129,8 +129,8 @@ export async function printAnswer(
     console.log(formatResultJson({ simulations: names, baseline, rows: described, ...live?.json }));
     return;
   }
-  // Live runs get their own tables, which show everything except speed-ups. Include them in the table of timed runs
-  // only if --baseline was given, since that asks for speed-ups. Late runs are always left out.
+  // Live runs get their own tables, which show everything except speed-ups. Include live runs in the table of timed
+  // runs only if --baseline was given, because that flag asks for speed-ups. Late runs are always left out.
   const shown = timed.filter(
     (sample) => (isBaselineNamed || !isLive(sample)) && withoutLate(sample).length > 0,
   );

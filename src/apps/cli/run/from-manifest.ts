@@ -30,8 +30,8 @@ export interface Repetition {
  * Reads a manifest and its graphs. Looks for each graph in the given paths, then in the results next to the manifest,
  * then in the file that the manifest names.
  *
- * @throws GossipError `input` if a graph or custom code has changed since the manifest was written. The message says
- * which.
+ * @throws GossipError `input` if a graph or custom code has changed since the manifest was written. The message names
+ * what has changed.
  */
 export async function loadRepetition(
   file: string,

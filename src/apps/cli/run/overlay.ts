@@ -1,6 +1,6 @@
 /**
- * Writes the overlay (the graph formed by the nodes' views) at the end of a run to a graph file. This applies to
- * membership protocols with partial views.
+ * Writes the final overlay of a run to a graph file. The overlay is the graph formed by the nodes' views. This applies
+ * to membership protocols with partial views.
  */
 import { closeSync, writeFileSync } from 'node:fs';
 import { extname } from 'node:path';
@@ -159,8 +159,8 @@ function serializeOverlay(graph: Graph, format: string): string {
       .filter((peer) => peer > node);
     return format === 'adjlist' ? [[node, ...later]] : Array.from(later, (peer) => [node, peer]);
   });
-  // Add a line of column names. Without it, a first edge between nodes with labels such as "from" and "to" would be
-  // mistaken for a header when the file is read.
+  // Add a line of column names. Without that line, the first edge could be mistaken for a header when the file is read,
+  // for example if its nodes have the labels "from" and "to".
   const columns = format === 'edgelist' ? '# source target\n' : '';
   const texts = lines.map((line) => `${line.map((node) => labelOf(graph, node)).join(' ')}\n`);
   return columns + texts.join('');

@@ -14,8 +14,8 @@ import { createInterruptibleSetup } from '../../../simulation/run/interruptible-
 import type { RunOptions } from '../../../simulation/run/run-options.ts';
 
 /**
- * Describes a kind of output file for a single run, such as the file of --trace. `noun` names it in messages.
- * `beginning` is the text that every such file starts with, by which it is recognized.
+ * Describes a kind of output file for a single run, such as the file of --trace. `noun` names this kind of file in
+ * messages. `beginning` is the text that every such file starts with, and is used to recognize these files.
  */
 export type Output = Readonly<Record<'flag' | 'noun' | 'beginning', string>>;
 
@@ -24,11 +24,11 @@ const TRACE: Output = { flag: '--trace', noun: 'a trace', beginning: '{"sent_ms"
 const FLUSH_THRESHOLD = 2 ** 16;
 
 /**
- * Simulates the first run of the first timed simulation, writes its trace, and reports which run that is. Nothing is
+ * Simulates the first run of the first timed simulation, writes its trace, and prints which run was traced. Nothing is
  * stored in the results. If the run throws, the file contains the messages up to that point.
  *
- * @throws GossipError `input` if no simulation is timed, or if the file cannot be written or exists and is not a trace.
- * Also throws the errors of the run.
+ * @throws GossipError `input` if no simulation is timed, if the file cannot be written, or if the file exists and is
+ * not a trace. Also throws the errors of the run.
  */
 export async function traceFirstRun(
   file: string,
@@ -48,7 +48,7 @@ export async function traceFirstRun(
   let count = 0;
   /**
    * Aborts the run if writing the trace fails. Throwing directly would make the error look like a bug in the protocol
-   * handler that sent the message. With an abort signal, it is thrown the next time that the run yields.
+   * handler that sent the message. With an abort signal, the error is thrown the next time that the run yields.
    */
   const failed = new AbortController();
   const flush = () => {

@@ -6,9 +6,9 @@ import { readStudyManifest, studyId, studyKey } from './manifest.ts';
 import type { PlannedStudy } from './simulations.ts';
 
 /**
- * Looks for an unfinished copy of this study that was started by an earlier version of Gossip, from before streams had
- * a congestion window. Returns the study as that version planned it. Returns null if there is no such copy, or if the
- * current version has already started the study.
+ * Looks for an unfinished copy of this study that an earlier version of Gossip started. This applies only to versions
+ * in which streams had no congestion window. Returns the study as that version planned it. Returns null if there is no
+ * such copy, or if the current version has already started the study.
  */
 export async function findEarlierStudy(
   { study, simulations: current }: PlannedStudy,

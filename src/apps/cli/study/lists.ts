@@ -94,7 +94,8 @@ export function sweepSchema<T>(schema: z.ZodType<T>, mayBeZero = false): Values<
     if (typeof range === 'string') context.addIssue(range);
     const isDuration = typeof value === 'string' && /^[\d.]+ ?\p{L}+$/u.test(value);
     // Normally the error describes only how to write a number of rounds. If the user wrote a duration or round 0, use
-    // the full schema's message instead. It explains how to write durations, and how to refer to the start of a run.
+    // the full schema's message instead. That message explains how to write durations, and how to refer to the start of
+    // a run.
     const form = isDuration || (value === 0 && rounds?.isInt) ? schema : (rounds ?? schema);
     if (wrong !== undefined)
       context.addIssue(describeExpectedForm(form, value) ?? wrong.issues[0].message);

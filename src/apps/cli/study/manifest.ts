@@ -46,7 +46,7 @@ export function studyKey({ study, id }: Pick<StudyManifest, 'study' | 'id'>): st
 
 /**
  * Computes the id of a study. `simulations` must be planned with the maximum number of repetitions that the study
- * allows, not with the number that it ends up using.
+ * allows, even if the study ends up using fewer.
  */
 export function studyId({ spec }: Study, simulations: readonly PlannedSimulation[]): string {
   const content = [
@@ -77,7 +77,10 @@ export async function writeStudyManifest(storage: Storage, manifest: StudyManife
   await storage.put(studyKey(manifest), text, { contentType: 'application/json' });
 }
 
-/** Reads the manifest of a study and the manifests of its simulations from the same folder, in order to repeat them. */
+/**
+ * Reads the manifest of a study, and the manifests of its simulations from the same folder. They are needed to repeat
+ * the study.
+ */
 export async function loadStudyRepetition(
   file: string,
   { jobs, strategies, protocols }: Pick<RunFlags, 'jobs' | 'strategies' | 'protocols'>,

@@ -29,10 +29,11 @@ interface RepetitionSearchOptions {
 }
 
 /**
- * Finds how many repetitions are needed until every ratio to the baseline is as accurate as `until` requests, up to
- * `until.atMost`. This lets each simulation start with a known number of runs.
+ * Finds how many repetitions are needed for every ratio to the baseline to be as accurate as `until` requests. The
+ * result is at most `until.atMost`. The search runs in advance, so that each simulation starts with a known number of
+ * runs.
  *
- * The search uses trial runs, which are simulated in memory and not stored. Runs in memory have the same outcomes as in
+ * The search uses trial runs, which are simulated in memory and not stored. Runs have the same outcomes in memory as in
  * any other deployment, so the result depends only on the plans.
  */
 export async function findRepetitionCount(
@@ -101,8 +102,8 @@ function tablesIn(comparison: Comparison): Comparison['graphs'] {
 }
 
 /**
- * Returns the outcome by which a table is ranked, but only if that outcome is not a time (such as traffic). Such tables
- * have no speed-ups. For all other tables, returns null.
+ * Returns the outcome by which a table is ranked if that outcome is not a time, for example if it is traffic. Such
+ * tables have no speed-ups. For all other tables, returns null.
  */
 function nonTimeOutcome({ main }: ComparedGraph) {
   return main && OUTCOME[main.ranked].dimension !== 'time' ? main.ranked : null;

@@ -86,7 +86,7 @@ export async function planStudy(file: string, strategies: Strategies): Promise<P
       return { study, simulations };
     }
     const placed = found.map((error) => (study ? locateError(error, read) : error));
-    // Removing a field can cause follow-up errors that the file itself does not have. Skip them.
+    // Skip follow-up errors, which occur only because a field was removed and are not problems in the file itself.
     const isFollowUp = ({ words, field }: GossipError) =>
       removed.some((name) => `${field} ${words}`.includes(name));
     for (const error of placed) if (!study || !isFollowUp(error)) errors.push(error);
@@ -104,7 +104,7 @@ export async function planStudy(file: string, strategies: Strategies): Promise<P
   throw joinErrors(errors.toSorted((a, b) => lineOf(a) - lineOf(b) || 0));
 }
 
-/** Returns a planning error with its position in the study file, which is the position of the field that caused it. */
+/** Adds a position in the study file to a planning error. The position is that of the field that caused the error. */
 function locateError(error: GossipError, { file, fields, locate }: StudyFile): GossipError {
   const { place, words, message } = error;
   const path = error.field?.replace(/^spec\./, '') ?? '';

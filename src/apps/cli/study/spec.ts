@@ -37,8 +37,8 @@ const { shape } = simulationSpec;
 export const MEASURE_NAMES = Object.keys(MEASURES) as [MeasureName, ...MeasureName[]];
 const text = z.string().min(1).max(1000);
 /**
- * The schema of a seed for generating graphs. Each further graph uses the next seed, so the upper limit leaves room to
- * count up without exceeding the safe integers.
+ * The schema of a seed for generating graphs. Each further graph uses the next seed. The upper limit is low enough that
+ * these later seeds are still safe integers.
  */
 const seed = z
   .int()

@@ -6,8 +6,8 @@ export interface TerminalProgress {
   /** Counts one more finished run. */
   step(): void;
   /**
-   * Updates the progress of the unfinished runs. `runs` is the sum of the fractions that they have completed, so two
-   * half-finished runs give 1.
+   * Updates the progress of the unfinished runs. `runs` is the sum of the completed fractions of these runs. For
+   * example, it is 1 if two runs are each half finished.
    *
    * @param left the remaining time, if it is known; by default it is estimated from the rate of progress
    */
@@ -38,8 +38,8 @@ export interface WatchedRuns {
   step(): void;
   readonly move: TerminalProgress['move'];
   /**
-   * Hides the progress bar and removes the signal handlers. Call it after all results are stored. Ctrl-C then
-   * terminates the process immediately, even if it is blocked on writing its output.
+   * Hides the progress bar and removes the signal handlers. Call this method after all results are stored. Ctrl-C then
+   * terminates the process immediately, even if the process is blocked on writing its output.
    */
   end(): void;
 }

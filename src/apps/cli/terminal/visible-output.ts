@@ -14,7 +14,7 @@ export function makeOutputVisible(): void {
     stream.write = (chunk: unknown, ...more: unknown[]) =>
       write(typeof chunk === 'string' ? visible(chunk) : chunk, ...more);
   }
-  // On Deno, the console bypasses these streams, so redirect it to them.
+  // On Deno, `console` bypasses the standard output and error streams, so redirect its methods to these streams.
   for (const [method, stream] of Object.entries(CONSOLE)) {
     Object.assign(console, {
       [method]: (...values: unknown[]) => process[stream].write(`${format(...values)}\n`),

@@ -22,7 +22,7 @@ export interface OpenedRun {
   readonly names: readonly string[];
   readonly aggregate: Aggregate;
   /**
-   * For the aggregate mean, the tolerance as a fraction of the initial range of values (max - min). Unused for other
+   * For the aggregate `mean`, the tolerance as a fraction of the initial range of values (max - min). Unused for other
    * aggregates.
    */
   readonly tolerance: number;

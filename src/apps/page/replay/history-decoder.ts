@@ -33,8 +33,8 @@ export interface HistoryDecoder {
 /**
  * Creates a decoder.
  *
- * @param maxBytes approximate memory limit for the rounds, in bytes. When it is exceeded, every second round is dropped,
- * except for the first and the last.
+ * @param maxBytes approximate memory limit for the rounds, in bytes. When it is exceeded, every other round is dropped.
+ * The first and the last round are always kept.
  */
 export function createHistoryDecoder(maxBytes = 2 ** 27): HistoryDecoder {
   let beginning: HistoryBeginning | null = null;
@@ -130,7 +130,7 @@ function invalidHistoryError(what: string): GossipError {
 /** Summary statistics over all nodes after a round. */
 export interface RoundFigures {
   readonly round: number;
-  /** Number of nodes that have the final value. For the aggregate mean, the number of nodes within the tolerance. */
+  /** Number of nodes that have the final value. For the aggregate `mean`, the number of nodes within the tolerance. */
   readonly holding: number;
   /** Number of distinct values. */
   readonly distinct: number;
@@ -222,7 +222,7 @@ function createRoundCache(): RoundCache {
   };
 }
 
-/** Returns a copy that omits every second round, but keeps the first and the last. */
+/** Returns a copy that omits every other round, but keeps the first and the last round. */
 function thinned(rounds: RoundCache): RoundCache {
   const thinner = createRoundCache();
   const last = rounds.figures.length - 1;

@@ -25,15 +25,15 @@ import { createCodeScale, type ValueCodes } from './scale.ts';
 export interface EncodedRun {
   readonly place?: RunPlace;
   readonly aggregate: AggregateName;
-  /** The tolerance for the aggregate mean, as in HostConfiguration. */
+  /** The tolerance for the aggregate `mean`, as in HostConfiguration. */
   readonly tolerance: number;
-  /** The start values of the run, even if its first rounds are not encoded. */
+  /** The start values of the run. They are required even if the first rounds of the run are not encoded. */
   readonly start: Float64Array;
   /** The last round. Absent if the run is still in progress. */
   readonly lastRound?: number;
   /**
-   * Whether to encode the exact values instead of quantizing them. This applies only to the aggregate mean, because the
-   * values of the aggregates minimum and maximum are always encoded exactly.
+   * Whether to encode the exact values instead of quantizing them. This applies only to the aggregate `mean`, because
+   * the values of the minimum and maximum aggregates are always encoded exactly.
    */
   readonly exact?: boolean;
   /**
@@ -47,7 +47,7 @@ export interface EncodedRun {
 export interface HistoryEncoder {
   /**
    * Adds the values of all nodes after a round. Rounds must be added in ascending order, but may be skipped. Returns a
-   * part once enough data has accumulated, and null otherwise. For the aggregates minimum and maximum, throws
+   * part once enough data has accumulated, and null otherwise. For the minimum and maximum aggregates, throws
    * GossipError `input` if a value is not one of the start values.
    */
   add(round: number, values: Float64Array): HistoryPart | null;
@@ -56,9 +56,10 @@ export interface HistoryEncoder {
 }
 
 /**
- * Approximate size of a HistoryPart message, in bytes. A part contains at least one round. The size of a changed node
- * depends on how values are encoded: 2 bytes as a quantized step, 3 to 5 bytes as an index into the table of distinct
- * values (levels), and 9 bytes as an exact value. The first part also contains that table, at 8 bytes per level.
+ * Approximate size of a HistoryPart message, in bytes. A part contains at least one round. The space for each changed
+ * node depends on how its value is encoded: 2 bytes for a quantized step, 3 to 5 bytes for an index into the table of
+ * distinct values (levels), and 9 bytes for an exact value. The first part also contains that table, at 8 bytes per
+ * level.
  */
 const PART_BYTES = 65_536;
 
@@ -172,8 +173,8 @@ function distinctCodes(range: number): CountDistinct {
 /**
  * Creates a function that counts the distinct values in an array of at most `count` arbitrary numbers. It uses an
  * open-addressing hash table that is at most half full. The table is never cleared: each entry stores the number of the
- * call that wrote it, and entries from earlier calls count as free. Unlike creating a Set in each round, this allocates
- * no memory.
+ * call that wrote it, and entries from earlier calls count as free. As a result, a call allocates no memory, whereas a
+ * new Set for each round would.
  */
 function distinctNumbers(count: number): CountDistinct {
   const slotCount = 2 ** Math.ceil(Math.log2(Math.max(1, 2 * count)));

@@ -17,7 +17,8 @@ export interface ReplaySettings {
 
 /**
  * A run that is simulated again from its seed, so that users can explore it. Seeking forward simulates only the rounds
- * in between. Seeking backward restarts the run, and so does asking for the history of a different node.
+ * between the current round and the target. Seeking backward restarts the run. Asking for the history of a different
+ * node also restarts it.
  *
  * During long computations, the methods let other tasks run, and throw the signal's reason if the signal has aborted.
  * Concurrent calls are executed one after another, except for calls of `history`.

@@ -27,12 +27,12 @@ const START = '/gossip.v1.SimulationService/StartSimulations';
 const PREVIEW = '/gossip.v1.SimulationService/PreviewGraph';
 /** The methods that change state or parse files uploaded by the caller. */
 const PRIVILEGED_METHODS = [START, PREVIEW, '/gossip.v1.SimulationService/CancelSimulation'];
-/** Maximum size of a request that starts simulations, in bytes. It contains the user's files. */
+/** Maximum size of a request that starts simulations, in bytes. Such a request contains the user's files. */
 export const MAX_START_REQUEST_BYTES = 64 * 2 ** 20;
 
 /**
- * Creates the access rules. A server with a token lets only callers with that token start simulations. A server without
- * a token lets all callers start them if it listens on the loopback address, and is read-only otherwise.
+ * Creates the access rules. If the server has a token, only callers with that token may start simulations. If it has no
+ * token and listens on the loopback address, all callers may start simulations. Otherwise, the server is read-only.
  */
 export function createAccess(settings: AccessSettings): Access {
   const { token } = settings;

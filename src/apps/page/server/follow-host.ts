@@ -123,8 +123,8 @@ async function connect(
 
   async function watch(fail: (error: unknown) => void): Promise<never> {
     for await (const round of inspector.watch(ended)) {
-      // Do not await the poll. This loop would stop reading rounds, and the unread rounds would block the response to
-      // the poll.
+      // Do not await the poll. While waiting, this loop would not read rounds, and the unread rounds would block the
+      // response to the poll.
       if (round.epoch !== hostNodes?.epoch || hostNodes.nodes.length === 0) pollOnce().catch(fail);
       onRound(round);
     }

@@ -22,7 +22,7 @@ type Message = MessageInitShape<typeof WatchHostsResponseSchema>;
 const MAX_BUFFERED_ROUNDS = 64;
 /**
  * The convergence tolerance that is assumed for watched runs. Hosts do not know the tolerance of their simulation, so
- * this is the default value of that setting.
+ * the default tolerance is used.
  */
 const TOLERANCE = 0.001;
 
@@ -78,9 +78,9 @@ function createWriter(): (event: HostsEvent) => Message {
   let run: { encoder: HistoryEncoder; repetition: number } | null = null;
 
   function begin({ repetition, values }: WholeRound): HistoryEncoder {
-    // Use the values of the first received round as the start values. This works for the aggregates minimum and
-    // maximum, because their later rounds contain only values that occur in the first. The aggregate mean does produce
-    // new values.
+    // Use the values of the first received round as the start values. This works for the aggregates `minimum` and
+    // `maximum`, because later rounds contain only values that occur in the first round. With the aggregate `mean`,
+    // however, later rounds contain new values.
     const encoder = createHistoryEncoder({
       aggregate: findEnumName(AGGREGATE_CODES, aggregate) ?? 'mean',
       tolerance: TOLERANCE,

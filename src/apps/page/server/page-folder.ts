@@ -39,7 +39,10 @@ export function playgroundFolder(notice: (text: string) => void): Promise<URL> {
   return ensureBuilt('playground.js', 'src/apps/page/web/playground/vite.config.ts', notice);
 }
 
-/** Returns the build output folder. If `file` is missing there, first runs Vite with the configuration file `sources`. */
+/**
+ * Returns the build output folder. If the folder does not contain `file`, first runs Vite. `sources` is the Vite
+ * configuration file.
+ */
 async function ensureBuilt(
   file: string,
   sources: string,

@@ -33,8 +33,8 @@ export interface WatchedHostsOptions {
 }
 
 /**
- * The maximum number of rounds per host to buffer while the graph's layout is being computed. A host buffers the same
- * number of rounds itself.
+ * The maximum number of rounds per host to buffer while the graph's layout is being computed. Each host's own buffer
+ * has the same limit.
  */
 const MAX_EARLY_ROUNDS = 16;
 
@@ -84,8 +84,8 @@ function followAll(
   const early = new Map<string, WatchResponse[]>();
 
   /**
-   * Returns the latest configuration epoch among the reachable hosts. Unreachable hosts are ignored: all hosts may have
-   * restarted since such a host last responded, which would make its epoch stale.
+   * Returns the latest configuration epoch among the reachable hosts. Unreachable hosts are ignored because their
+   * epochs may be stale: all hosts may have restarted since an unreachable host last responded.
    */
   function newestEpoch(): bigint {
     const present = [...nodesByHost].filter(([address]) => !unreachable.has(address));

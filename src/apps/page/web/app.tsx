@@ -44,8 +44,8 @@ const TITLES: Readonly<Record<ViewName, string>> = {
 interface AppProps {
   readonly client: SimulationClient;
   /**
-   * Loads the Questions view. It is absent in an exported page (a standalone HTML file), because the view needs the
-   * simulation engine, which would then have to be included in the file.
+   * Loads the Questions view. This function is absent in an exported page (a standalone HTML file). The view needs the
+   * simulation engine, so the file would otherwise have to include the engine.
    */
   readonly loadQuestions?: () => Promise<{ default: PageView }>;
 }
@@ -69,8 +69,8 @@ function Page({ questions }: { questions: PageView | undefined }) {
   const view = named === 'ask' && questions === undefined ? 'simulations' : named;
   const server = useCall('getServer', {});
   const [isHelpOpen, setHelpOpen] = useState(false);
-  // Set the default title in a layout effect, because it runs before the view's own effects. The view can then override
-  // the title with a more specific one.
+  // Set the default title in a layout effect, because layout effects run before the view's own effects. The view can
+  // then override the title with a more specific one.
   useLayoutEffect(() => showTitle(TITLES[view]), [view]);
   useHeadingFocus(view);
   const Shown = view === 'ask' ? questions! : VIEWS[view];

@@ -55,7 +55,7 @@ const MINOR_FIELDS =
   /^(graph .*|redraw|tolerance|max_rounds|measure_decimals|betweenness_sample|warm_up_ms|max_duration_ms|stream_timeout_ms|measurement)$/;
 
 /**
- * Returns a distinct title for each simulation, which can be understood without seeing the other titles. A title
+ * Returns a distinct title for each simulation. Each title can be understood without seeing the other titles. A title
  * mentions faults, other non-default settings, and any field in which the simulations differ. Simulations that differ
  * only in their graph can get the same title here, because `titleText` adds the graph's name later.
  */
@@ -67,7 +67,8 @@ export function createTitles(all: readonly Titled[]): Title[] {
 
 /**
  * Like `createTitles`, but for the rows of one comparison. These titles omit the settings that all rows share. If the
- * rows differ in a setting, each title mentions it even if it has the default value, as in "no faults".
+ * rows differ in a setting, every title mentions that setting, even where the setting has its default value, as in "no
+ * faults".
  */
 export function createContrastingTitles(all: readonly Titled[]): Title[] {
   return buildTitles(all, () => undefined);
@@ -174,8 +175,8 @@ function valueIn({ fields }: Titled, name: string): string {
 }
 
 /**
- * Checks whether a simulation uses a timed protocol. In such a protocol, nodes do not take turns, so its simulation can
- * be recognized by having no `schedule` field.
+ * Checks whether a simulation uses a timed protocol. Nodes do not take turns in a timed protocol, so such a simulation
+ * has no `schedule` field.
  */
 function isTimedProtocol({ fields }: Titled): boolean {
   return 'protocol' in fields && 'latency' in fields && !('schedule' in fields);
@@ -212,8 +213,8 @@ export function humanizeText(text: string): string {
 
 /**
  * Returns a copy of a simulation that describes just one of its executions. The fields of a simulation normally list
- * the parameter values of all executions. In the copy, they are replaced by `parameters`, a string such as "factor=2
- * favor=inside".
+ * the parameter values of all executions. In the copy, those lists are replaced by the values in `parameters`, a string
+ * such as "factor=2 favor=inside".
  */
 export function withParameters<T extends Titled>(simulation: T, parameters = ''): T {
   const overrides = [...parameters.matchAll(/([^\s=]+)=(.*?)(?= [^\s=]+=|$)/g)].map(

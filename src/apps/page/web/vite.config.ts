@@ -35,8 +35,8 @@ export default defineConfig({
     outDir: 'dist',
     emptyOutDir: true,
     target: 'es2022',
-    // Target browsers that support light-dark() natively. It must not be transpiled, because the charts read the colors
-    // that it defines.
+    // Target browsers that support the CSS function light-dark() natively. The function must not be transpiled, because
+    // the charts read the colors that are defined with it.
     cssTarget: ['chrome123', 'firefox120', 'safari17.5'],
     // Do not inline assets: the Content-Security-Policy allows them only as separate files.
     assetsInlineLimit: 0,

@@ -53,8 +53,8 @@ export function configureRequest(configuration: HostConfiguration, epoch: number
   unsent satisfies Record<string, never>;
   if (time !== undefined && !time.isLive)
     throw inputError('hosts support only round-based and live runs: run this simulation in memory');
-  // A host's copy of the graph does not include the node numbers. If nodes start with their own numbers as values, send
-  // those values explicitly.
+  // A host's copy of the graph does not include the node numbers. If each node's start value is its node number, the
+  // start values must therefore be sent explicitly.
   const numbers = () =>
     Float64Array.from({ length: graph.nodeCount }, (_, at) => numberOf(graph, at));
   const listed = () => (start.kind === 'numbers' ? { kind: 'values', values: numbers() } : start);

@@ -3,7 +3,7 @@ import { createNameCheck, type GateRules, hasToken, type NameSettings } from '..
 import { TOKEN_HEADER } from '../../transport/token.ts';
 
 const SERVICE = '/gossip.v1.HostService/';
-/** The upper limit of a request in bytes: large enough for a weighted graph with a million edges. */
+/** The maximum size of a request, in bytes. It is large enough for a weighted graph with a million edges. */
 const MAX_REQUEST_BYTES = 256 * 2 ** 20;
 /** The factor by which a decoded graph in memory can be larger than its encoded message. */
 const EXPANSION_FACTOR = 8;

@@ -76,8 +76,8 @@ export function createConcurrentRun(index: number, settings: ConcurrentRunSettin
   let unfinished = 0;
   let fail: (error: unknown) => void = () => {};
   /**
-   * Callbacks for exchange requests that arrived early: their run has begun on the sending host, but not yet on this
-   * host.
+   * Callbacks for exchange requests that arrived early. A request is early if its run has begun on the sending host,
+   * but not yet on this host.
    */
   let early: ((refusal?: TransportError) => void)[] = [];
   /** Exchanges that are waiting for their turn. */

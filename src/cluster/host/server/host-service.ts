@@ -38,7 +38,7 @@ const MAX_BUFFERED_UPDATES = 16;
 
 /**
  * Registers gossip.v1.HostService for the nodes of this process. The service does no access control, because the gate
- * (see `createGate`) checks each request before it gets here.
+ * (see `createGate`) checks each request before the request reaches the service.
  */
 export function hostService(
   router: ConnectRouter,

@@ -115,8 +115,8 @@ function createAddressLookup({ peers, graph }: Configured): (node: number) => st
  * Returns the addresses of the hosts that must be told which partner an initiator has picked. These are the hosts of
  * all the initiator's neighbors.
  *
- * The partner's host is normally left out, because it learns of the pick from the exchange request. It is included if
- * the request is lost, or if the initiator and the partner are on the same host.
+ * The partner's host is normally left out, because it learns of the pick from the exchange request. The partner's host
+ * is included only if the request is lost, or if the initiator and the partner are on the same host.
  */
 function findPeersToNotify(
   { peers, graph }: Configured,

@@ -6,8 +6,8 @@ import {
 import type { ExchangeCost } from '../../transport/index.ts';
 
 /**
- * The network cost of a batch of rounds in one run. It covers the exchanges that this process's nodes initiated with
- * other hosts.
+ * The network cost of a batch of rounds in one run. It covers the exchanges whose initiator is in this process and
+ * whose partner is on another host.
  */
 export interface RunTraffic {
   /** One entry per round, in order. */

@@ -70,8 +70,8 @@ export async function serveHost(options: HostOptions): Promise<ServedHost> {
   }
 
   /**
-   * Holds a peer's connection that arrives before the request handlers are loaded. Once they are loaded, hands the
-   * connection over to them.
+   * Holds a connection from a peer if it arrives before the request handlers are loaded, and passes it to the handlers
+   * once they are loaded.
    */
   async function wait(socket: Socket): Promise<void> {
     socket.on('error', () => {}); // ignore errors, which only mean that the peer has disconnected

@@ -1,9 +1,9 @@
 /**
  * Decompresses requests with a bound on memory use.
  *
- * The server's admission control (the gate) cannot provide this bound, for two reasons. It counts only compressed
- * bytes, which can expand a thousandfold. And its queue for large messages covers neither streams nor work that
- * continues after a caller has disconnected.
+ * The server's admission control (the gate) cannot provide this bound, for two reasons. First, the gate counts only
+ * compressed bytes, which can expand a thousandfold. Second, the gate's queue for large messages does not cover
+ * streams, or work that continues after a caller has disconnected.
  */
 import { promisify } from 'node:util';
 import { brotliDecompress, gunzip } from 'node:zlib';
@@ -79,8 +79,8 @@ export function createCompressions(): Compression[] {
 
 async function decompressLarge(codec: typeof gunzip, bytes: Uint8Array, limit: number) {
   try {
-    // Decompress into a single chunk of the maximum size. The operating system commits its memory only as it is
-    // written. With small chunks, the output would have to be concatenated into a second copy.
+    // Decompress into a single chunk of the maximum size. The operating system commits the chunk's memory only as data
+    // is written to it. With small chunks, the output would have to be concatenated into a second copy.
     return await promisify(codec)(bytes, { chunkSize: limit + 1, maxOutputLength: limit });
   } catch (error) {
     throw (error as NodeJS.ErrnoException).code === 'ERR_BUFFER_TOO_LARGE'

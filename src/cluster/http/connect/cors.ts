@@ -24,8 +24,8 @@ export function createCors(allowOrigins: readonly string[]): Cors {
     headers['Access-Control-Allow-Origin'] = origin;
     headers['Access-Control-Expose-Headers'] = cors.exposedHeaders.join(', ');
     if (method !== 'OPTIONS') return { headers, isPreflight: false };
-    // Answer the preflight header of the browsers' Private Network Access standard. The newer Local Network Access
-    // standard needs no header, because the browser asks the user for permission instead of the server.
+    // Answer the preflight header that browsers send under the Private Network Access standard. The newer Local Network
+    // Access standard needs no header, because the browser gets permission from the user, not from the server.
     if (header('access-control-request-private-network') === 'true') {
       headers['Access-Control-Allow-Private-Network'] = 'true';
     }

@@ -187,10 +187,10 @@ interface Call {
 /**
  * Limits the number of open calls to `maxCalls`. When the limit is reached, each new call evicts an existing call.
  *
- * The evicted call comes from a remote address that has at least the average number of open calls per address. Of that
- * address's calls, the oldest call that is still waiting for its message is evicted. If none is waiting, the oldest
- * call is evicted. A call that sends its message promptly is therefore answered, no matter how many other calls send
- * nothing.
+ * To choose the call to evict, it first picks a remote address that has at least the average number of open calls. It
+ * then evicts that address's oldest call that is still waiting for its message. If none of the address's calls is
+ * waiting, it evicts the address's oldest call. A call that sends its message promptly is therefore answered, no matter
+ * how many other calls send nothing.
  */
 function limitUnauthenticatedCalls(maxCalls: number): UnauthenticatedCalls {
   const byAddress = new Map<string, Set<Call>>();

@@ -19,8 +19,8 @@ const MONITORING_PATHS = ['/healthz', '/metrics'];
 const MAX_QUOTED_LENGTH = 200;
 
 /**
- * Returns whether a server is reachable only from this machine, assuming that no undeclared proxy forwards requests to
- * it.
+ * Returns whether a server is reachable only from this machine. Assumes that any proxy in front of the server is
+ * declared in `publicUrls`.
  */
 export function isLocal({
   host,

@@ -95,8 +95,8 @@ export interface Cluster {
     selection?: ListOptions,
   ): Promise<Listed<{ readonly metadata: Metadata }>>;
   /**
-   * Creates an object. Returns null if an object with that name already exists. This can also happen on a retry, if an
-   * earlier attempt of the same call created the object.
+   * Creates an object. Returns null if an object with that name already exists. A retry also returns null if an earlier
+   * attempt of the same call created the object.
    */
   create<T extends KubernetesObject>(
     kind: Kind<T>,

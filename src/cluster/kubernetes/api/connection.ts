@@ -132,8 +132,8 @@ export async function connectKubernetes(
 }
 
 /**
- * Checks that a client certificate and its key are valid and match. Otherwise, a problem with them would look like a
- * server error.
+ * Checks that a client certificate and its key are valid and match each other. Without this check, a bad certificate or
+ * key would look like a server error.
  */
 function checkCertificate({ cert, key }: ApiCredentials['tls'], server: string): void {
   if (cert === undefined || key === undefined) return;

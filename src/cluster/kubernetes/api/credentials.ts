@@ -177,8 +177,8 @@ function createIssuer(issue: (signal: AbortSignal) => Promise<IssuedCredential>)
       joined.waiting++;
       const { promise: left, reject } = Promise.withResolvers<never>();
       const leave = () => {
-        // Cancel the login when its last waiting request is aborted. If that request merely timed out, let the login
-        // continue, so that the next request can use the resulting credential.
+        // If the last request that is waiting for the login is aborted, cancel the login. If that request merely timed
+        // out, let the login continue, so that the next request can use the resulting credential.
         const isCanceled = signal?.reason?.name !== 'TimeoutError';
         if (--joined.waiting === 0 && isCanceled) joined.stop.abort(signal?.reason);
         reject(signal?.reason);

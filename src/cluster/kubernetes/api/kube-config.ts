@@ -45,8 +45,8 @@ const userSchema = (folder: string) =>
   mapping({
     token: text,
     tokenFile: pathIn(folder),
-    // @kubernetes/client-node spells `tokenFile` this way. Unlike `tokenFile`, this path is relative to the working
-    // directory.
+    // `token-file` is the name that @kubernetes/client-node uses for `tokenFile`. Unlike `tokenFile`, it is relative to
+    // the working directory.
     'token-file': text,
     username: text,
     password: text,

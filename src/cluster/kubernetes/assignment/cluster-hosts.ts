@@ -19,8 +19,8 @@ export interface ClusterHosts extends Identity {
   /** Returns the IPv4 or IPv6 address of a name; rejects if there is none (yet). */
   readonly lookup: (name: string) => Promise<string>;
   /**
-   * How long to keep trying an address that does not answer before the host's name is resolved again, in milliseconds.
-   * Defaults to 5000.
+   * How long to keep trying an address that does not answer, in milliseconds. After this time, the host's name is
+   * resolved again. Defaults to 5000.
    */
   readonly addressLifetime?: number;
   /** Called with the number of hosts that are ready, starting with 0. */

@@ -52,8 +52,8 @@ const DEFAULT_LEASE_TIMEOUT_MS = 5000;
  * Executes an assignment, either as a runner or as a worker.
  *
  * A runner executes the runs of one graph on hosts. The hosts start up while the runner computes the graph measures. A
- * worker executes runs in memory, and divides the runs of all graphs with the other workers. It returns when all runs
- * are finished, no matter by which worker.
+ * worker executes runs in memory, and shares the runs of all graphs with the other workers. For a worker, this function
+ * returns when all runs are finished, regardless of which workers executed them.
  *
  * Runs that are already finished are skipped. If this function throws, finished runs remain in the storage.
  *

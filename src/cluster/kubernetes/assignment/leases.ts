@@ -72,14 +72,14 @@ export interface Leases {
 }
 
 /**
- * Minimum number of stretches (contiguous ranges of runs), in total and per worker. With many short stretches, all
- * workers finish at about the same time.
+ * A stretch is a contiguous range of runs. There are at least `MIN_STRETCHES` in total, and at least
+ * `MIN_STRETCHES_PER_WORKER` per worker. With many short stretches, all workers finish at about the same time.
  */
 const MIN_STRETCHES = 128;
 const MIN_STRETCHES_PER_WORKER = 8;
 /**
  * The timeout for another worker's lease, as a fraction of the time that this worker has been running. Executing the
- * leased runs normally takes far less time than that.
+ * leased runs normally takes far less time than this timeout.
  */
 const LEASE_TIMEOUT_FRACTION = 1 / 8;
 /** How long to wait between checks for runs that other workers have finished, as a fraction of the `patience` option. */
@@ -206,8 +206,8 @@ export function createLeases(options: LeaseOptions): Leases {
           if (!mine.has(key)) others.push(key);
         }
       }
-      // Delete this worker's own leases last. As long as they exist, no other worker starts the final step of reading
-      // the results of all stretches.
+      // Delete this worker's own leases last. As long as these leases exist, no other worker starts the final step,
+      // which reads the results of all stretches.
       for (const keys of [others, mine]) {
         await pMap(keys, (key) => storage.remove(key), { concurrency: STORAGE_CONCURRENCY });
       }

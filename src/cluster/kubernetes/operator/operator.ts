@@ -35,9 +35,11 @@ export interface OperatorOptions {
 }
 
 /**
- * Runs the operator until the signal aborts. While it is the leader, it runs the Simulations in its namespaces.
+ * Runs the operator until the signal aborts. While the operator is the leader, it runs the Simulations in its
+ * namespaces.
  *
- * @throws GossipError `input` if its Deployment is missing, a permission is missing, or it cannot listen on the port
+ * @throws GossipError `input` if the operator's Deployment is missing, a permission is missing, or the operator cannot
+ * listen on the port
  */
 export async function runOperator(options: OperatorOptions): Promise<void> {
   const { cluster, installation, namespaces, namespaceSelector, port, identity, notice, signal } =

@@ -31,8 +31,8 @@ export interface ParsedSimulation {
     | { readonly spec: SimulationSpec; readonly deployment: DeploymentSpec }
     | string;
   /**
-   * The valid fields of the status. Invalid fields, which were edited by hand or written by another operator version,
-   * are dropped.
+   * The valid fields of the status. Invalid fields are dropped. They can result from manual edits or from another
+   * operator version.
    */
   readonly status: SimulationStatus;
 }
@@ -56,8 +56,8 @@ export function parseRawSimulation(resource: RawSimulation): ParsedSimulation {
 }
 
 /**
- * Returns the valid fields of a status. Invalid fields, which were edited by hand or written by another operator
- * version, are dropped.
+ * Returns the valid fields of a status. Invalid fields are dropped. They can result from manual edits or from another
+ * operator version.
  */
 function parseStatus(status: unknown): SimulationStatus {
   const fields = typeof status === 'object' && status !== null ? status : {};

@@ -17,8 +17,8 @@ const part = {
 
 /**
  * The `observedGeneration` of a Simulation that no operator has seen yet. The CRD declares this value as a default so
- * that a new Simulation always has a status. Otherwise, tools that use the kstatus library, such as Flux, would
- * consider it ready.
+ * that a new Simulation always has a status. Tools that use the kstatus library, such as Flux, would consider a
+ * Simulation without a status to be ready.
  */
 export const UNSEEN = -1;
 
@@ -165,6 +165,6 @@ export function isFinal({ state }: SimulationStatus): boolean {
 
 /**
  * The status reason of a Simulation that has finished one graph and is queued for the next. No Kubernetes Event is
- * recorded in this case, because there would be one for every graph.
+ * recorded for this reason, because every graph would add another Event.
  */
 export const NEXT_GRAPH = 'NextGraph';

@@ -52,9 +52,9 @@ const ATTEMPTS = 3;
 const NO_LIMIT = Number.POSITIVE_INFINITY;
 
 /**
- * Downloads the results of simulations. A temporary pod in the cluster, which can reach the storage, packs the results
- * and streams them through the API server. Existing files are not overwritten. The pod is deleted afterward. If that
- * fails, Kubernetes deletes the pod when the Simulations are deleted.
+ * Downloads the results of simulations. A temporary pod in the cluster has access to the storage. It packs the results
+ * and streams them through the API server. Existing files are not overwritten. The pod is deleted afterward. If
+ * deleting the pod fails, Kubernetes deletes it together with the Simulations.
  */
 export async function fetchResults(
   sources: readonly StoredInCluster[],
@@ -76,7 +76,7 @@ export async function fetchResults(
   } finally {
     await rm(folder, { recursive: true, force: true });
     const remove = cluster.delete(POD, { name: pod, namespace }, { gracePeriodSeconds: 0 });
-    // If this fails, the pod is still deleted with its Simulation.
+    // If this request fails, the pod is still deleted later, together with its Simulation.
     await remove.catch(() => {});
   }
 }

@@ -110,8 +110,8 @@ export async function follow(
   signal.addEventListener('abort', aborted);
   try {
     signal.throwIfAborted();
-    // The watch reports no change for Simulations that were deleted before the watch started, so check for them once it
-    // has synced.
+    // The watch reports no change for Simulations that were deleted before the watch started. Check for such
+    // Simulations once the watch has synced.
     const gone = () => {
       for (const name of [...states.keys()])
         if (!watch.objects.has(`${namespace}/${name}`)) change(name, null);

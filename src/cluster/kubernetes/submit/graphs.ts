@@ -111,7 +111,7 @@ function tryParseGraph(graph: RawGraph): GraphSource | null {
 }
 
 /**
- * Rejects a Simulation whose labels also select Graphs in the namespace other than `graphs`.
+ * Rejects a Simulation if its labels select any Graph in the namespace that is not one of `graphs`.
  *
  * @throws GossipError `input` that names the extra Graphs
  */

@@ -105,7 +105,7 @@ export function buildSimulationResource(
   }
   const graphSelector = { matchLabels: { ...matchLabels } };
   const defaults: Record<string, unknown> = simulationSpec.parse({ graphSelector });
-  // Never omit `repetitions` from a live Simulation. Live Simulations have a different default for it than the value in
+  // Never omit `repetitions` from a live Simulation, because the default for live Simulations is not the value in
   // `defaults`.
   if (spec.live) delete defaults.repetitions;
   const fields = Object.entries({ ...spec, graphSelector, ...(seed !== null && { seed }) }).filter(

@@ -120,7 +120,8 @@ export async function submit(
         : followExisting(found, options);
     submitted.push({ asked, name: asked.plan.name, uid, deployment });
     if (found !== undefined) continue;
-    // The pods wait for these ConfigMaps, so they can be created after the Simulation that owns them.
+    // These ConfigMaps can be created after the Simulation that owns them, because its pods wait until the ConfigMaps
+    // exist.
     for (const field of neededCode(asked)) {
       await createConfigMap(field, asked.plan.name, uid, options);
     }
@@ -129,8 +130,8 @@ export async function submit(
 
 /**
  * Rejects simulations with the same name. Names can repeat if a study lists the same algorithm twice with different
- * parameters. Their results folders would still differ, because folder names include an id, but Simulation resources in
- * a cluster need unique names.
+ * parameters. The results folders of such simulations would still differ, because folder names include an id. In a
+ * cluster, however, Simulation resources need unique names.
  */
 function rejectDuplicateNames(all: readonly PlannedSimulation[]): void {
   const names = all.map(({ plan }) => plan.name);
@@ -161,7 +162,8 @@ async function createSimulation(
   const metadata = { ...resource.metadata, namespace };
   const created =
     (await cluster.create(SIMULATION, { ...resource, metadata }, { signal })) ??
-    // Another user created it just now, or an earlier attempt succeeded but its response was lost.
+    // The Simulation already exists. Either another user has just created it, or an earlier attempt succeeded but its
+    // response was lost.
     (await cluster.get(SIMULATION, { name, namespace }, { signal }));
   if (created === null)
     throw inputError(

@@ -30,8 +30,8 @@ export interface PublishedNode {
   pick(): string;
   /**
    * Applies an exchange with a partner that has the given value, and returns this node's new value. A partner that is
-   * not a neighbor can also change the value. However, only neighbors have selection weights, so the algorithm's memory
-   * has no weight to lower for such a partner.
+   * not a neighbor can also change the value. An algorithm with memory normally lowers the partner's selection weight.
+   * That step is skipped for a partner that is not a neighbor, because only neighbors have weights.
    */
   meet(partner: string, value: number): number;
   /**

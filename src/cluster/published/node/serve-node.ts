@@ -33,7 +33,10 @@ export interface ServeOptions {
   readonly host?: string;
   /** Origins whose pages may call the services from a browser. */
   readonly allowOrigins?: readonly string[];
-  /** Returns the address of another node. Defaults to that node's name, with this node's peer port. */
+  /**
+   * Returns the address of another node. By default, the address consists of the other node's name and this node's peer
+   * port.
+   */
   readonly addressOf?: (name: string) => Address;
   readonly log: Log;
 }

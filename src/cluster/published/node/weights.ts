@@ -18,8 +18,8 @@ export interface NodeWeights {
   /** The parameter combinations to sweep, in the order in which they are run. */
   readonly executions: readonly Parameters[];
   /**
-   * Returns the neighbors' weights for one parameter combination. Returns null if the algorithm weights all neighbors
-   * equally, not only for this node but for every node in the graph.
+   * Returns the neighbors' weights for one parameter combination. Returns null if the algorithm uses uniform weights at
+   * every node of the graph. It is not enough that this node's own weights are uniform.
    */
   weigh(execution: number): Float64Array | null;
 }

@@ -29,8 +29,8 @@ interface PublishedNodeName {
 }
 
 /**
- * Maximum length of a simulation's name. The results folder's name consists of this name and an id of up to 100
- * characters, and must not exceed 255 characters.
+ * Maximum length of a simulation's name. The name of the results folder must not exceed 255 characters, and it consists
+ * of the simulation's name and an id of up to 100 characters.
  */
 const MAX_NAME_LENGTH = 150;
 
@@ -170,7 +170,10 @@ function communities(
   ]);
 }
 
-/** Parses a JSON object. Numbers that are written as floats stay floats, as in Python. */
+/**
+ * Parses a JSON object. As in Python, a number that is written as a float, such as 1.0, stays a float instead of
+ * becoming an integer.
+ */
 function jsonObject(text: string, context: z.RefinementCtx): Readonly<Record<string, PythonValue>> {
   if (text === '') return {};
   try {

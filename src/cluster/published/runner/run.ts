@@ -39,8 +39,8 @@ export interface PublishedRunOptions {
   readonly notice: (text: string) => void;
   readonly onRun: (row: RunRow) => void;
   /**
-   * The deadline for one call to a node, in milliseconds. The default of 30 s is longer than the time for which a node
-   * waits for a neighbor's reply.
+   * The deadline for one call to a node, in milliseconds. The default is 30 s, which is longer than a node's own
+   * deadline for a neighbor's reply.
    */
   readonly callDeadline?: number;
 }
@@ -49,9 +49,9 @@ const DEFAULT_MAX_ROUNDS = 10_000;
 const CALL_DEADLINE = 30_000;
 
 /**
- * Runs every parameter combination and repetition that the environment variables describe on the nodes, and writes the
- * same result objects as the original Python implementation. Calls Reset between runs, and StopApplication at the end.
- * Returns the rows of runs.csv.
+ * Runs the simulation that the environment variables describe on the nodes, with every parameter combination and
+ * repetition. Writes the same result objects as the original Python implementation. Calls Reset between runs, and
+ * StopApplication at the end. Returns the rows of runs.csv.
  *
  * Failed runs and calls are not retried, because each node counts the runs itself and the runner cannot tell it to
  * repeat a run. If this function throws, the nodes keep running.

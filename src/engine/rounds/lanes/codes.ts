@@ -34,7 +34,7 @@ const MAX_RANKS = 2 ** 16;
 
 /**
  * Creates the integer codes for the start values of a minimum or maximum aggregate. Returns null if the start values
- * include -0, or if they must be encoded by rank and have more than `MAX_RANKS` distinct values.
+ * include -0. Also returns null if they must be encoded by rank, but more than `MAX_RANKS` of them are distinct.
  */
 export function createCodes(configuration: HostConfiguration): Codes | null {
   const { start, aggregate, redraw } = configuration;

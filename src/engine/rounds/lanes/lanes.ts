@@ -46,8 +46,8 @@ export interface Lanes {
 
 /**
  * The largest node degree for which lanes are used. Picking a neighbor multiplies a random 32-bit word by the degree.
- * Above this degree, JavaScript rounds that product while the kernel computes it exactly, so they could pick different
- * neighbors.
+ * Above this degree, JavaScript rounds that product while the kernel computes it exactly, so the two implementations
+ * could pick different neighbors.
  */
 const MAX_DEGREE = 2 ** 21;
 
@@ -166,8 +166,8 @@ export function createLanes(
 }
 
 /**
- * Checks whether two configurations are equal in all fields except `weights`, and either both have weights or neither
- * does.
+ * Checks whether two configurations are equal in all fields except `weights`. Returns false if only one of them has
+ * weights.
  */
 function differsOnlyInWeights(first: HostConfiguration, second: HostConfiguration): boolean {
   const [a, b] = [first, second].map(({ graph, weights, ...rest }): Record<string, unknown> => {

@@ -159,8 +159,8 @@ interface WakeQueue {
   add(node: number): void;
   /**
    * Calls `handleMessage`, then advances all queued nodes. If a strategy or protocol throws, the error goes to the
-   * callback that was passed to `begin`. It is not rethrown, because the caller may be a socket handler that knows
-   * nothing about the rounds in progress.
+   * callback that was passed to `begin`. The error is not rethrown, because the caller may be a socket handler that
+   * knows nothing about the rounds in progress.
    */
   run(handleMessage: () => void): void;
   /** Sets the callback that receives any error thrown while the next rounds are simulated. */

@@ -7,8 +7,8 @@ export interface Picks extends Pick<ShardNodes, 'slotOf' | 'partnerOf'> {
   /** Whether all partners are known in advance, and so are already in the round's plan. */
   readonly areFixed: boolean;
   /**
-   * Keeps the weights of the node's current pick for `pickedBy`. Call it when the node has completed an exchange that
-   * it initiated.
+   * Saves the weights of the node's current pick, so that `pickedBy` can return them. Call this method when the node
+   * has completed an exchange that it initiated.
    */
   confirm(node: number): void;
   /** Returns the weights that a node used to pick its last partner, or null if the weights never change. */

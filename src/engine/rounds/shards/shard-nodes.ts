@@ -28,8 +28,8 @@ export interface Moves {
   /** Advances a node as far as possible in its round. Returns whether it has finished the round. */
   play(node: number, round: number): boolean;
   /**
-   * Called when the initiator of an exchange has picked its partner or sent its request, once for each local node that
-   * may be waiting for that exchange.
+   * Called when the initiator of an exchange has picked its partner or sent its request. There is one call for each
+   * local node that may be waiting for that exchange.
    */
   hear(node: number, round: number, turn: number): void;
 }
@@ -66,7 +66,10 @@ export interface ShardNodes extends ShardSettings {
   holds(node: number): boolean;
   /** Returns the index in the graph's `neighbors` of the edge from `node` to `neighbor`. */
   slotOf(node: number, neighbor: number): number;
-  /** Returns whether an exchange is delivered, loses its request, or loses its reply. Its partner must already be known. */
+  /**
+   * Returns whether an exchange is delivered, loses its request, or loses its reply. The partner in the exchange must
+   * already be known.
+   */
   drawFate(round: number, turn: number): DeliveryResult;
   /** Returns the partner for an exchange that a local node initiates, even if the pick has not been announced yet. */
   partnerOf(node: number, round: number, turn: number): number;
@@ -80,11 +83,10 @@ export interface ShardNodes extends ShardSettings {
   /** Removes and returns the received request of an exchange; undefined if it has not arrived. */
   takeArrival(round: number, turn: number): Arrival | undefined;
   /**
-   * Records exchanges of a node in its current round, after it has processed the other nodes' messages.
+   * Records exchanges of a node in its current round, after the node has processed the other nodes' messages.
    *
    * @param before the node's value before these exchanges
-   * @param useful the number of exchanges that gave either side new information, counting only exchanges that this node
-   * initiated
+   * @param useful the number of exchanges that this node initiated and that gave either side new information
    */
   record(node: number, before: number, sides: readonly Side[], useful: number): void;
   /** Queues a node that may be able to advance. */

@@ -15,8 +15,9 @@ export interface Link {
   /** Sends the initiator's request. `onReply` is called once, with the partner's reply. */
   exchange(meeting: Meeting, request: Message, onReply: (reply: Message) => void): void;
   /**
-   * Announces the initiator's choice of partner to the other hosts that hold its neighbors. This is needed only if
-   * those hosts cannot compute the choice themselves. `onAnnounced` is called once, when the announcement is complete.
+   * Announces the initiator's choice of partner to the other hosts that hold neighbors of the initiator. This is needed
+   * only if those hosts cannot compute the choice themselves. `onAnnounced` is called once, when the announcement is
+   * complete.
    *
    * @param isRequestDelivered false if a simulated fault drops the request. If true, the partner's host already learns
    * of the choice from the request.

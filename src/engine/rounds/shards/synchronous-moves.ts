@@ -12,7 +12,10 @@ interface NodeRoundState {
   missing: number;
   /** The index of the next exchange that the node may have to initiate. */
   next: number;
-  /** Whether a request of this node is in flight. The next request must wait, or it could overtake that request. */
+  /**
+   * Whether a request of this node is in flight. If so, the next request must wait, so that it cannot overtake the
+   * earlier request.
+   */
   isSending: boolean;
   /**
    * The node's requests, built from its state at the start of the round. The entry is undefined for an exchange that
@@ -139,7 +142,7 @@ export function createSynchronousMoves(nodes: ShardNodes): Moves {
       const partner = partners[turn];
       const fate = nodes.drawFate(round, turn);
       // If the request is lost, no reply will arrive to complete the exchange, so complete it here. `enter` could not
-      // do so if the partner was still unknown then.
+      // complete the exchange if the partner had not been picked yet when the node entered the round.
       if (fate === 'request lost') handleExchange(node, round, turn);
       if (holds(partner) || fate === 'request lost') continue;
       state.isSending = true;

@@ -47,8 +47,9 @@ export async function readAdjacencyList(sample: Sample, into: Collector): Promis
   // networkx writes labels without quoting, so any quote characters are part of the label.
   const hasQuotes = !/\.adj(list)?(\.gz)?$/i.test(file);
   const separator = sample.givenSeparator ?? findSeparator(sample, hasQuotes);
-  // networkx writes the command that created the file as a comment on line 1, such as "#write.py". If a later line
-  // begins the same way, start reading there, so that the comment handler sees and counts it.
+  // networkx writes the command that created the file as a comment on line 1, such as "#write.py". If a later line also
+  // begins with # or % directly followed by text, start reading at that line, so that the comment handler sees the line
+  // and counts it.
   const marked = sample.comments.find(({ text, line }) => line > 1 && /^[#%][^\s#%]/.test(text));
   const dialect = { separator, hasQuotes, firstLine: marked?.line ?? sample.firstLine };
   const hasColons = lines.every((line) => /^[^\s:]+:(\s|$)/.test(line));
@@ -88,8 +89,9 @@ export async function readAdjacencyList(sample: Sample, into: Collector): Promis
 }
 
 /**
- * Guesses the separator. A separator is preferred if, after splitting on it, every neighbor also has its own line. If
- * several separators qualify, a tab wins, and otherwise the separator that yields the most cells.
+ * Guesses the separator. A separator is preferred if splitting on it gives only neighbors that also have their own
+ * line. If several separators qualify, a tab wins. If a tab is not among them, the separator that yields the most cells
+ * wins.
  */
 function findSeparator(sample: Sample, hasQuotes: boolean): string {
   const present = ['\t', ';', ',', ' ', '|', ':']

@@ -52,8 +52,8 @@ export function mayBeCounts({ rows, above, ends, reading }: Layout): boolean {
 }
 
 /**
- * Decides whether the first row really holds the node and edge counts, after `mayBeCounts` found this possible. If the
- * row matches the actual counts, it could be either the counts or an edge, so a warning is issued.
+ * Decides whether the first row really holds the node and edge counts. Call this only if `mayBeCounts` returned true.
+ * Even a row that matches the actual counts could be an edge, so a warning is issued for such a row.
  *
  * @param count the number of edges in the other rows
  * @param largest the largest node id in the other rows

@@ -120,7 +120,8 @@ function inferEndsFromValues({ edges, width, separator, error, warn }: Named): r
   if (width === 2) return [0, 1];
   const [a, b, c] = [0, 1, 2].map((column) => edges.map(({ cells }) => cells[column]));
   if (separator === ' ' && b.every((cell) => ARROW.test(cell))) return [0, 2];
-  // If the third column has only decimals or networkx edge data, as Python writes them, it holds weights and not nodes.
+  // If the third column has only decimals, or only edge data dictionaries as networkx writes them, it holds weights and
+  // not nodes.
   if (c.every((cell) => /^(-?\d+[.,]\d+(e-?\d+)?|\{.*\}|)$/.test(cell))) return [0, 1];
   const isText = !c.every((cell) => cell === '' || isNumber(cell));
   // The first column may hold row numbers. However, the edge list of a weighted path 0–1–2 also has 0, 1, 2 … in its
@@ -131,7 +132,8 @@ function inferEndsFromValues({ edges, width, separator, error, warn }: Named): r
   const isNumbered = isIndex && edges.length > 1 && steps <= edges.length / 2;
   const overlapping = isNumbered ? [1, 2] : findOverlappingColumns(edges, [...Array(width).keys()]);
   const hasTimestamps = areTimes(a);
-  // If the first column is a timestamp, one value shared by the next two columns is enough to treat them as nodes.
+  // If the first column holds timestamps, treat the next two columns as nodes even if they have only one value in
+  // common.
   const isLinked = b.some((cell) => c.includes(cell)) && b.every((cell, at) => cell !== c[at]);
   if (hasTimestamps && (overlapping.length > 0 ? overlapping.join() === '1,2' : isLinked))
     return [1, 2];

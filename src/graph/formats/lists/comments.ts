@@ -20,8 +20,8 @@ const MARK = /(?<=^|\s)[#%]/;
  * If nodes have text labels, however, a line such as "#ann,bob" could also be an edge. Such a line is read as an edge
  * if both endpoints have a # or %, and is otherwise rejected as ambiguous.
  *
- * @returns two functions. `strip` removes a row's comment, which may leave the row without cells. `finish` warns if any
- * comments were skipped.
+ * @returns two functions. `strip` removes the comment from a row, after which the row may have no cells left. `finish`
+ * warns if any comments were skipped.
  */
 export function createComments(
   { reading, warn, error }: Sample,

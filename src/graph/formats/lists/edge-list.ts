@@ -141,15 +141,15 @@ function unevenError(
 }
 
 /**
- * Returns the unquoted cell values, such as NA, that mean "no node". This applies only if all other labels are integers
- * or are quoted. Otherwise NA could be a real label, and the list is empty.
+ * Returns the unquoted cell values, such as NA, that mean "no node". Returns an empty list unless all other labels are
+ * integers or are quoted, because NA could otherwise be a real label.
  */
 function missingTexts({ rows, ends, edges }: Layout): readonly string[] {
   const bare = edges.flatMap(({ cells, quoted }) =>
     ends.map((end) => (quoted[end] ? '' : cells[end])),
   );
   const nodes = [...new Set(bare)].filter((cell) => cell && !MISSING.includes(cell));
-  // R quotes all strings, whereas other programs quote only strings that need it.
+  // R quotes all strings, whereas other programs quote a string only when necessary.
   const isWrittenByR = rows.some((row) =>
     ends.some((end) => row.quoted[end] && /^\w+$/.test(row.cells[end])),
   );
@@ -183,8 +183,8 @@ function findNumbers(layout: Layout, into: Collector) {
     layout.warn(
       `the point in ${pointed[0]} was read as a decimal point. If it is a thousands separator, remove it.`,
     );
-  // The third column is probably not a weight if node pairs repeat (then it is likely a time), or if it has negative
-  // values (then it is likely a relation type).
+  // The third column is probably not a weight in two cases. If node pairs repeat, the column is likely a time. If the
+  // column has negative values, it is likely a relation type.
   const pairs = new Set(edges.map(({ cells }) => `${cells[0]}\n${cells[1]}`));
   const isOther =
     pairs.size < edges.length || edges.some(({ cells }) => /^(-|1\d{9}$)/.test(cells[2]));

@@ -63,8 +63,8 @@ function detectFormatFromLines(
     );
   if (lines.every((line) => /^[^\s,;:]+:(\s|$)/.test(line))) return 'adjlist';
   if (named !== 'adjlist') return named === 'sif' ? named : undefined;
-  // The extension says "adjacency list", but ignore it in two cases: the lines are edges with weights or arrows, or
-  // they form a square matrix in which several rows begin with the same number.
+  // The extension indicates an adjacency list. Ignore the extension in two cases: if the lines are edges with weights
+  // or arrows, or if they form a square matrix in which several rows begin with the same number.
   const rows = lines.map((line) => line.trim().split(/[\s,;]+/));
   const isTable = rows.every((cells) => cells.length === rows[0].length && cells.length > 2);
   const isSquare =

@@ -53,8 +53,10 @@ export function findNamedEndpoints([{ cells: names }, ...rows]: Rows): number[] 
 }
 
 /**
- * Checks whether the first row is a header. That is the case if its cells are known names for edge endpoints, if it has
- * a word above a column of numbers, or if it has a known attribute name that does not recur in its column.
+ * Checks whether the first row is a header. The row is a header in any of these cases:
+ * - Its cells are known names for edge endpoints.
+ * - It has a word above a column of numbers.
+ * - It has a known attribute name, and that name does not occur again in the same column.
  */
 export function isHeader(all: Rows): boolean {
   if (findNamedEndpoints(all) !== null) return true;

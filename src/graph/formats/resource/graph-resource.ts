@@ -238,8 +238,8 @@ export function graphFromObject(resource: UnlistedGraph, read: GraphSource): Gra
 }
 
 /**
- * Returns whether an adjacency list has each edge exactly once, on the line of its smaller node, with lines and
- * neighbors in ascending order.
+ * Returns whether an adjacency list has each edge exactly once, on the line of the endpoint with the smaller id, with
+ * lines and neighbors in ascending order.
  */
 function isAscending(adjacencyList: readonly string[]): boolean {
   const lines = adjacencyList

@@ -4,7 +4,7 @@ import { createMapSchema } from '../../../base/schema/index.ts';
 const MAX_STRING_LENGTH = 10_000;
 const MAX_PARAMETERS = 100;
 
-/** The schema of an `Origin`, which records in resources and manifests how a graph was generated. */
+/** The schema of an `Origin`, which describes how a graph was generated. It is stored in resources and manifests. */
 export const originSpec = z.strictObject({
   family: z.string().max(MAX_STRING_LENGTH).describe('family of the graph'),
   parameters: createMapSchema(

@@ -73,7 +73,10 @@ function checkRequest(generateFields: GenerateSpec, file: string, locate: Locate
   return request;
 }
 
-/** The memory budget also limits generation time. This many generator steps are charged as one byte. */
+/**
+ * The number of generator steps that are charged to the memory budget as one byte. This way, the budget also limits
+ * generation time.
+ */
 const STEPS_PER_BYTE = 8;
 
 /** Subtracts the cost of a graph from the budget, and throws if the budget is exceeded. */

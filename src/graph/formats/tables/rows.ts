@@ -246,7 +246,7 @@ export function isEmpty({ cells, count }: Row, cell: number): boolean {
   return cell >= count || cells[3 * cell] === cells[3 * cell + 1];
 }
 
-/** Returns the number of cells, not counting trailing empty cells, with which spreadsheets pad rows. */
+/** Returns the number of cells in a row. Trailing empty cells are not counted, because spreadsheets add them as padding. */
 export function filledCount(row: Row): number {
   let { count } = row;
   while (count > 0 && isEmpty(row, count - 1)) count--;

@@ -35,8 +35,8 @@ export interface Sample extends Pick<Collector, 'file' | 'reading' | 'warn'> {
   /** Whether the sample has all lines of the file. */
   readonly isWhole: boolean;
   /**
-   * The separator, if it is known without guessing. It comes from the user or from Excel's "sep=;" line, and is a tab
-   * for a Markdown table.
+   * The separator, if it is known without guessing. It is known if the user specifies it, if the file has Excel's
+   * "sep=;" line, or if the file is a Markdown table (which is converted to tab-separated text).
    */
   readonly givenSeparator: string | undefined;
   /**

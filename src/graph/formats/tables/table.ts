@@ -29,9 +29,9 @@ export function separatorName(separator: string): string {
 }
 
 /**
- * Finds the separator and the first row of a table. Prefers a separator that gives all rows the same number of cells,
- * trying them in the order of `SEPARATORS`. If none does, uses a separator that occurs in the first row. A row with a
- * different number of cells then causes an error when it is read.
+ * Finds the separator and the first row of a table. Tries the separators in the order of `SEPARATORS`, and prefers a
+ * separator that gives all rows the same number of cells. If there is no such separator, uses a separator that occurs
+ * in the first row. A row with a different number of cells then causes an error when it is read.
  */
 export function findTable(sample: Sample, isHeader: HeaderTest): Table {
   const { lines, reading } = sample;

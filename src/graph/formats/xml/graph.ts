@@ -32,14 +32,15 @@ export async function readXmlGraph(
   const { file } = into;
   const nodes: (ListedNode & WithValues)[] = [];
   const edges: (ListedEdge & WithValues)[] = [];
-  // The attribute declarations, keyed by the kind of element that they apply to and by their id.
+  // The attribute declarations. Each key consists of the kind of element that the declaration applies to, and the
+  // declaration's id.
   const columns = new Map<string, Column>();
   let column: Column | undefined;
   let attributeClass = 'all';
   // The open <node> and <edge> elements. `own` is the value of the element's XML attribute `label` or `weight`. A child
   // <data> or <attvalue> with the same name overrides it.
   const open: (WithValues & { local: string; own: string | undefined })[] = [];
-  // The name of the attribute whose value is the text of the current element.
+  // If the text of the current element is the value of an attribute, the name of that attribute.
   let pendingAttribute: string | undefined;
   let directed = false;
   let isWeighted = false;

@@ -7,7 +7,7 @@ import { powerLaw, powerLawDegrees } from '../power-law.ts';
 /**
  * The random graphs of F. Chung and L. Lu (2002). The probability of an edge is proportional to the product of the
  * expected degrees of its nodes. Because probabilities are capped at 1, a node gets fewer neighbors than expected if
- * its expected degree exceeds the square root of nodeCount times averageDegree.
+ * its expected degree exceeds sqrt(nodeCount * averageDegree).
  *
  * Runs in time linear in the number of nodes and edges (J. C. Miller, A. Hagberg: Efficient generation of networks with
  * given expected degrees, WAW 2011).

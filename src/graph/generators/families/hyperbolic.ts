@@ -24,7 +24,7 @@ export default createFamily({
     edges: (nodeCount * averageDegree) / 2,
   }),
   make({ nodeCount, averageDegree, exponent }, key) {
-    // The density of points grows toward the border with this exponent; 1 means a uniform density.
+    // This exponent sets how fast the density of points grows toward the border. A value of 1 means a uniform density.
     const growth = (exponent - 1) / 2;
     const radius = diskRadius(nodeCount, averageDegree, growth);
     const disk = drawDisk(nodeCount, radius, growth, key);

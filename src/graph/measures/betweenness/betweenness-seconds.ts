@@ -5,7 +5,7 @@ import { createFastBrandes } from './brandes.ts';
 
 /**
  * Estimates how many seconds exact betweenness will take on this machine, by timing a few source nodes spread over the
- * graph. Returns 0 if the result is cached.
+ * graph. Returns 0 if the exact betweenness is already cached.
  *
  * @param skipCache whether the cache will be bypassed
  */

@@ -83,8 +83,8 @@ export async function betweenness(
 
 /**
  * Returns a 95 % upper confidence bound on the Euclidean norm of the sampling error in `total`. The bound is based on
- * the variance between chunks of source nodes, and uses a Student's t quantile. It is exact if the error vector varies
- * along only one direction, and conservative if it varies along many.
+ * the variance between chunks of source nodes, and uses a Student's t quantile. The bound is exact if the error vector
+ * varies along only one direction, and conservative if that vector varies along many directions.
  */
 function estimateTotalError({ total, chunks, squares }: DependencySums): number {
   if (chunks < 2) return Number.POSITIVE_INFINITY;

@@ -9,8 +9,8 @@ const MAX_SEARCHES = 3e5;
 /** Computes the node connectivity, if that is fast or exact results were requested. */
 export function findNodeConnectivity(of: Computations): Finding {
   const { nodeCount } = of.graph;
-  // Estimate the number of path searches. Each checked pair of nodes needs up to `degree` searches. The pairs are the
-  // minimum-degree node with every other node, and all pairs of its neighbors.
+  // Estimate the number of path searches. Each checked pair of nodes needs up to `degree` searches. The minimum-degree
+  // node is paired with every other node, and its neighbors are paired with each other.
   return find(of, nodeConnectivity, (degree) => degree * (nodeCount + degree ** 2 / 2));
 }
 

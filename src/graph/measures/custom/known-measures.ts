@@ -92,8 +92,8 @@ async function loadMeasureFile(file: string): Promise<Measure> {
     isCount,
     file: { path: file, sha256, ...(imports && { imports }) },
     async find({ graph }) {
-      // Wrap the result in an object, so that a promise returned by the measure is not awaited and is reported as an
-      // invalid value.
+      // Wrap the result in an object, so that it is not awaited. If the measure returns a promise, the promise is then
+      // reported as an invalid value.
       const { value } = await withDefaultSignals(() => ({
         value: exported.measure(graph) as unknown,
       })).catch((cause) => {

@@ -31,8 +31,8 @@ export default {
     const repaired = partner[1] + partner[0] + initiator[0];
     const mean = initiator[1] + (repaired - initiator[1]) / 2;
     const flow = initiator[0] + initiator[1] - mean;
-    // In a timed simulation, the node may have had other exchanges since it sent its message. Preserve their
-    // contribution to its value.
+    // In a timed simulation, the node may have had other exchanges since it sent its message. Preserve the changes that
+    // those exchanges made to the node's value.
     const meanwhile = node.value - said[1] + (node.keptForNeighbor[0] - said[0]);
     node.keptForNeighbor[0] = isInitiator ? flow : -flow;
     node.value = mean + meanwhile;

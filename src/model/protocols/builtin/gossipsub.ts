@@ -203,8 +203,8 @@ export default {
   start(node) {
     node.setTimer(node.random() * node.parameters.heartbeat, 'heartbeat');
     const peers = new Set(node.neighbors());
-    // At time 0, the connections count as already established. A node that starts later has restarted and opens new
-    // connections, so it must subscribe again.
+    // At time 0, the connections count as already established. If `start` is called later, the node has restarted. It
+    // opens new connections, so it must subscribe again.
     if (node.now > 0) for (const peer of peers) node.send(peer, SUBSCRIBE, SUBSCRIBE_BYTES);
     return {
       peers,

@@ -42,7 +42,7 @@ interface State {
   /** How many times the node has tried to refill its active view since its latest shuffle. */
   repairs: number;
   /**
-   * `asked` is the peer whose reply to a NEIGHBOR request the node is waiting for. `requests` counts the NEIGHBOR
+   * `asked` is the peer that has not yet replied to this node's NEIGHBOR request. `requests` counts the NEIGHBOR
    * requests sent to refill the active view. The count also serves as the id of each request's timeout timer.
    */
   asked: number | undefined;
@@ -213,7 +213,8 @@ export default {
     suspects: false,
   },
   estimateCost: () => ({ heap: { node: 650, busy: 600 } }),
-  // Long enough for every neighbor to receive a shuffle, plus one minute for the write timeout and the repair.
+  // `afterFaults` is long enough for every neighbor to receive a shuffle, plus one minute for the write timeout and the
+  // repair.
   defaults: ({ activeView, shuffleInterval }) => ({
     afterFaults: activeView * shuffleInterval + 60_000,
   }),

@@ -233,9 +233,9 @@ function onGraft(node: Node, from: number, wanted: Copy | null): void {
 }
 
 /**
- * Shortens the tree after an item has arrived from `from`. Finds the announcement of that item with the lowest hop
- * count. If it is at least `threshold` hops below the hop count of the received copy, the announcer becomes an eager
- * peer and `from` becomes a lazy peer.
+ * Shortens the tree after an item has arrived from the peer `from`. Among the announcements of that item, finds the one
+ * with the lowest hop count. If that count is at least `threshold` below the hop count of the received copy, the
+ * announcer becomes an eager peer and `from` becomes a lazy peer.
  */
 function optimize(
   node: Node,

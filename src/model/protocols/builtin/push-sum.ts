@@ -26,8 +26,8 @@ export default {
     const { kept } = node;
     kept[0] += message[0];
     kept[1] += message[1];
-    // A node that never receives a message keeps halving its weight until it underflows to 0. The node then keeps its
-    // last estimate.
+    // A node that never receives a message keeps halving its weight until the weight underflows to 0. The node then
+    // keeps its last estimate.
     if (kept[1] > 0) node.value = kept[0] / kept[1];
   },
   isNews: ({ value }, message) => message[0] !== value * message[1],

@@ -1,6 +1,9 @@
 import type { Strategy } from '../strategy.ts';
 
-/** Gives the weight `factor` to the neighbors either inside or outside the node's community, and 1 to the others. */
+/**
+ * Gives the weight `factor` to the favored neighbors, and the weight 1 to all others. The parameter `favor` selects
+ * whether the neighbors inside or outside the node's community are favored.
+ */
 export default {
   summary:
     "gives neighbors inside (or outside) the node's community the weight `factor`, and the others 1",

@@ -49,7 +49,7 @@ const getSourceComponents = oncePerSource((source) => ({
 }));
 
 /**
- * Returns the graph that a Simulation runs on. As the spec requires, the nodes are reordered, and a disconnected graph
+ * Returns the graph that a Simulation runs on. Depending on the spec, the nodes are reordered, and a disconnected graph
  * is either reduced to one connected component or joined with extra edges. The result does not depend on the seed. The
  * function is idempotent: applying it to its own result changes nothing.
  *
@@ -67,8 +67,8 @@ export function prepareSimulatedGraph(given: GraphSource, spec: SimulationSpec):
     made.set(part, part === 'joined' ? joinComponents(whole) : extractComponent(whole, part));
   const simulated = made.get(part)!;
   // When a component is extracted, `valueList` and `communities` are only trimmed if they have one entry per node of
-  // the whole graph. An untrimmed list is therefore invalid. Validate it against the whole graph now, because its
-  // length could happen to match the size of the component and pass later checks.
+  // the whole graph. A list that was not trimmed therefore has the wrong length. Validate it against the whole graph
+  // now. Later checks could miss the error, because the list might happen to have one entry per node of the component.
   const isUnchanged = (list: 'valueList' | 'communities') =>
     part !== 'joined' && whole[list] && whole[list] === simulated.source[list];
   if (isUnchanged('valueList') && spec.start !== 'source') resolveStart(whole, spec, []);

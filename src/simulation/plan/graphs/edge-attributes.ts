@@ -84,8 +84,9 @@ function takesFlags({ read }: GraphSource): boolean {
 }
 
 /**
- * Validates the edge weights. Throws if a weight is negative, or if edges of weight 0 disconnect the graph so that a
- * run may never end. If runs have a round or time limit, the second case returns a warning instead.
+ * Validates the edge weights. Throws if a weight is negative. Also throws if the graph is disconnected without its
+ * edges of weight 0, because a run may then never end. If runs have a round or time limit, such a disconnected graph
+ * only produces a warning.
  */
 function checkWeights(source: GraphSource, weights: Float64Array, spec: SimulationSpec): string[] {
   const { name, file, graph } = source;
@@ -104,8 +105,8 @@ function checkWeights(source: GraphSource, weights: Float64Array, spec: Simulati
     if (weight > 0) hasWeight[graph.neighbors[slot]] = 1;
   });
   // A node whose weights are all 0 picks its partners uniformly, so it still uses its edges. With push-pull, values
-  // flow in both directions, so an edge of weight 0 is usable if either endpoint is such a node. With other protocols,
-  // both endpoints must be such nodes.
+  // flow in both directions, so an edge of weight 0 is usable if at least one of its endpoints has only weights of 0.
+  // With other protocols, both endpoints must have only weights of 0.
   const isBothWays = (spec.protocol ?? 'push-pull') === 'push-pull';
   const isUsed = (_: number, edge: number) =>
     weights[entries[edge]] > 0 ||

@@ -40,8 +40,8 @@ export function namedNode(
 }
 
 /**
- * Returns the named nodes at which a Simulation starts its rumor. The result is empty if `start` is not `source`, or if
- * the source is `random`, `max-degree` or a selection.
+ * Returns the named nodes at which a Simulation starts its rumor. The result is empty unless the spec has `start:
+ * source`. It is also empty if the `source` setting is `random`, `max-degree` or a selection.
  *
  * @throws GossipError `input` if a name matches no node, or more than one
  */
@@ -142,7 +142,8 @@ export function withNodeLabels({ spec, place }: SimulationSource, graphs: readon
     ...new Set(resolveLabels('source', (source) => sourceTexts(source, spec))),
   ].sort();
   if (sources.length > 0 && (sources.length > 1 || sources[0] !== String(spec.source))) {
-    // Comma-joined labels could be misread as another label or as a keyword. In that case, use a JSON list.
+    // A comma-separated list of labels could be misread as a single label or as a keyword. If the list is ambiguous in
+    // this way, use a JSON list instead.
     const isClear = (graph: GraphSource) =>
       sourceTexts(graph, { ...spec, source: sources.join() }).join('\n') === sources.join('\n');
     labeled.source = graphs.every(isClear) ? sources.join() : JSON.stringify(sources);

@@ -86,7 +86,8 @@ export async function withNodes(
       { field: 'spec.nodes' },
     );
   }
-  // There is no graph file to supply start values, so default to measuring how a single update spreads.
+  // There is no graph file to supply start values. So by default, use `start: source`, which measures how a single
+  // update spreads.
   const update: Partial<SimulationSpec> =
     isTimed && canStartAtSource(spec)
       ? { start: 'source', ...(!isRedrawGiven && isDrawn(spec) && { redraw: 'run' }) }

@@ -1,6 +1,6 @@
 /**
  * Evaluates node selections for sources and faults, such as `class=home`, `region=east-us+west-europe` and
- * `name=ann+bob`. The operator `!=` selects all other nodes instead.
+ * `name=ann+bob`. With `!=` in place of `=`, a selection contains the nodes that do not match.
  */
 import { inputError, quoted } from '../../../base/errors/index.ts';
 import { isNumeric } from '../../../graph/formats/numeric-attributes.ts';
@@ -19,8 +19,8 @@ import { oncePerSource } from './per-source.ts';
 /** A graph, plus the node information that its latency model adds. */
 export interface Selectable extends GraphSource {
   /**
-   * The region names and each node's region index. Present only if latencies come from a table of regions. It also
-   * covers nodes that have no region attribute.
+   * The region names and each node's region index. Present only if latencies come from a table of regions. Every node
+   * has a region index here, even a node without a region attribute.
    */
   readonly placement?: { readonly names: readonly string[]; readonly regionOf: Uint32Array };
 }

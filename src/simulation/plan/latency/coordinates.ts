@@ -102,8 +102,8 @@ function readDegrees(source: GraphSource, coordinate: Coordinate): Float64Array 
  * Places each node without coordinates at the spherical center of its already placed neighbors. Nodes are placed in
  * breadth-first order, starting from the nodes that have coordinates.
  *
- * As a result, a node that only links two cities lies on the great circle through them, so the route via that node is
- * no longer than the direct route.
+ * For example, a node whose only neighbors are two cities is placed on the great circle between those cities. The route
+ * via that node is then no longer than the direct route.
  */
 function placeByNeighbors(
   { offsets, neighbors }: Graph,

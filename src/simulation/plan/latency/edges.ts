@@ -30,8 +30,8 @@ import {
 } from './meaning.ts';
 
 /**
- * The edge attributes that may hold latencies, in order of preference. The names after `weight` are for files without
- * weights. `column3` is included because the third column of an edge list is not always read as the weight.
+ * The edge attributes that may hold latencies, in order of preference. The other names are only used if a file has no
+ * `weight` attribute. `column3` is included because the third column of an edge list is not always read as the weight.
  */
 const WEIGHTS = ['weight', 'latency', 'delay', 'ms', 'column3'];
 
@@ -134,8 +134,8 @@ function findEdgeMeaning(
 
 /**
  * Adapts a spec so that it gives the same latencies after its graph has been converted to a Graph resource. The
- * resource keeps only the numeric edge values. It loses the file's title, the units in its cells and its other
- * attributes, from which the unit and the round-trip setting were inferred. The spec must therefore state those two
+ * resource keeps only the numeric edge values. It loses the file's title, the units in the file's cells, and the other
+ * attributes. The planner inferred `latencyUnit` and `roundTrip` from that information, so the spec must now state both
  * settings.
  *
  * @param planned the spec that was planned from the original file
@@ -194,7 +194,7 @@ export function edgeLatency(
   const original = findOriginalName(source, name);
   warnings.push(...warnAboutUnusedAttributes(spec, source, original));
   // The spec omits the defaults (one-way, milliseconds) even if the file states them. Check the file again, to tell
-  // whether they were stated or only assumed.
+  // whether the file stated these values or the planner only assumed them.
   const { title = '', cellUnits } = source;
   const isOneWay = [original, title].flatMap(roundTripMentions)[0] === false;
   const unit = cellUnits?.get(name)?.unit ?? unitInName(original) ?? unitsInText(title)[0];

@@ -7,8 +7,8 @@ export const FIELD = { field: 'spec.latency' };
 
 /**
  * Splits a `latency` value such as `edges:delay` into its kind (`edges`) and its argument (`delay`). A custom latency
- * table is reported as the kind `regions`, because both are simulated the same way. For a duration such as `50ms`, the
- * kind is undefined.
+ * table is reported as the kind `regions`, because it is simulated in the same way as the built-in table of regions.
+ * For a duration such as `50ms`, the kind is undefined.
  */
 export function parseForm({ latency, regions }: Pick<SimulationSpec, 'latency' | 'regions'>): {
   readonly kind?: string;

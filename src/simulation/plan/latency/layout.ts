@@ -92,8 +92,8 @@ export function findLayout(table: Table, latencyColumn?: string): PairLayout | M
 }
 
 /**
- * Prepends an empty top-left cell to a header that is one cell shorter than the rows. R and all whitespace-separated
- * tables omit that cell.
+ * Prepends an empty top-left cell to a header that is one cell shorter than the rows. That cell is missing in tables
+ * that the R language writes, and in all whitespace-separated tables.
  */
 function withCorner(rows: Rows): Rows {
   const [{ cells }, ...below] = rows;
@@ -200,7 +200,8 @@ function findMatrixBelowWords(
   // If the second column also holds site names, the table is a list of pairs.
   if (hasOnlyTexts(below, others[0])) return null;
   const hasEmptyCorner = top[first] === '';
-  // A matrix of two sites has three columns, just like a list of pairs, so three columns need a stricter check.
+  // A matrix of two sites has three columns, just like a list of pairs. A table with three columns therefore needs a
+  // stricter check.
   const isMatrix =
     others.length === 2
       ? sending.length === 2 || hasEmptyCorner
@@ -255,8 +256,8 @@ function areConsecutive(cells: readonly string[]): boolean {
 }
 
 /**
- * Checks whether the table can have as many rows as columns. If only the start of the table has been read, `rows` may
- * be fewer than the columns.
+ * Checks whether the table can have as many rows as columns. If only the start of the table has been read, having fewer
+ * rows than columns is also accepted.
  */
 function areSquare({ isWhole }: Table, rows: Rows, { length }: readonly number[]): boolean {
   return isWhole ? rows.length === length : rows.length <= length;

@@ -23,8 +23,8 @@ interface Description {
   /** The name of the column or attribute that holds the latencies. For a matrix, the text in its top-left cell. */
   readonly name: string;
   /**
-   * The file's title and comment lines. They are searched for the unit or the round-trip setting only if `name` does
-   * not specify it.
+   * The file's title and comment lines. They are searched for the unit only if `name` does not give the unit. The same
+   * applies to whether the values are round-trip times.
    */
   readonly title?: string;
 }

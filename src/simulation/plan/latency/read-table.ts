@@ -243,8 +243,8 @@ function readPairs(
 }
 
 /**
- * The senders (rows) and receivers (columns) of a matrix. Each is the index that `Sites` assigned to the spelling of
- * its name.
+ * The senders (rows) and receivers (columns) of a matrix. Each sender or receiver is identified by the index that
+ * `Sites` assigned to its name, as spelled in the table.
  */
 interface Sides {
   /** The line number of each sender's row. */

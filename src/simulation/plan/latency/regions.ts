@@ -142,8 +142,8 @@ interface Placement {
 }
 
 /**
- * Returns a placement by node label or node name if most of these strings are names of regions in the table. Otherwise
- * returns null.
+ * Returns a placement that uses the nodes' labels or names as their regions. Returns null unless most of those labels
+ * or names match regions in the table.
  */
 function findNames(source: GraphSource, { names }: Regions): Placement | null {
   const { graph, origin, isComplete } = source;
@@ -167,8 +167,8 @@ function findNames(source: GraphSource, { names }: Regions): Placement | null {
 }
 
 /**
- * Checks whether the node names assign any node to a different region than the default even split in node order would.
- * Only then must the spec record `byName`.
+ * Checks whether placing the nodes by name differs from the default placement, which splits the nodes evenly among the
+ * regions in node order. The spec only needs to record `byName` if the two placements differ.
  */
 function isNamedAfter(source: GraphSource, regions: Regions): boolean {
   if (findAttribute(source, REGION) !== undefined) return false;

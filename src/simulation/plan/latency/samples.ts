@@ -19,7 +19,10 @@ interface Medians {
   readonly ms: Float64Array;
   /** Whether any pair has several samples. */
   readonly hasRepeats: boolean;
-  /** The number of zeros that were discarded as failed probes, because other samples of the same pair are much larger. */
+  /**
+   * The number of zero samples that were discarded. A zero counts as a failed probe if other samples for the same pair
+   * of sites are much larger.
+   */
   readonly failures: number;
 }
 
@@ -136,7 +139,7 @@ export function completeTable(
  * Replaces the zeros that mean "not measured" with NaN, and returns their count. A zero counts as not measured in two
  * cases:
  * - Its row, its column, or its triangle of the matrix (above or below the diagonal) contains only zeros.
- * - The latency in the opposite direction is too large to have been rounded to 0.
+ * - The latency in the opposite direction is so large that the zero cannot be the result of rounding.
  */
 function removeMissingZeros(ms: Float64Array, count: number): number {
   // Counts of zero and nonzero values for each row, each column, and the triangles above and below the diagonal.

@@ -13,8 +13,9 @@ export interface Sites {
   add(name: string, isSender: boolean, line: number): number;
   nameOf(spelling: number): string;
   /**
-   * Registers a matrix row as the same site as the column with the index `spelling`, and returns that index. Used for a
-   * matrix in which the rows, the columns or both are unnamed. `name` is the row's name, or null if it has none.
+   * Records that a matrix row belongs to the same site as a column. `spelling` is the spelling index of that column,
+   * and is also the return value. Used for a matrix in which the rows, the columns or both are unnamed. `name` is the
+   * row's name, or null if it has none.
    */
   addRow(spelling: number, name: string | null, line: number): number;
   /** Records that the table has a latency between two site names, given by the indices of their spellings. */
@@ -25,7 +26,7 @@ export interface Sites {
 
 interface Spelling {
   name: string;
-  /** The spellings with the same letters and digits, this one included. */
+  /** All spellings that have the same letters and digits as this spelling. The list includes this spelling itself. */
   readonly alike: Spelling[];
   isSender: boolean;
   isReceiver: boolean;
@@ -36,8 +37,10 @@ interface Spelling {
  * Creates an empty collection of site names. Spellings with the same letters and digits, such as "East US" and
  * "eastus", normally refer to the same site.
  *
- * There is an exception, because us-east-1 (AWS) and us-east1 (Google) are different sites. Two such spellings are kept
- * apart if the table has a latency between them, and both appear as senders or both appear as receivers.
+ * However, us-east-1 (AWS) and us-east1 (Google) are different sites. Two such spellings are therefore treated as
+ * different sites if both of these conditions hold:
+ * - The table has a latency between them.
+ * - Both appear as senders, or both appear as receivers.
  */
 export function createSites({ error }: Table): Sites {
   const spellings: Spelling[] = [];

@@ -12,8 +12,8 @@ import {
 } from '../../../model/settings.ts';
 
 /**
- * Returns the settings for node behavior other than the default exchange, such as another protocol, fan-out or loss of
- * interest. Returns null if nodes behave in the default way, or if the protocol is a timed protocol.
+ * Returns the settings for non-default node behavior, such as a different protocol, a fan-out above 1, or nodes that
+ * lose interest. Returns null if nodes behave in the default way, or if the protocol is a timed protocol.
  *
  * The result does not yet include the data for a learning strategy. That data depends on the graph and the execution,
  * and is added later.

@@ -30,7 +30,8 @@ function parametersOfProtocol({
 
 /**
  * Maps each parameter name and alias that users can write to the parameter's canonical name. When two protocols are
- * combined, a parameter name of one may equal an alias of the other. The parameter name then takes precedence.
+ * combined, a parameter name in one protocol may equal an alias in the other protocol. The parameter name then takes
+ * precedence over the alias.
  */
 export function parameterNames(protocol: LoadedProtocol): Map<string, string> {
   const parameters = Object.entries(parametersOfProtocol(protocol));

@@ -30,8 +30,9 @@ const parseTime = (time: Time) =>
 const elapsedAt = (time: Time) => (typeof time === 'number' ? time - 1 : parseTime(time));
 
 /**
- * Returns every time value in a fault spec, with its field path, such as `faults.crash.at`. `isLength` tells a duration
- * from a point in time. The duration `join.over` is converted to a point in time: when the last node joins.
+ * Returns every time value in a fault spec, with its field path, such as `faults.crash.at`. `isLength` is true for a
+ * duration, and false for a point in time. The duration `join.over` is converted to the point in time at which the last
+ * node joins.
  */
 export function faultTimes({
   crash,

@@ -33,8 +33,8 @@ export interface ProtocolShare {
    */
   readonly defaults?: TimedDefaults;
   /**
-   * Adapts a Simulation's spec to the protocols that this object covers. `overriding` holds the fields that the caller
-   * will apply to the result afterwards.
+   * Adapts a Simulation's spec to the protocols of this `ProtocolShare`. `overriding` holds the fields that the caller
+   * will later set on the returned spec.
    */
   specFor(spec: SimulationSpec, overriding: Fields): SimulationSpec;
 }
@@ -173,8 +173,8 @@ function createShare(
 }
 
 /**
- * Applies defaults to the spec of an exchange protocol, so that it has the same workload as the broadcast protocols
- * that it is listed with.
+ * Applies defaults to the spec of an exchange protocol that is listed together with broadcast protocols. The defaults
+ * give it the same workload as those protocols.
  */
 function withBroadcastDefaults(spec: SimulationSpec, overriding: Fields): SimulationSpec {
   const given = { ...spec, ...overriding };
@@ -213,8 +213,8 @@ function uses(
 
 /**
  * Checks whether a setting changes the graph's edges. Such a setting can be dropped for a membership protocol, which
- * ignores edges. Dropping any other unsupported setting would change the protocol's workload, so planning rejects it
- * instead.
+ * ignores edges. Other settings that the protocol does not support cannot be dropped, because that would change the
+ * protocol's workload. Planning rejects those settings instead.
  */
 function changesEdges(field: string, value: unknown): boolean {
   return field === 'peers' || (field === 'connect' && value === 'edges');

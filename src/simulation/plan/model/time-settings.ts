@@ -68,7 +68,8 @@ export function inferModeWith(
 }
 
 /**
- * Fills in the defaults of a timed simulation. A round-based spec, or one that already has these fields, is unchanged.
+ * Fills in the defaults of a timed simulation. The spec is unchanged if it is round-based, or if it already sets all
+ * fields that have such defaults.
  *
  * @throws GossipError `input` if a setting does not apply to the protocol, or the times are inconsistent
  */
@@ -108,9 +109,9 @@ export function withTime(
 }
 
 /**
- * Returns the item count and item size that give a spec the same workload as the other protocols that it is listed
- * with. A setting is omitted if the spec would get the same value anyway. The caller writes these settings into the
- * spec, so that a cluster derives the same plan from it.
+ * For a spec whose protocol is listed together with other protocols, returns the item count and item size that give all
+ * of them the same workload. A setting is omitted if the spec would get the same value anyway. The caller writes these
+ * settings into the spec, so that a cluster derives the same plan from that spec.
  *
  * @throws GossipError `input` in the same cases as `withTime`
  */
@@ -254,7 +255,7 @@ function resolveExchangeSettings(spec: SimulationSpec): Partial<SimulationSpec> 
   };
 }
 
-/** Checks whether `start` can default to `source`. */
+/** Checks whether the spec can use `start: source` as its default. */
 export function canStartAtSource(spec: Partial<SimulationSpec>): boolean {
   return spec.aggregate !== 'mean' && (spec.start ?? spec.randomInitialization) === undefined;
 }

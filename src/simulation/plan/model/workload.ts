@@ -26,11 +26,11 @@ const DEFAULTS: Required<Pick<TimedDefaults, 'items' | 'itemBytes' | 'streamTime
   itemBytes: DEFAULT_ITEM_BYTES,
   streamTimeout: microseconds(SETTINGS.streamTimeout.assumed) / 1000,
 };
-/** A multiple of the mean recovery time. After that much time, 95% of the crashed nodes have recovered. */
+/** After this multiple of the mean recovery time, 95% of the crashed nodes have recovered. */
 const RECOVERIES = 3;
 /**
- * By default, items keep being published until after a fault. That extension is skipped if it would take more than this
- * many items to reach the time of the fault.
+ * By default, the number of items is raised so that publishing continues after a fault. The number is not raised if
+ * more than this many items would be published before the fault.
  */
 const MAX_ITEMS_BEFORE_FAULT = 2000;
 
@@ -44,8 +44,9 @@ const range = (min: number, max: number, schema = z.int) => {
   return schema(error).min(min, error).max(max, error).optional();
 };
 /**
- * The schema of a default time that has no upper limit. A protocol computes these defaults from parameters that may be
- * large. A value that is too large is therefore clamped to the maximum run duration later, instead of being rejected.
+ * The schema of a protocol's default times that have no upper limit. The protocol computes these times from parameters
+ * that may be large. A time that is too large is therefore accepted here, and later clamped to the maximum run
+ * duration.
  */
 const anyTime = z.number('it must be milliseconds').min(0, 'it must be at least 0').optional();
 const defaultsShape = z.strictObject(

@@ -11,14 +11,14 @@ const BYTES_PER_TOKEN = 250;
 const KNOWN_DIRECTIVE = /^%YAML\s+1\.2\s*$/;
 
 /**
- * The YAML 1.2 core schema, without extra types such as !!omap. For that type, the `yaml` library compares all keys
+ * The YAML 1.2 core schema, without extra types such as !!omap. For an !!omap, the `yaml` library compares all keys
  * with each other, which takes quadratic time.
  */
 const SCHEMA = new Schema({ schema: 'core', resolveKnownTags: false });
 
 /**
- * Parses a YAML text, and yields each document as soon as it is complete. The work is linear in the size of the text. It
- * stops if a document is nested too deeply, needs too much memory, or is invalid.
+ * Parses a YAML text, and yields each document as soon as it is complete. The work is linear in the size of the text.
+ * Parsing stops if a document is nested too deeply, needs too much memory, or is invalid.
  *
  * @throws GossipError `input` with the line and the column of the first problem
  */

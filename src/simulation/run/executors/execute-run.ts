@@ -240,8 +240,8 @@ export async function executeTimedRun(
 }
 
 /**
- * Above this many nodes, it is worth forcing a garbage collection after each run. It frees the run's membership lists
- * before the next run allocates its own.
+ * Above this many nodes, it is worth forcing a garbage collection after each run. The collection frees the finished
+ * run's membership lists before the next run allocates new ones.
  */
 const MANY_MEMBERS = 2000;
 

@@ -9,8 +9,8 @@ export interface RunResult extends Measurements {
   readonly value: number | null;
   /**
    * The progress of the run, with one entry per round (see `Curve`). Each entry is the number of nodes that hold the
-   * final value. If the aggregate is `mean`, it is instead the largest node value minus the smallest, to 4 significant
-   * digits.
+   * final value. If the aggregate is `mean`, each entry is instead the largest node value minus the smallest, to 4
+   * significant digits.
    */
   readonly curve: readonly number[];
   /** The run's wall-clock timing. Present only if the nodes ran in other processes. */
@@ -133,8 +133,9 @@ export function createTally(nodes: number, holding: number, height: number): Run
 }
 
 /**
- * Adds up how much of the sum of all values is held by running nodes, held by crashed nodes, or lost. Nodes are added
- * in index order, so that floating-point rounding does not depend on how they are distributed over hosts.
+ * Adds up how much of the sum of all values is held by running nodes, held by crashed nodes, or lost. The values are
+ * added in node index order, so that floating-point rounding does not depend on how the nodes are distributed over
+ * hosts.
  */
 function computeSums({ isDown, sums }: Damage): Measurements['sums'] {
   if (sums === null) return null;

@@ -22,8 +22,8 @@ import type { Recorder } from './recorder.ts';
 /** The message, timer or other event that triggers a handler call. */
 interface Cause {
   /**
-   * The previous link in the chain of causes: the event whose handler sent this message or set this timer, at time
-   * `begin`. Null if the chain does not need to be recorded.
+   * The previous link in the chain of causes: the event whose handler sent this message or set this timer. That
+   * happened at time `begin`. Null if the chain does not need to be recorded.
    */
   readonly before: Cause | null;
   readonly begin: number;
@@ -142,9 +142,9 @@ export function followCauses(recorder: Recorder): Instrument {
     recorder.explainBy({
       sender: () => (current.message ? current.node : null),
       sentAt: () => (current.message ? current.begin : now),
-      // The current event is not always the message that carried the copy. A protocol may deliver an item from a timer
-      // handler, for example after validating it, and also report the copies that arrived in the meantime. So look up
-      // the message by its sender.
+      // Look up the message by its sender, because the current event is not always the message that carried the copy.
+      // For example, a protocol may validate an item and then deliver it from a timer handler. That handler may also
+      // report the copies that arrived in the meantime.
       message(node, from) {
         const { message, name } = current.message ? current : (current.before ?? current);
         return message && (received.get(`${from} ${node} ${name}`) ?? -1);
@@ -228,8 +228,8 @@ function traceSteps(
 }
 
 /**
- * Returns a text that lists everything that can delay a message beyond the link latency in this run. It lists all
- * possible causes, because the network model does not report which cause delayed a given message.
+ * Returns a text that lists all possible reasons why a message in this run can take longer than the link latency. The
+ * network model does not report which of these reasons applies to a given message.
  */
 function delayCause({ configuration, time, faults }: RunContext, isDialed: boolean): string {
   const { jitter, streams, measured } = time.network;

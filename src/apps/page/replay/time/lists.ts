@@ -128,8 +128,8 @@ type PeerLookup = (node: number) => Iterable<number>;
 /** Tracks the overlay edges that a protocol reports. */
 export interface Edges {
   /**
-   * Must be called before each protocol handler runs. The first time that it is called after recording has started, it
-   * records the initial edges of all nodes.
+   * Must be called before each protocol handler runs. The first call after recording has started records the initial
+   * edges of all nodes.
    */
   beginEdges(time: number, peersOf: PeerLookup): void;
   /** Records the edges that a node has added or removed in the handler that has just run. */

@@ -1,6 +1,6 @@
 /**
- * Creates recordings of timed runs, on the server and in browsers. A recording comes either from simulating a run from
- * its seed, or from the trace of a live run.
+ * Creates recordings of timed runs, on the server and in browsers. There are two ways to create a recording: by
+ * simulating a run from its seed, or by reading the trace of a live run.
  */
 import { create } from '@bufbuild/protobuf';
 import { inputError } from '../../../../base/errors/index.ts';
@@ -31,7 +31,7 @@ import { countItems, createRecorder, type Recorder } from './recorder.ts';
 /** What to record of a run. */
 export interface RecordOptions {
   /**
-   * The number of the item whose spread is recorded, starting at 1, or 0 to record the whole run. See
+   * The number (starting at 1) of the item whose spread is recorded. The value 0 records the whole run. See
    * GetRecordingRequest.
    */
   readonly item?: number;

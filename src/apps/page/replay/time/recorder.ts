@@ -23,8 +23,8 @@ import { createChanges, createEdges, createMessages, type Edges, type Messages }
 type Hop = MessageInitShape<typeof RecordedHopSchema> & { node: number; time: number };
 
 /**
- * Tells the recorder how the copy of an item that is currently being recorded reached its node. The code that drives
- * the run implements this interface.
+ * When the recorder records that a node received a copy of an item, this interface tells it how the copy reached the
+ * node. The code that drives the run implements this interface.
  */
 interface Explainer {
   /** Returns when the message that is being handled was sent. The method is absent if send times are unknown. */
@@ -34,8 +34,8 @@ interface Explainer {
   /** Returns the index of the message that carried the copy, or -1 or undefined if that message is not recorded. */
   message(node: number, from: number, time: number): number | undefined;
   /**
-   * Splits the time from `since`, when the sender received the item, until now into steps such as timers and link
-   * delays.
+   * Splits the time from `since` until now into steps, such as timers and link delays. `since` is the time at which the
+   * sender received the item.
    */
   steps(since: number): Hop['steps'];
 }
@@ -45,8 +45,8 @@ export interface Recorder extends Edges {
   readonly meters: Observer['meters'];
   readonly messages: Messages;
   /**
-   * Checks whether an event at this time can be on the recorded path of an item. This is the case if the recording
-   * follows a single item, and that item's publishing time has been reached.
+   * Checks whether an event at this time can be on the recorded path of an item. Returns true if the recording follows
+   * a single item, and `time` is at or after the time at which that item is published.
    */
   followsHops(time: number): boolean;
   /** Sets the explainer. Must be called before any node reports that it has received a copy of an item. */
@@ -156,8 +156,8 @@ function createCopies(faults: TimedFaults, followed: number, messages: Messages)
   }[] = [];
   let explainer: Explainer;
   /**
-   * Returns the delivery statistics of the final value, for a run that ends at `end`. The function is set only for
-   * exchange protocols, in which the final value counts as the only item.
+   * Returns the delivery statistics of the final value, for a run that ends at `end`. This variable is set only for
+   * exchange protocols. For those protocols, the final value is treated as the run's only item.
    */
   let finalValue:
     | ((end: number) => { receivers: number; reached: number; last: number })

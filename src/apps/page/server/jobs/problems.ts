@@ -8,8 +8,8 @@ export type Problem = Omit<ProblemMessage, '$typeName' | '$unknown'>;
  * Converts an error to a list of problems: one for the error itself, and one for each additional error in
  * `error.others`.
  *
- * @param simulation the location of the Simulation resource. If an error names a field but does not say where that
- * field is, this location is reported instead.
+ * @param simulation the location of the Simulation resource. It is reported for any error that names a field but has no
+ * location of its own.
  */
 export function toProblems(error: GossipError, simulation: Place | string = ''): Problem[] {
   const simulationPlace = typeof simulation === 'string' ? { file: simulation } : simulation;

@@ -16,8 +16,8 @@ export interface Cursor {
 export const INITIAL_CURSOR: Cursor = { run: -1, part: 0 };
 
 /**
- * Buffers the rounds of the run in progress that the web UI is displaying. Each round is encoded only once, and all
- * readers share the result.
+ * Buffers the rounds of one run in progress: the run that the web UI is displaying. Each round is encoded only once,
+ * and all readers share the encoded round.
  */
 export interface RoundBuffer {
   /** Switches to a new run. Unread rounds of the previous run are dropped. */

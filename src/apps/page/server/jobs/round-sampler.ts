@@ -13,7 +13,7 @@ export const FOLLOWERS = 0;
  */
 export const PENDING_ROUNDS = 1;
 
-/** A message from the worker thread about the run in progress that the web UI is displaying. */
+/** A message from the worker thread about one run in progress: the run that the web UI is displaying. */
 export type RoundSamplerEvent =
   | {
       readonly kind: 'run';
@@ -28,8 +28,8 @@ export type RoundSamplerEvent =
 /** Maximum number of rounds sent per second. */
 const MAX_ROUNDS_PER_SECOND = 15;
 /**
- * Backpressure limit. If the server has not yet received this many sent rounds, it is busy, and further rounds are
- * skipped.
+ * Backpressure limit. If this many rounds have been sent but not yet received, the server is busy, so further rounds
+ * are skipped.
  */
 const MAX_PENDING_ROUNDS = 2;
 

@@ -27,8 +27,8 @@ const MAX_CANDIDATES = 16;
 /** The maximum number of runs per candidate. It is limited because the web UI draws a dot for each run. */
 const MAX_RUNS = 20_000;
 /**
- * Limits on the amount of data in a trend. They are needed because the server computes trends on its main thread, which
- * blocks other requests.
+ * Limits on the amount of data in a trend. They are needed because the server computes trends on its main thread, and
+ * other requests must wait during that computation.
  */
 const TREND_LIMITS = { contestants: 500, samples: 2000, runs: 200_000 };
 const QUARTILES = [0, 0.25, 0.5, 0.75, 1];
@@ -53,8 +53,8 @@ export interface CandidateLoader {
     request: Pick<CompareSimulationsRequest, 'contestants' | 'baseline'>,
   ): Promise<LoadedCandidate[]>;
   /**
-   * Returns one entry for each selected pair of execution and graph, without duplicates. If a candidate does not name a
-   * graph, it selects all executions of its simulation on all graphs.
+   * Returns one entry for each selected pair of execution and graph, without duplicates. A candidate that does not name
+   * a graph selects all executions of its simulation on all graphs.
    */
   loadForTrend(candidates: readonly Contestant[]): Promise<LoadedCandidate[]>;
 }
@@ -149,7 +149,7 @@ export function compareSimulations(enter: CandidateLoader) {
     request: CompareSimulationsRequest,
   ): Promise<MessageInitShape<typeof CompareSimulationsResponseSchema>> => {
     const loaded = await enter.loadForRanking(request);
-    // Yield to the event loop before the comparison, which blocks it for a while.
+    // Let other tasks run first, because the comparison blocks the event loop for a while.
     await setImmediate();
     const samples = loaded.map(({ sample }) => sample);
     const { comparison: _, ...response } = comparisonMessage(samples, request.baseline);

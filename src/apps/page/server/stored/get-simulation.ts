@@ -183,8 +183,8 @@ function formatRunParameters(row: StoredParameters): string {
 }
 
 /**
- * The maximum number of points in a curve. More would not be visible, because the small chart that shows the curve is
- * fewer pixels wide than this.
+ * The maximum number of points in a curve. More points would not be visible, because the small chart that shows the
+ * curve is less than `MAX_POINTS` pixels wide.
  */
 const MAX_POINTS = 100;
 

@@ -52,8 +52,8 @@ const LARGE_GRAPH_SIZE = 200_000;
 const LARGE_GRAPH_PIVOTS = 100;
 
 /**
- * Computes a layout or measures. Modules are imported on demand because most work runs in a new thread, where loading
- * all modules would take longer than processing a typical graph.
+ * Computes a layout or measures. Modules are imported on demand, because most work runs in a new thread. Loading all
+ * modules in that thread would take longer than processing a typical graph.
  *
  * @param maxSeconds the maximum estimated duration of computing betweenness, in seconds
  * @throws GossipError `input` if a measure is undefined for the graph or would take too long

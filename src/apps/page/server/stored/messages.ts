@@ -17,7 +17,7 @@ import { describeFaults } from './fault-texts.ts';
 
 /**
  * The aggregate and schedule to assume for results without a manifest. Such results come from the original Python
- * implementation, which supports no others.
+ * implementation, which supports only this aggregate and this schedule.
  */
 const LEGACY_SPEC = { aggregate: 'minimum', schedule: 'ascending' };
 

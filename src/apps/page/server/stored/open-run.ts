@@ -136,8 +136,8 @@ export function toRunPlace(
 
 /**
  * Returns the storage keys under which the original Python implementation may have stored a run's history. That
- * implementation creates a subfolder per execution only if there are several executions, and likewise for runs. So
- * execution 1 and run 1 may each be stored with or without a subfolder.
+ * implementation creates a subfolder per execution only if there are several executions, and a subfolder per run only
+ * if there are several runs. So execution 1 and run 1 may each be stored with or without a subfolder.
  */
 function legacyHistoryKeys({ folder, name }: StoredSimulation, requested: AskedPlace): string[] {
   const { graph, execution, run } = requested;
@@ -165,14 +165,17 @@ const MAX_HISTORY_BYTES = 64 * 2 ** 20;
  */
 const MAX_VALUES = 2 ** 24;
 
-/** Returns the two storage keys under which a run's history may be stored: in full, or as changes only. */
+/**
+ * Returns the two storage keys under which a run's history may be stored: one for the full history, and one for a
+ * history that contains only the changes.
+ */
 function historyKeys(place: RunPlace): string[] {
   return [historyKey(place), changesKey(place)];
 }
 
 /**
- * Reads the history under the first key that exists, or returns null if none does. Throws GossipError `input` if the
- * history is invalid, and ConnectError if it is too large.
+ * Reads the history that is stored under the first existing key. Returns null if none of the keys exists. Throws
+ * GossipError `input` if the history is invalid, and ConnectError if it is too large.
  */
 async function readStoredHistory(
   storage: Storage,

@@ -182,8 +182,8 @@ export function getRecording(
         return limit(record, simulation, requested, request, signal);
       });
     } catch (error) {
-      // If another caller started the shared computation, it may have failed only because that caller disconnected. So
-      // retry.
+      // Retry if another caller started the shared computation, because the computation may have failed only because
+      // that caller disconnected.
       if (!startedHere) return answer(request, signal);
       if (!(error instanceof GossipError) || error.code !== 'input') throw error;
       throw invalid(withoutPaths(error.message));
@@ -196,8 +196,8 @@ export function getRecording(
 }
 
 /**
- * Returns the definitions of the outcomes that a simulation's runs have. With `predicted`, returns the outcomes that
- * the predictions (simulated counterparts) of its live runs have.
+ * Returns the definitions of the outcomes of a simulation's runs. If `predicted` is true, returns the outcomes of the
+ * predictions instead. A prediction is the simulated counterpart of a live run.
  */
 function outcomesIn({ manifest }: StoredSimulation, predicted = false): RunOutcome[] {
   const timedKind = { ...timedKindOf(manifest)!, ...(predicted && { isLive: undefined }) };

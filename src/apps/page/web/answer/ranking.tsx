@@ -15,8 +15,8 @@ const TICK_COUNT = 5;
  * Ranks strategies, fastest first, with a dot for the mean number of rounds and a bar for its 95 % confidence interval.
  * Each name links to the strategy's first run.
  *
- * The ranking is an HTML table, unlike the figures in reports, which are drawn with Observable Plot. It appears in the
- * first view that loads, and that library would add 84 kB to the view's 142 kB of code.
+ * The ranking is an HTML table, although the figures in reports are drawn with the library Observable Plot. The ranking
+ * appears in the first view that loads, and Observable Plot would add 84 kB to that view's 142 kB of code.
  */
 export function Ranking({
   executions,
@@ -63,7 +63,7 @@ export function Ranking({
           />
         ))}
       </tbody>
-      {/* Hide the axis from screen readers. Each row already gives them its interval as numbers. */}
+      {/* Hide the axis from screen readers, because each row already states its interval in numbers. */}
       <tfoot aria-hidden="true">
         <tr>
           <td />

@@ -18,8 +18,8 @@ export interface RetryingOptions {
  * Retries a call with exponential backoff while the server is unreachable, and rethrows all other errors. By default,
  * the delay grows up to 5 s. Calling `retryNow` ends the current delay early.
  *
- * `call` receives a callback `answered`, which resets the backoff. It can invoke that callback once the server
- * responds, for example on the first message of a stream.
+ * The function `call` receives a callback `answered`, which resets the backoff. `call` can invoke `answered` once the
+ * server responds, for example on the first message of a stream.
  *
  * @example
  * const answer = await retrying((signal) => client.getServer({}, { signal }), { signal });

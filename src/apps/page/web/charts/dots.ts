@@ -71,8 +71,8 @@ function computeRunsPerDot(
   maxRowDots: number,
 ): number {
   if (largest <= maxStackDots && runs <= maxRowDots) return 1;
-  // Reserve two dots per stack. Its converged and unconverged runs are divided into dots separately, and each of the
-  // two groups can need an extra dot for the remainder.
+  // Reserve two dots per stack. A stack's converged runs and its unconverged runs are grouped into dots separately, so
+  // each of the two kinds can need an extra dot for its leftover runs.
   return Math.ceil(Math.max(largest / Math.max(1, maxStackDots - 2), runs / maxRowDots));
 }
 

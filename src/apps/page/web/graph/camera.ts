@@ -81,8 +81,8 @@ export function createCameraLink(): CameraLink {
 }
 
 /**
- * The zoom buttons. Each entry consists of the keyboard key that the button simulates through `moveCamera`, the visible
- * label, and the accessible name.
+ * The zoom buttons. Each entry has three elements: the keyboard key that the button passes to `moveCamera`, the
+ * button's visible label, and its accessible name.
  */
 export const ZOOMS = [
   ['+', '+', 'Zoom in'],

@@ -70,7 +70,7 @@ export function drawGraph(
   let radii = computeRadii(picture.x.length, null, areaOf(element));
   const graph = sigmaGraph(picture, radii);
   // Sigma renders as soon as it is created, and drawing edges is slow without a GPU. To avoid rendering the edges
-  // twice, create it with an empty graph, then set the bounding box, and only then set the real graph.
+  // twice, create the renderer with an empty graph, then set the bounding box, and only then set the real graph.
   const renderer = new Sigma(new Graph(), element, {
     ...sigmaSettings(picture.sources.length),
     ...themeSettings(picture.sources.length, theme),
@@ -129,8 +129,8 @@ export function drawGraph(
   });
 
   // Remember the container dimensions for which the node sizes were last computed, so that `resize` can detect a
-  // change. It cannot compare with sigma's own dimensions, because sigma may already have updated them when the window
-  // was resized.
+  // change. Sigma's own dimensions cannot be used for this check, because sigma may already have updated them when the
+  // window was resized.
   let fitted = renderer.getDimensions();
   let measure: ArrayLike<number> | null = null;
   const resizeNodes = () => {

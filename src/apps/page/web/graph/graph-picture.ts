@@ -22,8 +22,8 @@ export interface GraphMoment {
   readonly paint: Paint;
   readonly scale: ValueRange;
   /**
-   * The aggregate's final value. The image highlights the nodes that hold this value. For the aggregate `mean`, it
-   * highlights the nodes whose value is within the tolerance of it.
+   * The aggregate's final value. The image highlights the nodes that hold this value. For the aggregate `mean`, the
+   * image highlights the nodes whose value differs from the final value by at most the tolerance.
    */
   readonly final: number;
   readonly isMean: boolean;

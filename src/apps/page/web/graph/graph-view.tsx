@@ -138,8 +138,8 @@ export function GraphView(props: GraphViewProps) {
         // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard moves and zooms the graph.
         tabIndex={0}
         ref={box}
-        // Prevent clicks from focusing the graph. While it has the focus, it handles keys that would otherwise trigger
-        // the page's keyboard shortcuts.
+        // Prevent clicks from focusing the graph. A focused graph handles keys that would otherwise trigger the page's
+        // keyboard shortcuts.
         onMouseDown={(event) => event.preventDefault()}
         onKeyDown={onKeyDown}
       />
@@ -165,7 +165,7 @@ export function GraphView(props: GraphViewProps) {
   );
 }
 
-/** A static image of the graph that is shown until WebGL has drawn it. */
+/** A static image of the graph. The image is shown until WebGL has drawn the graph. */
 function StaticPreview({
   picture,
   paint,

@@ -9,8 +9,8 @@ export interface ValueLegendProps {
   /** The aggregate's final value, or null if nodes that hold it get no special color. */
   readonly final: number | null;
   /**
-   * Whether the aggregate is the mean. If so, a highlighted node's value is only within the tolerance of the final
-   * value, instead of equal to it.
+   * Whether the aggregate is the mean. If so, a node is highlighted when its value is within the tolerance of the final
+   * value. The two values do not have to be equal.
    */
   readonly isMean?: boolean;
   /** Whether the values represent a rumor, which a node either knows or does not know. */

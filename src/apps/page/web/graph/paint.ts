@@ -12,8 +12,8 @@ export interface Paint {
   /** For each node, the position of its value on the color scale, from 0 to 255. */
   readonly shades: Uint8Array;
   /**
-   * For each node: 0 if it does not hold the final value, `JUST_NOW` if it received that value in the latest round, and
-   * 1 if it received it earlier.
+   * One entry per node. The entry is 0 if the node does not hold the final value, `JUST_NOW` if the node received that
+   * value in the latest round, and 1 if the node received the value earlier.
    */
   readonly held: Uint8Array;
   /**

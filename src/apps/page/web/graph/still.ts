@@ -45,8 +45,8 @@ export function drawStill(
   for (let at = 0; at < words.length; at++) words[at] = shadeWords[Math.min(255, crossings[at])];
 
   const [radius] = computeRadii(x.length, null, width * height);
-  // A few nodes have just received the final value. Draw these nodes last and enlarged, so that other nodes do not
-  // cover them.
+  // Draw the few nodes that have just received the final value after all other nodes, and enlarge them, so that they
+  // are not covered.
   for (const isNews of [false, true]) {
     for (let node = 0; node < x.length; node++) {
       if ((paint.held[node] === JUST_NOW) !== isNews) continue;

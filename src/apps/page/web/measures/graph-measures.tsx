@@ -11,8 +11,8 @@ export interface GraphMeasuresProps {
   readonly folder: string;
   readonly graph: string;
   /**
-   * Whether the measures may be requested now. The run view passes false at first, so that its graph loads before the
-   * measures.
+   * Whether the measures may be requested now. The run view passes false at first, so that the graph is loaded before
+   * the measures are.
    */
   readonly isTime?: boolean;
 }

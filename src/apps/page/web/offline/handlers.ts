@@ -36,7 +36,7 @@ const missing = (text: string) => new ConnectError(text, Code.NotFound);
 
 /**
  * Implements SimulationService in the browser, for the simulations in an exported page. Runs are replayed from their
- * seed, so it can also show run numbers for which no results were stored. Methods that need a server are not
+ * seed, so the page can also show runs for which no results were stored. Methods that need a server are not
  * implemented.
  */
 export function exportedHandlers(
@@ -105,8 +105,8 @@ export function exportedHandlers(
   }
 
   /**
-   * Returns the indices of all candidates that one entry of a trend request selects. If the entry does not name a
-   * graph, it selects all candidates of its simulation.
+   * Returns the indices of all candidates that one entry of a trend request selects. An entry that does not name a
+   * graph selects all candidates of its simulation.
    */
   function selectCandidateIndices(requested: Contestant): number[] {
     if (requested.graph !== '') return [findCandidateIndex(requested)];

@@ -10,8 +10,8 @@ export default defineConfig({
     outDir: '../dist',
     emptyOutDir: false,
     target: 'es2022',
-    // Target only browsers that support the CSS function light-dark(), so that the build does not transpile it. The
-    // charts read the colors that light-dark() resolves to.
+    // Target only browsers that support the CSS function light-dark(), so that the build does not transpile that
+    // function. The charts read the colors that light-dark() resolves to.
     cssTarget: ['chrome123', 'firefox120', 'safari17.5'],
     // Inline all assets, because an exported page is a single file and cannot load assets by URL.
     assetsInlineLimit: () => true,

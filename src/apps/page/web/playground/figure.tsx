@@ -19,8 +19,8 @@ interface FigureProps {
 }
 
 /**
- * Animates the first run of each of the one or two configurations (sides) of an experiment. The animations share one
- * timeline.
+ * Animates the first run of each side of an experiment. An experiment has one or two sides (configurations). The
+ * animations share one timeline.
  */
 export function Figure({ game, communities = false }: FigureProps) {
   const { picture, places } = usePicture(game.graphKey, 'graph');

@@ -6,7 +6,7 @@ export type Structural = { [keyword: string]: unknown };
 
 /** Keywords that zod writes but structural schemas do not allow. */
 const DROPPED = ['$schema', 'default', 'anyOf', 'additionalProperties', 'properties', 'items'];
-/** Constraints that no map (`NO_MAP`) or no list (`NO_LIST`) can satisfy. They are used to forbid values of that type. */
+/** No map can satisfy `NO_MAP`, and no list can satisfy `NO_LIST`. These constraints are used to forbid maps and lists. */
 const NO_MAP = { minProperties: 1, maxProperties: 0 };
 const NO_LIST = { minItems: 1, maxItems: 0 };
 

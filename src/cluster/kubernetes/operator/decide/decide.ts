@@ -124,7 +124,7 @@ function decideActive(context: DecisionContext): Decision {
   const storageDecision = decideStorageUnreachable(context, changes);
   if (storageDecision !== null) return storageDecision;
   // Try to recreate the Kubernetes objects if a Job is missing or has lost all its pods. This matters when the
-  // namespace is being deleted, because a Job without pods would block the deletion forever. In such a namespace the
+  // namespace is being deleted, because a Job without pods would block the deletion forever. During the deletion, the
   // API server rejects the new objects, so the Simulation fails and its Job is removed.
   const needsRecreation = [hosts, player].some((job) => job === undefined || hasLostAllPods(job));
   const make = { ...nextWave(context), ...(needsRecreation && { make: graph }) };
@@ -160,8 +160,8 @@ function decideActive(context: DecisionContext): Decision {
 }
 
 /**
- * Whether the Simulation has started. It has started if runs are already executing, or if its pods are ready. On hosts,
- * all hosts and the runner must be ready. With workers, one ready worker is enough.
+ * Whether the Simulation has started, meaning that runs are already executing or that its pods are ready. If the
+ * Simulation runs on hosts, all hosts and the runner must be ready. If it runs on workers, one ready worker is enough.
  */
 function hasStarted({ observed, hosts, player, onHosts, pods }: DecisionContext): boolean {
   if (observed.progress?.phase === 'playing') return true;

@@ -40,7 +40,7 @@ export function createDecisionContext(
 
 /** The Simulation states for which the Kubernetes Event has the type Warning. */
 const WARNINGS = ['Refused', 'Failed'];
-/** The reasons for which the Kubernetes Event is not a warning, even if the state is listed in `WARNINGS`. */
+/** The status reasons whose Kubernetes Event never has the type Warning, even if the state is listed in `WARNINGS`. */
 const NO_WARNING = ['FoundBeforeInstallation'];
 
 /**

@@ -29,8 +29,8 @@ export function ending(context: DecisionContext): Decision | null {
   const { observed, hosts, player, noun } = context;
   const { ending, missing, crash } = observed.lookups;
   if (player !== undefined && isComplete(player)) {
-    // The numbers of cut-off runs and late runs are available only from the pod's termination message, so look it up if
-    // the Simulation can have such runs.
+    // Only the pod's termination message has the numbers of cut-off runs and late runs. Look up that message if the
+    // Simulation can have such runs.
     const isNeeded =
       context.status.results === undefined || mayBeCutOff(observed) || isLive(observed.simulation);
     if (ending === undefined && isNeeded) return needsLookup('ending');

@@ -21,8 +21,9 @@ type StartPermit = { readonly alone: boolean } | StateReason;
  * Simulations start one at a time, in the order in which they were accepted. If two started at once, each could take
  * half of the cluster's capacity, and neither could proceed.
  *
- * If the cluster had no room for a Simulation while others were running, it is retried when no other Simulation is
- * running. Later Simulations wait behind it, because otherwise it might never start.
+ * If the cluster had no room for a Simulation while others were running, that Simulation is retried when no other
+ * Simulation is running. Later Simulations wait behind it in the queue, because it might never start if they could go
+ * first.
  *
  * Live Simulations in the same namespace run one at a time, because the load of one would distort the measurements of
  * another.

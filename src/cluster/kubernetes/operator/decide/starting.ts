@@ -37,12 +37,12 @@ const POD_REQUEST_INTERVAL_MS = 10_000;
  * autoscaler is adding machines, starts all hosts at once instead, so that the autoscaler sees how many machines are
  * needed.
  *
- * The parallelism is never lowered, because that would stop running hosts. The computed value can be below the current
- * value while a host is being replaced, or if the Job was created by an earlier operator version, which started all
- * hosts at once.
+ * The parallelism is never lowered, because that would stop hosts that are running. The computed parallelism can be
+ * below the Job's current parallelism in two cases: a host is being replaced, or an earlier operator version created
+ * the Job and started all hosts at once.
  *
  * If a quota rejected some pods, this function also makes Kubernetes try to create them again. On its own, Kubernetes
- * retries only after ever longer delays.
+ * would wait longer and longer between retries.
  */
 export function nextWave({
   observed,
@@ -138,8 +138,8 @@ export function decideStartTimeout(
 
 /**
  * Decides what to do if the cluster lacks capacity for all pods. If other Simulations are running, this Simulation
- * releases its pods and is retried once they have all ended. If it is already running alone, it fails. It also fails if
- * Kueue has admitted it, because Kueue should then have reserved the capacity.
+ * releases its pods and is retried once the other Simulations have all ended. If no other Simulation is running, this
+ * Simulation fails. It also fails if Kueue has admitted it, because Kueue should then have reserved the capacity.
  */
 export function decideNoCapacity(context: DecisionContext, why: StateReason): Decision {
   const { observed, graph, hosts } = context;
@@ -156,9 +156,8 @@ export function decideNoCapacity(context: DecisionContext, why: StateReason): De
 }
 
 /**
- * How long to tolerate an obstacle, such as a missing Secret, that prevents pods from starting, in milliseconds. This
- * is enough time for the user to create the Secret, or for three attempts to pull an image. No other Simulation can
- * start during this time.
+ * How long to tolerate an obstacle that prevents pods from starting, in milliseconds. This is enough time for the user
+ * to create a missing Secret, or for three attempts to pull an image. No other Simulation can start during this time.
  */
 const OBSTACLE_GRACE_MS = 60_000;
 /**
@@ -185,8 +184,8 @@ export function decideObstacle(
   if (obstacle === undefined) return needsLookup('obstacle');
   if (obstacle === null) return null;
   const why = { reason: CANNOT_START, message: `pods cannot start: ${obstacle.message}` };
-  // The obstacle cannot be older than the pods. Enforce that here, because its timestamp comes from another machine,
-  // whose clock may differ.
+  // The obstacle cannot be older than the pods, so cap its age. The cap is needed because the obstacle's timestamp
+  // comes from another machine, whose clock may differ.
   const age = Math.min(begun, observed.now.getTime() - obstacle.since);
   const grace = Math.min(left, OBSTACLE_GRACE_MS - age);
   if (grace <= 0) return markFailed(context, why);
@@ -201,9 +200,9 @@ export function nextCheck(context: DecisionContext, defaultDelayMs: number): num
 }
 
 /**
- * Whether the hosts' Job or the runner's Job has no ready pod yet, in which case something other than capacity may be
- * blocking it. All pods of a Job are identical, so once one pod is ready, only insufficient capacity can block the
- * rest.
+ * Whether the hosts' Job or the runner's Job has no ready pod yet. Such a Job may be blocked by something other than
+ * insufficient capacity. All pods of a Job are identical, so once one pod is ready, only insufficient capacity can
+ * block the rest.
  */
 function mayHaveObstacle({ hosts, player }: DecisionContext): boolean {
   return [hosts, player].some((job) => job !== undefined && readyPodCount(job) === 0);

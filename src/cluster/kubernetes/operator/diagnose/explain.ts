@@ -157,7 +157,7 @@ function joinReason(reason: string, message = ''): string {
 
 /**
  * Returns the newest termination message of a Job's runner or workers. If the Job has failed, messages that report an
- * error take precedence. Otherwise, messages that report a result do. Returns null if there is no message.
+ * error take precedence. Otherwise, messages that report a result take precedence. Returns null if there is no message.
  */
 export async function readTerminationMessage(
   cluster: Cluster,
@@ -167,8 +167,8 @@ export async function readTerminationMessage(
   const messages = (await mapJobPods(cluster, job, parsePodTermination, { signal }))
     .filter((message) => message !== null)
     .sort((a, b) => b.time - a.time);
-  // Even a successful Job can have error messages: when one worker finds all runs finished, the other workers are
-  // terminated and report that as an error.
+  // Even a successful Job can have error messages. When one worker finds that all runs are finished, the other workers
+  // are terminated, and they report their termination as an error.
   const wanted = messages.find(({ ending }) => 'error' in ending === isFailed(job));
   return (wanted ?? messages[0])?.ending ?? null;
 }

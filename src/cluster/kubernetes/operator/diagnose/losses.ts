@@ -54,8 +54,8 @@ function countReadyOrSucceeded({ status = {} }: Job): number {
 }
 
 /**
- * Explains why a Job has fewer than `wanted` ready pods. The explanation is the problem of the most recently created
- * pod that failed, even if a replacement for that pod already exists. Returns null if all pods are ready.
+ * Explains why a Job has fewer than `wanted` ready pods. Of the pods that failed, it reports the problem of the most
+ * recently created one, even if that pod has already been replaced. Returns null if all pods are ready.
  */
 function findLossCause(pods: readonly PodState[], wanted: number): string | null {
   const sorted = [...pods].sort((a, b) => a.created - b.created);

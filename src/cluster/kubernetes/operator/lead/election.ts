@@ -37,8 +37,8 @@ export interface CampaignOptions {
 const TIMING: CampaignTiming = { duration: 15_000, giveUp: 10_000, renew: 3000, poll: 1500 };
 
 /**
- * A Lease that this process holds. `since` is the time at which the process sent the request that wrote the Lease, on
- * its own clock.
+ * A Lease that this process holds. `since` is when the process sent the request that wrote the Lease, according to the
+ * process's own clock.
  */
 interface HeldLease {
   readonly lease: Lease;
@@ -171,7 +171,10 @@ export async function campaign(
   }
 }
 
-/** The current version of a Lease, and when this process first saw that version, in milliseconds on its own clock. */
+/**
+ * The current version of a Lease, and when this process first saw that version. The time is in milliseconds, on this
+ * process's clock.
+ */
 export interface ObservedVersion {
   readonly version: string;
   readonly at: number;
@@ -181,8 +184,8 @@ export interface ObservedVersion {
 export type Step = 'take' | number;
 
 /**
- * Decides whether a candidate may take a Lease. It may if the Lease has no holder, is held by this process, or has
- * expired. Expiry is measured from when this process saw the last renewal, so the clocks of two machines are never
+ * Decides whether a candidate may take a Lease. A Lease may be taken if it has no holder, is held by this process, or
+ * has expired. Expiry is measured from when this process saw the last renewal, so the clocks of two machines are never
  * compared.
  */
 export function nextStep(lease: Lease, identity: string, seen: ObservedVersion, now: number): Step {

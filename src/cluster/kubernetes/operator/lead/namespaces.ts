@@ -19,8 +19,9 @@ interface WatchSettings {
   readonly notice: (text: string) => void;
   readonly signal: AbortSignal;
   /**
-   * How long to wait before retrying a read that the API server forbade, in milliseconds. The same delay applies before
-   * the operator stops watching a namespace that it no longer manages and in which no Simulation is running.
+   * How long to wait before retrying a read that the API server forbade, in milliseconds. The operator also waits this
+   * long before it stops watching a namespace. It stops watching if it no longer manages the namespace and no
+   * Simulation is running there.
    */
   readonly pause?: number;
 }
@@ -310,8 +311,8 @@ function labeledNamespaces(
 }
 
 /**
- * Retries a request until the API server allows it. Throws the signal's reason if the signal aborts. For errors other
- * than 403 Forbidden, only the first error is logged.
+ * Retries a request until the API server allows it. Throws the signal's reason if the signal aborts. Of the errors
+ * other than 403 Forbidden, only the first is logged.
  *
  * @param onRefused called the first time that the request fails with 403 Forbidden
  */

@@ -124,8 +124,9 @@ export function combineProgress(responses: readonly JobProgress[]): JobProgress 
     responses.map(of).reduce((a, b) => a + b, 0);
   return {
     phase: responses.find(({ phase }) => phase === 'playing')?.phase ?? responses[0].phase,
-    // The sum of `runsDone` misses the runs assigned to a worker that does not respond, even if other workers have
-    // executed them. So use a single worker's count of all finished runs (`runsKnown`) if that is higher.
+    // If a worker does not respond, the sum of `runsDone` omits that worker's assigned runs, even if other workers have
+    // executed them. Each worker also counts all finished runs (`runsKnown`), so use that count if it is higher than
+    // the sum.
     runsDone: Math.max(
       sum(({ runsDone }) => runsDone),
       ...responses.map(({ runsKnown = 0 }) => runsKnown),

@@ -57,8 +57,8 @@ export function traceStates(tracing: Tracing, now = Date.now): StateTrace {
 }
 
 /**
- * Infers from a Simulation's status when it entered its current state. A new leader needs this because it did not
- * observe the transition.
+ * Infers from a Simulation's status when the Simulation entered its current state. A new leader has to infer this time,
+ * because it did not observe the transition.
  */
 function inferStateStartTime({ created, status }: ParsedSimulation): number {
   const running = status.conditions?.find(({ type }) => type === 'Running');

@@ -16,7 +16,10 @@ import type { SimulationStatus } from '../status.ts';
 /** A graph of a Simulation, as it was when the Simulation was accepted. */
 export type AcceptedGraph = NonNullable<SimulationStatus['accepted']>[number];
 
-/** The number of edges per node to assume for a graph that is kept in the storage, where the operator does not read it. */
+/**
+ * The number of edges per node to assume for a graph that is kept in the storage. The operator does not read such
+ * graphs.
+ */
 const ASSUMED_EDGES_PER_NODE = 10;
 
 /**

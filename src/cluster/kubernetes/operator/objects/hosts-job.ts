@@ -98,9 +98,9 @@ const MIN_WAVE_SIZE = 16;
 const WAVE_FRACTION = 1 / 8;
 
 /**
- * Returns the parallelism of the hosts' Job when `ready` hosts are ready. It allows for the ready hosts plus one wave
- * (batch) of starting hosts. This keeps a cluster with insufficient capacity from filling up with pods that cannot
- * start.
+ * Returns the parallelism of the hosts' Job when `ready` hosts are ready. The parallelism covers the ready hosts plus
+ * one wave (batch) of starting hosts. If a cluster lacks capacity, this limit keeps it from filling up with pods that
+ * cannot start.
  */
 export function computeHostParallelism(hosts: number, ready: number): number {
   return Math.min(hosts, ready + Math.max(MIN_WAVE_SIZE, Math.floor(ready * WAVE_FRACTION)));

@@ -186,8 +186,8 @@ export function buildJob(blueprint: Blueprint, name: string, spec: Json<V1JobSpe
       // Replace a pod only after it has terminated, so that two pods never act as the same host.
       podReplacementPolicy: 'Failed',
       ...spec,
-      // Kueue admits a Job's `parallelism` pods all together, so request all pods at once instead of starting them in
-      // waves.
+      // Kueue admits all pods of a Job (its `parallelism`) at the same time, so request all pods at once instead of
+      // starting them in waves.
       ...(findQueueName(blueprint.kueue) !== null && {
         suspend: true,
         parallelism: spec.completions,

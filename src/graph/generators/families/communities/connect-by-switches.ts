@@ -54,9 +54,9 @@ export function connectBySwitches(
 }
 
 /**
- * Replaces a random edge (a, b) of node `a` and a random edge (x, y) in another component with (a, x) and (b, y).
- * Either both edges are within one community, or both are between communities. Returns false if the drawn edges are
- * unsuitable.
+ * Draws a random edge (a, b) of node `a`, and a random edge (x, y) in another component. Replaces these two edges with
+ * (a, x) and (b, y). Either both edges are within one community, or both are between communities. Returns false if the
+ * drawn edges are unsuitable.
  */
 function trySwitch(
   rows: NeighborRows,

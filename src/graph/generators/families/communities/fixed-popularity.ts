@@ -111,8 +111,8 @@ function requireEdges(sizes: Uint32Array, inside: number, between: number): void
   const nodeCount = sizes.reduce((sum, size) => sum + size, 0);
   const pairsInside = sizes.reduce((sum, size) => sum + (size * (size - 1)) / 2, 0);
   const min = nodeCount - sizes.length;
-  // Edges are distributed in proportion to community size, so the smallest community, which is the last, fills up
-  // first.
+  // Edges are distributed in proportion to community size, so the smallest community is the first to run out of node
+  // pairs. The smallest community is the last in `sizes`.
   const max = Math.floor((nodeCount * (sizes[sizes.length - 1] - 1)) / 2);
   requireWithin('numIntraCommunityEdges', inside, min, Math.max(min, max));
   const pairsBetween = (nodeCount * (nodeCount - 1)) / 2 - pairsInside;

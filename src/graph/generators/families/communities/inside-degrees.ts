@@ -1,10 +1,11 @@
 import type { CommunityLayout } from './sizes.ts';
 
 /**
- * Returns how many neighbors each node has in its own community. This is the same fraction of the degree for every
- * node, except where a community is too small to supply that many neighbors. The sum within each community is even.
+ * Returns how many neighbors each node has in its own community. Every node gets the same fraction of its degree,
+ * unless its community is too small to supply that many neighbors. Within each community, the returned numbers add up
+ * to an even number.
  *
- * @param ends the required sum of these numbers over all nodes
+ * @param ends the required sum of the returned numbers over all nodes
  * @param uniform a number in [0, 1), used as the random offset for rounding
  * @returns null if the communities have too few nodes
  */

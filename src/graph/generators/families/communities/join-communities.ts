@@ -17,8 +17,8 @@ const SWITCHES = 3;
  * if the degrees allow it.
  *
  * @param inside for each node, its number of neighbors in its own community; at most its degree
- * @returns the graph, and in `endsInside` twice the number of edges within communities. Returns null if some edges
- * between communities cannot be placed.
+ * @returns the graph and `endsInside`, which is twice the number of edges within communities. Returns null if some
+ * edges between communities cannot be placed.
  */
 export function joinCommunities(
   degrees: Uint32Array,

@@ -126,8 +126,8 @@ function createDegreeDistribution(parameters: Parameters): Distribution {
 
 /**
  * Draws community sizes from a power law until their sum reaches the node count. If the sum is too large, the
- * communities are shrunk in turn, by one node at a time. If that would take them below `minSize`, the last community is
- * dropped instead, and its nodes are distributed among the others.
+ * communities are shrunk in turn, by one node at a time. If shrinking would make communities smaller than `minSize`,
+ * the last community is dropped instead, and its nodes are distributed among the others.
  *
  * @throws GossipError if no sizes within the bounds add up to the node count
  */

@@ -15,8 +15,8 @@ import { generateWithRetries, joinCommunities, sumValues } from './join-communit
 import { type CommunityLayout, equalSizes, layOut } from './sizes.ts';
 
 /**
- * Maximum number of times the edges are regenerated with a corrected target. A graph can miss the requested modularity
- * because some edges do not fit within their communities.
+ * Maximum number of times the edges are regenerated with a corrected target modularity. A graph can miss the requested
+ * modularity because some edges do not fit within their communities.
  */
 const ROUNDS = 5;
 /**

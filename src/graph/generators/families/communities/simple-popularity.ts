@@ -33,8 +33,8 @@ export default createFamily({
   sizeOf: (parameters) => {
     const { nodeCount, communityCount } = parameters;
     if (!parameters.equalSizedCommunities) {
-      // The community sizes are random, so take the worse of two extremes: all node pairs are within communities, or
-      // none are.
+      // The community sizes are random, so take the larger estimate of two extreme cases: all node pairs are within
+      // communities, or no pair is.
       const all = expectedEdges(parameters, countPairs(nodeCount));
       return { nodes: nodeCount, edges: Math.max(all, expectedEdges(parameters, 0)) };
     }

@@ -10,8 +10,8 @@ export interface MembershipUpdate {
   readonly member: number;
   readonly incarnation: number;
   /**
-   * The meaning depends on `status`. For an alive member, this is the item (id) of its latest metadata update, or -1 if
-   * there is none. For a suspect or dead member, it is the node that made the accusation.
+   * The meaning depends on `status`. For an alive member, this is the id of the item that represents its latest
+   * metadata update, or -1 if there is none. For a suspect or dead member, it is the node that made the accusation.
    */
   readonly detail: Item | number;
 }
@@ -43,8 +43,8 @@ export const accusationBytes = (incarnation: number): number =>
 export const aliveBytes = (incarnation: number, metadata: number): number =>
   55 + NAME + metadata + (metadata < 32 ? 0 : 2) + numberBytes(incarnation);
 /**
- * Returns the uncompressed size of a full member list, in bytes. Each member takes 72 bytes plus `metadata` bytes,
- * which is 80 with the default of 8.
+ * Returns the uncompressed size of a full member list, in bytes. Each member takes 72 bytes plus `metadata` bytes. With
+ * the default of 8 bytes of metadata, that is 80 bytes per member.
  */
 export const listBytes = (members: number, metadata: number): number => members * (72 + metadata);
 

@@ -173,8 +173,9 @@ export const SETTINGS = {
     // Among 10,000 nodes, a confirmed suspicion times out after 4 * suspicionMult probe intervals. The warm-up is twice
     // that long.
     warmUp: 8 * suspicionMult * probeInterval,
-    // Allow 20 probe intervals until a crashed node is first probed; at most one crash in 10^8 takes longer. Then allow
-    // 10 * suspicionMult intervals for the suspicion to time out, which is more than the warm-up above.
+    // Allow 20 probe intervals until a crashed node is first probed; the first probe comes later for at most one crash
+    // in 10^8. Then allow 10 * suspicionMult intervals for the suspicion to time out. These intervals are longer in
+    // total than the warm-up above.
     afterFaults: Math.max(60_000, (20 + 10 * suspicionMult) * probeInterval),
   }),
 } satisfies Partial<MembershipProtocol<unknown, unknown, unknown, SwimValues>>;

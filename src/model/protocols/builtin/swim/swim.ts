@@ -497,7 +497,8 @@ function onAlive(node: Node, from: number, news: MembershipUpdate): void {
   const { member, incarnation, detail: item } = news;
   const known = incarnationOf(node, member);
   if (member === node.id) {
-    // After a restart, other nodes may still gossip the incarnation or metadata that this node had before.
+    // After this node restarts, other nodes may still gossip the incarnation or metadata that it had before the
+    // restart.
     const isOther =
       incarnation > known || (incarnation === known && item !== latestItemOf(node, member));
     if (isOther) refute(node, news);
@@ -616,8 +617,8 @@ function join(node: Node, timer: Timer): void {
 }
 
 /**
- * Tries to reconnect to a random dead member. The probability is chosen so that the cluster as a whole tries each dead
- * member once per interval.
+ * Tries, with some probability, to reconnect to a random dead member. The probability is chosen so that the cluster as
+ * a whole tries each dead member once per interval.
  */
 function reconnect(node: Node, timer: Timer): void {
   const { diedAt, members } = node.state;

@@ -117,8 +117,9 @@ async function readCurves(storage: Storage, loaded: readonly LoadedCandidate[]):
 }
 
 /**
- * Returns shell commands that reproduce the comparison. Normally this is a call of `gossip compare`. That command
- * cannot select individual executions, so if the request does, the commands start and open the web UI instead.
+ * Returns shell commands that reproduce the comparison. Normally the result is a call of `gossip compare`, but that
+ * command cannot select individual executions. If the request selects individual executions, the returned commands
+ * start and open the web UI instead.
  */
 function formatReproduceCommand(
   { contestants, baseline, question }: GetReportRequest,

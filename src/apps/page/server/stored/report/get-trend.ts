@@ -54,7 +54,7 @@ export async function answerTrend(
     if (name === undefined || values.has(sha256)) continue;
     values.set(sha256, (await measure(candidate, [name]))?.get(name)?.value ?? null);
   }
-  // Yield to the event loop before the comparison, which blocks it for a while.
+  // Let other tasks run first, because the comparison blocks the event loop for a while.
   await setImmediate();
   const samples = loaded.map(({ sample }) => sample);
   return trendMessage(samples, question, name && values);

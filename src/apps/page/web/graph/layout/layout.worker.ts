@@ -37,7 +37,10 @@ const scope = globalThis as unknown as {
   postMessage: (step: LayoutStep) => void;
 };
 
-/** Whether the main thread has drawn the most recently sent layout. No further intermediate layout is sent until it has. */
+/**
+ * Whether the main thread has drawn the most recently sent layout. While this is false, no further intermediate layout
+ * is sent.
+ */
 let isShown = true;
 
 scope.onmessage = ({ data }) => {

@@ -67,8 +67,8 @@ export function layOut(
     if (data.isOver) worker.terminate();
     else if (prefersReducedMotion) return;
     onStep(data);
-    // Tell the worker that this layout was shown only after the next frame. The worker waits for that message, so it
-    // cannot send layouts faster than they are drawn.
+    // Wait until after the next frame, and only then tell the worker that this layout was shown. The worker waits for
+    // that message, so it cannot send layouts faster than they are drawn.
     requestAnimationFrame(() => setTimeout(() => worker.postMessage('shown'), 0));
   };
   const request: LayoutRequest = {

@@ -6,14 +6,15 @@ import type { Trial } from './questions.ts';
  * Returns the shell commands that reproduce a trial's results.
  *
  * If two values of a setting are compared, each value gets its own command. A single command with a list of both values
- * would give both simulations the warm-up and duration that the slower simulation needs. Its runs would then differ
- * from the runs that the web UI shows.
+ * would run both simulations with the warm-up and duration that the slower simulation needs. The command's runs would
+ * then differ from the runs that the web UI shows.
  */
 export function formatTrialCommands({ sides, change }: Trial): string[] {
   const all = sides.map(({ options }) => options);
   if (change !== undefined || all.length === 1) return all.map(formatRunCommand);
   // Use one command with a list of protocols. Given such a list, `gossip run` passes each protocol only the options
-  // that it uses. It also configures push-pull to spread a rumor, so `start` and `redraw` can be left out.
+  // that the protocol uses. The command also configures push-pull to spread a rumor, so the options `start` and
+  // `redraw` can be left out.
   const { start: _, redraw: __, ...shared }: TimedOptions = Object.assign({}, ...all);
   return [formatRunCommand({ ...shared, protocol: all.map(({ protocol }) => protocol).join() })];
 }

@@ -97,8 +97,8 @@ interface ControlProps {
 /** A dropdown for a choice, or a slider plus an input field for a number. */
 function Control({ setting, label, value, onChange }: ControlProps) {
   const id = useId();
-  // The raw text of the input field while it is being edited. The text can be temporarily invalid. For example, on the
-  // way to 500, the field is first empty and then contains 5.
+  // The raw text of the input field while it is being edited. The text can be temporarily invalid. For example, when
+  // the user types 500, the field is first empty and then contains 5.
   const [typed, setTyped] = useState<string | null>(null);
   if ('choices' in setting) {
     return (

@@ -29,8 +29,8 @@ export function FirstRun({
   const sides = all.flatMap(({ found }, at) =>
     found ? { label: capitalized(played[at].label), recording: found } : [],
   );
-  // Restart the animation when it first scrolls into view. If a long answer pushes it off the screen, it could
-  // otherwise end before the user sees it.
+  // Restart the animation when it first scrolls into view. A long answer can push the animation off the screen, where
+  // it could end before the user sees it.
   const [isSeen, setSeen] = useState(false);
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => {

@@ -96,7 +96,8 @@ const isBroadcastRun = ([first]: readonly TimedRow[]) => first?.backlog_bytes !=
 
 /**
  * Checks whether the runs of a broadcast simulation yield a trustworthy value for an outcome. Returns an objection if
- * they do not, for example because they ended too early. Returns null if they do, or if they are not broadcast runs.
+ * the value is not trustworthy, for example because the runs ended too early. Returns null if the value is trustworthy,
+ * or if the runs are not broadcast runs.
  */
 export function findClaimProblem(rows: readonly TimedRow[], measure: Measure): Objection | null {
   return isBroadcastRun(rows) ? findObjection([toExperiment(rows)], measure) : null;

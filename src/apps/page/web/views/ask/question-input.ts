@@ -22,7 +22,7 @@ export type Setting = {
   readonly label: string;
   /**
    * A template for mentioning a value of this setting in a sentence, such as "a mesh of #", where # stands for the
-   * value. The user can compare two values of a setting only if it has this template.
+   * value. The user can compare two values of a setting only if the setting has such a template.
    */
   readonly phrase?: string;
   /** The default value, or a function that derives it from the values of the preceding settings. */
@@ -89,8 +89,8 @@ export function toUrlParams(
 }
 
 /**
- * Returns the value of every setting, with defaults filled in. If the user compares two values of a setting, `isOther`
- * selects which is returned: the first value if it is false, and the second if it is true.
+ * Returns the value of every setting, with defaults filled in. If the user compares two values of a setting, the result
+ * contains the second value if `isOther` is true, and the first value otherwise.
  */
 export function resolveValues(
   settings: readonly Setting[],

@@ -37,8 +37,8 @@ export async function runTimedRequest(
 }
 
 async function recordFirst(options: Side['options']): Promise<Recording> {
-  // Call `simulateNodes` only to obtain the run configuration. It passes the configuration to the callback before
-  // executing any run, so abort it there.
+  // Call `simulateNodes` only to obtain the run configuration. That function passes the configuration to its callback
+  // before it executes any run, so the callback aborts the simulation.
   const planning = new AbortController();
   const host = await new Promise<HostConfiguration>((resolve, reject) => {
     simulateNodes({ ...options, signal: planning.signal }, (planned) => {

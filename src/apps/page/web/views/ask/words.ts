@@ -106,7 +106,7 @@ function crashChange(results: readonly SideResults[], change: string): AnswerTex
 
 /**
  * Describes which protocol is fastest and which sends the least data. If two values of a setting are compared, `change`
- * names the difference between them, and the text instead describes its effect on a single protocol.
+ * names the difference between them. The text then describes how that change affects a single protocol.
  */
 export function broadcastWords(results: readonly SideResults[], change?: string): AnswerText {
   if (change !== undefined) return broadcastChange(results, change);

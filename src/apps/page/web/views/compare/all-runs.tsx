@@ -60,8 +60,8 @@ function StatisticsTable({ all, baseline, caption, params }: AllRunsProps) {
   const remove = (key: string) => goTo(linkWith('compare', params, { with: without(list, key) }));
   const makeBaseline = (key: string) =>
     goTo(linkWith('compare', params, { with: withFirst(list, key), baseline: key }));
-  // Show the comparison columns only if at least one row was compared with the baseline, or has a reason why it could
-  // not be. This is not the case in a table with a single row.
+  // Show the comparison columns only if at least one row has either a speed-up over the baseline or a reason why it
+  // could not be compared. A table with a single row has neither.
   const isCompared = all.some(({ compared }) => compared.speedUp || compared.unpaired);
   const speedUp = [`Speed-up over ${nameText(all[baseline].compared.algorithm)} (95 % CI)`, 'p'];
   const ordered = all.toSorted((a, b) => a.compared.place - b.compared.place);

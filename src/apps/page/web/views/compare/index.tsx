@@ -20,8 +20,8 @@ import { listSharedSettings } from './words.ts';
  */
 const Compare: PageView = ({ params }) => {
   const list = parseExecutionList(params);
-  // The server numbers the executions from 1. If the URL names no baseline, this yields 0, which lets the server choose
-  // the baseline.
+  // The server numbers the executions from 1. If the URL names no baseline, the number is 0, which tells the server to
+  // choose the baseline.
   const baseline = list.indexOf(params.get('baseline') ?? '') + 1;
   const request = useCall(
     'compareSimulations',

@@ -18,8 +18,8 @@ import { type ShownExecution, standingText } from './executions.ts';
 import { holdingText } from './words.ts';
 
 /**
- * The maximum number of graphs to draw side by side. More graphs would each be too small. Each graph also needs WebGL
- * contexts, and browsers limit their number.
+ * The maximum number of graphs to draw side by side. With more graphs, each picture would be too small. Also, each
+ * graph needs WebGL contexts, and browsers limit the number of contexts.
  */
 const MAX_PICTURES = 4;
 

@@ -38,8 +38,8 @@ const MAX_AUTO_LOAD_RUNS = 500;
 
 /**
  * Shows the figures of the report: the progress curves of all runs, and the number of rounds plotted against graph
- * measures. The server must read every run to draw them. So if there are many runs, the figures are requested only when
- * the user expands the section.
+ * measures. The server must read every run to draw these figures. So if there are many runs, the figures are requested
+ * only when the user expands the section.
  */
 export function ReportFigures(compared: ReportProps) {
   const { value: server } = useServer();

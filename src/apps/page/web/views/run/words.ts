@@ -67,7 +67,8 @@ function holdingText(moment: Moment): string {
   const { nodes, holding, final, isMean, isRumor, spread, position } = moment;
   if (isRumor) return `${count(holding)} of ${count(nodes)} nodes know the rumor`;
   if (!isMean) return `${count(holding)} of ${count(nodes)} nodes hold ${formatNumber(final)}`;
-  // Omit the count in the middle of a round, because the nodes within the tolerance are counted only when a round ends.
+  // In the middle of a round, omit the number of nodes that are within the tolerance, because those nodes are counted
+  // only when a round ends.
   if (position.exchange !== null) return `the mean is ${formatNumber(final)}`;
   const near = `${count(holding)} of ${count(nodes)} nodes are within the tolerance of`;
   return `${near} ${formatNumber(final)}, spread ${formatNumber(spread)}`;

@@ -38,7 +38,8 @@ export function Row({
   const details = { simulation: isOpen ? null : folder, graph: null, execution: null };
   const note = connectionNote((column) => row.fields[column]);
   const line = useRef<HTMLTableRowElement>(null);
-  // Scroll to the row when it opens, so that a link to a simulation brings it into view.
+  // Scroll to the row when it is expanded, so that following a link to a simulation brings that simulation's row into
+  // view.
   useEffect(() => {
     if (isOpen) line.current?.scrollIntoView({ block: 'nearest' });
   }, [isOpen]);
@@ -141,8 +142,8 @@ function Spark({ curve }: { curve: readonly number[] }) {
 type SummaryRequest = Pick<Simulation, 'folder' | 'finished'>;
 
 /**
- * The maximum number of concurrent summary requests. The limit keeps the table rows, which each request a summary, from
- * delaying other requests.
+ * The maximum number of concurrent summary requests. Each table row requests a summary, and without a limit, these
+ * requests would delay other requests.
  */
 const MAX_CONCURRENT_REQUESTS = 2;
 

@@ -27,8 +27,9 @@ export function selectedParam({ folder, graph, execution }: Selected): string {
 }
 
 /**
- * Returns the values of the URL parameter `with` that compare the selected simulations, or the reason why they cannot
- * be compared. If the selections name no graph, the comparison uses the first graph that all the simulations share.
+ * Returns the values to put in the URL parameter `with` in order to compare the selected simulations. If the
+ * simulations cannot be compared, returns the reason instead. If the selections name no graph, the comparison uses the
+ * first graph that all the simulations share.
  */
 export function resolveComparison(
   choices: readonly Selected[],

@@ -147,9 +147,9 @@ function useForm(params: URLSearchParams): [Form, (changes: Partial<Form>) => vo
     const link = formLink(form);
     if (link === written.current) return;
     return replaceAfterPause('start', () => {
-      // Store the link in normalized form, by parsing and formatting it again. For example, parsing adds the default
-      // algorithm to a link that has no algorithms. The effect above would otherwise mistake that difference for an
-      // external change, and overwrite the form.
+      // Store the link in normalized form, by parsing and formatting it again. Parsing can change a link: for example,
+      // it adds the default algorithm if the link has no algorithms. Without normalization, the effect above would
+      // mistake such a change for an external change, and overwrite the form.
       written.current = formLink(parseForm(parsePlace(link).params));
       return link;
     });

@@ -11,8 +11,8 @@ export interface OpenedFile {
 }
 
 /**
- * The maximum total size of the opened files, in bytes. The server accepts requests of up to 32 MiB, and 1 MiB of that
- * is left for the YAML file that the form generates.
+ * The maximum total size of the opened files, in bytes. The server accepts up to 32 MiB of files per request, and 1 MiB
+ * of that is reserved for the YAML file that the form generates.
  */
 export const MAX_UPLOAD_BYTES = 31 * 2 ** 20;
 

@@ -124,8 +124,8 @@ function byArrival({ recording: { hops }, hopOf, names }: Scene, latest: number)
     y[node] = -radius * Math.cos(2 * Math.PI * turn);
   };
   /**
-   * For each hop, the angular offset at which the sector of its next child begins. The extra last entry serves the same
-   * purpose for the root hops, which have no parent.
+   * For each hop, the angular offset at which the sector of its next child begins. Root hops have no parent, so an
+   * extra entry at the end holds the offset for the next root hop.
    */
   const free = [...hops.map(() => 0), 0];
   for (const [at, { node, time, before = hops.length }] of hops.entries()) {

@@ -9,8 +9,8 @@ export const [ALIVE, SUSPECT, DEAD] = [0, 1, 2];
 const UNKNOWN = 3;
 
 /**
- * An event that changes how many nodes hold each belief about the subject node. Either a node changes its belief, or a
- * node goes up or down. The latter matters because only nodes that are up are counted.
+ * An event that changes the number of nodes that hold each belief about the subject node. Either a node changes its
+ * belief, or a node goes up or down. Going up or down changes the numbers because only nodes that are up are counted.
  */
 interface BeliefEvent {
   readonly time: number;
@@ -105,7 +105,7 @@ export interface Milestone {
     | 'trusted';
   /** The first node to suspect the subject or declare it dead. */
   readonly by?: number;
-  /** The time since the subject crashed, if it is still down. */
+  /** The time since the subject crashed. Set only if the subject is still down at this milestone. */
   readonly sinceCrash?: number;
 }
 

@@ -81,8 +81,8 @@ export function Outcomes({ sides }: { sides: readonly { label: string; recording
     all.some((outcomes) => name in outcomes && outcomes[name] !== summary?.omittedAt),
   );
   if (shown.length === 0) return null;
-  // The columns are narrow, so shorten each run's label to the first of its segments that does not occur in the other
-  // run's label.
+  // The columns are narrow, so shorten each run's label to a single segment. Use the first segment that does not occur
+  // in the other run's label.
   const parts = sides.map(({ label }) => label.split(' · '));
   const getColumnHeader = (side: number) =>
     parts[side].find((part) => !parts[1 - side].includes(part)) ?? parts[side][0];

@@ -163,8 +163,8 @@ export function TimedFigure(props: TimedFigureProps) {
 }
 
 /**
- * Returns the node that a scene focuses on, which is normally the selected node. If no node is selected, a recording of
- * beliefs defaults to the first of `notableNodes`, and any other recording returns null.
+ * Returns the node that a scene focuses on, which is normally the selected node. If no node is selected, returns the
+ * first of `notableNodes` if the recording includes beliefs, and null otherwise.
  */
 function resolveSubject(scene: Scene, selected: number | null): number | null {
   if (selected !== null && selected < scene.names.length) return selected;

@@ -20,8 +20,8 @@ const PER: Partial<Record<RunOutcome['dimension'], string>> = {
 };
 
 /**
- * Returns the display title of an outcome. Where it applies, a suffix such as "per node" is appended, so that the title
- * is clear without a separate note about the unit.
+ * Returns the display title of an outcome. For some outcomes, a suffix such as "per node" is appended, so that the
+ * title is clear without a separate note about the unit.
  */
 export function outcomeTitle({ heading, label = heading, dimension, subject }: RunOutcome): string {
   const name = subject === 'delivery time' ? label : heading;

@@ -15,7 +15,10 @@ export interface Scene {
   readonly names: readonly string[];
   /** For each node, the hop that delivered its first copy of the item. */
   readonly hopOf: readonly (RecordedHop | undefined)[];
-  /** The hops whose receiver counts toward the number of nodes that the item reached, in chronological order. */
+  /**
+   * The hops that count as deliveries, in chronological order. A hop counts if its receiver is included in
+   * `RecordedItem.reached`, the number of nodes that the item reached.
+   */
   readonly deliveries: readonly RecordedHop[];
   /**
    * The overlay edges and their lifetimes, as parallel arrays. Edge `i` leads from `nodes[i]` to `peers[i]`, and exists
@@ -44,7 +47,7 @@ export function createScene(recording: Recording): Scene {
   const outages = recording.outages!;
   const hopOf = Array<RecordedHop | undefined>(names.length);
   for (const hop of recording.hops) hopOf[hop.node] = hop;
-  /** For each message, the time by which it and all earlier messages have arrived. */
+  /** For each message, the earliest time at which that message and all earlier messages have arrived. */
   const landed = Float64Array.from(arrived);
   for (let at = 1; at < landed.length; at++) landed[at] = Math.max(landed[at], landed[at - 1]);
   const flying = new Uint32Array(left.length);

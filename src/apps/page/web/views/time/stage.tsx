@@ -26,7 +26,7 @@ interface StageProps
 
 /**
  * By default, graph edges are hidden if there are more than `MAX_SHOWN_LINKS`, and overlay edges are hidden if there
- * are more than `MAX_SHOWN_EDGES`. So many edges would obscure the picture.
+ * are more than `MAX_SHOWN_EDGES`. Drawing that many edges would obscure the picture.
  */
 const [MAX_SHOWN_LINKS, MAX_SHOWN_EDGES] = [400, 5000];
 
@@ -50,7 +50,8 @@ export function Stage(props: StageProps) {
   );
   const states = useMemo(() => new Uint8Array(scene.names.length), [scene]);
   const { figure, text, moment } = useMemo(() => {
-    // Next to a longer recording, the playback time can pass the end of this recording. In that case, draw no messages.
+    // If a longer recording is shown side by side with this one, the playback time can pass the end of this recording.
+    // In that case, draw no messages.
     const flying = props.time > length ? 0 : scene.findFlying(time);
     return {
       ...progress.at(time, states),
@@ -82,8 +83,8 @@ export function Stage(props: StageProps) {
 /** Lays out the graph of a scene in a worker. Returns the latest node positions, or null until the worker has sent any. */
 function useLinks(scene: Scene | null): NodePositions | null {
   const network = scene?.recording.network;
-  // Key the layout by the graph's edges rather than by the recording. Each item has its own recording of the same
-  // graph, so switching items then reuses the layout.
+  // Key the layout by the graph's edges rather than by the recording, so that the layout is reused when the user
+  // switches items. Each item has its own recording, but all of these recordings have the same graph.
   const key = useMemo(() => `${network?.sources} ${network?.targets}`, [network]);
   const [layout, setLayout] = useState<{ key: string; places: NodePositions }>();
   useEffect(() => network && layOut(network, null, (places) => setLayout({ key, places })), [key]);

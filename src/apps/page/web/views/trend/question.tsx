@@ -39,8 +39,8 @@ export function QuestionChoices({
     name,
     label: `graph: ${label}`,
   }));
-  // The option with the empty value lets the server choose the axis. Omit that option while the server's choice is
-  // already in use, because selecting it would change nothing.
+  // The option whose value is empty lets the server choose the axis. Omit this option if the chart already uses the
+  // axis that the server chose, because selecting the option would change nothing.
   const nothing =
     asked.by !== '' || by === '' ? [{ name: '', label: by ? 'automatic' : 'nothing' }] : [];
   const others = variables.filter(({ name }) => name !== by);
@@ -65,8 +65,8 @@ export function QuestionChoices({
           label="Against"
           value={by}
           options={[...nothing, ...variables, ...measures]}
-          // Reset the panels when the axis changes. They may currently be split by the new axis variable, or by a
-          // variable that the new axis replaces.
+          // Reset `panels` when the axis changes. The variable that currently splits the chart into panels may be the
+          // new axis variable, or a variable that the new axis replaces.
           onChange={(name) => onChange({ by: name, panels: '' })}
         />
       )}

@@ -99,8 +99,8 @@ export function NodePanel(props: NodePanelProps) {
 }
 
 /**
- * Lists the rounds in which a node learns the rumor, or forgets it because the node restarts and loses its state.
- * Clicking a round selects that round.
+ * Lists the rounds in which a node learns or forgets the rumor. A node forgets the rumor when it restarts and loses its
+ * state. Clicking a round selects that round.
  */
 function RumorChanges({
   values,
@@ -139,8 +139,8 @@ interface NodeHistoryProps {
 const INITIAL_ROWS = 20;
 
 /**
- * A table of a node's neighbors, with each neighbor's weight in the next partner selection and its number of exchanges
- * with the node.
+ * A table of a node's neighbors. For each neighbor, it shows the neighbor's weight in the node's next partner
+ * selection, and the number of exchanges between the two nodes.
  */
 function Neighbors({ history, onSelect }: NodeHistoryProps) {
   const [all, setAll] = useState(false);

@@ -29,7 +29,7 @@ export function NodeSearch({ names, onFind, field }: NodeSearchProps) {
       class="node-search"
       onSubmit={(event) => {
         event.preventDefault();
-        // Read the input element directly, because the state can lag one keystroke behind it.
+        // Read the text directly from the input element, because the component's state can lag behind by one keystroke.
         find(event.currentTarget.querySelector('input')!.value);
       }}
     >

@@ -57,8 +57,8 @@ export function neighborRows({
 }
 
 /**
- * Returns the rounds in which a node learns or forgets a rumor, each with the start of a sentence that describes the
- * change.
+ * Returns the rounds in which a node learns or forgets a rumor. Each entry also has the first words of a sentence that
+ * describes the change.
  *
  * @param values the node's value in each round, or null for a round that the history omits
  * @param rumor the value of nodes that know the rumor

@@ -171,8 +171,8 @@ function usePlayback(
     let { time } = latest.current!;
     let frame = requestAnimationFrame(function next(now) {
       const { seek, isWhole, isWaiting } = latest.current!;
-      // Cap the elapsed time, so that playback does not jump ahead when a hidden tab is shown again. Also clamp it to
-      // 0, because the first frame's timestamp can be earlier than `before`.
+      // Cap the elapsed time, so that playback does not jump ahead when a hidden tab is shown again. Also keep the
+      // elapsed time from being negative, because the first frame's timestamp can be earlier than `before`.
       const passed = Math.min(0.1, Math.max(0, (now - before) / 1000));
       before = now;
       frame = requestAnimationFrame(next);

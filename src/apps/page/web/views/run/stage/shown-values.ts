@@ -57,7 +57,7 @@ export function useShown(
       isRumor: isRumor(beginning),
       affected: rounds.findLast((record) => record.round <= round)?.affected,
     };
-    // Statistics are recorded only at the end of a round, so a round in progress uses those of the previous round.
+    // Statistics are recorded only at the end of a round. So during a round, use the statistics of the previous round.
     const completedRound = exchange === null ? round : round - 1;
     const stats = rounds.findLast((record) => record.round <= completedRound);
     const { final } = beginning;
@@ -89,7 +89,7 @@ export function valuesAt(
   applyExchanges(out, exchanges, Math.min(exchange, exchanges.initiators.length));
 }
 
-/** Resets the value of each node that restarts with amnesia (loses its state) in `round` to the node's initial value. */
+/** Resets nodes to their initial values if they restart in `round` with amnesia, which means that they lose their state. */
 function restart(decoder: HistoryDecoder, round: number, values: Float64Array): void {
   const restarted = decoder.rounds.find((record) => record.round === round)?.affected?.restarted;
   if (!restarted?.length) return;

@@ -72,8 +72,8 @@ export function Stage(props: StageProps) {
 }
 
 /**
- * Formats the fraction of nodes that hold the value as a percentage. The result is capped at 99 % unless all nodes hold
- * the value.
+ * Formats the fraction of nodes that hold the final value, as a percentage. The result is capped at 99 % unless all
+ * nodes hold that value.
  */
 function shareText(holding: number, nodes: number): string {
   const share = Math.round((100 * holding) / nodes);

@@ -20,7 +20,8 @@ export interface FilmFrame {
  * Selects a few rounds of a complete history to show as thumbnails, from the start of the run to its end.
  *
  * Each round gets a score: the fraction of rounds elapsed plus the fraction of nodes that hold the final value. The
- * selected rounds are evenly spaced in this score, so most frames show rounds in which many nodes change.
+ * rounds are selected so that their scores are evenly spaced. As a result, most thumbnails show rounds in which many
+ * nodes change.
  */
 export function selectFrames(
   decoder: Pick<HistoryDecoder, 'beginning' | 'rounds' | 'codes' | 'valueOf'>,

@@ -54,7 +54,8 @@ export function groupSimulations<T extends Grouped>(
         .slice(0, MAX_COMPARED)
         .sort((a, b) => Number(a.algorithm !== 'default') - Number(b.algorithm !== 'default')),
   );
-  // Simulations from the same command or study share a timestamp and form a group, whichever fields they vary.
+  // Simulations from the same command or study share a timestamp. They form a group regardless of the fields in which
+  // they differ.
   const sweeps = [
     ...groupBy((simulation) => toSettingsKey(simulation, [...STRATEGY_FIELDS, ...SWEPT])),
     ...groupBy(({ graphs, seed, timestamp }) => JSON.stringify([graphs, `${seed}`, timestamp])),
@@ -147,8 +148,8 @@ export function groupTitle(
 }
 
 /**
- * Returns a caption for each group that describes the settings its members share. The caption names their faults, their
- * other non-default settings, and any settings that distinguish the group from other groups on the same graphs.
+ * Returns a caption for each group. The caption describes the settings that the group's members share: their faults,
+ * their other non-default settings, and any settings that distinguish the group from other groups on the same graphs.
  */
 export function describeGroupConditions<T extends SimulationGroup<Grouped>>(
   groups: readonly T[],
@@ -177,7 +178,10 @@ export function createGroupLink({ differ, members }: SimulationGroup): string {
     : placeLink('trend', { with: members.map(({ folder }) => folder) });
 }
 
-/** Returns the values of the URL parameter `with` that compare these simulations, which must all have the same graphs. */
+/**
+ * Returns the values to put in the URL parameter `with` in order to compare these simulations. All the simulations must
+ * have the same graphs.
+ */
 export function toWithParams(members: readonly Simulation[]): string[] {
   const choices = members.map(({ folder }) => parseSelected(folder));
   const found = resolveComparison(choices, members);
