@@ -169,7 +169,7 @@ function checkDynamicImports({ inputs }: Metafile): void {
     for (const { path, kind } of imports) {
       if (kind !== 'dynamic-import' || inputs[path]?.format !== 'cjs') continue;
       throw new Error(
-        `${module} loads ${path} with import(), which loses its named exports in a bundle: import() a module in src/ that imports it statically`,
+        `${module} loads ${path} with import(), which loses the package's named exports in a bundle: import the package statically in a module in src/, and load that module with import()`,
       );
     }
   }

@@ -76,10 +76,13 @@ async function refused(): Promise<string[]> {
     // The certificate of another host is accepted, but then the shared secret is missing.
     const expected = caller === 'a host' ? '0: refusal 1' : '';
     const said = answersIn(Buffer.from(frames, 'hex')).join();
-    if (said !== expected) wrong.push(`${caller} gives a value, and is told ${said || 'nothing'}`);
+    if (said !== expected)
+      wrong.push(`${caller} the replayed value, and is told ${said || 'nothing'}`);
   }
   const { state } = simulation(NAME).status ?? {};
-  return state === 'Running' ? wrong : [...wrong, `the Simulation is ${state}`];
+  return state === 'Running'
+    ? wrong
+    : [...wrong, `the Simulation was created before this ${state}`];
 }
 
 async function looked(): Promise<string[]> {

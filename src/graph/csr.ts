@@ -96,7 +96,7 @@ function countByBlock(
   targets: Uint32Array,
 ): number {
   if (sources.length !== targets.length)
-    throw inputError('sources and targets must have the same length');
+    throw inputError('the arrays "sources" and "targets" must have the same length');
   let loops = 0;
   for (let i = 0; i < sources.length; i++) {
     const source = sources[i];

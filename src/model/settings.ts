@@ -152,13 +152,13 @@ const interest = z.strictObject({
     .enum(['feedback', 'blind'])
     .default('feedback')
     .describe(
-      'which exchanges count toward losing interest: those in which the other node already knew the rumor (feedback), or all (blind)',
+      'which exchanges count toward losing interest: "feedback" counts only exchanges in which the other node already knew the rumor, and "blind" counts all exchanges',
     ),
   by: z
     .enum(['counter', 'coin'])
     .default('counter')
     .describe(
-      'lose interest after k counted exchanges (counter), or with probability 1 / k after each counted exchange (coin)',
+      'with "counter", a node loses interest after k counted exchanges; with "coin", it loses interest with probability 1 / k after each counted exchange',
     ),
   k: z
     .int()
@@ -166,15 +166,15 @@ const interest = z.strictObject({
     .max(1_000_000)
     .default(1)
     .describe(
-      'number of counted exchanges after which a node loses interest; with the coin rule, this is the average number',
+      'number of counted exchanges after which a node loses interest; with the rule "coin", this is the average number',
     ),
 });
 
 const clock = z.strictObject({
   rate: z
-    .union([z.literal(1), text], 'it must be 1, degree, or the name of a node attribute')
+    .union([z.literal(1), text], 'it must be 1, "degree", or the name of a node attribute')
     .describe(
-      "each node's mean number of turns per round: 1, degree, or the name of a numeric node attribute in the graph's file",
+      'each node\'s mean number of turns per round: 1, "degree", or the name of a numeric node attribute in the graph\'s file',
     ),
 });
 
@@ -218,17 +218,17 @@ export const LIVE_REPETITIONS = 5;
 export const SETTINGS = {
   algorithm: {
     schema: text.default('default'),
-    help: "the strategy that chooses a node's partner; run gossip strategies to list the available strategies",
+    help: 'the strategy that chooses a node\'s partner; run "gossip strategies" to list the available strategies',
     role: 'parameter',
   },
   repetitions: {
     schema: z.int().min(1).max(1_000_000).default(1),
-    help: 'number of runs per graph and combination of parameters',
+    help: 'number of runs for each graph and each combination of parameters',
     defaultText: `30, but 1 in a Simulation resource; ${LIVE_REPETITIONS} for live runs`,
     role: 'other',
     column: null,
     singleValueReason:
-      'a simulation with more repetitions includes all runs of a simulation with fewer, so give only the largest number',
+      'raising the number of repetitions only adds runs and keeps the earlier runs the same, so give only the largest number',
   },
   randomInitialization: {
     schema: z.boolean(),
@@ -251,7 +251,7 @@ export const SETTINGS = {
   },
   factor: {
     schema: orOne(list(z.number().gt(0))),
-    help: 'weight of the favored neighbors, which the favor setting selects; other neighbors have weight 1; multiple values define a sweep',
+    help: 'weight of the favored neighbors, which the setting "favor" selects; other neighbors have weight 1; multiple values define a sweep',
     assumed: 1.5,
     role: 'parameter',
     isInId: false,
@@ -265,14 +265,14 @@ export const SETTINGS = {
   },
   weightingParamA: {
     schema: orOne(list(z.number().min(0).max(1))),
-    help: 'for strategies that mix community-based weights with a centrality, the share of the community-based weights in the mix, from 0 to 1; multiple values define a sweep',
+    help: 'for strategies that mix community-based weights with a centrality, the share of the mix that comes from the community-based weights, from 0 to 1; multiple values define a sweep',
     assumed: 0.5,
     role: 'parameter',
     isInId: false,
   },
   favor: {
     schema: z.enum(['inside', 'outside']),
-    help: "which neighbors get the weight set by factor: the neighbors inside or outside the node's community",
+    help: 'which neighbors get the weight from the setting "factor": those inside the node\'s community, or those outside it',
     assumed: 'inside',
     role: 'parameter',
     isInId: false,
@@ -282,7 +282,7 @@ export const SETTINGS = {
     schema: createMapSchema(1000, z.union([...parameter.options, list(parameter)]), 100).default(
       {},
     ),
-    help: 'parameters of a custom strategy or of a broadcast or membership protocol, by name: a value, or a list of values to sweep',
+    help: 'parameters of a custom strategy or of a broadcast or membership protocol, by name; each parameter takes one value, or a list of values to sweep',
     role: 'parameter',
     isInId: false,
   },
@@ -294,7 +294,7 @@ export const SETTINGS = {
   },
   protocol: {
     schema: text,
-    help: 'the protocol that defines what nodes send each other; run gossip protocols for a list',
+    help: 'the protocol that defines what nodes send each other; run "gossip protocols" for a list',
     default: 'push-pull',
     role: 'compared',
   },
@@ -331,7 +331,7 @@ export const SETTINGS = {
   },
   orderNodes: {
     schema: z.enum(NODE_ORDERS),
-    help: 'how to order nodes that have text labels: as in the file, or sorted by name',
+    help: 'how to order nodes that have text labels: "file" keeps their order in the file, and "name" sorts them by name',
     defaultText: 'file',
     role: 'other',
     isInId: false,
@@ -341,7 +341,7 @@ export const SETTINGS = {
   connect: {
     schema: z.enum(CONNECT),
     help: 'how to handle a disconnected graph: "largest" keeps only the largest connected component (or, if you name a source node, the component that contains it); "edges" joins the components with random edges; "none" uses the graph as it is',
-    defaultText: 'largest, or none if you set a round limit or use a membership protocol',
+    defaultText: '"largest", or "none" if you set a round limit or use a membership protocol',
     role: 'other',
     isInId: false,
     flag: 'how',
@@ -349,21 +349,21 @@ export const SETTINGS = {
   },
   start: {
     schema: z.enum(['values', 'numbers', 'random', 'source']),
-    help: 'what the nodes start with: the values stored in the graph (in its valueList, or else in the node attribute named value), their numeric ids, random values, or a rumor that only the source nodes know',
+    help: 'what the nodes start with: "values" uses the valueList of the graph, or else the node attribute "value"; "numbers" uses the numeric node ids; "random" draws random values; "source" starts a rumor that only the source nodes know',
     assumed: 'random',
-    defaultText: 'values if the graph has a valueList, or else random',
+    defaultText: '"values" if the graph has a valueList, otherwise "random"',
     role: 'condition',
   },
   source: {
     schema: source,
-    help: 'with start: source, the nodes that know the rumor first: a list of ids or names (such as ann,bob), a selection by attribute (such as class=home), random, or max-degree',
+    help: 'with start: source, the nodes that know the rumor first: a list of ids or names (such as ann,bob), a selection by attribute (such as class=home), or one of the keywords "random" and "max-degree"',
     assumed: 'random',
     role: 'condition',
     flag: 'nodes',
   },
   sources: {
     schema: z.int().min(1),
-    help: 'with start: source, the number of nodes that know the rumor first; they are chosen at random unless the source setting names them',
+    help: 'with start: source, the number of nodes that know the rumor first; they are chosen at random unless the setting "source" names them',
     default: 1,
     role: 'condition',
     modes: TURNS,
@@ -393,7 +393,7 @@ export const SETTINGS = {
     flag: 'when',
   },
   communities: {
-    schema: z.enum(['louvain', 'planted'], 'it must be louvain or planted'),
+    schema: z.enum(['louvain', 'planted'], 'it must be "louvain" or "planted"'),
     help: 'how to find the communities of the graph: "louvain" detects them with the Louvain method, and "planted" uses the communities stored with the graph',
     default: 'louvain',
     role: 'other',
@@ -427,7 +427,7 @@ export const SETTINGS = {
   },
   nodeTable: {
     schema: z.string().min(1).max(MAX_NODE_TABLE_LENGTH, TOO_LONG),
-    help: 'a table of node attributes, such as region, latitude, longitude, upload or class. Without a graph, each row defines one node, or several nodes if the row has a count. On the command line and in study files, give a file name; everywhere else, give the CSV text itself',
+    help: 'a table of node attributes, such as "region", "latitude", "longitude", "upload" or "class". Without a graph, each row defines one node, or several nodes if the row has a value in the column "count". On the command line and in study files, give a file name; everywhere else, give the CSV text itself',
     role: 'condition',
     flag: 'file',
     text: (table?: string) => (table === undefined ? 'none' : tableName(table)),
@@ -443,9 +443,9 @@ export const SETTINGS = {
   latency: {
     ...time,
     schema: latency,
-    help: `the one-way delay of a message. Use a duration such as 50ms; a range such as 10ms..150ms, to draw a delay for each pair of nodes; edges or edges:NAME, to read it from an edge attribute; distance, to compute it from the nodes' coordinates; regions, or a subset such as regions:east-us,west-europe, to use the built-in latencies between regions (${SHIPPED_REGIONS.names.join(', ')}); or a file with a table of latencies between sites`,
+    help: `the one-way delay of a message. Use a duration such as 50ms; a range such as 10ms..150ms, to draw a delay for each pair of nodes; "edges" or "edges:NAME", to read the delay from an edge attribute; "distance", to compute the delay from the nodes' coordinates; "regions", or a subset such as "regions:east-us,west-europe", to use the built-in latencies between regions (${SHIPPED_REGIONS.names.join(', ')}); or a file with a table of latencies between sites`,
     defaultText:
-      '50ms for a broadcast protocol; 0ms if a period is set; otherwise none, and the simulation runs in rounds',
+      '50ms for a broadcast protocol; 0ms if "period" is set; otherwise the simulation has no latency and runs in rounds',
     role: 'condition',
     flag: 'delay',
   },
@@ -494,7 +494,7 @@ export const SETTINGS = {
   },
   upload: {
     schema: amountIn('rate', { least: 1, most: MAX_UPLOAD }, 'unlimited', 'nodes'),
-    help: "each node's upload bandwidth per second, such as 20Mbit; the value nodes reads each node's bandwidth from its attribute upload or host_bandwidth_up",
+    help: 'each node\'s upload bandwidth per second, such as 20Mbit; use "nodes" to read each node\'s bandwidth from the node attribute "upload" or "host_bandwidth_up"',
     default: 'unlimited',
     role: 'condition',
     modes: TIME,
@@ -523,7 +523,8 @@ export const SETTINGS = {
     ...positiveTime,
     help: 'how long a sender keeps retransmitting a message on a stream before it gives up',
     assumed: '10s',
-    defaultText: "30s for gossipsub and flood; otherwise the protocol's default, or 10s",
+    defaultText:
+      "30s for the protocols gossipsub and flood; otherwise the protocol's own default, or 10s if it has none",
     role: 'other',
     modes: BROADCASTS,
   },
@@ -531,7 +532,7 @@ export const SETTINGS = {
     schema: z.int().min(0).max(MAX_ITEMS),
     help: 'number of items that are published in a run; 0 is only allowed with a membership protocol',
     assumed: 20,
-    defaultText: '20, or as many as fit into the duration; 0 with swim',
+    defaultText: '20, or as many as fit into the duration; 0 with the protocol swim',
     role: 'other',
     modes: BROADCASTS,
   },
@@ -571,13 +572,14 @@ export const SETTINGS = {
     ...positiveTime,
     help: 'for an exchange protocol, the time between two turns of a node',
     assumed: '200ms',
-    defaultText: '200ms if a latency is set; otherwise none, and the simulation runs in rounds',
+    defaultText:
+      '200ms if "latency" is set; otherwise the simulation has no period and runs in rounds',
     role: 'compared',
     modes: ['exchanges'],
   },
   preset: {
     schema: text,
-    help: 'a named set of parameter values for a broadcast or membership protocol; run gossip protocols for a list',
+    help: 'a named set of parameter values for a broadcast or membership protocol; run "gossip protocols" for a list',
     role: 'compared',
     modes: BROADCASTS,
   },
@@ -745,7 +747,7 @@ export const simulationSpec = z.strictObject({
     })
     .default({ matchLabels: {} })
     .describe(
-      'which Graphs to simulate: the label "name: X" selects the Graph named X, and "series: X" selects every Graph in the series X; cannot be combined with the nodes setting',
+      'which Graphs to simulate: the label "name: X" selects the Graph named X, and "series: X" selects every Graph in the series X; cannot be combined with the setting "nodes"',
     ),
   ...(Object.fromEntries(
     settingsWhere(() => true).map(([name, setting]) => {

@@ -378,7 +378,7 @@ function findMismatch(given: Setup): [path: string[], problem: string] | undefin
     ) {
       return [
         ['start'],
-        `must have sources among the nodes of the graph, which has ${nodeCount} nodes`,
+        `must have source nodes that exist in the graph, which has ${nodeCount} nodes`,
       ];
     }
   }

@@ -65,14 +65,14 @@ spec:
                   additionalProperties:
                     maxLength: 268435456
                     type: string
-                  description: "numeric edge attributes that strategies can refer to, such as weight: each is a list with one number per edge, with the edges sorted by their smaller node id and then by their larger node id"
+                  description: 'numeric edge attributes, such as "weight", that strategies can refer to: each is a list with one number per edge, with the edges sorted by their smaller node id and then by their larger node id'
                   maxProperties: 1000
                   type: object
                   x-kubernetes-validations:
                     - message: a key has at most 1000 characters
                       rule: self.all(key, size(key) <= 1000)
                 generate:
-                  description: generates a random graph from a graph family (run gossip generate to list the families)
+                  description: generates a random graph from a graph family (run "gossip generate" to list the families)
                   properties:
                     alpha:
                       description: probability that an edge leads from a new node to an existing one; or strength of the preference for nodes with common neighbors
@@ -81,7 +81,7 @@ spec:
                       description: average degree of the nodes; or approximate average degree of the nodes
                       type: number
                     b:
-                      description: when a node gains a neighbor, the probability that it is also connected to each node adjacent to that neighbor
+                      description: when a node gains a neighbor, the node is also connected to each node adjacent to that neighbor with this probability
                       type: number
                     beta:
                       description: probability that an edge joins two existing nodes; or probability that an edge is within a community
@@ -102,11 +102,11 @@ spec:
                       minimum: 0
                       type: integer
                     communitySizeDistribution:
-                      description: "distribution of community sizes: regular, poisson, geometric or scale-free"
+                      description: 'distribution of community sizes: "regular", "poisson", "geometric" or "scale-free"'
                       maxLength: 10000
                       type: string
                     connect:
-                      description: "how to handle a disconnected graph: edges (join its connected components with random edges) or none (leave it as it is) (default: edges)"
+                      description: 'how to handle a disconnected graph: "edges" (join its connected components with random edges) or "none" (leave it as it is) (default: edges)'
                       enum:
                         - edges
                         - none
@@ -115,7 +115,7 @@ spec:
                       description: number of neighbors of each node; or average degree of the nodes
                       type: number
                     degreeDistribution:
-                      description: "distribution of degrees: regular, poisson, geometric or scale-free"
+                      description: 'distribution of degrees: "regular", "poisson", "geometric" or "scale-free"'
                       maxLength: 10000
                       type: string
                     degreeExponent:
@@ -131,7 +131,7 @@ spec:
                       minimum: 0
                       type: integer
                     edgeMultiplier:
-                      description: number of scale-free graphs to merge; 2.3 merges two graphs and about 30% of the edges of a third
+                      description: number of scale-free graphs to merge; for example, 2.3 merges two graphs and about 30% of the edges of a third
                       type: number
                     epsilon:
                       description: constant added to the number of common neighbors, so that nodes with no common neighbors can also be chosen
@@ -203,7 +203,7 @@ spec:
                       minimum: 0
                       type: integer
                     newEdges:
-                      description: edges per new node; 1.4 means 1 edge, or 2 with probability 0.4
+                      description: edges per new node; for example, 1.4 means 2 edges with probability 0.4, and otherwise 1
                       type: number
                     nodeCount:
                       description: number of nodes
@@ -226,7 +226,7 @@ spec:
                       minimum: 0
                       type: integer
                     phi:
-                      description: constant added to each community size when a new node picks its community in proportion to size; high values make the sizes similar
+                      description: a new node picks a community with a probability proportional to its size plus this constant; high values make the community sizes similar
                       type: number
                     probabilities:
                       description: "edge probabilities between communities: one row per community, rows separated by semicolons, such as 0.1,0.01;0.01,0.2"
@@ -306,7 +306,7 @@ spec:
                   maxItems: 10000000
                   type: array
                 origin:
-                  description: the settings with which the gossip generate command created the graph
+                  description: the settings that "gossip generate" used to create the graph
                   properties:
                     connect:
                       description: "how a disconnected graph was handled: by adding edges, by keeping the largest connected component, or not at all"
@@ -332,7 +332,7 @@ spec:
                           maxLength: 10000
                           type: string
                         sha256:
-                          description: SHA-256 of the measure's file, for a custom measure
+                          description: for a custom measure, the SHA-256 of the file that defines it
                           maxLength: 64
                           pattern: ^[0-9a-f]{64}$
                           type: string
@@ -370,7 +370,7 @@ spec:
                   description: location of a graph file, for a graph that exceeds the size limit of a resource (about 1.4 MiB)
                   properties:
                     columns:
-                      description: columns that contain the nodes, by name or by number (starting at 1), such as 2,3; with more than two columns, the node in the first is connected to the nodes in the others
+                      description: columns that contain the nodes, by name or by number (starting at 1), such as 2,3; with more than two columns, the node in the first of them is connected to the node in each of the others
                       maxItems: 100
                       maxLength: 1000
                       maxProperties: 0
@@ -382,7 +382,7 @@ spec:
                       description: "whether a word such as #ann begins a comment instead of being a node label"
                       type: boolean
                     direction:
-                      description: "which directed arcs become edges: any (all arcs) or mutual (only arcs that are listed in both directions)"
+                      description: 'which directed arcs become edges: "any" (all arcs) or "mutual" (only arcs that are listed in both directions)'
                       enum:
                         - any
                         - mutual
@@ -410,7 +410,7 @@ spec:
                         - dot
                       type: string
                     missing:
-                      description: cell values that stand for a missing node, such as NA,-1; set it to none to treat every value as a node
+                      description: cell values that stand for a missing node, such as "NA,-1"; set it to "none" to treat every value as a node
                       maxItems: 100
                       maxLength: 1000
                       maxProperties: 0
@@ -440,7 +440,7 @@ spec:
                       minimum: 0
                       type: integer
                     weight:
-                      description: column or attribute with the edge weights; the special value count weights each edge by the number of times it is listed
+                      description: column or attribute with the edge weights; the special value "count" weights each edge by the number of times it is listed
                       maxLength: 1000
                       maximum: 9007199254740991
                       minimum: -9007199254740991
@@ -455,7 +455,7 @@ spec:
                   type: string
               type: object
               x-kubernetes-validations:
-                - message: a graph must have exactly one of adjacencyList, source and generate
+                - message: a graph must have exactly one of the fields "adjacencyList", "source" and "generate"
                   rule: "[has(self.adjacencyList), has(self.source), has(self.generate)].filter(one, one).size() == 1"
                 - fieldPath: .graphType
                   message: "remove this field: it is set automatically for a generated graph"
@@ -541,14 +541,14 @@ spec:
                     - mean
                   type: string
                 algorithm:
-                  description: "the strategy that chooses a node's partner; run gossip strategies to list the available strategies (default: default)"
+                  description: "the strategy that chooses a node's partner; run \"gossip strategies\" to list the available strategies (default: default)"
                   maxLength: 1000
                   type: string
                 clock:
                   description: "with schedule: asynchronous, how often each node takes a turn (default: rate 1)"
                   properties:
                     rate:
-                      description: "each node's mean number of turns per round: 1, degree, or the name of a numeric node attribute in the graph's file"
+                      description: "each node's mean number of turns per round: 1, \"degree\", or the name of a numeric node attribute in the graph's file"
                       maxItems: 0
                       maxLength: 1000
                       maxProperties: 0
@@ -565,7 +565,7 @@ spec:
                     - planted
                   type: string
                 connect:
-                  description: 'how to handle a disconnected graph: "largest" keeps only the largest connected component (or, if you name a source node, the component that contains it); "edges" joins the components with random edges; "none" uses the graph as it is (default: largest, or none if you set a round limit or use a membership protocol)'
+                  description: 'how to handle a disconnected graph: "largest" keeps only the largest connected component (or, if you name a source node, the component that contains it); "edges" joins the components with random edges; "none" uses the graph as it is (default: "largest", or "none" if you set a round limit or use a membership protocol)'
                   enum:
                     - edges
                     - largest
@@ -584,7 +584,7 @@ spec:
                   minimum: -9007199254740991
                   x-kubernetes-int-or-string: true
                 factor:
-                  description: "weight of the favored neighbors, which the favor setting selects; other neighbors have weight 1; multiple values define a sweep (default: 1.5)"
+                  description: 'weight of the favored neighbors, which the setting "favor" selects; other neighbors have weight 1; multiple values define a sweep (default: 1.5)'
                   items:
                     exclusiveMinimum: true
                     minimum: 0
@@ -601,7 +601,7 @@ spec:
                   description: "simulated faults (default: none)"
                   properties:
                     churn:
-                      description: "nodes that repeatedly leave and come back (default: all nodes)"
+                      description: "nodes that repeatedly leave and come back (default: all nodes are affected)"
                       properties:
                         amnesia:
                           description: "nodes come back with their start value, instead of their last state (default: false)"
@@ -719,7 +719,7 @@ spec:
                           minItems: 1
                           type: array
                         rate:
-                          description: probability that a node crashes, per round (per second in a timed simulation); use this instead of setting a fixed crash time with "at"
+                          description: probability that a node crashes, per round (per second in a timed simulation); an alternative to "at", which sets a fixed crash time
                           exclusiveMaximum: true
                           maximum: 1
                           minimum: 0.000001
@@ -776,7 +776,7 @@ spec:
                           minItems: 1
                           type: array
                         over:
-                          description: spread the starts of the nodes evenly over this length of time
+                          description: the length of time over which the start times of the nodes are evenly spread
                           maxLength: 1000
                           maximum: 9007199254740991
                           minimum: -9007199254740991
@@ -1011,13 +1011,13 @@ spec:
                       type: object
                   type: object
                 favor:
-                  description: "which neighbors get the weight set by factor: the neighbors inside or outside the node's community (default: inside)"
+                  description: "which neighbors get the weight from the setting \"factor\": those inside the node's community, or those outside it (default: inside)"
                   enum:
                     - inside
                     - outside
                   type: string
                 graphSelector:
-                  description: 'which Graphs to simulate: the label "name: X" selects the Graph named X, and "series: X" selects every Graph in the series X; cannot be combined with the nodes setting (default: {"matchLabels":{}})'
+                  description: 'which Graphs to simulate: the label "name: X" selects the Graph named X, and "series: X" selects every Graph in the series X; cannot be combined with the setting "nodes" (default: {"matchLabels":{}})'
                   properties:
                     matchLabels:
                       additionalProperties:
@@ -1036,19 +1036,19 @@ spec:
                   description: "the rule by which nodes lose interest in a rumor and stop spreading it (default: never)"
                   properties:
                     after:
-                      description: "which exchanges count toward losing interest: those in which the other node already knew the rumor (feedback), or all (blind) (default: feedback)"
+                      description: 'which exchanges count toward losing interest: "feedback" counts only exchanges in which the other node already knew the rumor, and "blind" counts all exchanges (default: feedback)'
                       enum:
                         - feedback
                         - blind
                       type: string
                     by:
-                      description: "lose interest after k counted exchanges (counter), or with probability 1 / k after each counted exchange (coin) (default: counter)"
+                      description: 'with "counter", a node loses interest after k counted exchanges; with "coin", it loses interest with probability 1 / k after each counted exchange (default: counter)'
                       enum:
                         - counter
                         - coin
                       type: string
                     k:
-                      description: "number of counted exchanges after which a node loses interest; with the coin rule, this is the average number (default: 1)"
+                      description: 'number of counted exchanges after which a node loses interest; with the rule "coin", this is the average number (default: 1)'
                       maximum: 1000000
                       minimum: 1
                       type: integer
@@ -1066,7 +1066,7 @@ spec:
                   minimum: -9007199254740991
                   x-kubernetes-int-or-string: true
                 items:
-                  description: "number of items that are published in a run; 0 is only allowed with a membership protocol (default: 20, or as many as fit into the duration; 0 with swim)"
+                  description: "number of items that are published in a run; 0 is only allowed with a membership protocol (default: 20, or as many as fit into the duration; 0 with the protocol swim)"
                   maximum: 1000000
                   minimum: 0
                   type: integer
@@ -1077,7 +1077,7 @@ spec:
                   minimum: -9007199254740991
                   x-kubernetes-int-or-string: true
                 latency:
-                  description: "the one-way delay of a message. Use a duration such as 50ms; a range such as 10ms..150ms, to draw a delay for each pair of nodes; edges or edges:NAME, to read it from an edge attribute; distance, to compute it from the nodes' coordinates; regions, or a subset such as regions:east-us,west-europe, to use the built-in latencies between regions (East US, West US 2, Brazil South, West Europe, Central India, Southeast Asia, Japan East, Australia East); or a file with a table of latencies between sites (default: 50ms for a broadcast protocol; 0ms if a period is set; otherwise none, and the simulation runs in rounds)"
+                  description: "the one-way delay of a message. Use a duration such as 50ms; a range such as 10ms..150ms, to draw a delay for each pair of nodes; \"edges\" or \"edges:NAME\", to read the delay from an edge attribute; \"distance\", to compute the delay from the nodes' coordinates; \"regions\", or a subset such as \"regions:east-us,west-europe\", to use the built-in latencies between regions (East US, West US 2, Brazil South, West Europe, Central India, Southeast Asia, Japan East, Australia East); or a file with a table of latencies between sites (default: 50ms for a broadcast protocol; 0ms if \"period\" is set; otherwise the simulation has no latency and runs in rounds)"
                   maxLength: 1000
                   maximum: 9007199254740991
                   minimum: -9007199254740991
@@ -1124,12 +1124,12 @@ spec:
                   minimum: 2
                   type: integer
                 nodesPerHost:
-                  description: "with deployment: hosts, number of nodes per pod (default: 1; for live runs, just enough to fit all nodes into at most 100 pods)"
+                  description: "with deployment: hosts, number of nodes per pod (default: 1; for live runs, the smallest number that fits all nodes into at most 100 pods)"
                   maximum: 10000000
                   minimum: 1
                   type: integer
                 orderNodes:
-                  description: "how to order nodes that have text labels: as in the file, or sorted by name (default: file)"
+                  description: 'how to order nodes that have text labels: "file" keeps their order in the file, and "name" sorts them by name (default: file)'
                   enum:
                     - file
                     - name
@@ -1147,7 +1147,7 @@ spec:
                     minItems: 1
                     minProperties: 1
                     x-kubernetes-preserve-unknown-fields: true
-                  description: "parameters of a custom strategy or of a broadcast or membership protocol, by name: a value, or a list of values to sweep"
+                  description: parameters of a custom strategy or of a broadcast or membership protocol, by name; each parameter takes one value, or a list of values to sweep
                   maxProperties: 100
                   type: object
                 peers:
@@ -1156,7 +1156,7 @@ spec:
                   minimum: 1
                   type: integer
                 period:
-                  description: "for an exchange protocol, the time between two turns of a node (default: 200ms if a latency is set; otherwise none, and the simulation runs in rounds)"
+                  description: 'for an exchange protocol, the time between two turns of a node (default: 200ms if "latency" is set; otherwise the simulation has no period and runs in rounds)'
                   maxLength: 1000
                   maximum: 9007199254740991
                   minimum: -9007199254740991
@@ -1220,7 +1220,7 @@ spec:
                       minLength: 1
                       type: string
                     resources:
-                      description: resource requests and limits of each host pod, or of each worker pod if deployment is memory
+                      description: resource requests and limits of each host pod, or of each worker pod if "deployment" is "memory"
                       properties:
                         limits:
                           additionalProperties:
@@ -1265,7 +1265,7 @@ spec:
                             maxLength: 317
                             type: string
                           operator:
-                            description: "Equal only tolerates a taint with the same value; Exists tolerates any value (default: Equal)"
+                            description: '"Equal" only tolerates a taint with the same value; "Exists" tolerates any value (default: Equal)'
                             enum:
                               - Exists
                               - Equal
@@ -1285,7 +1285,7 @@ spec:
                       type: array
                   type: object
                 preset:
-                  description: "a named set of parameter values for a broadcast or membership protocol; run gossip protocols for a list (default: none)"
+                  description: 'a named set of parameter values for a broadcast or membership protocol; run "gossip protocols" for a list (default: none)'
                   maxLength: 1000
                   type: string
                 priorPartnerFactor:
@@ -1298,7 +1298,7 @@ spec:
                   minItems: 1
                   type: array
                 protocol:
-                  description: "the protocol that defines what nodes send each other; run gossip protocols for a list (default: push-pull)"
+                  description: 'the protocol that defines what nodes send each other; run "gossip protocols" for a list (default: push-pull)'
                   maxLength: 1000
                   type: string
                 protocols:
@@ -1319,7 +1319,7 @@ spec:
                   description: 'a custom table of latencies between regions; if it is set, the latency setting defaults to "regions" (default: eight Azure regions)'
                   properties:
                     ms:
-                      description: "one-way latencies in milliseconds: one row per sending region, with one number per receiving region, in the order of the names"
+                      description: 'one-way latencies in milliseconds: one row per sending region, with one number per receiving region, in the same order as "names"'
                       items:
                         items:
                           maximum: 3600000
@@ -1342,7 +1342,7 @@ spec:
                     - ms
                   type: object
                 repetitions:
-                  description: "number of runs per graph and combination of parameters (default: 1; 5 if live)"
+                  description: "number of runs for each graph and each combination of parameters (default: 1; 5 if live)"
                   maximum: 1000000
                   minimum: 1
                   type: integer
@@ -1374,18 +1374,18 @@ spec:
                     - message: a key has at most 1000 characters
                       rule: self.all(key, size(key) <= 1000)
                 source:
-                  description: "with start: source, the nodes that know the rumor first: a list of ids or names (such as ann,bob), a selection by attribute (such as class=home), random, or max-degree (default: random)"
+                  description: 'with start: source, the nodes that know the rumor first: a list of ids or names (such as ann,bob), a selection by attribute (such as class=home), or one of the keywords "random" and "max-degree" (default: random)'
                   maxLength: 10000
                   maximum: 9007199254740991
                   minimum: 0
                   x-kubernetes-int-or-string: true
                 sources:
-                  description: "with start: source, the number of nodes that know the rumor first; they are chosen at random unless the source setting names them (default: 1)"
+                  description: 'with start: source, the number of nodes that know the rumor first; they are chosen at random unless the setting "source" names them (default: 1)'
                   maximum: 9007199254740991
                   minimum: 1
                   type: integer
                 start:
-                  description: "what the nodes start with: the values stored in the graph (in its valueList, or else in the node attribute named value), their numeric ids, random values, or a rumor that only the source nodes know (default: values if the graph has a valueList, or else random)"
+                  description: 'what the nodes start with: "values" uses the valueList of the graph, or else the node attribute "value"; "numbers" uses the numeric node ids; "random" draws random values; "source" starts a rumor that only the source nodes know (default: "values" if the graph has a valueList, otherwise "random")'
                   enum:
                     - values
                     - numbers
@@ -1393,7 +1393,7 @@ spec:
                     - source
                   type: string
                 startDeadlineSeconds:
-                  description: "how many seconds the pods may take to start before they are all removed (default: 600, or 120 if no machine has room for the pods)"
+                  description: "how many seconds the pods may take to start; if they take longer, all pods are removed (default: 600, or 120 if no machine has room for the pods)"
                   maximum: 86400
                   minimum: 1
                   type: integer
@@ -1403,7 +1403,7 @@ spec:
                   minLength: 1
                   type: string
                 streamTimeout:
-                  description: "how long a sender keeps retransmitting a message on a stream before it gives up (default: 30s for gossipsub and flood; otherwise the protocol's default, or 10s)"
+                  description: "how long a sender keeps retransmitting a message on a stream before it gives up (default: 30s for the protocols gossipsub and flood; otherwise the protocol's own default, or 10s if it has none)"
                   maxLength: 1000
                   maximum: 9007199254740991
                   minimum: -9007199254740991
@@ -1438,7 +1438,7 @@ spec:
                   description: "when a run ends (default: when all running nodes agree)"
                   properties:
                     among:
-                      description: "which nodes must agree: up (running nodes only) or all (default: up)"
+                      description: 'which nodes must agree: "up" (running nodes only) or "all" (default: "up")'
                       enum:
                         - up
                         - all
@@ -1467,7 +1467,7 @@ spec:
                     - fifo
                   type: string
                 upload:
-                  description: "each node's upload bandwidth per second, such as 20Mbit; the value nodes reads each node's bandwidth from its attribute upload or host_bandwidth_up (default: unlimited)"
+                  description: "each node's upload bandwidth per second, such as 20Mbit; use \"nodes\" to read each node's bandwidth from the node attribute \"upload\" or \"host_bandwidth_up\" (default: unlimited)"
                   maxLength: 1000
                   maximum: 9007199254740991
                   minimum: -9007199254740991
@@ -1482,7 +1482,7 @@ spec:
                   minimum: -9007199254740991
                   x-kubernetes-int-or-string: true
                 weightingParamA:
-                  description: "for strategies that mix community-based weights with a centrality, the share of the community-based weights in the mix, from 0 to 1; multiple values define a sweep (default: 0.5)"
+                  description: "for strategies that mix community-based weights with a centrality, the share of the mix that comes from the community-based weights, from 0 to 1; multiple values define a sweep (default: 0.5)"
                   items:
                     maximum: 1
                     minimum: 0
@@ -1499,22 +1499,22 @@ spec:
                   message: "it cannot be combined with graphSelector: remove one of them"
                   rule: "!has(self.nodes) || !(has(self.graphSelector) && size(self.graphSelector.matchLabels) > 0)"
                 - fieldPath: .live
-                  message: "live runs execute on hosts, not on workers: remove deployment and parallelism, or remove live"
+                  message: 'live runs execute on hosts, not on workers: remove the fields "deployment" and "parallelism", or remove the field "live"'
                   rule: "!has(self.live) || !self.live || !has(self.deployment) || self.deployment == 'hosts'"
                 - fieldPath: .nodesPerHost
-                  message: "it is valid only with deployment: hosts"
+                  message: 'it is valid only with "deployment: hosts"'
                   rule: "!has(self.nodesPerHost) || !has(self.deployment) || self.deployment == 'hosts'"
                 - fieldPath: .tls
-                  message: "it is valid only with deployment: hosts"
+                  message: 'it is valid only with "deployment: hosts"'
                   rule: "!has(self.tls) || !has(self.deployment) || self.deployment == 'hosts'"
                 - fieldPath: .parallelism
-                  message: "it is valid only with deployment: memory; with deployment: hosts, set nodesPerHost instead"
+                  message: 'it is valid only with "deployment: memory"; with "deployment: hosts", set nodesPerHost instead'
                   rule: "!has(self.parallelism) || (has(self.deployment) && self.deployment == 'memory')"
                 - fieldPath: .algorithm
                   message: "unknown algorithm. For a custom one, name its ConfigMap in spec.strategies. Built-in algorithms: default, default_memory, default_complex_memory, weighted_factor, weighted_factor_memory, weighted_factor_complex_memory, community_probabilities, community_probabilities_memory, community_probabilities_complex_memory, betweenness_weighted, betweenness_weighted_memory, betweenness_weighted_complex_memory, eigenvector_weighted, eigenvector_weighted_memory, eigenvector_weighted_complex_memory, hub_score_weighted, hub_score_weighted_memory, hub_score_weighted_complex_memory, betweenness_community_probabilities, betweenness_community_probabilities_memory, betweenness_community_probabilities_complex_memory, eigenvector_community_probabilities, eigenvector_community_probabilities_memory, eigenvector_community_probabilities_complex_memory, hub_score_community_probabilities, hub_score_community_probabilities_memory, hub_score_community_probabilities_complex_memory, community_based, community_label_propagation, community_label_propagation_memory, community_label_propagation_complex_memory, edge_weighted, edge_weighted_memory, edge_weighted_complex_memory"
                   rule: has(self.strategies) || !has(self.algorithm) || self.algorithm in ["default","default_memory","default_complex_memory","weighted_factor","weighted_factor_memory","weighted_factor_complex_memory","community_probabilities","community_probabilities_memory","community_probabilities_complex_memory","betweenness_weighted","betweenness_weighted_memory","betweenness_weighted_complex_memory","eigenvector_weighted","eigenvector_weighted_memory","eigenvector_weighted_complex_memory","hub_score_weighted","hub_score_weighted_memory","hub_score_weighted_complex_memory","betweenness_community_probabilities","betweenness_community_probabilities_memory","betweenness_community_probabilities_complex_memory","eigenvector_community_probabilities","eigenvector_community_probabilities_memory","eigenvector_community_probabilities_complex_memory","hub_score_community_probabilities","hub_score_community_probabilities_memory","hub_score_community_probabilities_complex_memory","community_based","community_label_propagation","community_label_propagation_memory","community_label_propagation_complex_memory","edge_weighted","edge_weighted_memory","edge_weighted_complex_memory"]
                 - fieldPath: .protocol
-                  message: "unknown protocol. For a custom one, name its ConfigMap in spec.protocols. Built-in protocols: push-pull, push, pull, push-sum, flow-updating, flood, gossipsub, plumtree, swim, hyparview; and a broadcast protocol on a membership protocol, as in plumtree+hyparview"
+                  message: "unknown protocol. For a custom one, name its ConfigMap in spec.protocols. Built-in protocols: push-pull, push, pull, push-sum, flow-updating, flood, gossipsub, plumtree, swim, hyparview. A broadcast protocol can also run on top of a membership protocol, as in plumtree+hyparview"
                   rule: has(self.protocols) || !has(self.protocol) || self.protocol in ["push-pull","push","pull","push-sum","flow-updating","flood","gossipsub","plumtree","swim","hyparview","flood+swim","flood+hyparview","gossipsub+swim","gossipsub+hyparview","plumtree+swim","plumtree+hyparview"]
                 - message: "spec.graphSelector cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
@@ -1828,12 +1828,12 @@ spec:
                   minimum: 0
                   type: integer
                 measurement:
-                  description: for live runs, the name of the measurement; generated for this resource if the spec has none
+                  description: for live runs, the name of the measurement; if the spec gives no name, one is generated for this resource
                   maxLength: 64
                   pattern: ^[a-z0-9-]{1,64}$
                   type: string
                 observedGeneration:
-                  description: generation of the spec that this status describes; -1 if no operator has seen it
+                  description: generation of the spec that this status describes; -1 if no operator has seen the Simulation
                   maximum: 9007199254740991
                   minimum: -1
                   type: integer
@@ -1846,7 +1846,7 @@ spec:
                   maxLength: 2000
                   type: string
                 runner:
-                  description: the image and Secret that stored the results, so that they can be fetched after the Jobs are gone
+                  description: the image and Secret that were used to store the results; recorded so that the results can be fetched after the Jobs are gone
                   properties:
                     image:
                       description: image of the pods
@@ -1894,7 +1894,7 @@ spec:
                     - total
                   type: object
                 seed:
-                  description: "seed of the runs: from the spec, or a random one if the spec has none"
+                  description: "seed of the runs: taken from the spec, or chosen at random if the spec sets no seed"
                   maximum: 9007199254740991
                   minimum: 0
                   type: integer

@@ -237,7 +237,7 @@ async function words(): Promise<string[]> {
     ],
     [
       () => cluster.list(nobody, namespace),
-      /if its kind is not installed in the cluster, install the kind$/,
+      /if this kind of resource is not installed in the cluster, install it$/,
     ],
     [
       () => cluster.apply(CONFIG_MAP, { metadata: { namespace, name: 'A' } }),

@@ -111,7 +111,7 @@ export const goodSimulations: readonly Good[] = [
   ['parameters of each type', { parameters: { a: 0.5, b: 'x', c: [1, 'y', 0.25] } }],
   ['a node as the source, and a word', { start: 'source', source: 'max-degree' }],
   [
-    'memory with the runs are then divided among worker pods, whose number you set with',
+    'memory with the runs are then divided among worker pods, and',
     { deployment: 'memory', parallelism: 1000 },
   ],
   ['maps as large as may be', { parameters: keys(100, [0.5]), simulationProperties: keys(1000) }],
@@ -132,11 +132,15 @@ export const goodSimulations: readonly Good[] = [
 ];
 
 export const badGraphs: readonly Bad[] = [
-  ['a graph without a graph', {}, /spec: .*one of adjacencyList, source and generate/],
+  [
+    'a graph without a graph',
+    {},
+    /spec: .*one of the fields "adjacencyList", "source" and "generate/,
+  ],
   [
     'a graph that is in two places',
     { adjacencyList: line, source: { object: 'a.txt', nodes: 2 } },
-    /spec: .*one of adjacencyList, source and generate/,
+    /spec: .*one of the fields "adjacencyList", "source" and "generate/,
   ],
   ['adjacency lines as one text', { adjacencyList: '0 1,' }, /spec\.adjacencyList: .*type array/],
   ['a number as a line', { adjacencyList: [0] }, /spec\.adjacencyList\[0\]: .*type string/],
@@ -233,7 +237,7 @@ export const badSimulations: readonly Bad[] = [
   [
     'workers with deployment: hosts',
     { parallelism: 2 },
-    /spec\.parallelism: .*it is valid only with deployment: memory/,
+    /spec\.parallelism: .*it is valid only with "deployment: memory/,
   ],
   [
     'live runs on workers',
@@ -243,12 +247,12 @@ export const badSimulations: readonly Bad[] = [
   [
     'hosts with memory',
     { deployment: 'memory', nodesPerHost: 2 },
-    /spec\.nodesPerHost: .*it is valid only with deployment: hosts/,
+    /spec\.nodesPerHost: .*it is valid only with "deployment: hosts/,
   ],
   [
     'unencrypted hosts with memory',
     { deployment: 'memory', tls: false },
-    /spec\.tls: .*it is valid only with deployment: hosts/,
+    /spec\.tls: .*it is valid only with "deployment: hosts/,
   ],
   ['too many workers', { deployment: 'memory', parallelism: 1001 }, /spec\.parallelism: /],
   ['half a suspension', { suspend: 'yes' }, /spec\.suspend: .*type boolean/],

@@ -77,7 +77,7 @@ export interface ComparedBy {
 export function groupSamples(samples: readonly Sample[], by: ComparedBy): SampleGroup[] {
   if (by.outcome?.lessIsBetter === null) {
     throw inputError(
-      `runs cannot be compared by ${by.outcome.name}: neither lower nor higher values of this outcome are better`,
+      `runs cannot be compared by "${by.outcome.name}": neither lower nor higher values of this outcome are better`,
     );
   }
   const groups = Map.groupBy(samples, ({ conditions }) => conditionsKey(conditions));

@@ -210,7 +210,7 @@ function differenceText(baseline: Sample, sample: Sample): string {
   const name = differingField(base, other);
   const called = name === 'rules' ? 'rules version' : name;
   const fieldValue = ({ fields }: Conditions) => fields[name] ?? 'not set';
-  return `its ${called} is ${fieldValue(other)}, but the baseline's is ${fieldValue(base)}`;
+  return `its value for "${called}" is ${fieldValue(other)}, but the baseline's is ${fieldValue(base)}`;
 }
 
 function differingField(base: Conditions, other: Conditions): string {

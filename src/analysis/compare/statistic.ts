@@ -118,7 +118,7 @@ function reachesAll(run: ComparedRun, { conditions, settings }: Experiment): boo
  * colon.
  */
 export const explainUnknownReach = (): string =>
-  `with ${SHARE_ROUNDING_NODE_COUNT.toLocaleString('en-US')} or more nodes, the stored share of reached nodes is rounded too coarsely to show a single missed node, so it can be unknown whether a run reached all nodes`;
+  `with ${SHARE_ROUNDING_NODE_COUNT.toLocaleString('en-US')} or more nodes, the stored share of reached nodes is rounded too coarsely to show a single missed node, so it is not always known whether a run reached all nodes`;
 
 const SHARE_OF_RUNS = {
   dimension: 'share',
@@ -176,7 +176,7 @@ const ALL_DELIVERED: Source = {
 const VIEWS_CONVERGED: Source = {
   ...ALL_DELIVERED,
   definition:
-    'whether the views are correct at the end and any items were delivered to all surviving nodes. Full views are correct if they contain exactly the nodes that are up; partial views are correct if they connect those nodes',
+    'whether the views are correct at the end and all items, if any, were delivered to all surviving nodes. Full views are correct if they contain exactly the nodes that are up; partial views are correct if they connect those nodes',
 };
 const TIMED_SOURCES: ReadonlyMap<string, Source> = new Map([
   ...namedSources(TIMED_OUTCOME_LIST),
@@ -273,7 +273,7 @@ export function parseStatistic(text: string, field = '--outcome', kinds: Kinds =
   const caveats = outcomeCaveats(samples, [outcome]);
   const mean = { ...createMean(outcome, source), ...(caveats.length > 0 && { caveats }) };
   if (summary === 'mean' && more.length === 0) return mean;
-  if (source.isShare) throw reject(`a share of runs has no quantiles; use ${outcome}`);
+  if (source.isShare) throw reject(`a share of runs has no quantiles; use "${outcome}"`);
   const percent = summary === 'median' ? 50 : Number(/^p(\d\d?(\.\d{1,3})?)$/.exec(summary)?.[1]);
   if (!(percent > 0) || more.length > 0)
     throw reject(`use ${outcome} for the mean, ${outcome}:median, or ${outcome}:p90`);
@@ -393,8 +393,8 @@ export function explainMissingOutcome(statistic: Statistic, kinds: Kinds): strin
   const hasItems = kinds.some(({ timedKind }) => !timedKind?.isWithoutItems);
   if (!listSources(kinds).has(outcome)) {
     return TIMED_SOURCES.has(outcome)
-      ? 'these runs are round-based, but this outcome needs a timed simulation: run them with --latency, or use an outcome such as rounds'
-      : `these runs are timed, but this outcome exists only in round-based runs: use an outcome such as ${hasItems ? 'mean_ms, delivered or bytes_per_item' : 'false_deaths or bytes_per_s'}`;
+      ? 'these runs are round-based, but this outcome needs a timed simulation: run them with --latency, or use an outcome such as "rounds"'
+      : `these runs are timed, but this outcome exists only in round-based runs: use an outcome such as ${hasItems ? '"mean_ms", "delivered" or "bytes_per_item"' : '"false_deaths" or "bytes_per_s"'}`;
   }
   const { exists, isAdded } = TIMED_OUTCOME_LIST.find(({ name }) => name === outcome) ?? {};
   const applicable = kinds.filter(({ timedKind }) => timedKind && (exists?.(timedKind) ?? isAdded));
@@ -402,11 +402,11 @@ export function explainMissingOutcome(statistic: Statistic, kinds: Kinds): strin
     if (!applicable.some((kind) => hasOutcome(kind, outcome)))
       return 'these runs were stored before Gossip recorded this outcome: run them again with a different --results folder';
     if (statistic.dimension === 'hops')
-      return 'hops are undefined in these runs, since nodes received items from relays that did not have those items themselves';
+      return 'hop counts are undefined in these runs, since nodes received items from relays that did not have those items themselves';
     return statistic.subject === 'detection'
       ? 'no node crashes in these runs: add a crash, such as --crash 1@10s'
       : 'no fault ends during these runs: add a fault that ends, such as --partition 0.5@10s-40s, or use a longer --duration';
   }
-  const needed = OUTCOME[outcome as OutcomeName]?.existsWith?.replaceAll('`', '');
+  const needed = OUTCOME[outcome as OutcomeName]?.existsWith?.replaceAll('`', '"');
   return `these runs do not have this outcome${needed ? `, which needs ${needed}` : ''}`;
 }

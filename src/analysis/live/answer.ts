@@ -145,7 +145,7 @@ function createLiveTable(part: LivePart): Table {
     column(
       'predicted',
       (outcome, name) => meanCell(outcome.predicted, outcome.predictedRuns, name),
-      'the same runs simulated with the latencies that were measured in each run',
+      'the result of simulating each run with the latencies that were measured in that run',
     ),
     {
       ...column(
@@ -220,7 +220,7 @@ function formatMaxMs(
 }
 
 function latenessText(rows: readonly LiveRow[]): string {
-  return `99 % of a host's timers fired at most ${formatMaxMs(rows, 'latenessP99Ms')} late, and none more than ${formatMaxMs(rows, 'latenessMaxMs')} late`;
+  return `99 % of each host's timers fired at most ${formatMaxMs(rows, 'latenessP99Ms')} late, and no timer fired more than ${formatMaxMs(rows, 'latenessMaxMs')} late`;
 }
 
 /** A clock uncertainty above this many milliseconds distorts measured times more than the timer resolution does. */

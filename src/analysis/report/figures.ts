@@ -293,11 +293,11 @@ function createSeriesFigures(
       name: `${name}-measures`,
       title: `${isTimed ? 'Time' : 'Rounds'} by graph measure${series.length === 1 ? '' : ` on ${place}`}`,
       caption: [
-        `Mean ${outcome} on each graph with 95 % confidence intervals.`,
+        `Mean ${outcome} on each graph, with 95 % confidence intervals.`,
         graphs.length >= MIN_GRAPHS_FOR_FIT &&
           'Lines: least-squares fits with 95 % confidence bands.',
         rows.length > MAX_NON_BASELINE_ROWS + 1 &&
-          `The figure shows only ${baseline} and the ${MAX_NON_BASELINE_ROWS} fastest of the rest, out of ${rows.length} ${isTimed ? 'combinations' : 'algorithms'} in total.`,
+          `Of the ${rows.length} ${isTimed ? 'combinations' : 'algorithms'}, the figure shows only ${baseline} and the ${MAX_NON_BASELINE_ROWS} fastest of the rest.`,
       ]
         .filter(Boolean)
         .join(' '),
@@ -329,7 +329,7 @@ function createGraphFigures(
         name: file('rounds'),
         title: `Rounds on ${place}`,
         caption:
-          'Disc area: how many runs took about this many rounds. Box: quartiles and median. Thin line: minimum to maximum. Dot: mean with its 95 % confidence interval.',
+          'Disc area: number of runs with about this round count. Box: quartiles and median. Thin line: minimum to maximum. Dot: mean with its 95 % confidence interval.',
         draw: (canvas) => drawDistribution(canvas, graph, rowName),
       },
       hasSpeedUps(graph) &&
@@ -342,7 +342,7 @@ function createGraphFigures(
       panels.length > 0 && {
         name: file('curves'),
         title: `How the value spreads on ${place}`,
-        caption: `Solid line: median of the runs. Band: 10th to 90th percentile. After a run has ended, its curve stays at its last value.${panels[0].spread.kind === 'spread' ? ' The axis is logarithmic, so a range of 0 is drawn as the smallest positive range in the data.' : ''}`,
+        caption: `Solid line: median of the runs. Band: 10th to 90th percentile. After a run has ended, its curve stays at its last value.${panels[0].spread.kind === 'spread' ? ' The axis is logarithmic and cannot show 0, so a range of 0 is drawn as the smallest positive range in the data.' : ''}`,
         draw: (canvas) => drawCurves(canvas, panels, conditions.nodes, rowName),
       },
       costs.length > 1 &&

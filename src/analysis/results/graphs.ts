@@ -53,7 +53,7 @@ export async function loadManifestGraphs(
   const flags = readingFlags(reading);
   if (flags !== '' && paths.length === 0) {
     throw inputError(
-      `${flags} only applies to graph files on the command line, and none was given: add the graph file, or omit the option to read the graphs as recorded in the manifest`,
+      `${flags} only applies to graph files on the command line, and none was given: add the graph file, or omit the option, so that the graphs are read as recorded in the manifest`,
     );
   }
   const warnings: string[] = [];

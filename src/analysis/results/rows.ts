@@ -90,7 +90,7 @@ async function* readRunsCsv(
   const editedFileError = (why: string) => {
     const line = firstLines(csvRecords(new TextDecoder().decode(bytes)))[record];
     return inputError(
-      `${place}, line ${line}: ${why}; remove the file to read the runs from their individual records instead`,
+      `${place}, line ${line}: ${why}; remove the file, so that the runs are read from their individual records instead`,
     );
   };
   for (const row of parseRunsCsv(bytes, place, resolveRowForm(manifest))) {

@@ -120,7 +120,7 @@ async function readWithoutManifest(
   if (first === null) {
     if (count === 0) return null;
     throw inputError(
-      `${storage.describe()}/${folder} has runs, but their manifest.json is missing; repeat the simulation to restore it`,
+      `${storage.describe()}/${folder} has runs, but their manifest.json is missing; repeat the simulation to restore that file`,
     );
   }
   const name = first.simulation;

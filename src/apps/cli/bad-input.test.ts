@@ -68,7 +68,12 @@ refusesFile(
     .join('')}`,
   'aliases',
 );
-refusesFile('a list instead of a resource', 'graph.yaml', '- 1\n- 2\n', 'a map with apiVersion');
+refusesFile(
+  'a list instead of a resource',
+  'graph.yaml',
+  '- 1\n- 2\n',
+  'a map with the fields apiVersion',
+);
 refusesFile('a resource without apiVersion', 'graph.yaml', 'kind: Graph\n', 'line 1', 'apiVersion');
 refusesFile(
   'a file with only another apiVersion',

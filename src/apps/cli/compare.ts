@@ -61,10 +61,10 @@ const STORED_RESULTS_FLAGS = [
  */
 export function compareCommand(done: (code: number) => void): Command {
   const command = new DocumentedCommand('compare')
-    .description('compare algorithms and settings by any outcome, with confidence intervals')
+    .description('analyze stored or new runs: rankings, trends, limits and reports')
     .argument(
       '[where...]',
-      'results to compare (folders or s3://bucket[/prefix]), or graphs to simulate first, as with gossip run',
+      'results to compare (folders or s3://bucket[/prefix]), or graphs, which are first simulated as with gossip run',
       [DEFAULT_RESULTS],
     )
     .option(

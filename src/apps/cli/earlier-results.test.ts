@@ -243,7 +243,7 @@ test('a comparison with results from before the window names all that differs', 
     stderr,
     'was recorded before congestion windows were simulated for streams, and such a window',
   );
-  assert.match(stdout, 'gossipsub (streams retransmitted)');
+  assert.match(stdout, 'gossipsub (streams: retransmitted)');
   assert.match(stdout, 'ones: stream timeout, outbound queue');
 });
 

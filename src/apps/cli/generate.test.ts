@@ -256,7 +256,7 @@ test('rejects invalid arguments and writes no file', async () => {
     [/--count 0: it must be N \(N graphs/, 'ring', '--node-count', '5', '--count', '0'],
     [/has 2 values for 3 parameter sets/, 'ring', '--node-count', '5,6', '--count', '3x1'],
     [/give either probability or numEdges/, 'erdos-renyi', '--node-count', '5'],
-    [/nodes \* degree must be even/, 'random-regular', '--node-count', '5', '--degree', '3'],
+    [/nodes times the degree must be even/, 'random-regular', '--node-count', '5', '--degree', '3'],
     [
       /--format gexf contradicts --output, which ends in .yaml/,
       'ring',

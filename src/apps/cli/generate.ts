@@ -63,7 +63,7 @@ export function generateCommand(done: (code: number) => void): Command {
     )
     .option(
       '--check <file>',
-      'regenerate the graphs in this file and check that they match the file',
+      'regenerate the graphs that this file contains, and check that the new graphs match the stored ones',
     )
     .examples(
       'gossip generate barabasi-albert --node-count 500 --new-edges 2 --output graph.gexf',
@@ -101,7 +101,7 @@ function familyCommand(name: string, family: Family): Command {
     )
     .option(
       '--near <measure=value>',
-      'of the generated graphs, keep only the one whose measure is nearest to this value, such as transitivity=0.3; with --count 2/10, generate 10 graphs and keep the 2 nearest',
+      'a measure and a target value, such as transitivity=0.3; keep only the generated graph that is nearest to the target; with --count 2/10, generate 10 graphs and keep the 2 nearest',
     )
     .option(...MEASURES_FLAG)
     .addOption(
@@ -213,7 +213,9 @@ async function writeGraphs(
     throw inputError(`--format ${chosen} contradicts --output, which ends in .${named}`);
   const unsupportedFlag = (['values', 'series'] as const).find((flag) => more[flag]);
   if (unsupportedFlag !== undefined && chosen !== LOSSLESS_FORMAT)
-    throw inputError(`--${unsupportedFlag} is not supported by ${chosen} files: use --format yaml`);
+    throw inputError(
+      `--${unsupportedFlag} is not supported by the format "${chosen}": use --format yaml`,
+    );
   const isFolder = output !== undefined && named === null;
   if (several && !isFolder && chosen !== LOSSLESS_FORMAT)
     throw inputError(`a ${chosen} file holds only one graph: pass a folder to --output`);

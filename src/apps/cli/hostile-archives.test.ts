@@ -124,7 +124,7 @@ const HOSTILE: Readonly<Record<string, [make: () => Promise<Uint8Array>, says: s
       'nor a manifest',
     ],
     'an invalid manifest': [() => changed('manifest.json', () => '{}'), 'is not a manifest'],
-    'a manifest of another folder': [
+    'a valid manifest for another folder': [
       () => inManifest(/"id": "\w+"/, '"id": "01234567"'),
       'the folder in the archive is',
     ],
@@ -167,11 +167,11 @@ const HOSTILE: Readonly<Record<string, [make: () => Promise<Uint8Array>, says: s
     ],
     'names of several megabytes': [
       () => more([{ name: `${top}/x`, pax: { comment: 'x'.repeat(3e6) } }]),
-      'too much data that belongs to none of its files',
+      'too much overhead (data outside its files',
     ],
     'data after its end': [
       async () => gzipSync(Buffer.concat([gunzipSync(await more()), Buffer.alloc(3e6)])),
-      'too much data that belongs to none of its files',
+      'too much overhead (data outside its files',
     ],
     'a missing end': [
       async () => (await more()).subarray(0, -100),

@@ -252,7 +252,7 @@ timedTest('reports unreachable hosts and invalid tokens', () =>
     async (address) => {
       process.env.GOSSIP_TOKEN = 'another';
       const tries: [args: string[], code: number, says: string][] = [
-        [[address], 2, `the host at ${address} requires its token: set GOSSIP_TOKEN`],
+        [[address], 2, `the host at ${address} requires a token: set GOSSIP_TOKEN`],
         [[address, '--watch'], 2, 'requires its token'],
         [['127.0.0.1:1'], 1, 'the host at 127.0.0.1:1 does not answer: '],
         [['127.0.0.1:1', '--watch'], 1, 'does not answer'],

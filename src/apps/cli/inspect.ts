@@ -46,7 +46,10 @@ export function inspectCommand(done: (code: number) => void): Command {
         'print a line after every round (once per second in a live run), until the host stops',
       ).conflicts('why'),
     )
-    .option('--why <node>', 'explain why this node chose its last partner (round-based runs only)')
+    .option(
+      '--why <node>',
+      'explain why this node chose its most recent partner (round-based runs only)',
+    )
     .addOption(
       createChoiceOption('--format <format>', 'output format', ['table', 'json']).default('table'),
     )

@@ -266,13 +266,14 @@ function explainMissingLogs(
   const hosted = hasHosts({ requested });
   if (hosts && !hosted) return `${name} runs on workers, not on hosts: remove --hosts`;
   if (hosts && pods.length === 0)
-    return `${name} has no hosts at the moment; the logs of hosts are deleted with their pods`;
+    return `${name} has no hosts at the moment; the logs of hosts are deleted along with the host pods`;
   const last = hosted ? (graphs?.done ?? 0) : 0;
   if (state === 'Failed' && !hosts && !pods.some(({ graph }) => graph === last)) {
     const place = results === undefined ? '' : `; look for copies in ${logsFolder(results)}`;
-    return `${name} failed, and its last pods were deleted with their logs${place}`;
+    return `${name} failed, and its most recent pods were deleted along with their logs${place}`;
   }
   if (pods.length > 0) return null;
-  if (state === 'Complete') return `${name} is complete; its pods were deleted with their logs`;
+  if (state === 'Complete')
+    return `${name} is complete; its pods were deleted along with their logs`;
   return `${name} has no pods yet: it is ${state || 'not processed yet'} (${progress}); use --follow to wait for its pods`;
 }

@@ -281,7 +281,7 @@ async function writeNodes(graphs: readonly GraphSource[], flags: MeasureFlags): 
   const { format = 'csv', output } = flags;
   if (format !== 'csv') {
     throw inputError(
-      `--nodes does not support --format ${format}: use csv, or --output nodes.parquet`,
+      `--nodes does not support --format ${format}: use --format csv, or --output nodes.parquet`,
     );
   }
   const only = chosenMeasures(flags, NODE_MEASURES);

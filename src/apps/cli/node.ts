@@ -41,11 +41,11 @@ export function nodeCommand(done: (code: number) => void): Command {
   const command = new DocumentedCommand('node')
     .summary('start a host process for a runner to use')
     .description(
-      'start a host, which is a process that runs some of the nodes of a simulation; a runner assigns nodes to it (see gossip runner --hosts)\n\nIf the environment variables of the original Python implementation are set (HOSTNAME, NEIGHBORS, ALGORITHM …), this command instead starts the single node that they describe. That node listens for the runner on GRPC_PORT (default: 50051), on all addresses. It listens for exchanges with other nodes on PEER_PORT (default: 90), on the address of HOSTNAME.',
+      'start a host, which is a process that runs some of the nodes of a simulation; a runner assigns nodes to the host (see gossip runner --hosts)\n\nIf the environment variables of the original Python implementation are set (HOSTNAME, NEIGHBORS, ALGORITHM …), this command instead starts the single node that these variables describe. That node listens for the runner on GRPC_PORT (default: 50051), on all addresses. It listens for exchanges with other nodes on PEER_PORT (default: 90), on the address of HOSTNAME.',
     )
     .option(
       '--port <n>',
-      `port that the runner connects to, using gRPC, gRPC-web or Connect (default: ${HOST_PORT})`,
+      `port that the runner connects to; it accepts the protocols gRPC, gRPC-web and Connect (default: ${HOST_PORT})`,
       port,
     )
     .option(

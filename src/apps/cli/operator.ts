@@ -33,7 +33,7 @@ export function operatorCommand(done: (code: number) => void): Command {
   return new Command('operator')
     .summary('run the Simulations of a Kubernetes cluster')
     .description(
-      'run the Simulations of a Kubernetes cluster\n\nThis command runs in the cluster. The manifests in deploy/ install it.',
+      'run the Simulations of a Kubernetes cluster\n\nThis command runs in the cluster. To install the operator, apply the manifests in deploy/.',
     )
     .option(
       '--namespaces <a,b,…>',
@@ -73,7 +73,7 @@ export function operatorCommand(done: (code: number) => void): Command {
     .option('--results <place>', 'where to store results', parseResultsFlag, 's3://simulations')
     .option(
       '--storage-secret <name>',
-      'name of a Secret, present in each namespace, with the environment variables for accessing the results storage (MINIO_… or AWS_…)',
+      'name of a Secret with the environment variables for accessing the results storage (MINIO_… or AWS_…); the Secret must exist in each namespace',
       'gossip-storage',
     )
     .option('--port <n>', 'port for /metrics, /healthz and /readyz', integerFlag(0, 65535), 8080)

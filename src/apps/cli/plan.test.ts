@@ -46,7 +46,7 @@ test('names the loop that plays, and estimates its time', async () => {
     ['lanes', ''],
     ['fast', '--repetitions 1'],
     ['fast', '--loss 0.1'],
-    ['fast', '--loss 0.1 --aggregate mean'],
+    ['fast', '--loss 0.1 --aggregate "mean'],
     ['fast', '--crash 1@2'],
     ['fast', '--fan-out 2'],
     ['fast', HEAR_TWICE],

@@ -62,7 +62,7 @@ export function planCommand(done: (code: number) => void): Command {
     .option('--cpu <cores>', 'total number of available cores on all machines', numberFlag)
     .option(
       '--memory <bytes>',
-      'available memory, such as 16Gi (default: all memory of this machine; unlimited on kubernetes)',
+      'available memory, such as 16Gi (default: all memory of this machine; unlimited with --on kubernetes)',
       quantityFlag,
     )
     .action(async (paths: string[], flags: PlanFlags) => {
@@ -113,10 +113,12 @@ async function resolvePlanned(paths: readonly string[], flags: PlanFlags): Promi
 function checkPlanFlags(flags: PlanFlags, isGiven: (flag: string) => boolean): void {
   if (flags.resume)
     throw inputError(
-      '--resume is not supported by gossip plan, because it always estimates a simulation from the start',
+      '--resume is not supported by gossip plan, which always estimates the whole simulation',
     );
   if (flags.format === 'csv')
-    throw inputError('--format csv is not supported by gossip plan: use table or json');
+    throw inputError(
+      '--format csv is not supported by gossip plan: use --format table or --format json',
+    );
   checkKubernetesFlags(flags, isGiven, CLUSTER_FLAGS);
 }
 

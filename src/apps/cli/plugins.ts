@@ -54,7 +54,7 @@ export function strategiesCommand(done: (code: number) => void): Command {
     name: 'strategies',
     help: {
       command: 'list all algorithms, or check a custom strategy',
-      list: 'list all algorithms, with their parameters and how much each node must know about the graph',
+      list: 'list all algorithms with their parameters, and show how much each node must know about the graph',
       check:
         'check that a strategy gives every neighbor a finite, non-negative and reproducible weight',
       file: 'strategy file (.ts, .js)',

@@ -1,7 +1,8 @@
-import { Command, CommanderError } from 'commander';
+import { type Command, CommanderError } from 'commander';
 import { GossipError, MAX_ERRORS } from '../../base/errors/index.ts';
 import { VERSION } from '../../base/runtime/index.ts';
 import { addFlagValidation } from './flags/validate-flags.ts';
+import { DocumentedCommand } from './help/command.ts';
 import { TOPICS_SECTION } from './help/topics.ts';
 import { describeUsageError, UsageError } from './help/usage-error.ts';
 import { notice } from './terminal/print.ts';
@@ -68,11 +69,15 @@ export async function createProgram(
   groups: Readonly<Record<string, readonly string[]>>,
   done: (code: number) => void,
 ): Promise<Command> {
-  const program = new Command('gossip')
+  const program = new DocumentedCommand('gossip')
     .description('Simulates gossip protocols on networks and measures how fast a value spreads.')
+    .examples(
+      'gossip run graph.txt --start source --algorithm default,default_memory',
+      'gossip run --nodes 200 --protocol gossipsub --loss 0,0.1',
+      'gossip run -h',
+    )
     .version(VERSION.gossip)
-    // In the list of commands, show only each command's name without its arguments, so that each entry fits on one
-    // line.
+    // List commands without their arguments, so that each fits on one line.
     .configureHelp({ subcommandTerm: (command) => command.name() })
     .exitOverride()
     // A command and its subcommands may have options with the same name.

@@ -45,7 +45,7 @@ function printCodeAdvice(place: string, manifest: Manifest): void {
     const file = codeKey(place, code);
     const how = existsSync(file)
       ? `review ${file}${code.imports ? ' and its imports' : ''}, then run it with\n  ${words.map(shellWord).join(' ')}`
-      : `to run it, review the code, then pass the folder that contains it with ${flag}`;
+      : `to run it, review the code, then set ${flag} to the folder that contains the code`;
     notice(`the simulation has a custom ${kind}, which was not run (SHA-256 ${sha256}): ${how}`);
   }
 }
@@ -77,7 +77,7 @@ export function resultsCommand(done: (code: number) => void): Command {
         const flagNeedingFormat = (['output', 'withMeasures'] as const).find((flag) => flags[flag]);
         if (flagNeedingFormat !== undefined && flags.format === undefined) {
           const flag = flagNeedingFormat === 'output' ? flagNeedingFormat : 'with-measures';
-          throw inputError(`--${flag} requires --format: use table, csv, json or parquet`);
+          throw inputError(`--${flag} requires --format: use "table", "csv", "json" or "parquet"`);
         }
         if (flags.measures !== undefined && flags.withMeasures === undefined)
           throw inputError('--measures requires --with-measures, which selects the measures');
@@ -92,7 +92,7 @@ export function resultsCommand(done: (code: number) => void): Command {
     .description('pack a simulation into one .tar.gz file')
     .argument('<where>', LOCATION_ARGUMENT)
     .argument('[simulation]', 'name or folder of the simulation, if there are several')
-    .option('--output <file>', 'file to write, or - for standard output (default: FOLDER.tar.gz)')
+    .option('--output <file>', 'file to write, or "-" for standard output (default: FOLDER.tar.gz)')
     .option('--without-graphs', 'do not add the graph files that are stored outside of the results')
     .action((where: string, name: string | undefined, flags: ExportFlags) =>
       (flags.output === '-' ? runStoppable : runInterruptible)(done, async (signal) => {

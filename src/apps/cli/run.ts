@@ -48,7 +48,7 @@ export const RETRIES_FLAG = [
  */
 export function runCommand(done: (code: number) => void): Command {
   const command = new DocumentedCommand('run')
-    .description('run simulations and report how fast a value spreads')
+    .description('simulate protocols and strategies, and compare how fast they are')
     .argument(
       '[path...]',
       'files and folders with graphs (see --input-format) or with Graph and Simulation resources (YAML)',
@@ -74,11 +74,11 @@ export function runCommand(done: (code: number) => void): Command {
   runOptions(command)
     .option(
       '--trace <file>',
-      'in a timed simulation, log every message sent during the first run to this file, as JSON Lines',
+      'in a timed simulation, write a log of all messages of the first run to this file, as JSON Lines',
     )
     .option(
       '--overlay <file>',
-      "with hyparview, write the overlay (the graph of each node's peers) at the end of the first run to this file (.yaml, .adjlist, .txt)",
+      "with the protocol hyparview, write the final overlay of the first run (the graph of each node's peers) to this file (.yaml, .adjlist, .txt)",
     );
   return whereOptions(command).action(async (paths: string[], flags: RunFlags & WhereFlags) => {
     checkKubernetesFlags(flags, (flag) => command.getOptionValueSource(flag) === 'cli');
@@ -88,7 +88,7 @@ export function runCommand(done: (code: number) => void): Command {
       // store their traces.
       if (flag !== undefined && !flags.live) {
         throw inputError(
-          `--${flag} requires --on memory: with the same --seed, you get the same runs there as in the cluster`,
+          `--${flag} requires --on memory: with the same --seed, runs in memory are identical to runs in the cluster`,
         );
       }
       const { runOnKubernetes } = await import('./run/on-kubernetes.ts');
@@ -120,7 +120,7 @@ export function whereOptions(command: Command): Command {
     )
     .option(
       '--processes <p>',
-      'with --on processes, the number of processes to spread the hosts over (default: one per host; for --live without --nodes-per-host, one per core but at least 2)',
+      'with --on processes, the number of processes to spread the hosts over (default: one process per host; with --live and without --nodes-per-host, one process per CPU core, but at least 2)',
       integerFlag(1, 1024),
     )
     .option(...RUNS_AT_ONCE_FLAG, integerFlag(1, MAX_RUNS_AT_ONCE))

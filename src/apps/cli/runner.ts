@@ -93,7 +93,7 @@ export function runnerCommand(done: (code: number) => void): Command {
     )
     .option(
       '--nodes-per-host <n>',
-      'nodes per host; if this needs more hosts than there are addresses, an address serves several hosts (default: nodes are divided evenly among the addresses)',
+      'number of nodes per host; if this results in more hosts than --hosts has addresses, an address serves several hosts (default: nodes are divided evenly among the addresses)',
       integerFlag(1, 2 ** 32),
     )
     .option(...RUNS_AT_ONCE_FLAG, integerFlag(1, MAX_RUNS_AT_ONCE))
@@ -106,7 +106,7 @@ export function runnerCommand(done: (code: number) => void): Command {
     )
     .option(
       '--port <n>',
-      'port to use for entries of the NODES variable that have no port (default: 50051); with --assignment, the port on which to serve /progress, /metrics and /healthz (default: 8080)',
+      'port to use if an entry of the NODES environment variable does not specify one (default: 50051); with --assignment, the port on which to serve /progress, /metrics and /healthz (default: 8080)',
       integerFlag(1, 65535),
     );
   return tlsOptions(command).action(async (paths: string[], flags: RunnerFlags) =>
@@ -204,7 +204,7 @@ function onPublished(paths: readonly string[], flags: RunnerFlags): Promise<numb
   const { maxRounds = null, port = PUBLISHED_PORT, format } = flags;
   if (typeof maxRounds === 'object' && maxRounds !== null)
     throw inputError(
-      '--max-rounds can only have several values with --hosts: without --hosts, the environment variables define a single simulation',
+      '--max-rounds with several values requires --hosts: without --hosts, the environment variables define a single simulation',
     );
   // The runner of the original Python implementation always writes to this bucket.
   const results =

@@ -54,7 +54,7 @@ export function serveCommand(done: (code: number) => void): Command {
   const command = new DocumentedCommand('serve')
     .summary('show and start simulations in a browser')
     .description(
-      'show and start simulations in a browser\n\nThe web UI and its gRPC service share one port. If the server listens on an address other than loopback, both are read-only unless --allow-start is given.',
+      'show and start simulations in a browser\n\nThe web UI and its gRPC service share one port. If the server listens on an address other than loopback, the web UI and the service are read-only unless --allow-start is given.',
     )
     .option('--results <where>', 'results folder or s3://bucket[/prefix]', DEFAULT_RESULTS)
     .option('--port <n>', 'port to listen on; 0 picks a free port', integerFlag(0, 65535), 8080)
@@ -93,7 +93,7 @@ export function serveCommand(done: (code: number) => void): Command {
     .option(...PROTOCOLS_FLAG)
     .option(
       '--hosts <host:port,…>',
-      'show the state of these hosts in the web UI while a runner uses them; if they require a token, set GOSSIP_HOSTS_TOKEN',
+      'show the state of these hosts in the web UI while a runner uses them; if the hosts require a token, set GOSSIP_HOSTS_TOKEN',
       listFlag,
     )
     .examples('gossip serve', 'gossip serve --results s3://simulations --port 9000');

@@ -109,7 +109,7 @@ repetitions: 5
     const manifest = Object.keys(files).find((path) => path.endsWith('/manifest.json'));
     assert.ok(manifest, stderr);
     assert.is(JSON.parse(files[manifest]).graphs[0].communities, parts.join(' '));
-    const louvain = await study(folder, `${text}communities: louvain\n`);
+    const louvain = await study(folder, `${text}communities: "louvain\n`);
     assert.match(louvain.stderr, /line 4: communities: .* but they are used only if the study has/);
   }));
 
@@ -295,7 +295,7 @@ test('reports errors of a study with line, field and fix', () =>
       ['algorithm: default\nuntil: {ratioCI: 2}', /until\.ratioCI: write it with %, such as 2 %/],
       [
         'algorithm: default\nrepetitions: 3\nuntil: {ratioCI: 2 %}',
-        /repetitions: until field already determines the number/,
+        /repetitions: until" already determines the number/,
       ],
       ['algorithm: default\nsource: 3', /source 3 is given, but start is .*add start: source/],
       ['algorithm: [default, default]', /default is given twice/],
@@ -324,7 +324,7 @@ test('reports errors of a study with line, field and fix', () =>
       ['[]', /graphs: the list is empty/],
       [
         '[{communities: a.csv}]',
-        /graphs\[0\]: it must have exactly one of the fields file and generate/,
+        /graphs\[0\]: it must have exactly one of the fields "file" and "generate/,
       ],
       [`[{file: ${KARATE}, communities: club.yaml}]`, /club\.yaml, line \d: /],
     ];

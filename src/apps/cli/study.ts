@@ -103,5 +103,7 @@ function checkDryRunFlags(flags: StudyFlags): void {
       `--${splitCamelCase(written, '-')} cannot be combined with --dry-run, which runs nothing`,
     );
   if (!['table', 'json'].includes(format))
-    throw inputError(`--format ${format} cannot be combined with --dry-run: use table or json`);
+    throw inputError(
+      `--format ${format} cannot be combined with --dry-run: use --format table or --format json`,
+    );
 }

@@ -35,7 +35,7 @@ const CASES: Record<string, [host: Shown, caller: Shown, message: RegExp | null]
   'a caller from another authority': [
     ours.host,
     { ...other.runner, ca: ours.runner.ca },
-    /issued by the authority that the server was given with --tls-ca/,
+    /issued by the authority that the server trusts \(--tls-ca/,
   ],
 };
 

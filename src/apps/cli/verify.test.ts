@@ -174,7 +174,10 @@ test('reports the line of a damaged runs.csv, and runs without objects', () =>
     };
     // A quoted field with a line break makes each run two lines long.
     await differs(`${lines.slice(0, 3).join('\n')}\n`, 'line 4: stored nothing: this line');
-    await differs(whole.slice(0, -3), 'line 32: stored a quote or the end of the line is missing');
+    await differs(
+      whole.slice(0, -3),
+      'line 32: stored a quotation mark or the final line break is missing',
+    );
     await differs(`${whole}${lines.slice(-3).join('\n')}`, 'line 34: stored a run, played nothing');
     const edited = lines.with(5, lines[5].replace('true', 'false')).join('\n');
     await differs(edited, 'line 6, column converged: stored "false", played "true"');

@@ -150,8 +150,8 @@ async function* findRepeatableRuns(
     if (found < simulation.finished) {
       const { folder, finished } = simulation;
       const advice = live.has(folder)
-        ? 'rerun the original command with --resume to restore them from their traces, or to measure them again if they have no trace'
-        : 'rerun the original command with --resume to repeat them';
+        ? 'rerun the original command with --resume, which restores these runs from their traces, or measures them again if they have no trace'
+        : 'rerun the original command with --resume to repeat these runs';
       failed.add(
         inputError(
           `${folder}: ${finished - found} of ${finished} runs are listed in runs.csv, but their stored records are missing; ${advice}`,

@@ -50,7 +50,7 @@ export function checkOptions(options: object, further: z.ZodRawShape = {}): void
   const unknown = Object.keys(toRecord(options)).find((name) => !known.includes(name));
   if (unknown === 'live') {
     throw inputError(
-      'live: the function simulate works only in memory, but live runs need hosts: remove this option, or use the command gossip run --live --on processes',
+      'live: the function "simulate" works only in memory, but live runs need hosts: remove this option, or use the command gossip run --live --on processes',
     );
   }
   if (unknown !== undefined) {

@@ -81,7 +81,7 @@ const QUESTION = {
   require: z
     .union(
       [z.string(), z.array(z.string())],
-      "it must be a limit such as 'rounds<=20', or a list of them",
+      "it must be a limit such as 'rounds<=20', or a list of such limits",
     )
     .optional(),
   minimize: name,

@@ -30,7 +30,7 @@ export function withNodeData(
 
   function add(option: 'communities' | 'values', found: CompletedGraph | null): void {
     if (found === null) {
-      const words = option === 'values' ? '' : 'louvain, planted or ';
+      const words = option === 'values' ? '' : '"louvain", "planted" or ';
       const name = JSON.stringify(excerpt(String({ communities, values }[option])));
       throw inputError(
         `${option}: ${name}: it must be ${words}the name of a node attribute; ${listAttributes(source, option === 'values')}`,
@@ -47,7 +47,7 @@ export function withNodeData(
   if (values !== undefined) {
     if (start !== 'values')
       throw inputError(
-        `values cannot be combined with start: ${start}: remove one of the two options`,
+        `the option "values" cannot be combined with "start: ${start}": remove one of the two options`,
       );
     add(
       'values',

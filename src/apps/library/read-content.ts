@@ -26,7 +26,7 @@ export async function readContent(
   }
   const unused = found.simulations.map(
     ({ name }) =>
-      `${file}: the Simulation ${name} is not used: pass its fields as options of simulate or compare instead`,
+      `${file}: the Simulation ${name} is not used: pass its fields as options of the function "simulate" or "compare" instead`,
   );
   return {
     ...graph,

@@ -2,48 +2,48 @@
 
 /** The options of `simulate` that are settings of a Simulation. */
 export interface SettingOptions {
-  /** number of runs per graph and combination of parameters (default: 30, but 1 in a Simulation resource; 5 for live runs) */
+  /** number of runs for each graph and each combination of parameters (default: 30, but 1 in a Simulation resource; 5 for live runs) */
   readonly repetitions?: number;
-  /** weight of the favored neighbors, which the favor setting selects; other neighbors have weight 1; multiple values define a sweep (default: 1.5) */
+  /** weight of the favored neighbors, which the setting "favor" selects; other neighbors have weight 1; multiple values define a sweep (default: 1.5) */
   readonly factor?: number | readonly (number)[];
   /** for algorithms with memory, the weight of a previous partner is multiplied by this factor, from 0 to 1; multiple values define a sweep (default: 0.5) */
   readonly priorPartnerFactor?: number | readonly (number)[];
-  /** for strategies that mix community-based weights with a centrality, the share of the community-based weights in the mix, from 0 to 1; multiple values define a sweep (default: 0.5) */
+  /** for strategies that mix community-based weights with a centrality, the share of the mix that comes from the community-based weights, from 0 to 1; multiple values define a sweep (default: 0.5) */
   readonly weightingParamA?: number | readonly (number)[];
-  /** which neighbors get the weight set by factor: the neighbors inside or outside the node's community (default: inside) */
+  /** which neighbors get the weight from the setting "factor": those inside the node's community, or those outside it (default: inside) */
   readonly favor?: "inside" | "outside";
   /** how the two nodes of an exchange combine their values (default: minimum) */
   readonly aggregate?: "minimum" | "maximum" | "mean";
-  /** the protocol that defines what nodes send each other; run gossip protocols for a list (default: push-pull) */
+  /** the protocol that defines what nodes send each other; run "gossip protocols" for a list (default: push-pull) */
   readonly protocol?: string;
   /** number of partners that a node chooses per turn (default: 1) */
   readonly fanOut?: number;
   /** the rule by which nodes lose interest in a rumor and stop spreading it (default: never) */
   readonly interest?: {
-    /** which exchanges count toward losing interest: those in which the other node already knew the rumor (feedback), or all (blind) (default: feedback) */
+    /** which exchanges count toward losing interest: "feedback" counts only exchanges in which the other node already knew the rumor, and "blind" counts all exchanges (default: feedback) */
     readonly after?: "feedback" | "blind";
-    /** lose interest after k counted exchanges (counter), or with probability 1 / k after each counted exchange (coin) (default: counter) */
+    /** with "counter", a node loses interest after k counted exchanges; with "coin", it loses interest with probability 1 / k after each counted exchange (default: counter) */
     readonly by?: "counter" | "coin";
-    /** number of counted exchanges after which a node loses interest; with the coin rule, this is the average number (default: 1) */
+    /** number of counted exchanges after which a node loses interest; with the rule "coin", this is the average number (default: 1) */
     readonly k?: number;
   };
   /** with aggregate: mean, a run has converged when the spread of the values (max - min) has fallen to this fraction of the initial spread (default: 0.001) */
   readonly tolerance?: number;
   /** the order in which nodes start their exchanges in a round (default: ascending) */
   readonly schedule?: "ascending" | "shuffled" | "random" | "synchronous" | "asynchronous";
-  /** how to order nodes that have text labels: as in the file, or sorted by name (default: file) */
+  /** how to order nodes that have text labels: "file" keeps their order in the file, and "name" sorts them by name (default: file) */
   readonly orderNodes?: "file" | "name";
-  /** how to handle a disconnected graph: "largest" keeps only the largest connected component (or, if you name a source node, the component that contains it); "edges" joins the components with random edges; "none" uses the graph as it is (default: largest, or none if you set a round limit or use a membership protocol) */
+  /** how to handle a disconnected graph: "largest" keeps only the largest connected component (or, if you name a source node, the component that contains it); "edges" joins the components with random edges; "none" uses the graph as it is (default: "largest", or "none" if you set a round limit or use a membership protocol) */
   readonly connect?: "edges" | "largest" | "none";
-  /** what the nodes start with: the values stored in the graph (in its valueList, or else in the node attribute named value), their numeric ids, random values, or a rumor that only the source nodes know (default: values if the graph has a valueList, or else random) */
+  /** what the nodes start with: "values" uses the valueList of the graph, or else the node attribute "value"; "numbers" uses the numeric node ids; "random" draws random values; "source" starts a rumor that only the source nodes know (default: "values" if the graph has a valueList, otherwise "random") */
   readonly start?: "values" | "numbers" | "random" | "source";
-  /** with start: source, the nodes that know the rumor first: a list of ids or names (such as ann,bob), a selection by attribute (such as class=home), random, or max-degree (default: random) */
+  /** with start: source, the nodes that know the rumor first: a list of ids or names (such as ann,bob), a selection by attribute (such as class=home), or one of the keywords "random" and "max-degree" (default: random) */
   readonly source?: number | string | readonly (number | string)[];
-  /** with start: source, the number of nodes that know the rumor first; they are chosen at random unless the source setting names them (default: 1) */
+  /** with start: source, the number of nodes that know the rumor first; they are chosen at random unless the setting "source" names them (default: 1) */
   readonly sources?: number;
   /** with schedule: asynchronous, how often each node takes a turn (default: rate 1) */
   readonly clock?: {
-    /** each node's mean number of turns per round: 1, degree, or the name of a numeric node attribute in the graph's file */
+    /** each node's mean number of turns per round: 1, "degree", or the name of a numeric node attribute in the graph's file */
     readonly rate: 1 | string;
   };
   /** simulated faults (default: none) */
@@ -62,14 +62,14 @@ export interface SettingOptions {
       readonly where?: string;
       /** the round or time at which the nodes go down */
       readonly at?: number | string;
-      /** probability that a node crashes, per round (per second in a timed simulation); use this instead of setting a fixed crash time with "at" */
+      /** probability that a node crashes, per round (per second in a timed simulation); an alternative to "at", which sets a fixed crash time */
       readonly rate?: number;
       /** mean number of rounds, or mean time, until a node is up again (default: never) */
       readonly recover?: number | string;
       /** nodes come back with their start value, instead of their last state (default: false) */
       readonly amnesia?: boolean;
     };
-    /** nodes that repeatedly leave and come back (default: all nodes) */
+    /** nodes that repeatedly leave and come back (default: all nodes are affected) */
     readonly churn?: {
       /** share of nodes affected, above 0 and at most 1; the nodes are drawn at random for each run */
       readonly share?: number;
@@ -188,7 +188,7 @@ export interface SettingOptions {
       readonly where?: string;
       /** the time at which the nodes start */
       readonly at: number | string;
-      /** spread the starts of the nodes evenly over this length of time */
+      /** the length of time over which the start times of the nodes are evenly spread */
       readonly over?: number | string;
       /** with a membership protocol: the id or name of the node that new nodes contact in order to join (default: a random running node) */
       readonly contact?: number | string;
@@ -196,7 +196,7 @@ export interface SettingOptions {
   };
   /** when a run ends (default: when all running nodes agree) */
   readonly until?: {
-    /** which nodes must agree: up (running nodes only) or all (default: up) */
+    /** which nodes must agree: "up" (running nodes only) or "all" (default: "up") */
     readonly among?: "up" | "all";
     /** number of consecutive rounds for which the nodes must agree (default: 1) */
     readonly rounds?: number;
@@ -217,19 +217,19 @@ export interface SettingOptions {
   readonly measureDecimals?: number;
   /** simulate this many nodes, without a graph file (default: the nodes of the graph) */
   readonly nodes?: number;
-  /** a table of node attributes, such as region, latitude, longitude, upload or class. Without a graph, each row defines one node, or several nodes if the row has a count. On the command line and in study files, give a file name; everywhere else, give the CSV text itself (default: none) */
+  /** a table of node attributes, such as "region", "latitude", "longitude", "upload" or "class". Without a graph, each row defines one node, or several nodes if the row has a value in the column "count". On the command line and in study files, give a file name; everywhere else, give the CSV text itself (default: none) */
   readonly nodeTable?: string;
   /** number of neighbors per node in the generated random graph; only applies to a broadcast protocol without a graph file (default: 20, or fewer in a small network) */
   readonly peers?: number;
-  /** the one-way delay of a message. Use a duration such as 50ms; a range such as 10ms..150ms, to draw a delay for each pair of nodes; edges or edges:NAME, to read it from an edge attribute; distance, to compute it from the nodes' coordinates; regions, or a subset such as regions:east-us,west-europe, to use the built-in latencies between regions (East US, West US 2, Brazil South, West Europe, Central India, Southeast Asia, Japan East, Australia East); or a file with a table of latencies between sites (default: 50ms for a broadcast protocol; 0ms if a period is set; otherwise none, and the simulation runs in rounds) */
+  /** the one-way delay of a message. Use a duration such as 50ms; a range such as 10ms..150ms, to draw a delay for each pair of nodes; "edges" or "edges:NAME", to read the delay from an edge attribute; "distance", to compute the delay from the nodes' coordinates; "regions", or a subset such as "regions:east-us,west-europe", to use the built-in latencies between regions (East US, West US 2, Brazil South, West Europe, Central India, Southeast Asia, Japan East, Australia East); or a file with a table of latencies between sites (default: 50ms for a broadcast protocol; 0ms if "period" is set; otherwise the simulation has no latency and runs in rounds) */
   readonly latency?: number | string;
   /** a custom table of latencies between regions; if it is set, the latency setting defaults to "regions" (default: eight Azure regions) */
   readonly regions?: {
     /** names of the regions */
     readonly names: string | readonly (string)[];
-    /** one-way latencies in milliseconds: one row per sending region, with one number per receiving region, in the order of the names */
+    /** one-way latencies in milliseconds: one row per sending region, with one number per receiving region, in the same order as "names" */
     readonly ms?: number | readonly (number)[] | readonly (number | readonly (number)[])[];
-    /** the latencies in microseconds, as base64-encoded unsigned 32-bit little-endian integers; stored results use this field instead of the field ms if there are more than 100 regions */
+    /** the latencies in microseconds, as base64-encoded unsigned 32-bit little-endian integers; stored results use this field instead of the field "ms" if there are more than 100 regions */
     readonly packed?: string;
     /** true in stored results if each node was placed in the region that has the same name as the node */
     readonly byName?: true;
@@ -242,15 +242,15 @@ export interface SettingOptions {
   readonly latencyColumn?: string;
   /** mean of the random extra delay added to each message (default: 0ms) */
   readonly jitter?: number | string;
-  /** each node's upload bandwidth per second, such as 20Mbit; the value nodes reads each node's bandwidth from its attribute upload or host_bandwidth_up (default: unlimited) */
+  /** each node's upload bandwidth per second, such as 20Mbit; use "nodes" to read each node's bandwidth from the node attribute "upload" or "host_bandwidth_up" (default: unlimited) */
   readonly upload?: number | string;
   /** how a node shares its limited upload bandwidth: "fair" gives each peer an equal share, and "fifo" sends one message at a time (default: fair) */
   readonly uplink?: "fair" | "fifo";
   /** the transport model for streams: "tcp" and "quic" have a congestion window, and loss affects individual segments; "retransmitted" has no window, and resends the whole message after a loss; "reliable" has no window and no random loss (default: tcp) */
   readonly streams?: "tcp" | "quic" | "retransmitted" | "reliable";
-  /** how long a sender keeps retransmitting a message on a stream before it gives up (default: 30s for gossipsub and flood; otherwise the protocol's default, or 10s) */
+  /** how long a sender keeps retransmitting a message on a stream before it gives up (default: 30s for the protocols gossipsub and flood; otherwise the protocol's own default, or 10s if it has none) */
   readonly streamTimeout?: number | string;
-  /** number of items that are published in a run; 0 is only allowed with a membership protocol (default: 20, or as many as fit into the duration; 0 with swim) */
+  /** number of items that are published in a run; 0 is only allowed with a membership protocol (default: 20, or as many as fit into the duration; 0 with the protocol swim) */
   readonly items?: number;
   /** the payload size of an item, or the message size of an exchange protocol (default: 200B; 8B with swim) */
   readonly itemSize?: number | string;
@@ -260,9 +260,9 @@ export interface SettingOptions {
   readonly warmUp?: number | string;
   /** the length of a run after the warm-up; a run of an exchange protocol ends earlier if the surviving nodes agree (default: the number of items multiplied by the item interval, plus 10s; a membership protocol also gets enough time to react to the last fault; an exchange protocol runs until 1000 periods after the last fault) */
   readonly duration?: number | string;
-  /** for an exchange protocol, the time between two turns of a node (default: 200ms if a latency is set; otherwise none, and the simulation runs in rounds) */
+  /** for an exchange protocol, the time between two turns of a node (default: 200ms if "latency" is set; otherwise the simulation has no period and runs in rounds) */
   readonly period?: number | string;
-  /** a named set of parameter values for a broadcast or membership protocol; run gossip protocols for a list (default: none) */
+  /** a named set of parameter values for a broadcast or membership protocol; run "gossip protocols" for a list (default: none) */
   readonly preset?: string;
 }
 

@@ -164,7 +164,9 @@ export async function runPlanning(
   }
   const cutOff = rows.filter((row) => row.cut_off).length;
   if (cutOff > 0)
-    notice(`${cutOffText(cutOff, rows.length)}; in the row of such a run, cut_off is above 0`);
+    notice(
+      `${cutOffText(cutOff, rows.length)}; in the rows of these runs, the column cut_off is above 0`,
+    );
   const simulation = {
     rows,
     read: summarizeReadGraphs(graphs, plans).join(''),
@@ -189,7 +191,9 @@ export async function loadInputGraphs(graph: GraphInput | typeof NO_GRAPH, optio
     );
   }
   if (options.values !== undefined) {
-    throw inputError('values: this option requires a graph: pass a graph instead of nodes');
+    throw inputError(
+      'values: this option requires a graph: pass a graph instead of the option "nodes"',
+    );
   }
   return { graphs: [], notices: [], implied: {} };
 }

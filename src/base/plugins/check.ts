@@ -127,12 +127,12 @@ const KEEPS_RUNNING_MESSAGE =
 
 /** Explains why a thread exited before its check finished. */
 function describeEarlyExit(step: Step, functions: string): string {
-  if (step === 'load') return 'exits the process while it loads: remove process.exit';
+  if (step === 'load') return 'exits the process while being loaded: remove process.exit';
   return step === 'idle'
     ? 'never finishes loading: remove the top-level await whose promise never settles'
     : // The message names both causes, because on Deno a call to process.exit is indistinguishable from running out of
       // memory.
-      `exits the process in ${functions}: remove process.exit, or use less than ${MAX_MEGABYTES} MB of memory`;
+      `exits the process while running ${functions}: remove process.exit, or use less than ${MAX_MEGABYTES} MB of memory`;
 }
 
 /** Explains why a check takes too long. */

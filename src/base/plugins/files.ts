@@ -61,7 +61,9 @@ export function findPluginFiles(
       }
       const other = files.get(base);
       if (other !== undefined) {
-        throw inputError(`${file} and ${other} are both called ${base}; rename one of the files`);
+        throw inputError(
+          `${file} and ${other} have the same base name, "${base}"; rename one of the files`,
+        );
       }
       files.set(base, file);
     }
@@ -116,7 +118,7 @@ export async function loadPluginFile<Code>(
   });
   if (!('default' in module)) {
     throw inputError(
-      `${file} has no default export: it must export a ${noun} with export default { … }`,
+      `${file} has no default export: it must export a ${noun} using "export default { … }"`,
     );
   }
   const result = shape.safeParse(module.default);

@@ -4,9 +4,9 @@ import { resolveProgramModule } from './program-files.ts';
 
 const RESOURCE_ERROR_MESSAGES: Readonly<Record<string, string>> = {
   ERR_WORKER_INIT_FAILED:
-    'a thread could not be started: raise the limit of processes and threads (ulimit -u), or use fewer threads (--jobs)',
+    'a thread could not be started: raise the limit on the number of processes and threads (ulimit -u), or use fewer threads (--jobs)',
   ERR_WORKER_OUT_OF_MEMORY:
-    'a thread ran out of memory: raise the limit (NODE_OPTIONS=--max-old-space-size=…, in MB), or use fewer threads (--jobs) if the machine has no more memory',
+    'a thread ran out of memory: raise the heap limit (NODE_OPTIONS=--max-old-space-size=…, in MB), or use fewer threads (--jobs) if the machine has no more memory',
 };
 
 /**

@@ -33,7 +33,7 @@ export function nameList(text: string, context: z.RefinementCtx): string[] {
   const invalid = names.find((name) => !isName(name));
   if (invalid !== undefined) {
     context.addIssue(
-      `contains ${quoteInput(invalid)}: it must be a list of node names, separated by commas`,
+      `contains ${quoteInput(invalid)}: the variable must be a list of node names, separated by commas`,
     );
     return z.NEVER;
   }
@@ -68,7 +68,7 @@ export function numberList(what: string, isValid: (value: number) => boolean) {
       const invalid = values.findIndex((value) => !Number.isFinite(value) || !isValid(value));
       if (invalid === -1) return values;
       context.addIssue(
-        `has ${quoteInput(items[invalid])} at position ${invalid + 1}: it must be ${what}, separated by commas`,
+        `has ${quoteInput(items[invalid])} at position ${invalid + 1}: the variable must contain ${what}, separated by commas`,
       );
       return z.NEVER;
     });

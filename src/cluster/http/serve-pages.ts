@@ -20,7 +20,8 @@ export async function servePages(
 ): Promise<ServedPages> {
   const notFoundText = `not found; available paths: ${Object.keys(pages).join(', ')}\n`;
   const renderPage = (method = '', path: string) => {
-    if (method !== 'GET' && method !== 'HEAD') return textPage('only GET is allowed\n', 405);
+    if (method !== 'GET' && method !== 'HEAD')
+      return textPage('only GET and HEAD are allowed\n', 405);
     return Object.hasOwn(pages, path) ? pages[path]() : textPage(notFoundText, 404);
   };
   const server = createServer(

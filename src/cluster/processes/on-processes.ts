@@ -33,7 +33,7 @@ export function validatePlansForProcesses(
   for (const plan of plans) {
     rejectTimedOnHosts(
       plan,
-      'add --live to measure it with real clocks, or simulate it in memory by running gossip run without --on processes, --nodes-per-host and --hosts',
+      'add --live to measure it with real clocks, or simulate it in memory by removing the flags --on processes, --nodes-per-host and --hosts from the "gossip run" command',
     );
     if (plan.spec.live) validateLiveSharing(plan, settings);
   }
@@ -41,7 +41,7 @@ export function validatePlansForProcesses(
     const isFixed = algorithm.memory === 'none' && algorithm.strategy.learning === undefined;
     if (schedule === 'synchronous' && aggregate === 'mean' && !isFixed) {
       throw inputError(
-        `${name}: hosts in several processes cannot run ${algorithm.name} with schedule synchronous and aggregate mean: this algorithm picks partners based on earlier contacts, so no single host can work out how many contacts each node has in a round. Choose another schedule or aggregate, or use --on memory`,
+        `${name}: hosts in several processes cannot run ${algorithm.name} with the schedule "synchronous" and the aggregate "mean": this algorithm picks partners based on earlier contacts, so no single host can work out how many contacts each node has in a round. Choose another schedule or aggregate, or use --on memory`,
       );
     }
     for (const { source } of graphs) {
@@ -86,6 +86,6 @@ export function checkOpenFileLimit(processes: number): void {
   const needed = readdirSync('/proc/self/fd').length + RESERVED_FILES + FILES_PER_CHILD * processes;
   if (needed <= limit) return;
   throw inputError(
-    `${processes} processes need about ${needed} open files here, but the limit is ${limit}: raise it (ulimit -n ${needed}), or use fewer processes with --processes P`,
+    `starting ${processes} processes needs about ${needed} open files in this process, but the limit is ${limit}: raise the limit (ulimit -n ${needed}), or use fewer processes with --processes P`,
   );
 }

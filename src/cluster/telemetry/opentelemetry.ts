@@ -139,7 +139,7 @@ function createResource(service: string, notice: (text: string) => void): Resour
     ['OTEL_RESOURCE_ATTRIBUTES'],
     {
       expected:
-        'a comma-separated list of key=value pairs (each key and value can have up to 255 characters, and must write "," as %2C, "=" as %3D and "%" as %25)',
+        'a comma-separated list of key=value pairs (each key and value can have up to 255 characters; within them, write "," as %2C, "=" as %3D and "%" as %25)',
       parse() {
         const resource = detectResources({ detectors: [resourceAttributesEnvDetector] });
         return Object.keys(resource.attributes).length > 0 ? resource : undefined;

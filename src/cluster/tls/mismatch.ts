@@ -53,7 +53,7 @@ export async function findTlsMismatch(
   const [from, to] = [new Date(certificate.valid_from), new Date(certificate.valid_to)];
   if (Date.now() > to.getTime()) {
     return describe(
-      `has a certificate that expired at ${to.toISOString()}: run gossip certificates to create new certificates, and use them for both the host and this command`,
+      `has a certificate that expired at ${to.toISOString()}: run "gossip certificates" to create new certificates, and use them for both the host and this command`,
     );
   }
   if (Date.now() < from.getTime()) {

@@ -90,7 +90,7 @@ function chooseSource(
 }
 
 function throwPickUnsupported(): never {
-  throw new Error('pick() can be called only if the protocol definition sets picks: true');
+  throw new Error('pick() can be called only if the protocol definition sets "picks: true"');
 }
 
 /**

@@ -56,7 +56,7 @@ export function createNodeView(
   function viewsFor(method: string): Views {
     if (views !== undefined) return views;
     throw new Error(
-      `${method} requires the membership field in the protocol, such as { views: 'full' }`,
+      `${method} requires the "membership" field in the protocol, such as { views: 'full' }`,
     );
   }
 
@@ -101,7 +101,7 @@ export function createNodeView(
       send(current.id, peer, 'datagram', message, bytes, false),
     setTimer(delay, timer) {
       if (protocol.timeout === undefined)
-        throw new Error('setTimer requires a timeout handler in the protocol');
+        throw new Error('setTimer requires a "timeout" handler in the protocol');
       if (typeof delay !== 'number' || !(delay >= 0)) {
         throw new Error(
           `the delay of a timer is ${delay}, but must be a non-negative number of milliseconds`,
@@ -115,7 +115,7 @@ export function createNodeView(
       const total = counters.get(counter);
       if (total === undefined)
         throw new Error(
-          `the counter ${counter} is not declared in the counters field of the protocol`,
+          `the counter "${counter}" is not declared in the "counters" field of the protocol`,
         );
       if (!Number.isFinite(amount)) throw new Error(`count needs a finite number, not ${amount}`);
       const isMeasured = current.time >= time.warmUp && faults.goneAt[current.id] === Infinity;

@@ -157,7 +157,7 @@ export function createPost(
     const index = kind === undefined || kinds.length === 0 ? 0 : kinds.indexOf(kind);
     if (index !== -1) return index;
     throw new Error(
-      `a message has the kind ${kind}, which is not listed in the kinds field of the protocol`,
+      `a message has the kind ${kind}, which is not listed in the "kinds" field of the protocol`,
     );
   }
 

@@ -217,12 +217,12 @@ test('a wrong call says what would be right', () => {
     [(node) => node.send(1, circle, 1), 'contains itself'],
     [
       (node) => node.send(1, { kind: 'b' }, 1),
-      'kind b, which is not listed in the kinds field of the protocol',
+      'kind b, which is not listed in the "kinds" field of the protocol',
     ],
     [(node) => node.setTimer(Number.NaN, 0), 'must be a non-negative number of milliseconds'],
     [(node) => node.has(1), '1 is not the index of a published item'],
-    [(node) => node.count('x'), 'not declared in the counters field of the protocol'],
-    [(node) => node.pick(), '() can be called only if the protocol definition sets picks: true'],
+    [(node) => node.count('x'), 'not declared in the "counters" field of the protocol'],
+    [(node) => node.pick(), '() can be called only if the protocol definition sets "picks: true'],
   ];
   for (const [publish, words] of cases) {
     assert.match(errorOf({ publish, kinds: ['a'], timeout() {} }), words);

@@ -137,7 +137,7 @@ test('wrong reports name their cause', () => {
   );
   fails(
     { ...scripted([[1, 0, 1, 'dead']]), membership: undefined },
-    /believe requires the membership/,
+    /believe requires the "membership/,
   );
 });
 

@@ -90,7 +90,7 @@ export function explainPick(
     const share = `${drawn} x ${degree} neighbors = ${scaled}: the integer part selects ${nameSlot(column)} of the alias table, and the remainder ${rest}`;
     steps.push(
       rest < keep
-        ? `${share} is below the threshold ${keep}: this place is kept`
+        ? `${share} is below the threshold ${keep}: the pick stays with this neighbor`
         : `${share} is not below the threshold ${keep}: the pick goes to the alias, ${nameSlot(slot)}`,
     );
     return slot;

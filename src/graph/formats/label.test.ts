@@ -28,10 +28,7 @@ test('rejects labels that do not fit the nodes', () => {
     refused(['0 1', '1'], ['a']),
     /^g\.yaml: spec\.nodeLabels: there are 1 labels for 2/,
   );
-  assert.match(
-    refused(['0 2', '2'], ['a', 'b']),
-    /spec\.nodeLabels: .* must number the nodes from 0 to 1/,
-  );
+  assert.match(refused(['0 2', '2'], ['a', 'b']), /spec\.nodeLabels: .* must be 0 to 1/);
   assert.match(refused(['0 1', '1'], ['a', 'a']), /spec\.nodeLabels: two nodes have the label "a"/);
   assert.match(refused(['0 1', '1'], ['a', 'b\u0007']), /control characters/);
 });

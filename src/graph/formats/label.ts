@@ -46,7 +46,7 @@ export function withLabels(
   }
   if (numbers !== null) {
     throw inputError(
-      `with nodeLabels, the adjacencyList must number the nodes from 0 to ${nodeCount - 1}`,
+      `with nodeLabels, the node ids in the adjacencyList must be 0 to ${nodeCount - 1}`,
       { place },
     );
   }

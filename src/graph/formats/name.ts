@@ -91,7 +91,7 @@ function nameWithout(affix: RegExp, file: string): string {
     .replace(/[.-]+$/, '');
   if (nameProblem(name) === null) return name;
   throw inputError(
-    `the graph is named after its file, but "${stem}" has no letter a-z or digit: rename the file`,
+    `the graph is named after its file, but "${stem}" contains no letters (a-z) or digits: rename the file`,
     { place: file },
   );
 }

@@ -14,7 +14,7 @@ const cell = z.union([z.int(), z.string().max(MAX_STRING_LENGTH)], 'it must be a
 const items = z
   .union(
     [z.int(), z.string().max(MAX_STRING_LENGTH), z.array(cell).max(MAX_ITEMS)],
-    `it must be a list of at most ${MAX_ITEMS} items, such as a,b or [a, b]`,
+    `it must be a list of at most ${MAX_ITEMS} items, such as "a,b" or [a, b]`,
   )
   .transform((value) =>
     Array.isArray(value) ? value : `${value}`.split(',').map((item) => item.trim()),
@@ -44,11 +44,11 @@ export const readingSpec = z.strictObject(
       .refine((all) => all.every(isColumn), COLUMN)
       .refine(
         (all) => all.length >= 2 && all.length <= MAX_ITEMS && new Set(all).size === all.length,
-        `it must name 2 to ${MAX_ITEMS} different columns, such as 2,3 or from,to`,
+        `it must name 2 to ${MAX_ITEMS} different columns, such as "2,3" or "from,to"`,
       )
       .optional()
       .describe(
-        'columns that contain the nodes, by name or by number (starting at 1), such as 2,3; with more than two columns, the node in the first is connected to the nodes in the others',
+        'columns that contain the nodes, by name or by number (starting at 1), such as 2,3; with more than two columns, the node in the first of them is connected to the node in each of the others',
       ),
     header: yesOrNo.optional().describe('whether the first row has the names of the columns'),
     skipLines: z
@@ -71,24 +71,24 @@ export const readingSpec = z.strictObject(
       .describe('whether a word such as #ann begins a comment instead of being a node label'),
     missing: items
       .transform((all) => all.map(String))
-      .refine((all) => all.length > 0, 'it must list at least one value, or be none')
+      .refine((all) => all.length > 0, 'it must list at least one value, or be "none"')
       .refine((all) => all.length <= MAX_ITEMS, `it must list at most ${MAX_ITEMS} values`)
       .optional()
       .describe(
-        'cell values that stand for a missing node, such as NA,-1; set it to none to treat every value as a node',
+        'cell values that stand for a missing node, such as "NA,-1"; set it to "none" to treat every value as a node',
       ),
     direction: z
-      .enum(['any', 'mutual'], 'it must be any or mutual')
+      .enum(['any', 'mutual'], 'it must be "any" or "mutual"')
       .optional()
       .describe(
-        'which directed arcs become edges: any (all arcs) or mutual (only arcs that are listed in both directions)',
+        'which directed arcs become edges: "any" (all arcs) or "mutual" (only arcs that are listed in both directions)',
       ),
     weight: cell
       .transform(parseColumn)
       .refine(isColumn, COLUMN)
       .optional()
       .describe(
-        'column or attribute with the edge weights; the special value count weights each edge by the number of times it is listed',
+        'column or attribute with the edge weights; the special value "count" weights each edge by the number of times it is listed',
       ),
   },
   { error: ({ code }) => (code === 'invalid_type' ? 'it must be an object' : undefined) },

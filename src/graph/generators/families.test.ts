@@ -88,7 +88,7 @@ test('makes the same graph from the same draws', () => {
 
 test('rejects impossible parameters', () => {
   const draw = seededDraw(1);
-  assert.throws(() => randomRegular(5, 3, draw), /nodes \* degree must be even/);
+  assert.throws(() => randomRegular(5, 3, draw), /nodes times the degree must be even/);
   assert.throws(() => randomRegular(5, 5, draw), /from 0 to 4/);
   assert.throws(() => ring(2), /3 to/);
   assert.throws(() => star(1.5), /integer/);

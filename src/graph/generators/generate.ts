@@ -164,7 +164,7 @@ export function regenerate(
 ): Connected | null {
   if (generator !== GENERATOR_VERSION) {
     throw inputError(
-      `version ${generator} of the generators made this graph, but this release of gossip has version ${GENERATOR_VERSION}`,
+      `this graph was made with generator version ${generator}, but this release of gossip has generator version ${GENERATOR_VERSION}`,
     );
   }
   const isPossible =

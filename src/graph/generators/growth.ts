@@ -3,7 +3,11 @@ import { real } from './parameters.ts';
 
 /** Creates the parameter for the number of edges that each new node adds to a growing graph. */
 export function newEdges() {
-  return real(1, 1_000_000, 'edges per new node; 1.4 means 1 edge, or 2 with probability 0.4');
+  return real(
+    1,
+    1_000_000,
+    'edges per new node; for example, 1.4 means 2 edges with probability 0.4, and otherwise 1',
+  );
 }
 
 /**

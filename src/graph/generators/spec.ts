@@ -40,10 +40,10 @@ export const generateSpec = z.strictObject({
     .default(0)
     .describe('seed for all random choices; the same seed gives the same graph'),
   connect: z
-    .enum(['edges', 'none'], 'it must be edges or none')
+    .enum(['edges', 'none'], 'it must be "edges" or "none"')
     .default('edges')
     .describe(
-      'how to handle a disconnected graph: edges (join its connected components with random edges) or none (leave it as it is)',
+      'how to handle a disconnected graph: "edges" (join its connected components with random edges) or "none" (leave it as it is)',
     ),
   ...parameters,
 });

@@ -74,13 +74,13 @@ export function withCommunityAttribute(
   const without = communities.indexOf('');
   if (without >= 0) {
     throw inputError(
-      `node ${createNodeNames(source).describe(without)} of graph ${name} has no community: set its attribute ${attribute}`,
+      `node ${createNodeNames(source).describe(without)} of graph ${name} has no community: set its attribute "${attribute}"`,
       { place: file },
     );
   }
   const { communities: list, numbering } = numberCommunities(communities);
   const isPlain = attribute === 'community' && numbering === null;
-  const notice = `${file}: communities are read from the node attribute ${attribute}${numbering === null ? '' : ` and numbered: ${numbering}`}`;
+  const notice = `${file}: communities are read from the node attribute "${attribute}"${numbering === null ? '' : ` and numbered: ${numbering}`}`;
   return { source: { ...source, communities: list }, notices: isPlain ? [] : [notice] };
 }
 

@@ -51,7 +51,7 @@ export function cellsFor(whole: Columns, source: GraphSource, quantity: Quantity
     const texts = columns[chosen.cell].slice(first);
     if (texts.length !== nodeCount) {
       throw inputError(
-        `the file has ${texts.length} ${plural}, but the graph ${name} has ${nodeCount} nodes: write one ${noun} per line in node order, or a node and its ${noun} on each line`,
+        `the file has ${texts.length} ${plural}, but the graph ${name} has ${nodeCount} nodes: write one ${noun} per line in node order, or write a node and its ${noun} on each line`,
         { place: file },
       );
     }
@@ -83,7 +83,7 @@ export function cellsFor(whole: Columns, source: GraphSource, quantity: Quantity
   const without = texts.indexOf('');
   if (without < 0) return { texts, lines: found, notices: [] };
   throw inputError(
-    `node ${names.describe(without)} of graph ${name} is missing: every node needs a ${noun}`,
+    `node ${names.describe(without)} of graph ${name} is missing from this file: every node needs a ${noun}`,
     { place: file },
   );
 }

@@ -28,7 +28,7 @@ const MAX_COLUMNS = 100;
  */
 export const MAX_NODE_TABLE_LENGTH = 2 ** 24;
 /** The error message for a table that exceeds `MAX_NODE_TABLE_LENGTH`. */
-export const TOO_LONG = `a node table can have at most ${MAX_NODE_TABLE_LENGTH} characters: remove the columns that are not used, or merge similar nodes into one row with a count column`;
+export const TOO_LONG = `a node table can have at most ${MAX_NODE_TABLE_LENGTH} characters: remove the columns that are not used, or merge similar nodes into one row with a "count" column`;
 
 /** A table whose rows are nodes, or groups of nodes. */
 export interface NodeTable {
@@ -81,7 +81,7 @@ export function createNodeTable({
     throw tableError(`the table has more than ${MAX_COLUMNS} columns: remove some`);
   if (lines.length === 0 || columns.size === 0)
     throw tableError(
-      'the table has no rows below its header: write a row for each node, or a row for each group of nodes with its size in a count column',
+      'the table has no rows below its header: write a row for each node, or a row for each group of nodes with its size in a "count" column',
     );
   const names = [...columns.keys()];
   const [nodeColumn] = NODE_COLUMNS.flatMap((pattern) =>
@@ -180,9 +180,11 @@ export function tableLabels(table: NodeTable): string[] | null {
     const label = isGroup ? `${name}-${member}` : name;
     if (name === '' || labels.has(label)) {
       const problem =
-        name === '' ? `this row has no ${nodeColumn}` : `two nodes are called ${quoted(label)}`;
+        name === ''
+          ? `this row has no value in the column "${nodeColumn}"`
+          : `two nodes are called ${quoted(label)}`;
       throw inputError(
-        `${problem}: give each row a unique name, or remove the column ${nodeColumn}`,
+        `${problem}: give each row a unique name, or remove the column "${nodeColumn}"`,
         { place },
       );
     }
@@ -225,7 +227,7 @@ export function withNamedRows(
   const nodeColumn = table.nodeColumn ?? [...table.columns].slice(0, 1).find(hasNodes)?.[0];
   if (nodeColumn === undefined || table.countColumn !== undefined) {
     throw tableError(
-      `with the graph ${name}, each row must be one of its nodes: name the nodes in a "node" column and remove any "count" column. Alternatively, omit the graph to create the nodes from the table`,
+      `with the graph ${name}, each row must describe one node of that graph: name the nodes in a "node" column and remove any "count" column. Alternatively, omit the graph to create the nodes from the table`,
     );
   }
   const rows = new Map<string, number>();

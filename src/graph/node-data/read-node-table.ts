@@ -22,7 +22,7 @@ import {
 } from './node-table.ts';
 
 const NODE_TABLE: TableKind = {
-  form: 'write a header such as node,region,upload and a row for each node',
+  form: 'write a header such as "node,region,upload" and a row for each node',
   isHeader: ([{ cells }]) => cells.some(isNodeTableColumn),
 };
 

@@ -55,9 +55,15 @@ test('says how it reads a point that may separate thousands', async () => {
 test('refuses a table without exactly one number for each node', async () => {
   for (const [text, problem] of [
     ['b,2\na,\n=c,3', /line 2: node "a" has no value/],
-    ['a,\nb,2\n=c,3', /node "a" \("ann"\) of graph g is missing: every node needs a value/],
+    [
+      'a,\nb,2\n=c,3',
+      /node "a" \("ann"\) of graph g is missing from this file: every node needs a value/,
+    ],
     ['a,NA\nb,2\n=c,3', /line 1: node "a" \("ann"\) of graph g has the value "NA", which is not a/],
-    ['b,2\n=c,3', /node "a" \("ann"\) of graph g is missing: every node needs a value/],
+    [
+      'b,2\n=c,3',
+      /node "a" \("ann"\) of graph g is missing from this file: every node needs a value/,
+    ],
     ['anna,1\nb,2\n=c,3', /line 1: graph g has no node "anna": the nearest name is "ann"/],
     ['a,1\nbob,2\n=c,3', /line 2: "bob" names 2 nodes of the graph g, whose ids are "b", "=c"/],
     ['a,1\nann,2\n=c,3', /line 2: node "ann" is already on line 1/],

@@ -38,8 +38,8 @@ export function withValueAttribute(source: GraphSource, attribute: string): Comp
   const texts = attributeTexts(source, attribute);
   if (texts === null) return null;
   const { file } = source;
-  const notice = `${file}: start values are read from the node attribute ${attribute}`;
-  const fix = `set its attribute ${attribute} to a number`;
+  const notice = `${file}: start values are read from the node attribute "${attribute}"`;
+  const fix = `set its attribute "${attribute}" to a number`;
   return { source: withValues(source, texts, () => file, fix), notices: [notice] };
 }
 
@@ -65,7 +65,7 @@ export function withValueTable(source: GraphSource, table: Columns): CompletedGr
     throw inputError(mixedDecimalMarksMessage(texts[point], comma), { place: locateNode(point) });
   }
   const numbers = texts.map((text) => (comma && COMMA.test(text) ? text.replace(',', '.') : text));
-  const fix = 'write numbers such as 1234.5, without units and thousands separators';
+  const fix = 'write numbers such as 1234.5, without units or thousands separators';
   const isDoubtful =
     separator === ';' &&
     point >= 0 &&

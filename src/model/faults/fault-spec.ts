@@ -44,7 +44,7 @@ export function findRoundsSchema(field: z.core.$ZodType): z.ZodNumber | undefine
 const moment = orDuration(
   z
     .int()
-    .min(1, 'rounds count from 1; for the start of a timed simulation, write 0s')
+    .min(1, 'rounds are numbered from 1; for the start of a timed simulation, write 0s')
     .max(MAX_ROUND),
   0,
 );
@@ -64,7 +64,7 @@ function selectionText(word?: string) {
     .max(MAX_SELECTION_LENGTH)
     .refine(
       (text) => text === word || parseSelection(text) !== null,
-      `it must be attribute=value, such as class=home or name=ann+bob${word ? `, or ${word}` : ''}`,
+      `it must be attribute=value, such as class=home or name=ann+bob${word ? `, or the value "${word}"` : ''}`,
     );
 }
 
@@ -136,7 +136,7 @@ export const faultSpec = z.strictObject({
         .lt(1)
         .optional()
         .describe(
-          'probability that a node crashes, per round (per second in a timed simulation); use this instead of setting a fixed crash time with "at"',
+          'probability that a node crashes, per round (per second in a timed simulation); an alternative to "at", which sets a fixed crash time',
         ),
       recover: length
         .optional()
@@ -153,7 +153,7 @@ export const faultSpec = z.strictObject({
       amnesia,
     })
     .optional()
-    .describe('nodes that repeatedly leave and come back (default: all nodes)'),
+    .describe('nodes that repeatedly leave and come back (default: all nodes are affected)'),
   partition: z
     .strictObject({
       ...selection,
@@ -227,7 +227,7 @@ export const faultSpec = z.strictObject({
       at: duration.describe('the time at which the nodes start'),
       over: duration
         .optional()
-        .describe('spread the starts of the nodes evenly over this length of time'),
+        .describe('the length of time over which the start times of the nodes are evenly spread'),
       contact: name
         .optional()
         .describe(
@@ -267,7 +267,7 @@ export const untilSpec = z.strictObject({
   among: z
     .enum(['up', 'all'])
     .optional()
-    .describe('which nodes must agree: up (running nodes only) or all (default: up)'),
+    .describe('which nodes must agree: "up" (running nodes only) or "all" (default: "up")'),
   rounds: z
     .int()
     .min(1)

@@ -224,6 +224,6 @@ function mergeDisjoint<Entry>(
   const shared = Object.keys(upper).find((name) => Object.hasOwn(lower, name));
   if (shared === undefined) return { ...upper, ...lower };
   throw new Error(
-    `both protocols have a ${noun} ${shared}: rename this ${noun} in one of the two protocol files`,
+    `both protocols have a ${noun} named "${shared}": rename this ${noun} in one of the two protocol files`,
   );
 }

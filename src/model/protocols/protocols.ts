@@ -31,7 +31,10 @@ export type Protocols = Registry<LoadedProtocol>;
 /** The maximum length of each of a protocol's three arrays: the message, the state per node, and the state per neighbor. */
 const MAX_ARRAY_LENGTH = 64;
 
-const aggregate = z.enum(['minimum', 'maximum', 'mean'], 'it must be minimum, maximum or mean');
+const aggregate = z.enum(
+  ['minimum', 'maximum', 'mean'],
+  'it must be "minimum", "maximum" or "mean"',
+);
 const flag = z.boolean('it must be true or false');
 const count = (min: number) => {
   const error = `it must be an integer from ${min} to ${MAX_ARRAY_LENGTH}`;
@@ -51,16 +54,16 @@ const exchangeShape = z.object(
       "it must be 'both', 'initiator' or 'partner'",
     ),
     aggregates: z
-      .array(aggregate, 'it must be a list whose entries are minimum, maximum or mean')
+      .array(aggregate, 'it must be a list whose entries are "minimum", "maximum" or "mean"')
       .min(1, 'it must have at least one entry'),
     keepsMean: flag.optional(),
     supports: z.object(
       { synchronous: flag, fanOut: flag, interest: flag },
-      'it must be an object with the fields synchronous, fanOut and interest',
+      'it must be an object with the fields "synchronous", "fanOut" and "interest"',
     ),
     numbers: z.object(
       { message: count(1), node: count(0), neighbor: count(0) },
-      'it must be an object with the fields message, node and neighbor',
+      'it must be an object with the fields "message", "node" and "neighbor"',
     ),
     sum: z
       .object(
@@ -69,7 +72,7 @@ const exchangeShape = z.object(
           sent: method('request').optional(),
           repaired: method('request, reply').optional(),
         },
-        'it must be an object with a function named held',
+        'it must be an object with a function named "held"',
       )
       .optional(),
     begin: method('node').optional(),
@@ -77,7 +80,7 @@ const exchangeShape = z.object(
     hear: method('node, message'),
     isNews: method('node, message'),
   },
-  'it must be a protocol: an object with the fields summary, speakers, aggregates, supports, numbers, say, hear and isNews (for an exchange protocol), or with the fields summary, publish and receive (for a timed protocol)',
+  'it must be a protocol: an object with the fields "summary", "speakers", "aggregates", "supports", "numbers", "say", "hear" and "isNews" (for an exchange protocol), or with the fields "summary", "publish" and "receive" (for a timed protocol)',
 );
 
 /** The plugin definition for protocols. */
@@ -158,7 +161,7 @@ function validateNameParts(parts: readonly string[], isCustom: (name: string) =>
   const name = quoted(parts.join('+'));
   if (parts.length > 2 || parts.includes('')) {
     throw inputError(
-      `${name} is not a valid protocol: + joins one broadcast protocol and one membership protocol, as in plumtree+hyparview; to compare protocols, separate them with commas`,
+      `${name} is not a valid protocol: "+" joins one broadcast protocol and one membership protocol, as in plumtree+hyparview; to compare protocols, separate them with commas`,
     );
   }
   if (!parts.every(isCustom)) return;
@@ -228,12 +231,12 @@ function combineProtocols(names: readonly string[], codes: readonly Code[]): Cod
   ].join('+');
   if (!isTimedProtocol(upper) || isMembership(upper)) {
     throw refuse(
-      `${names[0]} is not a broadcast protocol: put a broadcast protocol before the +, as in ${fix}`,
+      `${names[0]} is not a broadcast protocol: put a broadcast protocol before the "+", as in ${fix}`,
     );
   }
   if (!isMembership(lower)) {
     throw refuse(
-      `${names[1]} is not a membership protocol: put a membership protocol after the +, as in ${fix}`,
+      `${names[1]} is not a membership protocol: put a membership protocol after the "+", as in ${fix}`,
     );
   }
   try {

@@ -54,7 +54,7 @@ function createSchemas(maxEntries: number, maxLength: number) {
   );
   const block = z.strictObject(
     { product: text, block: text, keys: byName(text.nullable()) },
-    'it must be an object with the fields product, block and keys',
+    'it must be an object with the fields "product", "block" and "keys"',
   );
   const common = z.strictObject({
     title: text.optional(),

@@ -80,7 +80,7 @@ const parameter = z.discriminatedUnion(
       maximum: number.optional(),
     }),
   ],
-  "it must be an object whose type is 'boolean', 'integer', 'number' or 'duration'",
+  "it must be an object whose 'type' field is 'boolean', 'integer', 'number' or 'duration'",
 );
 const parameterName = name(/^[a-z][a-zA-Z0-9_]{0,39}$/, 'letters, digits and _').refine(
   (text) => !STRATEGY_PARAMETERS.includes(text),
@@ -163,7 +163,7 @@ export function createTimedProtocolSchema(code: unknown): z.ZodType {
       for (const [key, declaration] of Object.entries(parameters)) {
         check(key, declaration.default, ['parameters', key, 'default']);
         for (const alias of declaration.aliases ?? []) {
-          const message = `${alias} is already the name of a parameter or an alias`;
+          const message = `"${alias}" is already used as a parameter name or as an alias`;
           if (names.has(alias))
             context.addIssue({ code: 'custom', path: ['parameters', key, 'aliases'], message });
           names.add(alias);

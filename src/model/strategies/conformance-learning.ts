@@ -64,20 +64,23 @@ export function simulateLearning(
     try {
       use(Object.freeze({ ...view, node: Object.freeze({ ...node }) }));
     } catch (thrown) {
-      report('runs', `${name} throws "${thrown}"; it must not throw for any valid view argument`);
+      report(
+        'runs',
+        `the function "${name}" throws "${thrown}"; it must not throw for any valid "view" argument`,
+      );
     }
     const isSame = (a: ArrayLike<number>, b: ArrayLike<number>) =>
       Array.from(a).every((value, i) => Object.is(value, b[i]));
     if (!isSame(node.neighbors, before.neighbors) || !isSame(node.lastMet, before.lastMet)) {
       report(
         'view unchanged',
-        `${name} changes neighbors or lastMet; it must treat these arrays as read-only`,
+        `the function "${name}" changes "neighbors" or "lastMet"; it must treat these arrays as read-only`,
       );
     }
     if (name === 'tell' && !isSame(keptBefore, [...node.kept, ...node.keptForNeighbors])) {
       report(
         'view unchanged',
-        'tell changes kept or keptForNeighbors; only the functions begin and hear may modify these arrays',
+        'the function "tell" changes "kept" or "keptForNeighbors"; only the functions "begin" and "hear" may modify these arrays',
       );
     }
     const arrays = { kept: node.kept, keptForNeighbors: node.keptForNeighbors, told };
@@ -90,13 +93,13 @@ export function simulateLearning(
       if (wrong !== -1) {
         report(
           'numbers finite',
-          `${name} sets ${array}[${wrong}] to ${entries[wrong]}; it must be a finite number`,
+          `the function "${name}" sets ${array}[${wrong}] to ${entries[wrong]}; this entry must be a finite number`,
         );
       }
       if (!values.subarray(count).every((value) => Object.is(value, guardValue))) {
         report(
           'writes within its arrays',
-          `${name} writes beyond the ${count} entries of ${array}; learning.numbers must declare enough entries for everything that the strategy stores and sends`,
+          `the function "${name}" writes beyond the ${count} entries of "${array}"; learning.numbers must declare enough entries for everything that the strategy stores and sends`,
         );
       }
     }

@@ -109,19 +109,22 @@ function attempt(strategy: Strategy, testCase: StrategyCase, fill: Fill): Outcom
     const view = Object.freeze({ ...seen, node: learned?.node }) as View;
     strategy.weigh(view, Object.freeze({ ...parameters }), out);
   } catch (thrown) {
-    problems.set('runs', `weigh throws "${thrown}"; it must not throw for any valid view argument`);
+    problems.set(
+      'runs',
+      `the function "weigh" throws "${thrown}"; it must not throw for any valid "view" argument`,
+    );
   }
   if (kept().some((value, i) => !Object.is(value, keptBefore[i]))) {
     problems.set(
       'view unchanged',
-      'weigh changes kept or keptForNeighbors; only the functions begin and hear may modify these arrays',
+      'the function "weigh" changes "kept" or "keptForNeighbors"; only the functions "begin" and "hear" may modify these arrays',
     );
   }
   for (const measure of strategy.measures) {
     if (!same(given[measure]!, padded(node.measures[measure], fill.beyond))) {
       problems.set(
         'view unchanged',
-        `weigh changes ${measure}; it must write only to out, the array of weights`,
+        `the function "weigh" changes "${measure}"; it must write only to "out", the array of weights`,
       );
     }
   }
@@ -129,14 +132,14 @@ function attempt(strategy: Strategy, testCase: StrategyCase, fill: Fill): Outcom
     if (!same(values, padded(node.measures.degree, fill.beyond))) {
       problems.set(
         'view unchanged',
-        `weigh changes ${name}; it must write only to out, the array of weights`,
+        `the function "weigh" changes "${name}"; it must write only to "out", the array of weights`,
       );
     }
   }
   if (!out.subarray(node.degree).every((value) => Object.is(value, fill.out))) {
     problems.set(
       'writes within its neighbors',
-      `weigh writes beyond out[${node.degree - 1}]; it must write only to out[0] .. out[view.degree - 1]`,
+      `the function "weigh" writes beyond out[${node.degree - 1}]; it must write only to out[0] .. out[view.degree - 1]`,
     );
   }
   return { out, learned: learned?.numbers ?? [], problems };
@@ -149,7 +152,7 @@ function compare(degree: number, first: Outcome, second: Outcome): Map<Check, st
   if (first.learned.some((value, i) => !Object.is(value, second.learned[i]))) {
     problems.set(
       'deterministic',
-      'the values that nodes store or send differ when the same exchanges are repeated; they must depend only on the arguments',
+      'the values that nodes store or send differ when the same exchanges are repeated; these values must depend only on the arguments of the learning functions',
     );
     return problems;
   }
@@ -169,7 +172,7 @@ function compare(degree: number, first: Outcome, second: Outcome): Map<Check, st
     } else if (!Object.is(weight, second.out[k])) {
       problems.set(
         'deterministic',
-        `out[${k}] is ${weight}, but ${second.out[k]} when weigh is called again; the weight must depend only on the parameters and on the first view.degree entries of the view's arrays, not on other calls or random numbers`,
+        `out[${k}] is ${weight}, but ${second.out[k]} when "weigh" is called again; the weight must depend only on the parameters and on the first view.degree entries of the view's arrays, not on other calls or random numbers`,
       );
     }
   }
@@ -181,8 +184,8 @@ function compare(degree: number, first: Outcome, second: Outcome): Map<Check, st
 
 function unlisted(key: string): string {
   return MEASURES.includes(key as Measure)
-    ? `weigh reads ${key}, which is not in measures; add it to the strategy's measures list`
-    : `weigh reads ${key}, which is not a measure; it must be one of ${MEASURES.join(', ')}`;
+    ? `the function "weigh" reads the undeclared measure "${key}"; add it to the strategy's "measures" list`
+    : `the function "weigh" reads "${key}", which is not a measure; the measures are ${MEASURES.join(', ')}`;
 }
 
 function padded(values: Float64Array, beyond: number): Float64Array {

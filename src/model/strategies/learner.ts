@@ -96,7 +96,7 @@ function createLearner(
       for (let k = 0; k < view.degree; k++) {
         if (out[k] >= 0 && out[k] < Number.POSITIVE_INFINITY) continue;
         throw inputError(
-          `the strategy gives neighbor ${view.node.neighbors[k]} of node ${view.node.number} the weight ${out[k]} in round ${round}: weights must be finite and not negative (to test the strategy further, run gossip strategies check)`,
+          `the strategy gives neighbor ${view.node.neighbors[k]} of node ${view.node.number} the weight ${out[k]} in round ${round}: weights must be finite and not negative (to test the strategy further, run "gossip strategies check")`,
         );
       }
     },

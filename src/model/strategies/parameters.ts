@@ -129,7 +129,7 @@ function resolveValues(
   if (list.length === 0) return [parameters[name].default];
   if (name === 'favor' && list.length > 1) {
     throw inputError(
-      `favor has ${list.length} values in ${algorithm}: it must have a single value`,
+      `favor has ${list.length} values for the algorithm ${algorithm}: this setting must have a single value`,
       {
         field: name,
       },

@@ -32,7 +32,7 @@ const wordParameter = z
   })
   .refine((p) => p.enum.includes(p.default), {
     path: ['default'],
-    error: 'it must be one of the values in enum',
+    error: 'it must be one of the values in "enum"',
   });
 
 const parameter = z.discriminatedUnion('type', [numberParameter, wordParameter], {
@@ -71,13 +71,13 @@ const learning = z.object(
   {
     numbers: z.object(
       { told: count, node: count, neighbor: count },
-      'it must be an object with the fields told, node and neighbor',
+      'it must be an object with the fields "told", "node" and "neighbor"',
     ),
     begin: hook('view, parameters'),
     tell: hook('view, parameters, told'),
     hear: hook('view, parameters, neighbor, told'),
   },
-  'it must be an object with the fields numbers, begin, tell and hear',
+  'it must be an object with the fields "numbers", "begin", "tell" and "hear"',
 );
 
 function attributeNames(kindWithArticle: string, kind: string) {
@@ -111,5 +111,5 @@ export const strategyShape = z.object(
     edgeAttributes: attributeNames('an edge', 'edge'),
     learning: learning.optional(),
   },
-  'it must be a strategy: an object with the fields summary, parameters, measures and weigh',
+  'it must be a strategy: an object with the fields "summary", "parameters", "measures" and "weigh"',
 );

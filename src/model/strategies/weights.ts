@@ -53,7 +53,7 @@ export function weigh(
       slots[slot] = weight;
       if (!(weight >= 0 && weight < Number.POSITIVE_INFINITY)) {
         throw inputError(
-          `the strategy gives neighbor ${numberOf(graph, neighbors[slot])} of node ${numberOf(graph, node)} the weight ${weight}: weights must be finite and not negative (to test the strategy further, run gossip strategies check)`,
+          `the strategy gives neighbor ${numberOf(graph, neighbors[slot])} of node ${numberOf(graph, node)} the weight ${weight}: weights must be finite and not negative (to test the strategy further, run "gossip strategies check")`,
         );
       }
       sum += weight;

@@ -26,7 +26,7 @@ export function createDelay(
         const slot = slotOf(configuration.graph, from, to);
         if (slot !== -1) return latency.delays[slot];
         throw new Error(
-          `node ${to} is not a neighbor, and the setting latency: edges only defines delays between neighbors`,
+          `node ${to} is not a neighbor, and the setting "latency: edges" only defines delays between neighbors`,
         );
       };
     case 'regions': {

@@ -30,7 +30,7 @@ function createRegionsSchema(max: number, error?: string) {
       .array(z.array(z.number().min(0).max(MAX_LATENCY_MS)).max(max, error))
       .max(max, error)
       .describe(
-        'one-way latencies in milliseconds: one row per sending region, with one number per receiving region, in the order of the names',
+        'one-way latencies in milliseconds: one row per sending region, with one number per receiving region, in the same order as "names"',
       ),
   });
 }
@@ -49,7 +49,7 @@ export const regionsSpec = createRegionsSchema(MAX_REGIONS)
       .string()
       .optional()
       .describe(
-        `the latencies in microseconds, as base64-encoded unsigned 32-bit little-endian integers; stored results use this field instead of the field ms if there are more than ${MAX_LISTED_REGIONS} regions`,
+        `the latencies in microseconds, as base64-encoded unsigned 32-bit little-endian integers; stored results use this field instead of the field "ms" if there are more than ${MAX_LISTED_REGIONS} regions`,
       ),
     byName: z
       .literal(true)

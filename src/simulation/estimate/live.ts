@@ -93,7 +93,7 @@ export function rejectLongTraces(plans: readonly SimulationPlan[]): void {
       if (facts <= MAX_FACTS) continue;
       const about = countText(Number(facts.toPrecision(2)));
       throw inputError(
-        `${plan.name}: a run would record about ${about} or more messages and deliveries, but the trace of a live run has room for ${countText(MAX_FACTS)}: use fewer nodes, fewer items (--items) or a shorter duration (--duration), or remove --live to simulate it in memory`,
+        `${plan.name}: a run would record about ${about} or more messages and deliveries, but the trace of a live run has room for ${countText(MAX_FACTS)}: use fewer nodes, fewer items (--items) or a shorter duration (--duration), or remove --live to simulate the run in memory`,
       );
     }
   }

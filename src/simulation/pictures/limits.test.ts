@@ -33,7 +33,7 @@ test('large graphs have only GEXF files, and very large graphs have none', () =>
   assert.is(gexfBytes(sized(400_000, 1_600_000)), 0);
   assert.match(
     describeSkippedPictures('g', sized(400_000, 1_600_000))!,
-    /^visualize has no effect: the graph g has/,
+    /^visualize" has no effect: the graph g has/,
   );
 });
 

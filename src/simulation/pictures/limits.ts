@@ -34,13 +34,13 @@ export function describeSkippedPictures(name: string, graph: Graph): string | nu
   const size = `the graph ${name} has ${graph.nodeCount} nodes and ${graph.edgeCount} edges`;
   const rounds = maxPicturedRounds(graph);
   if (rounds === 0) {
-    return `visualize has no effect: ${size}, but the GEXF files of a run (one per round) can have at most ${MAX_ELEMENTS} nodes and edges in total`;
+    return `the setting "visualize" has no effect: ${size}, but the GEXF files of a run (one per round) can have at most ${MAX_ELEMENTS} nodes and edges in total`;
   }
   if (isDrawn(graph)) return null;
-  return `${size}, so its rounds are written as GEXF only: GIF and PNG support up to ${MAX_NODES} nodes and ${MAX_EDGES} edges`;
+  return `${size}, so the rounds of its runs are written only as GEXF files: GIF and PNG support up to ${MAX_NODES} nodes and ${MAX_EDGES} edges`;
 }
 
 /** Returns the notice for runs that took too many rounds to get pictures. */
 export function tooManyRounds(name: string, graph: Graph): string {
-  return `runs on ${name} that took more than ${maxPicturedRounds(graph)} rounds have no GEXF files and no pictures`;
+  return `on the graph ${name}, runs that took more than ${maxPicturedRounds(graph)} rounds have no GEXF files and no pictures`;
 }

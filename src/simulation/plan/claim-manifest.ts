@@ -29,7 +29,7 @@ export async function claim(storage: Storage, folder: string, wanted: Manifest):
   }
   if (endsCutOff(found) === endsCutOff(wanted)) return found;
   throw inputError(
-    `${storage.describe()}/${folder} holds the same simulation with a different stopping rule: its runs ${endsCutOff(found) ? 'end' : 'continue'} when nodes are permanently cut off; choose another --results folder`,
+    `${storage.describe()}/${folder} holds the same simulation with a different stopping rule: the stored runs ${endsCutOff(found) ? 'end' : 'continue'} when nodes are permanently cut off; choose another --results folder`,
   );
 }
 
@@ -56,7 +56,7 @@ export async function withStoredCutOffRule(
   const earlier = plans.find((plan) => stored.get(plan) === false);
   if (earlier === undefined) return plans;
   notice(
-    `${earlier.name} was started by an earlier version and keeps that version's stopping rule: runs whose nodes are permanently cut off continue until maxRounds. To end such runs as soon as no value can change, start again with another --results folder`,
+    `${earlier.name} was started by an earlier version and keeps that version's stopping rule: runs whose nodes are permanently cut off continue until they reach the round limit (maxRounds). To end such runs as soon as no value can change, start again with another --results folder`,
   );
   return plans.map((plan) =>
     plan.endsCutOff && !stored.get(plan) ? { ...plan, endsCutOff: false } : plan,

@@ -90,7 +90,7 @@ export function resolveHistory(plan: SimulationPlan, requested: HistoryKind | nu
   if (plan.timedKind !== undefined) {
     if (requested === null || requested === 'none') return 'none';
     throw inputError(
-      `--history ${requested} (in a study, spec.history) stores rounds, but ${plan.name} is a timed simulation: remove the option. To save the messages of a run instead, use gossip run --trace FILE`,
+      `--history ${requested} (in a study, spec.history) stores values by round, but ${plan.name} is a timed simulation, which has no rounds: remove the option. To save the messages of a run instead, use gossip run --trace FILE`,
     );
   }
   const largest = Math.max(...plan.graphs.map(({ source }) => source.graph.nodeCount));

@@ -89,7 +89,7 @@ const pod = z.strictObject({
             .enum(['Exists', 'Equal'])
             .optional()
             .describe(
-              'Equal only tolerates a taint with the same value; Exists tolerates any value (default: Equal)',
+              '"Equal" only tolerates a taint with the same value; "Exists" tolerates any value (default: Equal)',
             ),
           value: label.optional().describe("the taint's value"),
           effect: z
@@ -124,7 +124,7 @@ const pod = z.strictObject({
     })
     .optional()
     .describe(
-      'resource requests and limits of each host pod, or of each worker pod if deployment is memory',
+      'resource requests and limits of each host pod, or of each worker pod if "deployment" is "memory"',
     ),
 });
 
@@ -142,7 +142,7 @@ export const deploymentSpec = z.strictObject({
     .max(10_000_000)
     .optional()
     .describe(
-      `with deployment: hosts, number of nodes per pod (default: 1; for live runs, just enough to fit all nodes into at most ${MAX_LIVE_HOSTS} pods)`,
+      `with deployment: hosts, number of nodes per pod (default: 1; for live runs, the smallest number that fits all nodes into at most ${MAX_LIVE_HOSTS} pods)`,
     ),
   parallelism: z
     .int()
@@ -167,7 +167,7 @@ export const deploymentSpec = z.strictObject({
     .max(86_400)
     .optional()
     .describe(
-      'how many seconds the pods may take to start before they are all removed (default: 600, or 120 if no machine has room for the pods)',
+      'how many seconds the pods may take to start; if they take longer, all pods are removed (default: 600, or 120 if no machine has room for the pods)',
     ),
   ttlSecondsAfterFinished: z
     .int()
@@ -224,26 +224,26 @@ export const deploymentRules: readonly Rule<Pick<SimulationSpec, 'live'> & Deplo
   {
     field: 'live',
     message:
-      'live runs execute on hosts, not on workers: remove deployment and parallelism, or remove live',
+      'live runs execute on hosts, not on workers: remove the fields "deployment" and "parallelism", or remove the field "live"',
     holds: ({ live, deployment }) => !live || deployment !== 'memory',
     cel: "!has(self.live) || !self.live || !has(self.deployment) || self.deployment == 'hosts'",
   },
   {
     field: 'nodesPerHost',
-    message: 'it is valid only with deployment: hosts',
+    message: 'it is valid only with "deployment: hosts"',
     holds: ({ nodesPerHost, deployment }) => nodesPerHost === undefined || deployment !== 'memory',
     cel: "!has(self.nodesPerHost) || !has(self.deployment) || self.deployment == 'hosts'",
   },
   {
     field: 'tls',
-    message: 'it is valid only with deployment: hosts',
+    message: 'it is valid only with "deployment: hosts"',
     holds: ({ tls, deployment }) => tls === undefined || deployment !== 'memory',
     cel: "!has(self.tls) || !has(self.deployment) || self.deployment == 'hosts'",
   },
   {
     field: 'parallelism',
     message:
-      'it is valid only with deployment: memory; with deployment: hosts, set nodesPerHost instead',
+      'it is valid only with "deployment: memory"; with "deployment: hosts", set nodesPerHost instead',
     holds: ({ parallelism, deployment }) => parallelism === undefined || deployment === 'memory',
     cel: "!has(self.parallelism) || (has(self.deployment) && self.deployment == 'memory')",
   },

@@ -232,7 +232,9 @@ export function parseManifest(bytes: Uint8Array, place: string): Manifest {
   const result = manifest.safeParse(json);
   if (result.success) return result.data;
   const { path, message } = result.error.issues[0];
-  throw inputError(`${place} is not a manifest of this version: ${path.join('.')}: ${message}`);
+  throw inputError(
+    `${place} is not a valid manifest for this version of Gossip: ${path.join('.')}: ${message}`,
+  );
 }
 
 /**
@@ -287,7 +289,7 @@ export function describeOutdated(manifest: Manifest): string | null {
       `before congestion windows were simulated for streams, and such a window can slow down items of ${itemSize}`,
   ].filter(Boolean);
   if (reasons.length === 0) return null;
-  return `${manifest.simulation}-${manifest.id} was recorded ${reasons.join('; and ')}. For up-to-date results, run the original command again, without --resume or --from`;
+  return `${manifest.simulation}-${manifest.id} was recorded ${reasons.join('; and ')}. For up-to-date results, repeat the original command without --resume or --from`;
 }
 
 /** Checks whether a manifest's runs stop when nodes are permanently cut off. */

@@ -109,12 +109,12 @@ function unusedAttributes({ graphs, spec }: Planned): string[] {
       `${formatGraphNames(withUploads)}: the node attribute ${findUploadAttribute(withUploads[0].source)} is not used; to use it as each node's upload rate, pass --upload nodes`,
     kind === undefined &&
       places.length > 0 &&
-      `the node table has node locations, but the latency ${spec.latency} ignores them; to use the locations, pass --latency ${places[0]}`,
+      `the node table has node locations, but the latency setting "${spec.latency}" ignores them; to use the locations, pass --latency ${places[0]}`,
     kind === 'regions' &&
       spec.nodes !== undefined &&
       spec.nodeTable !== undefined &&
       !(inTable(REGION) || spec.regions?.byName) &&
-      'the node table has no column named region, so the nodes are divided evenly among the regions, in row order',
+      'the node table has no column named "region", so the nodes are divided evenly among the regions, in row order',
   ].filter((notice) => typeof notice === 'string');
 }
 
@@ -133,19 +133,21 @@ function ineffectiveFields({ spec, given, graphs, protocol }: Planned): string[]
   );
   const notices: string[] = [];
   if (aggregate !== 'mean' && tolerance !== simulationSpec.shape.tolerance.parse(undefined)) {
-    notices.push(`tolerance has no effect, since aggregate is ${aggregate}, not mean`);
+    notices.push(`tolerance has no effect, since the aggregate is "${aggregate}", not "mean"`);
   }
   if (redraw === 'run' && !isDrawn && graphs.length > 0) {
     notices.push(
-      'redraw: run has no effect, since neither the start values nor the source is random',
+      'the setting "redraw: run" has no effect, since neither the start values nor the source is random',
     );
   }
   for (const field of ['source', 'itemInterval'] as const) {
     if (spec.items === 0 && given[field] !== undefined)
-      notices.push(`${field} has no effect, since items is 0`);
+      notices.push(`${field} has no effect, since the number of items is 0`);
   }
   if (spec.uplink === 'fifo' && (spec.upload ?? 'unlimited') === 'unlimited') {
-    notices.push('uplink has no effect, since uplinks are unlimited: add upload (--upload 20Mbit)');
+    notices.push(
+      'the setting "uplink" has no effect, since upload rates are unlimited: add upload (--upload 20Mbit)',
+    );
   }
   const { crash, join } = faults ?? {};
   if (join?.contact !== undefined && !isMembership(protocol.protocol)) {
@@ -155,7 +157,7 @@ function ineffectiveFields({ spec, given, graphs, protocol }: Planned): string[]
   }
   if (until?.among === 'all' && crash !== undefined && crash.recover === undefined) {
     notices.push(
-      'the setting until waits for all nodes to agree, but crashed nodes never recover, so runs may never converge: remove until (--until), or add the field recover to the crash',
+      'the setting "until" waits for all nodes to agree, but crashed nodes never recover, so runs may never converge: remove until (--until), or add the field "recover" to the crash',
     );
   }
   return notices;
@@ -166,7 +168,7 @@ function oversizedItems({ spec, protocol: { protocol } }: Planned): string[] {
     (isTimedProtocol(protocol) && protocol.libraryLimits) || {};
   if (!spec.items || parseAmount(spec.itemSize!, 'size')! <= itemBytes) return [];
   return [
-    `items of ${spec.itemSize} are simulated, but with their framing they exceed the default message limit of ${library}, which would not deliver them: raise that limit in your deployment, or use --item-size ${itemBytes}B or less`,
+    `items of ${spec.itemSize} are simulated, but ${library} would not deliver them, because with framing they exceed its default message size limit: raise that limit in your deployment, or use --item-size ${itemBytes}B or less`,
   ];
 }
 
@@ -180,7 +182,7 @@ function lateFaults({ spec: { faults, duration } }: Planned): string[] {
     .map(({ field, value }) => {
       const when = field.endsWith('.over') ? `faults.join lasts until` : `${field} is`;
       const never = field.startsWith('faults.join')
-        ? `nodes that are scheduled to join later never join`
+        ? `nodes that are scheduled to join after the end never join`
         : 'this fault never happens';
       return `${when} ${value}, but runs end at ${duration}, so ${never}: raise duration (--duration)`;
     });
@@ -201,7 +203,7 @@ function repeatedExecutions({ algorithm, executions }: Planned): string[] {
   const factors = new Set(executions.filter(isAlone).map(({ factor }) => factor));
   if (factors.size > 1) {
     notices.push(
-      `factor has no effect if weightingParamA is 0: the values ${[...factors].join(', ')} then give the same runs`,
+      `the parameter "factor" has no effect if weightingParamA is 0: its values ${[...factors].join(', ')} then give the same runs`,
     );
   }
   return notices;
@@ -213,6 +215,6 @@ function defaultFavorNotice({ spec, algorithm, executions }: Planned): string[] 
   );
   if (algorithm.parameters.favor === undefined || spec.favor !== undefined || !isSided) return [];
   return [
-    'favor is not set, so the parameter factor favors partners inside the same community; the published experiments favored partners outside it (favor: outside)',
+    '"favor" is not set, so the parameter "factor" favors partners inside the same community; the published experiments favored partners in other communities (favor: outside)',
   ];
 }

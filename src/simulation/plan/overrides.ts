@@ -108,7 +108,7 @@ export function rejectDuplicateParameter({ place, spec }: SimulationSource): voi
   );
   if (duplicate === undefined) return;
   throw inputError(
-    `${duplicate} is given twice, as a field and in parameters: remove one of them`,
+    `${duplicate} is given twice, as a field and under "parameters": remove one of them`,
     {
       place,
       field: `spec.parameters.${duplicate}`,

@@ -66,7 +66,7 @@ export async function planFromManifest(
   const folder = simulationFolder(plan.name, id);
   if (id === manifest.id) return { ...plan, id, folder, endsCutOff: endsCutOff(manifest) };
   throw inputError(
-    `the id ${manifest.id} in the manifest does not match the id computed from its content (${id}): someone edited the file, or gossip ${manifest.versions.gossip} computes ids differently. Restore the file, or use that version`,
+    `the id ${manifest.id} in the manifest does not match the id computed from its content (${id}): someone edited the file, or gossip ${manifest.versions.gossip} computes ids differently. Restore the file, or use that version of gossip`,
     { place },
   );
 }

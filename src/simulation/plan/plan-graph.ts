@@ -145,7 +145,7 @@ export async function planGraph(
   const start = withComponentHint(simulated, () => resolveStart(selectable, spec, warnings));
   if (source.hasAddedValues && storedValues(source, context.graphCount) === undefined) {
     warnings.push(
-      `${source.name}: its start values are too long for the manifest, so the command gossip verify and the flag --from will work only if the graph itself is small enough to be stored; to shorten the values, write them with fewer digits`,
+      `${source.name}: its start values are too long for the manifest, so "gossip verify" and --from will work only if the graph itself is small enough to be stored; to shorten the values, write them with fewer digits`,
     );
   }
   const communities = parsePlantedCommunities(source, spec);

@@ -119,22 +119,25 @@ function parseResourceKind(
   locate: Locate,
 ): 'Graph' | 'Simulation' | null {
   if (typeof value !== 'object' || Array.isArray(value)) {
-    throw inputError('a resource must be a map with apiVersion, kind, metadata and spec', {
-      place: locateField(file, [], locate),
-    });
+    throw inputError(
+      'a resource must be a map with the fields apiVersion, kind, metadata and spec',
+      {
+        place: locateField(file, [], locate),
+      },
+    );
   }
   const { apiVersion, kind } = value as Record<string, unknown>;
   if (apiVersion === undefined) {
     const advice =
       'graphs' in value!
-        ? 'if this is a study, run it with gossip study'
+        ? 'if this is a study, run it with "gossip study"'
         : `write apiVersion: ${API_VERSION}`;
     throw inputError(`apiVersion is missing: ${advice}`, { place: locateField(file, [], locate) });
   }
   if (apiVersion !== API_VERSION) return null;
   if (kind === 'Graph' || kind === 'Simulation') return kind;
   const place = locateField(file, ['kind'], locate);
-  throw inputError('it must be Graph or Simulation', { place });
+  throw inputError('it must be "Graph" or "Simulation"', { place });
 }
 
 function parseSimulation(value: unknown, file: string, locate: Locate): SimulationSource {

@@ -119,7 +119,7 @@ export function rejectDuplicateNames(graphs: readonly GraphSource[]): void {
   for (const { name, file } of graphs) {
     const other = files.get(name);
     if (other !== undefined) {
-      throw inputError(`${other} already has a graph named ${name}; rename one of them`, {
+      throw inputError(`${other} already has a graph named ${name}; rename one of the two graphs`, {
         place: file,
       });
     }

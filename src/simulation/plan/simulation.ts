@@ -40,7 +40,7 @@ const nodeTable = z
   .min(1)
   .max(
     MAX_NODE_TABLE_LENGTH,
-    `a node table in a Simulation resource is limited to ${MAX_NODE_TABLE_LENGTH} characters: use the column count to describe many nodes in one row, or put the attributes into nodeAttributes of a Graph resource`,
+    `a node table in a Simulation resource is limited to ${MAX_NODE_TABLE_LENGTH} characters: use the "count" column to describe many nodes in one row, or put the attributes into nodeAttributes of a Graph resource`,
   )
   .optional()
   .describe(

@@ -41,8 +41,8 @@ type Wrong = [source: string, message: RegExp];
 
 /** Code that a file must not contain, and the error message. */
 const WRONG: Wrong[] = [
-  [strategy('process.exit(0);'), /exits the process while it loads: remove process\.exit/],
-  [strategy('', 'process.exit(0)'), /exits the process in weigh: remove process\.exit/],
+  [strategy('process.exit(0);'), /exits the process while being loaded: remove process\.exit/],
+  [strategy('', 'process.exit(0)'), /exits the process while running weigh: remove process\.exit/],
   [strategy('throw new Error("no luck");'), /cannot be loaded: Error: no luck/],
   [strategy('setTimeout(() => { throw new Error("late"); });'), /throws outside of weigh: late/],
   // On a busy machine, the time limit may be reached first.

@@ -207,7 +207,7 @@ function checkValues(
     if (low === expected && high === expected) return;
     problems.set(
       'agreement',
-      `after many rounds, the values range from ${low} to ${high}; all must equal the ${aggregate}, ${expected}`,
+      `after many rounds, the values range from ${low} to ${high}; they must all equal the ${aggregate} of the start values, which is ${expected}`,
     );
     return;
   }

@@ -70,7 +70,7 @@ test('names the file, the invalid field and what it must be', async ({ directory
     ["summary: 'as push'", 'summary: 3', /summary is invalid: it must be a single-line string/],
     ["'initiator'", "'nobody'", /speakers is invalid: it must be 'both', 'initiator' or 'partner'/],
     ["['minimum']", '[]', /aggregates is invalid: it must have at least one entry/],
-    ["['minimum']", "['sum']", /aggregates.0 is invalid: it must be minimum, maximum or mean/],
+    ["['minimum']", "['sum']", /aggregates.0 is invalid: it must be "minimum", "maximum" or "mean/],
     ['fanOut: true', 'fanOut: 1', /supports.fanOut is invalid: it must be true or false/],
     ['message: 1', 'message: 0', /numbers.message is invalid: it must be an integer from 1 to 64/],
     ['neighbor: 0', 'neighbor: 1e9', /numbers.neighbor is invalid: it must be an integer/],

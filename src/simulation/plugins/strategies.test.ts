@@ -177,7 +177,7 @@ const BROKEN: [source: string, message: RegExp][] = [
   ["import './nope.js'; export default 1", /cannot be loaded: .*nope\.js/s],
   ["throw 'a tantrum'", /cannot be loaded: a tantrum/],
   ['export const strategy = 1;', /has no default export/],
-  ['export default 7;', /its default export .* an object with the fields summary/],
+  ['export default 7;', /its default export .* an object with the fields "summary/],
   [GOOD.replace("'all alike'", '7'), /summary .* a string/],
   [GOOD.replace("'all alike'", "'two\\nlines'"), /summary .* one line/],
   [GOOD.replace("['degree']", "['degree', 'beauty']"), /measures\.1 .* one of degree, same/],

@@ -87,7 +87,7 @@ const WRONG: [what: string, check: string, message: RegExp, changes: object][] =
   [
     'a timer without timeout',
     'runs',
-    /setTimer requires a timeout handler in the protocol/,
+    /setTimer requires a "timeout" handler in the protocol/,
     { start: (node) => node.setTimer(1, 0) },
   ],
   [
@@ -118,7 +118,7 @@ const WRONG: [what: string, check: string, message: RegExp, changes: object][] =
   ],
   ['warmup', 'handlers called', /did you mean warmUp\?/, { warmup: 5 }],
   ['an unknown handler', 'handlers called', /the handlers are start, publish/, { tick() {} }],
-  ['timeout without a timer', 'handlers called', /^timeout is never called/, { timeout() {} }],
+  ['timeout without a timer', 'handlers called', /^is never called/, { timeout() {} }],
   [
     'unreachable with datagrams',
     'handlers called',

@@ -336,7 +336,7 @@ function findViewsProblem(
 ): string | null {
   const staleNode = views.findIndex((view) => view?.some((peer) => views[peer] === null));
   if (staleNode !== -1) {
-    return `node ${staleNode} has a crashed node in its view, although timers ran for ${seconds} s; nodes must declare an unresponsive peer dead within the time afterFaults, as returned by the protocol's defaults()`;
+    return `node ${staleNode} has a crashed node in its view, although timers ran for ${seconds} s; nodes must declare an unresponsive peer dead within the afterFaults time that the protocol's defaults() returns`;
   }
   const fix = 'nodes must join through node.contact, and mark their peers as alive';
   if (!isWhole && overlay !== null) {
@@ -345,7 +345,7 @@ function findViewsProblem(
   if (!isWhole)
     return `some running nodes are missing from the views of other running nodes; ${fix}`;
   if (falseDeaths === 0) return null;
-  return 'a running node is declared dead, although no message to it is lost; wait longer for its replies';
+  return 'a running node is declared dead, although no message to it is lost; make the protocol wait longer for replies';
 }
 
 /** Returns the engine's error message without the file name, which already precedes each finding. */
@@ -429,19 +429,19 @@ function findUnusedHandlers(
       const meant = nearest(plain, knownFieldNames(protocol));
       const fix =
         meant === null ? `the handlers are ${HANDLERS.join(', ')}` : `did you mean ${meant}?`;
-      return `${name} is never used, because a timed protocol has no such field; ${fix}`;
+      return `"${name}" is never used, because a timed protocol has no such field; ${fix}`;
     });
   // If a run was aborted, a handler may simply not have been reached, so report only likely misspellings.
   if (!isComplete) return problems.filter((problem) => problem.endsWith('?'));
   if (timeout !== undefined && !used.has('setTimer')) {
     problems.push(
-      'the handler timeout is never called, because no node sets a timer; call node.setTimer, for example in the handler start',
+      'the "timeout" handler is never called, because no node sets a timer; call node.setTimer, for example in the "start" handler',
     );
   }
   for (const [name, handler] of Object.entries({ unreachable, reachable })) {
     if (handler === undefined || used.has('send') || used.has('dial')) continue;
     problems.push(
-      `the handler ${name} is never called, because it reports only on streams, and no node writes to a stream; use node.send, or detect lost datagrams with a timer`,
+      `the "${name}" handler is never called, because it applies only to streams, and no node writes to a stream; use node.send, or detect lost datagrams with a timer`,
     );
   }
   return problems;

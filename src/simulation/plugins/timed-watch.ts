@@ -140,7 +140,7 @@ export function watchProtocol(
     if (handler === 'receive' && isRecorded && !isDeepStrictEqual(call.given, given)) {
       report(
         'message changed',
-        'the handler receive modifies the message; this is harmless, but each receiver gets its own copy, so the sender and other receivers will not see the change',
+        'the "receive" handler modifies the message; this is harmless, but each receiver gets its own copy, so the sender and other receivers will not see the change',
       );
     }
   }
@@ -159,7 +159,7 @@ export function watchProtocol(
       const { handler, facts } = differing;
       report(
         'own state',
-        `the handler ${handler} of node ${facts.id} at ${facts.now} ms behaves differently when that node's events are replayed without the other nodes; keep all mutable data in the state that start returns, not in module variables`,
+        `at ${facts.now} ms, the "${handler}" handler of node ${facts.id} behaves differently when that node's events are replayed without the other nodes; keep all mutable data in the state that the "start" handler returns, not in module variables`,
       );
     },
   };
@@ -198,13 +198,13 @@ function callHandler(
       if (!isOver || typeof name === 'symbol') return target[name];
       report(
         'own state',
-        `the node object passed to ${handler} is used after ${handler} has returned; by then it represents a different node, so use the node object that each handler receives`,
+        `the node object passed to the "${handler}" handler is used after that handler has returned; by then the object represents a different node, so use the node object that each handler receives`,
       );
       throw new Error('node was kept');
     },
     set(_, name) {
       throw new Error(
-        `node.${String(name)} cannot be set; keep your data in the state object that the handler start returns`,
+        `node.${String(name)} cannot be set; keep your data in the state object that the "start" handler returns`,
       );
     },
   });
@@ -217,7 +217,7 @@ function callHandler(
     result.catch(() => {});
     report(
       'deterministic',
-      `${handler} is async, but handlers must be synchronous; to wait, use node.setTimer`,
+      `the "${handler}" handler is async, but handlers must be synchronous; to wait, use node.setTimer`,
     );
   }
 }

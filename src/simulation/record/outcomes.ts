@@ -156,7 +156,8 @@ const partOfSum = (part: 'up' | 'down' | 'missing', definition: string) =>
     isDetail: true,
     exists: (spec: SimulationSpec, builtIn: Protocol | undefined) =>
       spec.faults !== undefined && spec.aggregate === 'mean' && builtIn?.sum !== undefined,
-    existsWith: '`faults`, `mean` and a built-in protocol that conserves the sum of all values',
+    existsWith:
+      '`faults`, `aggregate: mean` and a built-in protocol that conserves the sum of all values',
     of: (run: Measurements) => run.sums![part],
   }) as const;
 
@@ -186,7 +187,7 @@ const TABLE = {
     label: 'useful exchanges',
     unit: 'exchanges',
     definition:
-      'exchanges in which a node receives a better value than its own (when computing a mean, any different value); in a synchronous round, the comparison is with its value at the start of the round',
+      'exchanges in which a node receives a better value than its own (when computing a mean, any different value); in a synchronous round, the received value is compared with the value that the node had at the start of the round',
     lessIsBetter: null,
     of: (run) => run.counts.useful,
   },
@@ -311,7 +312,7 @@ const TABLE = {
     storedDecimals: 12,
     exists: (_spec, _builtIn, _isPlain, endsCutOff) => endsCutOff,
     existsWith:
-      '`crash` without `recover`, or a disconnected graph that is simulated unchanged and with the default `maxRounds`; in both cases, not with `until.fixed`',
+      'a `crash` without the field `recover`, or a disconnected graph that is simulated unchanged and with the default `maxRounds`; in both cases, `until.fixed` must not be set',
     of: (run) => run.cutOff / run.nodes,
     implied: ({ converged }) => (converged ? 0 : null),
   },
@@ -447,6 +448,6 @@ export const COMMON_OUTCOMES = OUTCOMES.filter(({ exists }) => exists === undefi
 /** Returns a sentence, without a final period, that says how many runs were cut off and what that means. */
 export function cutOffText(cutOff: number, runs: number): string {
   const [some, all] = [cutOff, runs].map((count) => count.toLocaleString('en-US'));
-  const [were, they] = cutOff === 1 ? ['was', 'it'] : ['were', 'they'];
+  const [were, they] = cutOff === 1 ? ['was', 'that run'] : ['were', 'those runs'];
   return `${some} of ${all} ${runs === 1 ? 'run' : 'runs'} ${were} cut off: crashes or a disconnected graph made nodes permanently unreachable, so ${they} ended without converging once no value could change`;
 }

@@ -229,7 +229,7 @@ export const TIMED_OUTCOMES = {
     priority: 1,
     unit: 'share of pairs',
     definition:
-      'share of the expected deliveries that happened; one is expected for each item at each surviving node other than its source. With an exchange protocol, the only item is the final value, and nodes that are down at the end may lack it. A mean counts as delivered to all nodes at the moment when they agree',
+      'share of the expected deliveries that happened; each item is expected at each surviving node other than the source of the item. With an exchange protocol, the only item is the final value, and nodes that are down at the end may lack it. If the nodes compute a mean, it counts as delivered to all of them at the moment when they agree',
     lessIsBetter: false,
     // With no (item, node) pairs, nothing was missed and the share is 1, unless no node survived.
     of: ({ spread: { pairs, delivered }, liveNodes }) =>
@@ -254,7 +254,7 @@ export const TIMED_OUTCOMES = {
     ...COPIES,
     ...WITH_BROADCASTS,
     heading: 'duplicates of the first item',
-    definition: 'duplicate copies of the first item that a surviving node gets',
+    definition: 'duplicate copies that a surviving node gets, counting only the first item',
     isDetail: true,
     of: (run) => perNode(run, run.spread.firstDuplicates),
   },
@@ -372,7 +372,7 @@ export const TIMED_OUTCOMES = {
     priority: 1,
     unit: 'share of crashes',
     definition:
-      'share of the crashes that were detected; a crash is detected if all running nodes remove the crashed node from their views before it recovers or the run ends',
+      'share of the crashes that were detected; a crash is detected if all running nodes remove the crashed node from their views before that node recovers or the run ends',
     lessIsBetter: false,
     isNullable: true,
     of: ({ membership }) =>
@@ -401,7 +401,8 @@ export const TIMED_OUTCOMES = {
     ...withViews('full'),
     heading: 'node-hours',
     unit: 'hours',
-    definition: 'total uptime of all nodes, including time spent slow, paused or cut off',
+    definition:
+      'total uptime of all nodes, including the time during which a node is slow, paused or cut off',
     of: ({ membership }) => membership!.upTime / HOUR,
   },
   false_suspicions: {
@@ -424,7 +425,7 @@ export const TIMED_OUTCOMES = {
     ...alarms(
       'healthyDeaths',
       'healthy deaths',
-      'false deaths of healthy nodes, that is, nodes that no fault other than message loss affects during the run',
+      'false deaths of healthy nodes; a node is healthy if it is not affected by any fault during the run, except for message loss',
     ),
     label: 'false deaths of healthy nodes',
     priority: 1,
@@ -438,7 +439,7 @@ export const TIMED_OUTCOMES = {
     priority: 1,
     missing: { policy: 'partial', reason: 'ended before views agreed' },
     definition:
-      'time from the end of the last fault, such as a partition or a restart, until every view contains exactly the nodes that are up, with no suspects',
+      'time from the end of the last fault, such as a partition or a restart, until every view contains exactly the nodes that are up, and no node is suspected',
     isNullable: true,
     of: ({ membership }) => membership!.agreed,
     summary: interval(0),
@@ -450,7 +451,7 @@ export const TIMED_OUTCOMES = {
     label: 'share of wrong entries',
     unit: 'share of pairs',
     definition:
-      'share of the other nodes that a view gets wrong, averaged over the run; a view is wrong if it includes a node that is down or omits a node that is up',
+      'share of the other nodes that a view gets wrong, averaged over the run; a view gets a node wrong if the node is down but in the view, or up but missing from the view',
     of: ({ membership }) => membership!.wrongShare,
     summary: interval(3),
   },
@@ -500,7 +501,7 @@ export const TIMED_OUTCOMES = {
     heading: 'late',
     unit: '0 or 1',
     definition:
-      'whether a host was too busy to fire timers on schedule. This is the case if any timer fired more than 100 ms late. It is also the case if more than 1 % of the timers fired more than 5 ms late, counted separately for the timers of the nodes and those of the host itself',
+      'whether a host was too busy to fire timers on schedule. This is the case if any timer fired more than 100 ms late. It is also the case if more than 1 % of the timers fired more than 5 ms late. That percentage is computed separately for the timers of the nodes and for the timers of the host itself',
     of: (run) => +run.timekeeping!.isLate,
   },
   lateness_p99_ms: timekeeping(
@@ -516,16 +517,17 @@ export const TIMED_OUTCOMES = {
   clock_uncertainty_ms: timekeeping(
     'clockUncertainty',
     'uncertainty of clocks',
-    'largest possible difference between the clocks of two hosts once their offsets are corrected, as measured before and after the run',
+    'largest possible difference between the clocks of two hosts once their offsets are corrected; it is based on measurements before and after the run',
   ),
   backlog_bytes: {
     ...BYTES,
     heading: 'backlog',
     priority: 1,
     definition:
-      'bytes that a surviving node has not yet sent when the run ends, because they are waiting for its uplink or a congestion window',
+      'bytes that a surviving node has not yet sent when the run ends, because they are waiting for the uplink or for room in a congestion window',
     exists: ({ hasBacklog }) => hasBacklog === true,
-    existsWith: '`upload`, or `streams` set to `tcp` or `quic`; not with `live`',
+    existsWith:
+      'the setting `upload`, or the setting `streams` with the value `tcp` or `quic`; the runs must not be live',
     of: (run) => perNode(run, run.traffic.backlogBytes ?? 0),
     summary: interval(0),
   },

@@ -51,6 +51,6 @@ export function estimateNotice(
 export function definedScores(graph: string, what: string, scores: Scores): Float64Array {
   if (scores.scores !== null) return scores.scores;
   throw inputError(
-    `${graph}: ${what} is not defined on this graph: ${scores.reason}; choose an algorithm that does not need it`,
+    `${graph}: ${what} is not defined on this graph: ${scores.reason}; choose an algorithm that does not need this measure`,
   );
 }

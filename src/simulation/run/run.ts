@@ -241,7 +241,7 @@ async function measured(plan: SimulationPlan, part: Part, options: RunOptions): 
   const manifest = options.manifests?.find(matchesPlan) ?? made;
   if (isSameSimulation(manifest, made)) return manifest;
   throw inputError(
-    `${plan.name} cannot be reproduced byte for byte: the communities or measures of its graphs differ from its manifest. Use the version that wrote the manifest: gossip ${manifest.versions.gossip} with louvain ${manifest.versions.louvain}`,
+    `${plan.name} cannot be reproduced byte for byte: the communities or measures of its graphs differ from those in its manifest. Use the version that wrote the manifest: gossip ${manifest.versions.gossip} with louvain ${manifest.versions.louvain}`,
   );
 }
 

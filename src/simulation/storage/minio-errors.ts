@@ -202,13 +202,13 @@ export function minioError(
       const address = host && `http${settings.useSsl ? 's' : ''}://${host}`;
       return setting(
         `${server} redirects to another address`,
-        `set ${endpoint} to ${address || "the address of the bucket's region"}${host === named ? '' : ', and MINIO_ADDRESSING_STYLE to virtual'}`,
+        `set ${endpoint} to ${address || "the address of the bucket's region"}${host === named ? '' : ', and set MINIO_ADDRESSING_STYLE to "virtual"'}`,
       );
     }
     case 'VirtualHostRequired':
       return setting(
         `${server} requires the bucket name to be part of the host name`,
-        `set MINIO_ADDRESSING_STYLE to virtual${settings.useSsl && bucket.includes('.') ? ', and choose a bucket without dots' : ''}`,
+        `set MINIO_ADDRESSING_STYLE to "virtual"${settings.useSsl && bucket.includes('.') ? ', and choose a bucket without dots' : ''}`,
       );
     case 'XMinioStorageFull':
     case 'XMinioAdminBucketQuotaExceeded':
@@ -239,12 +239,12 @@ export function minioError(
     return codeOf(error) === 'ERR_TLS_CERT_ALTNAME_INVALID'
       ? setting(
           `the certificate of ${server} is for a different host name`,
-          `set ${endpoint} to a host name in the certificate${settings.isVirtual ? ', or set MINIO_ADDRESSING_STYLE to path' : ''}`,
+          `set ${endpoint} to a host name in the certificate${settings.isVirtual ? ', or set MINIO_ADDRESSING_STYLE to "path"' : ''}`,
         )
       : setting(
           `the certificate of ${server} is not trusted`,
           settings.authorities === null
-            ? 'set MINIO_CA to the certificate of the CA that issued it, or set NODE_EXTRA_CA_CERTS to a file that contains the CA certificate'
+            ? 'set MINIO_CA to the certificate of the issuing CA, or set NODE_EXTRA_CA_CERTS to a file that contains the CA certificate'
             : `only the certificates in ${authorities} are trusted: add the certificate of the server's CA, as PEM`,
         );
   }
@@ -270,11 +270,11 @@ export function minioError(
   if (settings.isVirtual) {
     return setting(
       `${server} does not answer S3 requests that have the bucket name in the host name`,
-      `set MINIO_ADDRESSING_STYLE to path, or set ${endpoint} to the address of the S3 API`,
+      `set MINIO_ADDRESSING_STYLE to "path", or set ${endpoint} to the address of the S3 API`,
     );
   }
   return setting(
     `${server} does not speak S3`,
-    `set ${endpoint} to the address of the S3 API, not of the web console, and begin it with https:// if the server uses TLS`,
+    `set ${endpoint} to the address of the S3 API, not of the web console, and begin the address with https:// if the server uses TLS`,
   );
 }

@@ -121,7 +121,7 @@ export function minioSettings(environment: Environment, what: string): MinioSett
   const { host } = address;
   if (style === 'virtual' && isIP(host) !== 0) {
     throw settingsError(
-      `MINIO_ADDRESSING_STYLE is virtual, which prepends the bucket name to the host name, but ${variables.endpoint} has an IP address: use the server's host name instead`,
+      `MINIO_ADDRESSING_STYLE is "virtual", which prepends the bucket name to the host name, but ${variables.endpoint} has an IP address: use the server's host name instead`,
     );
   }
   function bundle(file: string | undefined): string | null {

@@ -195,7 +195,7 @@ test('a fix fits the settings that were given', async () => {
   const cases: [Record<string, string>, Answer[], RegExp][] = [
     [{ MINIO_SESSION_TOKEN: 't' }, [error(403, 'InvalidTokenId')], /rejects MINIO_SESSION_TOKEN/],
     [{ MINIO_SESSION_TOKEN: 't' }, [error(403, 'InvalidAccessKeyId')], /if it has expired/],
-    [{ MINIO_ADDRESSING_STYLE: 'virtual' }, [buckets, buckets], /MINIO_ADDRESSING_STYLE to path/],
+    [{ MINIO_ADDRESSING_STYLE: 'virtual' }, [buckets, buckets], /MINIO_ADDRESSING_STYLE to "path/],
   ];
   for (const [more, answers, said] of cases) {
     await withServer(answers, async (environment) => {
@@ -257,9 +257,9 @@ test('opening fails with an input error if the server does not speak S3 or rejec
     ],
     [
       [error(403, 'AccessDenied', '', 'Please use virtual hosted style to access.')],
-      /AccessDenied: Please use virtual hosted style to access.\); set MINIO_ADDRESSING_STYLE to virtual$/,
+      /AccessDenied: Please use virtual hosted style to access.\); set MINIO_ADDRESSING_STYLE to "virtual$/,
     ],
-    [[error(403, 'PathStyleDomainForbidden')], /set MINIO_ADDRESSING_STYLE to virtual/],
+    [[error(403, 'PathStyleDomainForbidden')], /set MINIO_ADDRESSING_STYLE to "virtual/],
     [[error(400, 'SomethingElse')], /says: status 400 SomethingElse: Said by a test$/],
     [[(response) => response.destroy()], /does not answer \(E/],
   ];

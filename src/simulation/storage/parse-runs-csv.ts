@@ -43,7 +43,7 @@ export function* parseRunsCsv(
     );
   for (const fields of records) {
     record++;
-    if (fields === null) throw rowError('a quote or the end of the line is missing');
+    if (fields === null) throw rowError('a quotation mark or the final line break is missing');
     if (fields.length !== header.length) {
       throw rowError(`it has ${fields.length} fields, not ${header.length}`);
     }

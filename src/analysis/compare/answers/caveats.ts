@@ -37,7 +37,7 @@ function supersededSentences(rows: readonly Row[]): string[] {
   const where =
     rows.length === 1 ? 'In' : `With ${worst.name}${others.length > 0 ? ', at worst' : ''}, in`;
   return [
-    `${where} ${Number((100 * share(worst)).toPrecision(3))} % of the cases, a node missed an update but received a newer one that superseded it; the newest update of each source reached ${newest === 1 ? 'all nodes' : `${percentText(newest)} of the nodes`} (newest_delivered).`,
+    `${where} ${Number((100 * share(worst)).toPrecision(3))} % of the (update, node) pairs, the node missed the update but received a newer one that superseded it; the newest update of each source reached ${newest === 1 ? 'all nodes' : `${percentText(newest)} of the nodes`} (newest_delivered).`,
   ];
 }
 
@@ -98,6 +98,6 @@ function timeoutSentences(rows: readonly Row[]): string[] {
   if (isVaried || new Set(timeouts.values()).size < 2) return [];
   const each = [...timeouts].map(([protocol, ms]) => `${protocol} ${settingAmount(ms, 'ms')}`);
   return [
-    `The stream timeouts differ (${each.join(', ')}), which alone can decide how a protocol copes with an outage; to rule that out, add --stream-timeout ${settingAmount(Math.max(...timeouts.values()), 'ms')}.`,
+    `The stream timeouts differ (${each.join(', ')}), and the timeout alone can decide how a protocol copes with an outage; to use the same timeout everywhere, add --stream-timeout ${settingAmount(Math.max(...timeouts.values()), 'ms')}.`,
   ];
 }

@@ -319,7 +319,7 @@ function effortText(open: readonly Alternative[]): string {
   const observedHours = Number(nodeHours.toPrecision(3)).toLocaleString('en-US', {
     maximumFractionDigits: 9,
   });
-  return `${observedHours} node-hours are too few, since ${formatApproximateCount(nodeHoursToDecide)} are needed: ${effort}${longer}`;
+  return `${observedHours} node-hours were observed, but ${formatApproximateCount(nodeHoursToDecide)} are needed: ${effort}${longer}`;
 }
 
 /** Rounds a duration in milliseconds up to whole minutes, or to whole hours if it exceeds two hours. */
@@ -469,9 +469,9 @@ function choiceNotes(choice: Choice): Note[] {
     ...warnings(
       'assumption',
       assuming.length > 0 &&
-        `Verdicts on ${listText(assuming.map(({ text }) => text))} assume that there are no rare outliers far beyond the observed runs.`,
+        `Verdicts on ${listText(assuming.map(({ text }) => text))} assume that there are no rare outliers far beyond the observed values.`,
       assuming.some(({ statistic }) => statistic.outcome === 'delivered') &&
-        `Verdicts do not cover rare failures to deliver: if 1 run in ${10 * minRuns} delivered nothing, ${minRuns} run${minRuns === 1 ? '' : 's'} would show no such failure 9 times in 10. To cover such failures, set a limit on the outcome "converged".`,
+        `Verdicts do not cover rare failures to deliver: if 1 run in ${10 * minRuns} delivered nothing, ${minRuns} run${minRuns === 1 ? '' : 's'} would have a 90 % chance of showing no such failure. To cover such failures, set a limit on the outcome "converged".`,
     ),
     ...warnings(
       'partial',
@@ -496,7 +496,7 @@ function choiceNotes(choice: Choice): Note[] {
     ...context(
       'shortened',
       isShortened(choice) &&
-        'For each case, the table shows the chosen combination (or else the closest to the limits) and the cheapest undecided combinations; add --details to see all combinations.',
+        'For each case, the table shows the chosen combination (if there is none, the one closest to the limits) and the cheapest undecided combinations; add --details to see all combinations.',
     ),
   ];
 }

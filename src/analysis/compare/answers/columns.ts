@@ -170,7 +170,7 @@ export function columnNotes(
     ),
     ...explanations(
       'intervals',
-      `Values are means over runs. The 95 % confidence interval is shown for the main outcomes, and for other outcomes only if it is wider than ±${100 * WIDE_INTERVAL_FRACTION} %.`,
+      `Values are means over runs. The 95 % confidence interval is shown for the main outcomes, and for other outcomes only if the interval is wider than ±${100 * WIDE_INTERVAL_FRACTION} %.`,
     ),
   ];
 }

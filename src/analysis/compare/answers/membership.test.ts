@@ -18,7 +18,7 @@ const quiet = (name, given = {}, more = (_run) => ({})) =>
   members(name, { ...given, of: (run) => ({ ...NO_CRASH, ...more(run) }) });
 
 function cellOf({ head, rows }, row, column) {
-  assert.ok(head.includes(column), `${column} is not listed in the kinds field of ${head}`);
+  assert.ok(head.includes(column), `${column} is not listed in the "kinds" field of ${head}`);
   return rows[row][head.indexOf(column)];
 }
 
@@ -146,7 +146,7 @@ test('a ranking names an overlay that fell apart', () => {
   const textOf = (part) => headlineOf(compare([overlay('a', 1), overlay('b', part)])).join(' ');
   assert.match(
     textOf(0.5),
-    'stay connected: with b, its largest connected component at the end contains on average 50 %',
+    "stay connected: with b, the overlay's largest connected component at the end of a run contains on average 50 %",
   );
   assert.not.match(textOf(1), 'connected');
 });

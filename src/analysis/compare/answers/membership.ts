@@ -70,7 +70,7 @@ function detectionText(row: OutcomeRow, isFull: boolean): string | null {
   const caveat =
     detected === 1
       ? ''
-      : `, but ${detected === 0 ? 'no crash' : `only ${percentText(detected)} of the crashes`} became known to all nodes ${before}, and the time for each stage covers only the crashes that reached it`;
+      : `, but ${detected === 0 ? 'no crash' : `only ${percentText(detected)} of the crashes`} became known to all nodes ${before}, and the time for each stage covers only the crashes that reached that stage`;
   return `On average, a crashed node is ${listText(reached)}${caveat}.`;
 }
 
@@ -144,15 +144,15 @@ function alarmsTexts(row: OutcomeRow): (string | false)[] {
     ? `, including nodes that were ${troubles.join(' or ')} at some point in the run`
     : '';
   const byWhom = troubles.includes('cut off')
-    ? ', counting the verdicts of nodes that were themselves cut off'
+    ? ', counting any false deaths declared by cut-off nodes'
     : '';
   return [
-    `${deaths.events ? `A running node was marked failed ${formatCount(deaths)}` : 'No running node was marked failed'} ${hours}${including}: ${formatRate(deaths, 'false death')}.`,
+    `${deaths.events ? `Running nodes were marked failed ${formatCount(deaths)}` : 'No running node was marked failed'} ${hours}${including}: ${formatRate(deaths, 'false death')}.`,
     hasUnhealthy &&
       `Healthy nodes were ${healthy!.events ? `marked failed ${formatCount(healthy!)}${byWhom}` : 'never marked failed'}: ${formatRate(healthy!)}.`,
     isMeaningful(row, 'false_suspicions') &&
       (probes!.events
-        ? `A running node was suspected after a failed probe ${formatCount(probes!)}: ${formatRate(probes!, 'false suspicion')}.`
+        ? `Running nodes were suspected after a failed probe ${formatCount(probes!)}: ${formatRate(probes!, 'false suspicion')}.`
         : 'No probe of a running node failed.'),
   ];
 }

@@ -93,7 +93,7 @@ export function rankingTables(comparison: Comparison, names = createNames(compar
       hint: '95 % CI',
       type: 'number',
       priority: 1,
-      definition: `speed-up: ${by.label} of ${baseline} divided by that of the row. Intervals are corrected for multiple comparisons (Bonferroni).`,
+      definition: `speed-up: ${by.label} of ${baseline} divided by the row's value. Intervals are corrected for multiple comparisons (Bonferroni).`,
     }) as const;
 
   function createSeriesTable(over: ComparedSeries): Table {
@@ -306,7 +306,7 @@ function tableConclusions({ graphs, baseline }: Comparison, index: number, names
   const isAmong = rows.some((row) =>
     fastest.length > 0 ? row.ranks === null : meanIn(row) === null,
   );
-  const among = `among the rows with a value in each ${fastest.length > 0 ? `of at least ${MIN_VALUES_FOR_INTERVAL} runs` : 'run'}, `;
+  const among = `among the rows with ${fastest.length > 0 ? `at least ${MIN_VALUES_FOR_INTERVAL} runs and a value in each run` : 'a value in each run'}, `;
   const ends = [...new Set([first, leaders.at(-1)!].map((row) => formatValue(meanIn(row)!, by)))];
   const per = by.kind === 'rate' ? ` ${by.unit}` : '';
   const [is, may] = superlativePhrases(by);
@@ -369,7 +369,7 @@ function seriesConclusions(series: ComparedSeries, comparison: Comparison, names
     graphs.length < MIN_VALUES_FOR_INTERVAL
       ? `; ${graphs.length} graphs are too few to generalize to other graphs`
       : first.interval &&
-        `; the estimate for similar graphs is ${formatValue(first.ratio, PLAIN, first.interval)}`;
+        `; the estimated speed-up on similar graphs is ${formatValue(first.ratio, PLAIN, first.interval)}`;
   const lead = [
     `Over ${names.seriesName(series)}, ${name} ${superlativePhrases(rankedStatistic(tables[0]))[0]}`,
     rivals > 0 &&

@@ -133,7 +133,7 @@ export const ROUNDS_WORDING: Wording = {
       ...detail(
         'wins',
         'wins',
-        'probability that a run takes fewer rounds than a run of the baseline; ties count half',
+        'probability that a run takes fewer rounds than a run of the baseline; a tie counts as half a win',
       ),
       cell: ({ contrast }) =>
         contrast === null || contrast.isSame
@@ -194,7 +194,7 @@ export const ROUNDS_WORDING: Wording = {
         )
         .map(
           ({ behavior }) =>
-            `With protocol ${behavior.protocol}, nodes agree on a value that can differ greatly from the mean.`,
+            `With the protocol "${behavior.protocol}", nodes agree on a value that can differ greatly from the mean.`,
         ),
     ),
   notes: (rows) => [
@@ -208,7 +208,7 @@ export const ROUNDS_WORDING: Wording = {
     ...explanations(
       'tolerance',
       rows.some(({ settings }) => settings.aggregate === 'mean') &&
-        'With aggregate mean, values within the tolerance count as equal.',
+        'With the aggregate "mean", values within the tolerance count as equal.',
     ),
   ],
   tableNotes(rows) {

@@ -94,7 +94,7 @@ function intervalNotes(rows: readonly OutcomeRow[], tables: readonly Table[]): N
     ...warnings(
       'few-runs',
       rows.some(({ runs }) => runs < MIN_VALUES_FOR_INTERVAL) &&
-        `${hasRates ? 'Except for false alarms, intervals' : 'Intervals'} and tests need at least ${MIN_VALUES_FOR_INTERVAL} repetitions; values from fewer runs describe only those runs.`,
+        `${hasRates ? 'For outcomes other than false alarms, intervals' : 'Intervals'} and tests need at least ${MIN_VALUES_FOR_INTERVAL} repetitions; values from fewer runs describe only those runs.`,
     ),
     ...context('confidence', scope && (isObvious ? 'Intervals have 95 % confidence.' : scope)),
     ...explanations('confidence', isObvious && scope),

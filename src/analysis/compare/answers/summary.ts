@@ -129,7 +129,7 @@ function speedUpColumn({ label }: Statistic, baselines: readonly string[]): Colu
     label: 'speed-up',
     type: 'number',
     priority: 1,
-    definition: `speed-up: ${label} of ${joinWithOr([...new Set(baselines)])} divided by that of the row, under the same conditions and with the same random draws. The 95 % intervals are corrected for multiple comparisons with the baseline.`,
+    definition: `speed-up: ${label} of ${joinWithOr([...new Set(baselines)])} divided by the row's value, under the same conditions and with the same random draws. The 95 % intervals are corrected for multiple comparisons with the baseline.`,
     cell({ isBaseline, speedUp, speedUpRange }) {
       if (isBaseline) return BASELINE_CELL;
       if (speedUp !== null) return numberCell(speedUp.ratio, PLAIN, speedUp.interval);
@@ -241,7 +241,7 @@ function lateFaultSentences(rows: readonly SummaryRow[]): string[] {
     Map.groupBy(all, ({ fault, round }) => `${fault} in round ${round}`),
     ([fault, same]) => {
       const sum = (field: 'runs' | 'of') => same.reduce((total, row) => total + row[field], 0);
-      return `The ${fault} had no effect on ${sum('runs')} of ${sum('of')} runs, because they ended before it began.`;
+      return `The ${fault} had no effect on ${sum('runs')} of ${sum('of')} runs, because those runs ended before it began.`;
     },
   );
 }

@@ -121,7 +121,7 @@ export const TIMED_WORDING: Wording = {
       ...warnings(
         'bursts',
         estimates.some(({ events }) => events === 0) &&
-          'Rates marked "at most" are upper bounds that assume that false alarms do not come in rare bursts.',
+          'Rates marked "at most" are upper bounds. They assume that false alarms do not come in rare bursts.',
       ),
       ...warnings('duration', ...durationSentences(statistics, rows)),
       ...warnings(
@@ -141,7 +141,7 @@ export const TIMED_WORDING: Wording = {
       ),
       ...explanations(
         'bytes',
-        hasBytes && 'Bytes are what one node sends, without transport headers.',
+        hasBytes && 'Byte counts are the amount sent per node, without transport headers.',
       ),
       ...explanations('config', ...configSentences(rows)),
     ];
@@ -273,7 +273,7 @@ function brokenOverlay({ rows }: ComparedGraph, { rowName }: Names): string | nu
     .filter((row) => largestComponentShare(row) < 1)
     .sort((a, b) => largestComponentShare(a) - largestComponentShare(b));
   if (worst === undefined) return null;
-  return `The overlay did not always stay connected${others.length > 0 ? ` in ${others.length + 1} rows` : ''}: with ${rowName(worst)}, its largest connected component at the end contains on average ${percentText(largestComponentShare(worst))} of the nodes that are up.`;
+  return `The overlay did not always stay connected${others.length > 0 ? ` in ${others.length + 1} rows` : ''}: with ${rowName(worst)}, the overlay's largest connected component at the end of a run contains on average ${percentText(largestComponentShare(worst))} of the nodes that are up.`;
 }
 
 function describeLowestTraffic({ rows }: ComparedGraph, { rowName }: Names): string | null {

@@ -177,7 +177,7 @@ function ratioColumn({ by, statistic, baseline, degradations }: Trend): ColumnSp
       ...(by !== null && { hint: `${above} / ${below}` }),
       type: 'number',
       priority: 2,
-      definition: `ratio: ${statistic.label} with ${above} divided by that with ${below}.${statistic.kind === 'mean' ? adjusted : ''}`,
+      definition: `ratio: ${statistic.label} with ${above} divided by the value with ${below}.${statistic.kind === 'mean' ? adjusted : ''}`,
       cell: ({ isBaseline, ratio }) =>
         isBaseline
           ? BASELINE_CELL

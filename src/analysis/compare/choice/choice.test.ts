@@ -174,7 +174,7 @@ test('on a large graph, a rounded residue of 0 does not count as reaching all no
 });
 
 for (const [request, message] of [
-  [{ require: ['reached_all'] }, /and quote it for the shell/],
+  [{ require: ['reached_all'] }, /and quote the whole requirement for the shell/],
   [{ require: ['rounds=20'] }, /<= or >=/],
   [{ require: ['round<=20'] }, /--require "round": .*use rounds/],
   [{ require: ['rounds<=many'] }, /must be a number/],
@@ -183,7 +183,7 @@ for (const [request, message] of [
   [{ require: ['residue<=0'] }, /no number of runs can prove/],
   [{ require: ['rounds>=0'] }, /every possible run meets this/],
   [{ require: Array(11).fill('rounds<=9') }, /at most 10/],
-  [{ minimize: 'reached_all' }, /more of this is better/],
+  [{ minimize: 'reached_all' }, /higher values of this outcome are better/],
   [{ minimize: 'traffic' }, /--minimize traffic: these runs do not have/],
 ]) {
   test(`refuses ${JSON.stringify(request)}`, () => {

@@ -164,7 +164,7 @@ export function parseCriteria(
   const cost = parseStatistic(minimize ?? (limitsTraffic ? speed : traffic), '--minimize', kinds);
   if (cost.lessIsBetter !== false) return { requirements, cost };
   throw inputError(
-    `--minimize ${quoted(minimize!)}: more of this is better, so it is not a cost; minimize ${speed === 'rounds' ? 'residue, ' : ''}${[...new Set([traffic, speed])].join(' or ')}, or use --require '${cost.name}>=0.99'`,
+    `--minimize ${quoted(minimize!)}: higher values of this outcome are better, so it is not a cost; instead, minimize the outcome ${speed === 'rounds' ? 'residue, ' : ''}${[...new Set([traffic, speed])].join(' or ')}, or use --require '${cost.name}>=0.99'`,
   );
 }
 

@@ -90,7 +90,7 @@ export function parseRequirement(given: string, kinds: Kinds = []): Requirement 
   const [, name, sign, number] = /^([^<>=]+)([<>]=?)([^<>=]+)$/.exec(given.trim()) ?? [];
   if (name === undefined) {
     throw reject(
-      "write an outcome, then <= or >=, then a limit, and quote it for the shell: 'rounds<=20' or 'reached_all>=0.99'",
+      "write an outcome, then <= or >=, then a limit, and quote the whole requirement for the shell: 'rounds<=20' or 'reached_all>=0.99'",
     );
   }
   const statistic = parseStatistic(name.trim(), '--require', kinds);
@@ -111,7 +111,7 @@ export function parseRequirement(given: string, kinds: Kinds = []): Requirement 
     );
   if (limit === best && (statistic.kind !== 'quantile' || !relation.endsWith('='))) {
     throw reject(
-      `no number of runs can prove this requirement, since the next run may always violate it; allow a margin, as in '${achievableExample(statistic)}'`,
+      `no number of runs can prove this requirement, since a further run could still violate it; allow a margin, as in '${achievableExample(statistic)}'`,
     );
   }
   return requirement;

@@ -80,7 +80,7 @@ function exchangeText(samples: readonly Sample[]): string {
     ? 'knows all others and '
     : '';
   const item = samples.every(({ timedKind }) => timedKind?.isMean)
-    ? 'the mean, which counts as delivered to all nodes at the moment they agree'
+    ? 'the mean, which counts as delivered to all nodes as soon as they agree'
     : settingText('start') === 'source' && !settingText('aggregate').includes('mean')
       ? 'a rumor'
       : 'the final value, which several nodes may hold from the start';
@@ -98,7 +98,7 @@ function exchangeText(samples: readonly Sample[]): string {
       (name) => /^(pause_|churn_|restart_|crash_recover)/.test(name) && settings[name],
     ),
   );
-  return `With ${listText(listSettingValues(samples, 'protocol'))}, each node ${knows}takes a turn every ${settingText('period_ms')}, and a run has one item: ${item}. A run ends when the ${mayBeDown ? 'nodes that are up' : 'surviving nodes'} agree${joined}${isLate ? `, even before ${joined ? 'another' : 'a'} fault begins` : ''}, or else after ${settingText('max_duration_ms')}. Bytes per item are counted only until the run ends; real nodes keep sending at the reported bytes per second.`;
+  return `With ${listText(listSettingValues(samples, 'protocol'))}, each node ${knows}takes a turn every ${settingText('period_ms')}, and a run has one item: ${item}. A run ends when the ${mayBeDown ? 'nodes that are up' : 'surviving nodes'} agree${joined}${isLate ? `, even before ${joined ? 'another' : 'a'} fault begins` : ''}, or at the latest after ${settingText('max_duration_ms')}. Bytes per item are counted only until the run ends; real nodes keep sending at the reported bytes per second.`;
 }
 
 /** The caveat for rates of runs with a transient fault, that is, runs for which `isSteady` is false. */
@@ -120,7 +120,7 @@ export function durationSentences(
       : []),
     ...(isOnce && statistics.some(({ outcome }) => outcome === 'wrong_views')
       ? [
-          'wrong_views is a mean over whole runs, but a fault happens only once, so the mean depends on the duration.',
+          'The outcome wrong_views is a mean over whole runs, but a fault happens only once, so the mean depends on the duration.',
         ]
       : []),
   ];

@@ -266,7 +266,7 @@ function findShortOutages(experiment: Experiment, claim: Claim): Problem | null 
   if (!canBeShort || noticed > above || runs.every((run) => (run.detected ?? 1) === 1)) return null;
   return {
     problem: 'some nodes came back, or the run ended, before all nodes knew of the crash',
-    fix: 'simulate only a permanent crash (--crash 1@10s), or set a limit on the outcome detected or wrong_views instead',
+    fix: 'simulate only a permanent crash (--crash 1@10s), or set a limit on the outcome "detected" or "wrong_views" instead',
   };
 }
 

@@ -108,7 +108,7 @@ function tooRare(
   if (strikes >= MIN_EXPECTED_STRIKES) return null;
   const longer = isAboutItems ? '--items or ' : timedKind?.isBroadcast ? '--duration or ' : '';
   return {
-    problem: `the ${fault} is expected to occur only ${Number(strikes.toPrecision(2))} times in total across all runs`,
+    problem: `the expected number of times that the ${fault} occurs is only ${Number(strikes.toPrecision(2))}, in all runs together`,
     fix: `make the fault more frequent, or raise ${longer}--repetitions${strikes > 0 ? ` by a factor of at least ${Math.ceil(MIN_EXPECTED_STRIKES / strikes)}` : ''}`,
   };
 }

@@ -20,13 +20,13 @@ export function findProvisos(experiment: Experiment, claim: Claim): string[] {
   if (items === 1 || (subject !== 'delivery time' && claim.outcome !== 'delivered')) return [];
   const provisos = faultWindows(experiment).flatMap((window) => {
     const { from, until, meanWait } = window;
-    const lead = `the limit applies to the mean of ${items} items`;
+    const lead = `the limit applies to the mean over ${items} items`;
     if (meanWait !== undefined)
       return `${lead}, so the items affected by the ${faultName(window)} may still miss the limit`;
     const during = Math.min(items, Math.ceil(until / interval)) - Math.ceil(from / interval);
     if (until === Infinity || during === items) return [];
     return during > 0
-      ? `${lead}, so the ${during} published during the ${faultName(window)} may still miss the limit`
+      ? `${lead}, so the ${during} of them published during the ${faultName(window)} may still miss the limit`
       : `no item was published during the ${faultName(window)}`;
   });
   return exceedsUplink(experiment) ? [...provisos, EXCESS_LOAD] : provisos;
@@ -34,7 +34,7 @@ export function findProvisos(experiment: Experiment, claim: Claim): string[] {
 
 /** The proviso for delivery times if `exceedsUplink` is true. */
 export const EXCESS_LOAD =
-  'items were published faster than the busiest uplink could send them, so delivery may be slower with more --items';
+  'items were published faster than the busiest uplink could send them, so delivery may be slower if you raise --items';
 
 /**
  * Checks whether items were published faster than the busiest uplink could send them. Its queue then grew with each

@@ -114,8 +114,8 @@ function findIncomplete(experiments: readonly Experiment[], claim: Claim): Objec
   if (standard && share < standard.completeShare - MISS_TOLERANCE) {
     return {
       reason: 'incomplete',
-      problem: `${percentage} were ${verb}, against ${percentText(standard.completeShare)} in other runs of the comparison`,
-      fix: `compare by --outcome ${name} instead, or specify how much is enough, as in ${example}`,
+      problem: `${percentage} were ${verb}, compared with ${percentText(standard.completeShare)} in other runs of the comparison`,
+      fix: `compare by --outcome ${name} instead, or specify what share is enough, as in ${example}`,
     };
   }
   const tolerance = outcome === 'max_ms' ? 0 : MISS_TOLERANCE;
@@ -123,6 +123,6 @@ function findIncomplete(experiments: readonly Experiment[], claim: Claim): Objec
   return {
     reason: 'incomplete',
     problem: `${percentage} were ${verb}, and delivery times ignore whatever was not delivered`,
-    fix: `specify how much is enough, as in ${example}`,
+    fix: `specify what share is enough, as in ${example}`,
   };
 }

@@ -223,7 +223,7 @@ export function trendCaveats(design: Design, statistic: Statistic, by: Variable 
     );
     const why =
       (isFailure && statistic.missing?.reason) ||
-      `do not have the outcome ${statistic.outcome}, or ended before it could be measured`;
+      `do not have the outcome "${statistic.outcome}", or ended before it could be measured`;
     const names = lacking.map(({ levels }) => nameText(levels, variables) || 'these settings');
     texts.push(`There is no complete result for ${listText(names)}: some of these runs ${why}.`);
     if (isDetection(statistic) && detectedIn(samples) < 1) {

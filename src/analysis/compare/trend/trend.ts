@@ -288,7 +288,7 @@ function designFor(samples: readonly Sample[], { by = '', panels = [], measured 
           !conditions.isNetwork && typeof measured.get(conditions.sha256) === 'number',
       )
     : having;
-  if (known.length === 0) throw inputError(`--by ${by}: no graph has a value of this measure`);
+  if (known.length === 0) throw inputError(`--by ${by}: no graph has a value for this measure`);
   const lacking = new Set(
     samples.flatMap((sample) => (known.includes(sample) ? [] : sample.conditions.graph)),
   );
@@ -303,7 +303,7 @@ function designFor(samples: readonly Sample[], { by = '', panels = [], measured 
       lacking.size === 0
         ? []
         : [
-            `These graphs are left out because they have no value of ${by}: ${listText([...lacking])}.`,
+            `These graphs are left out because they have no value for the measure "${by}": ${listText([...lacking])}.`,
           ],
   };
 }

@@ -46,9 +46,9 @@ export function choiceFigure(choice: Choice): Figure {
     drawn && `Dashed: the limit of ${drawn}.`,
     others && `${drawn ? 'Also required' : 'Required'}, but not drawn: ${others}.`,
     all.some(({ isChosen }) => isChosen) &&
-      `Chosen: the cheapest${requirements.length > 0 ? ' that is shown to meet all requirements' : ''}.`,
+      `Chosen: the cheapest combination${requirements.length > 0 ? ' that is shown to meet all requirements' : ''}.`,
     !all.every(isKnown) &&
-      'A combination has no dot if its runs lack one of the two outcomes or ended before it could be measured.',
+      'A combination has no dot if its runs lack one of the two outcomes or ended before that outcome could be measured.',
     boundSentence(
       known.flatMap((candidate) =>
         [candidate.cost, candidate.outcome].map((estimate) => toSpot(null, estimate)),

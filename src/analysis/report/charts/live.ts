@@ -231,7 +231,7 @@ function deliveryFigure(all: readonly LivePart[]): Drawing | null {
   }
   const sentences = [
     'Share of (item, node) pairs delivered within the given time, averaged over the runs. The pairs include only surviving nodes other than the source of the item.',
-    'Shares are sampled at logarithmically spaced times (16 per doubling, starting at 1 ms) and are joined by straight lines.',
+    'Shares are sampled at logarithmically spaced times (16 samples per doubling of the time, starting at 1 ms) and are joined by straight lines.',
     parts.length > 1 && 'Each panel has its own time axis.',
     axes.some(({ axis }) => axis.isLog) && 'An axis that does not begin at 0 is logarithmic.',
   ];

@@ -58,7 +58,7 @@ const QUESTIONS: Readonly<Record<string, Question>> = {
     appliesTo: (row) => detectedShare(row) !== null,
     note: (row) => (detectedShare(row) === 1 ? '' : `${percentText(detectedShare(row)!)} detected`),
     notesCaption:
-      'A crash counts as detected once all nodes know of it. If some crashes were not detected, the row shows the detected share and has hollow dots. Each dot then averages only the crashes that reached the stage of detection that the dot shows.',
+      'A crash counts as detected once all nodes know of it. If some crashes were not detected, the row shows the detected share and has hollow dots. Each dot stands for one stage of detection, and averages only the crashes that reached that stage.',
   },
   'Time until views agree': {
     outcomes: ['agreed_ms'],

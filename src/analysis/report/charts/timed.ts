@@ -181,9 +181,9 @@ export function deliveryFigure(
   const sentences = [
     'Share of (item, node) pairs delivered within the given time after publishing. Only surviving nodes count, and the source of an item is excluded.',
     hasBands && 'Lines: means of the runs. Bands: 10th to 90th percentile of the runs.',
-    'Shares are sampled at 16 points per doubling of time, starting at 1 ms, and are joined by straight lines. After the last delivery of a run, its share stays constant.',
+    'Shares are sampled at logarithmically spaced times (16 samples per doubling of the time, starting at 1 ms) and are joined by straight lines. The share of a run stays constant after the last delivery in that run.',
     all.some(({ row }) => deliveredShare(row) < 1) &&
-      'Final shares below 100 % are stated above their panel.',
+      'If a final share is less than 100 %, it is printed above the panel.',
     ...logSentences({ time: x.axis }),
   ];
   return { caption: sentences.filter(Boolean).join(' '), draw };

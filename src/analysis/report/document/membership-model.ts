@@ -26,9 +26,9 @@ export function describeMembershipModel(all: readonly ModeledRow[]): (string | f
         `Detection times are measured from a crash until ${has('first_suspect_ms') ? 'one node suspects the crashed node, until ' : ''}one node declares the crashed node dead, and until all nodes that are up have removed it from their views. A crash counts as detected only at this last stage. Each time is a mean over the crashes that reached that stage.`,
       has('false_suspicions') && 'A false suspicion is a failed probe of a node that is up.',
       hasViews('full') &&
-        'A false death occurs when a node that is up is declared dead, and no other node already considers it dead. A node counts as healthy if no fault other than message loss affects it during the run. A rate is the total number of events divided by the total hours for which nodes were up. The 95 % confidence intervals of rates are Poisson intervals (Garwood 1936), widened if the runs show that events come in clusters. They give an upper bound even if no event occurred.',
+        'A false death occurs when a node that is up is declared dead, and no other node already considers it dead. A node counts as healthy if no fault other than message loss affects it during the run. A rate is the total number of events divided by the total hours for which nodes were up. The 95 % confidence intervals of rates are Poisson intervals (Garwood 1936), widened if the runs show that events come in clusters. These intervals give an upper bound even if no event occurred.',
       rows.some(hasEndingFault) &&
-        'Views agree once every view contains exactly the nodes that are up, and none of them is suspected. This is checked only after the last fault has ended.',
+        'Views agree once every view contains exactly the nodes that are up, and none of these nodes is suspected. This is checked only after the last fault has ended.',
       hasViews('partial') &&
         'Measures of the overlay include only the nodes that are up at the end of a run.',
     ],

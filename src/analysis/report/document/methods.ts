@@ -114,9 +114,9 @@ function choiceMethods({ requirements, cost, outcome, cases }: Choice): string {
         `The requirement ${text} was tested by a one-sided ${LIMIT_TESTS[statistic.kind]}.`,
     ),
     assuming.length > 0 &&
-      `For ${listText(assuming)}, the test assumes that there are no rare outliers far beyond the observed runs.`,
+      `For ${listText(assuming)}, the test assumes that there are no rare outliers far beyond the observed values.`,
     requirements.length > 0 &&
-      `A combination was accepted if it passed every test at a significance level of 5 %${all.length > 1 ? ` divided by ${all.length}, the number of candidates (Bonferroni correction)` : ''}.`,
+      `A combination was accepted if it passed every test at a significance level of 5 %${all.length > 1 ? ` divided by ${all.length} (Bonferroni correction for the number of candidates)` : ''}.`,
     `Of ${requirements.length > 0 ? 'the accepted combinations' : 'all combinations'}, the one with the lowest ${cost.label} is chosen.`,
   ]);
 }
@@ -129,7 +129,7 @@ function trendMethods(trend: Trend): string {
   const paired = new Set(ratios.map(({ means }) => means?.isPaired));
   const pairing =
     paired.size > 1
-      ? 'paired runs if they have common random numbers, and otherwise from independent runs'
+      ? 'pairs of runs where the runs have common random numbers, and from independent runs otherwise'
       : paired.has(true)
         ? 'pairs of runs with common random numbers'
         : 'independent runs';
@@ -146,14 +146,14 @@ function trendMethods(trend: Trend): string {
     ratios.length > 0 &&
       `Confidence intervals of ratios use Fieller's method (1954) and are corrected for the number of ratios (Bonferroni). They were computed from ${pairing}.`,
     areRatiosTested(trend) &&
-      "Ratios were compared with each other by Welch's test on their logarithms, corrected for the number of other ratios that each was compared with (Bonferroni).",
+      "Ratios were compared with each other by Welch's test on their logarithms. The tests were corrected for the number of comparisons per ratio (Bonferroni).",
   ]);
 }
 
 const TESTS: Readonly<Record<TestName, string>> = {
   paired: 'paired t-tests over runs with common random numbers',
-  welch: "Welch's t-test for runs that are not known to have common random numbers",
-  sign: 'the sign test where all runs differ by the same amount',
+  welch: "Welch's t-test (used when runs are not known to have common random numbers)",
+  sign: 'the sign test (used when the difference between two combinations is the same in every run)',
   overlap: 'checking whether their exact confidence intervals overlap',
 };
 
@@ -203,7 +203,7 @@ function runsText({ graphs }: Comparison): string {
   const why =
     cutOff === 0
       ? ''
-      : `; in ${cutOff} of these, nodes were permanently cut off, and rounds were counted until no node's value could change any more`;
+      : `; in ${cutOff} of these runs, nodes were permanently cut off, and rounds were counted until no node's value could change any more`;
   const [done, undone] = describeEnds(rows);
   const end =
     unconverged === 0 ? `all of which ${done}` : `${unconverged} of which ${undone}${why}`;
@@ -242,7 +242,7 @@ function overGraphsText(series: readonly ComparedSeries[]): string[] {
   return [
     'Speed-ups over several graphs are geometric means of the speed-ups on each graph.',
     rows.some(({ interval }) => interval !== null)
-      ? "The p-values and confidence intervals of these means come from Student's t-tests on the logarithms of the speed-ups, with a Bonferroni correction for multiple comparisons. They assume that the graphs are a random sample."
+      ? "The p-values and confidence intervals of these means come from Student's t-tests on the logarithms of the speed-ups, with a Bonferroni correction for multiple comparisons. These tests assume that the graphs are a random sample."
       : '',
     rows.some(({ isHeterogeneous }) => isHeterogeneous !== null)
       ? "Welch's analysis of variance tested whether speed-ups differ between graphs."

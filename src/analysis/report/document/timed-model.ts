@@ -8,7 +8,7 @@ import { describeMembershipModel, type ModeledRow } from './membership-model.ts'
 const LATENCIES: readonly (readonly [form: RegExp, sentence: string])[] = [
   [
     /^[\d.].*\.\./,
-    'If the latency is a range, it is drawn uniformly for each pair of nodes and each run, and is the same in both directions.',
+    'If the latency is a range, a value is drawn uniformly from that range for each pair of nodes and each run. The value is the same in both directions.',
   ],
   [/^edges/, 'With the latency "edges", each edge of the graph specifies its own latency.'],
   [
@@ -76,31 +76,31 @@ export function describeTimedModel(rows: readonly ModeledRow[]): (string | false
         ([form, text]) => rows.some(({ settings }) => form.test(`${settings.latency}`)) && text,
       ),
       has(/^jitter_ms$/) &&
-        'Each message gets an extra, exponentially distributed delay, whose mean is the jitter setting.',
+        'Each message gets an extra, exponentially distributed delay, whose mean is the value of the setting "jitter".',
       rows.some(({ settings }) => settings.round_trip === 'true') &&
         'If edges specify round-trip times, the one-way latency is half the round-trip time.',
       has(/^node_table$/) &&
         'The attributes of the nodes come from a node table, which is stored in the manifest.',
       limited.length === 0 && 'Bandwidth is unlimited.',
       has(/^upload$/) &&
-        'If the upload setting is "nodes", the uplink rate of each node comes from an attribute of that node.',
+        'If the setting "upload" has the value "nodes", the uplink rate of each node comes from an attribute of that node.',
       limited.some(({ settings }) => settings.uplink !== 'fifo') &&
-        'With a fair uplink (the default), a node divides its bandwidth equally among the peers that it is sending to. Messages to the same peer are sent first in, first out.',
+        'With a "fair" uplink (the default), a node divides its bandwidth equally among the peers that it is sending to. Messages to the same peer are sent first in, first out.',
       has(/^uplink$/, limited) &&
-        'A fifo uplink sends one message at a time, in order. If there is a congestion window, it sends one flight (the segments that the window releases together) at a time.',
+        'A "fifo" uplink sends one message at a time, in order. If there is a congestion window, the uplink sends one flight (the segments that the window releases together) at a time.',
       windowed.length > 0 &&
-        'On tcp and quic streams, a message of more than 1,448 bytes is split into segments of that size. Sending is limited by a CUBIC congestion window (RFC 9438), which starts at 10 segments and is updated once per flight (the segments that it releases together). After an idle period, the window restarts for tcp (RFC 2861), but not for quic.',
+        'On streams of the types "tcp" and "quic", a message of more than 1,448 bytes is split into segments of that size. Sending is limited by a CUBIC congestion window (RFC 9438), which starts at 10 segments and is updated once per flight (the segments that the window releases together). After an idle period, the window restarts for "tcp" (RFC 2861), but not for "quic".',
       windowed.length < broadcasts.length &&
         'Streams of the types "retransmitted" and "reliable" have no congestion window.',
       has(/^loss$/) &&
         (windowed.length > 0
-          ? 'On streams with a congestion window, random loss applies to each segment. Otherwise, it applies to each whole message.'
+          ? 'On streams with a congestion window, random loss applies to each segment. Otherwise, loss applies to each whole message.'
           : 'Random loss applies to each whole message, regardless of its size.'),
       has(/^loss$/, exchanges) &&
         'Exchange protocols use datagrams, which are not retransmitted if they are lost.',
       (has(/^loss$/, retransmitted) || has(/^(partition|crash|churn|restart|join)_/, broadcasts)) &&
         'Streams deliver messages in order. If a whole message is lost, it is retransmitted after 200 ms plus one round-trip time. This wait doubles with each attempt, until the stream timeout is reached.',
-      has(/^loss$/, reliable) && 'Loss does not affect reliable streams.',
+      has(/^loss$/, reliable) && 'Loss does not affect streams of the type "reliable".',
       has(/^(crash|churn|restart)_/) && 'A crashed node is silent.',
       rows.some(({ settings }) => settings.partition_inbound === 'true') &&
         'An inbound partition drops only the messages that are sent to the partitioned nodes.',
@@ -122,7 +122,7 @@ export function describeTimedModel(rows: readonly ModeledRow[]): (string | false
         /^loss$/,
         rows.filter(({ timedKind }) => timedKind!.views === 'full'),
       ) &&
-        'For protocols with full views, message loss also applies during the warm-up, so that they have reached a steady state when counting starts.',
+        'For protocols with full views, message loss also applies during the warm-up, so that these protocols have reached a steady state when counting starts.',
       has(/^peers$/, onGraphs) && 'The peers of a broadcast protocol form a random regular graph.',
       'The model does not include queue overflows in the network, socket buffers, download limits, shared links, bursts of loss, the setup of persistent connections, or CPU time. It does include any delays that a protocol itself adds.',
     ],
@@ -130,11 +130,11 @@ export function describeTimedModel(rows: readonly ModeledRow[]): (string | false
     ...describeMembershipModel(rows),
     [
       hasItems &&
-        'The share delivered is the fraction of (item, node) pairs in which the node received the item. Only surviving nodes count, and the source of an item is excluded.',
+        'The delivered share is the fraction of (item, node) pairs in which the node received the item. Only surviving nodes count, and the source of an item is excluded.',
       exchanges.length > 0 &&
         'For exchange protocols, the item to deliver is the true result of the aggregate (the final value). Only nodes that are up at the end of the run are counted.',
       has(/^tolerance$/) &&
-        'If the nodes compute a mean, it counts as delivered to all of them at the moment when they agree.',
+        'If the nodes compute a mean, the result counts as delivered to all nodes as soon as they agree.',
       hasItems &&
         'Delivery times are measured from when an item is published until a node first receives it. Nodes that never received the item are excluded. Means and quantiles (nearest rank) of these times are computed for each item, and then averaged over the items of a run.',
       'Byte counts are the average amount sent per surviving node, excluding transport headers and retransmissions.',

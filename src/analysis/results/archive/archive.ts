@@ -122,7 +122,7 @@ function limitSize(budget: { all: number; beyondObjects: number }, file: string,
       }
       if (budget.beyondObjects < 0) {
         throw inputError(
-          `${file} is not an archive of results: it contains too much data that belongs to none of its files, such as tar headers or padding`,
+          `${file} is not an archive of results: it contains too much overhead (data outside its files, such as tar headers or padding)`,
         );
       }
       yield piece;
@@ -144,7 +144,7 @@ function toReadError(error: unknown, file: string): unknown {
     return inputError(`cannot read ${file}: ${reason}`, { cause: error });
   }
   return inputError(
-    `${file} is incomplete, or was not created by the command gossip results export: ${message}`,
+    `${file} is incomplete, or was not created by the command "gossip results export": ${message}`,
     {
       cause: error,
     },

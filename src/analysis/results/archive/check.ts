@@ -198,7 +198,7 @@ function rejectForeignRuns(
       manifest === null || (seed === manifest.seed && algorithm === manifest.spec.algorithm);
     if (simulation === name && isPlanned) continue;
     throw inputError(
-      `${place} has a run of another simulation: ${simulation} with ${algorithm} and seed ${seed}`,
+      `${place} has a run of another simulation: ${simulation} with the algorithm "${algorithm}" and seed ${seed}`,
     );
   }
 }

@@ -309,7 +309,7 @@ test('stops unpacking a file at the size limit', async () => {
   const tail = newFile();
   const tar = gunzipSync(await readAll(await packed(objects, top)));
   writeFileSync(tail, gzipSync(Buffer.concat([tar, Buffer.alloc(30e6)])));
-  await refused(tail, storage, 'too much data that belongs to none of its files');
+  await refused(tail, storage, 'too much overhead (data outside its files');
   // Also for a false size in the header.
   const claim = packTar();
   claim.entry({ name: `${top}/x`, size: 2 ** 33 });

@@ -202,7 +202,7 @@ test('a copy of a measurement counts once, but other runs under its name are ref
     writeFileSync(`${folder}/b/${basename(first)}/_gossip/8-nodes/other`, '');
     const said = await gossip('compare', `${folder}/a`, `${folder}/b`);
     assert.is(said.code, 2);
-    assert.match(said.stderr, 'compare them separately');
+    assert.match(said.stderr, 'compare on each folder separately');
   }));
 
 const CUSTOM = `export default {

@@ -57,7 +57,7 @@ export interface OutputFileFlags {
 export function checkOutputFiles({ report, figures, allFigures, table }: OutputFileFlags): void {
   if (allFigures && figures === undefined)
     throw inputError(
-      '--all-figures needs a folder: add --figures FOLDER, or set the figures field in the study file',
+      '--all-figures needs a folder: add --figures FOLDER, or set the field "figures" in the study file',
     );
   if (report !== undefined) checkParentFolder(report);
   if (table !== undefined) checkParentFolder(table);

@@ -42,15 +42,15 @@ export function questionOptions(command: Command): Command {
     .optionsGroup('Question:')
     .option(
       '--outcome <name>',
-      'the outcome to compare, such as rounds, messages, residue or reached_all; timed simulations have outcomes such as p99_ms, delivered or bytes_per_item; to compare a quantile over the runs instead of the mean, append :median or :p90, as in rounds:p90 (default: rounds; residue with --interest; mean_ms in a timed simulation; for membership protocols, an outcome that suits the faults)',
+      'the outcome to compare, such as "rounds", "messages", "residue" or "reached_all"; timed simulations have outcomes such as "p99_ms", "delivered" or "bytes_per_item"; to compare a quantile over the runs instead of the mean, append :median or :p90, as in rounds:p90 (default: "rounds"; with --interest, "residue"; in a timed simulation, "mean_ms"; for membership protocols, an outcome that suits the faults)',
     )
     .option(
       '--by <setting>',
-      'the setting or graph measure to plot the outcome against, such as loss (default: a fault or numeric setting that varies)',
+      'the setting or graph measure to plot the outcome against, such as "loss" (default: a fault or numeric setting that varies)',
     )
     .option(
       '--panels <a,b,…>',
-      'draw one panel per value of these settings, such as family; pass none to draw a single panel (default: chosen for legibility)',
+      'draw one panel per value of these settings, such as "family"; pass "none" to draw a single panel (default: chosen for legibility)',
       listFlag,
     )
     .option(
@@ -60,7 +60,7 @@ export function questionOptions(command: Command): Command {
     )
     .option(
       '--minimize <outcome>',
-      'choose the parameter combination with the lowest value of this outcome (default with --require: messages; in a timed simulation, bytes_per_item, or bytes_per_s if there are no items)',
+      'choose the parameter combination with the lowest value of this outcome (default with --require: "messages"; in a timed simulation, "bytes_per_item"; in a timed simulation without items, "bytes_per_s")',
     )
     .option(
       '--details',

@@ -136,7 +136,7 @@ async function rejectNameCollision(first: Storage, second: Storage, folder: stri
     )
       continue;
     throw inputError(
-      `${second.describe()}/${folder} has live runs that ${first.describe()}/${folder} lacks, although the folders have the same name: compare them separately`,
+      `${second.describe()}/${folder} has live runs that ${first.describe()}/${folder} lacks, although the folders have the same name: run gossip compare on each folder separately`,
     );
   }
 }

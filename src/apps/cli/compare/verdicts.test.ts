@@ -190,7 +190,7 @@ test('a limit that is met says on what in the workload that depends', async () =
   for (const [flags, proviso] of [
     [
       'flood --item-size 100kB --upload 6Mbit --item-interval 1s --require p99_ms<=9s',
-      'more --items',
+      'if you raise --items',
     ],
     ['flood --pause 2@0s-1s --require max_ms<=9s', 'the 1 published during the pause may miss it'],
     ['flood --pause 2:1s/20s --require max_ms<=9s', 'the items affected by the pause may miss it'],

@@ -24,7 +24,7 @@ const SPAN = `@${TIME}-${TIME}`;
 export const FAULT_FLAGS: readonly (readonly [string, string, (text: string) => object])[] = [
   [
     '--crash <nodes@round>',
-    'stop nodes permanently: 0.1@5 stops a tenth of the nodes in round 5; 3@5 stops 3 nodes; 3@30s stops 3 nodes at 30s in a timed simulation; class=home@30s or name=ann+bob@30s selects the nodes by attribute or by name, as all fault flags can; 0 means no crash',
+    'stop nodes permanently: 0.1@5 stops a tenth of the nodes in round 5; 3@5 stops 3 nodes; 3@30s stops 3 nodes at 30s in a timed simulation; class=home@30s or name=ann+bob@30s selects the nodes by attribute or by name (such selections work in all fault flags); 0 means no crash',
     faultFlag('nodes@round, such as 0.1@5, or nodes@time in a timed simulation, such as 0.1@30s', [
       `@${TIME}`,
       (at) => ({ at }),
@@ -32,9 +32,9 @@ export const FAULT_FLAGS: readonly (readonly [string, string, (text: string) => 
   ],
   [
     '--partition <nodes@from-until>',
-    'disconnect some nodes from the rest: 0.5@5-25 cuts off half of the nodes in round 5 and reconnects them in round 25; 1:one-way@5-25 drops only the messages that 1 node sends; 0 means no partition. In a timed simulation: 0.5@10s-40s cuts off half from 10s to 40s; 1:inbound@10s-40s drops only the messages to 1 node; 1:datagrams@10s-40s drops only datagrams; region=east-us:region=west-europe@10s-40s cuts only the links between these two groups of nodes',
+    'disconnect some nodes from the rest: 0.5@5-25 cuts off half of the nodes in round 5 and reconnects them in round 25; 1:one-way@5-25 drops only the outgoing messages of one node; 0 means no partition. In a timed simulation: 0.5@10s-40s cuts off half from 10s to 40s; 1:inbound@10s-40s drops only the incoming messages of one node; 1:datagrams@10s-40s drops only datagrams; region=east-us:region=west-europe@10s-40s cuts only the links between these two groups of nodes',
     faultFlag(
-      'nodes@from-until, such as 0.5@5-25, or 0.5@10s-40s in a timed simulation; after the nodes, you can add the options :one-way, :inbound and :datagrams, as in 1:inbound@10s-40s, and also either :all or a second selection of nodes',
+      'nodes@from-until, such as 0.5@5-25, or 0.5@10s-40s in a timed simulation; after the nodes, you can add the options :one-way, :inbound and :datagrams, as in 1:inbound@10s-40s; you can also add either the option :all or a second selection of nodes',
       [
         `(:(?:one-way|inbound|datagrams|all)(?::[^@]+)?|:[^=:@]+=[^@]+|)${SPAN}`,
         (options, from, until) => ({
@@ -46,9 +46,9 @@ export const FAULT_FLAGS: readonly (readonly [string, string, (text: string) => 
   ],
   [
     '--pause <nodes@from-until>',
-    'freeze nodes without losing their state: 3@5-25 pauses 3 nodes from round 5 to 25; 3@10s-15s pauses them once in a timed simulation; 3:2s/30s pauses them repeatedly for 2s, with a mean of 30s between pauses; 3:2s/30s@10s-40s does so only from 10s to 40s; 0 means no pause',
+    'freeze nodes without losing their state: 3@5-25 pauses 3 nodes from round 5 to 25; 3@10s-15s pauses them once in a timed simulation; 3:2s/30s pauses them repeatedly for 2s, with a mean of 30s between pauses; 3:2s/30s@10s-40s limits these repeated pauses to the time from 10s to 40s; 0 means no pause',
     faultFlag(
-      'nodes@from-until, such as 3@5-25, or 3@10s-15s in a timed simulation; for repeated pauses, nodes:length/every, such as 3:2s/30s or 3:2s/30s@10s-5min',
+      'nodes@from-until, such as 3@5-25, or 3@10s-15s in a timed simulation; for repeated pauses, use the form nodes:length/every, such as 3:2s/30s or 3:2s/30s@10s-5min',
       // Try the form for repeated pauses first. A node selection may contain a colon, so the other form could mistake
       // `:length/every` for part of the selection.
       [
@@ -62,7 +62,7 @@ export const FAULT_FLAGS: readonly (readonly [string, string, (text: string) => 
     '--churn <nodes:down/up>',
     'crash and restart nodes repeatedly: with 0.1:5/50, a tenth of the nodes are alternately down for 5 rounds and up for 50 rounds, on average; in a timed simulation, use durations, as in 0.1:20s/5min; 0 means no churn',
     faultFlag(
-      'nodes:down/up with the mean downtime and uptime, such as 0.1:5/50, or 0.1:20s/5min in a timed simulation',
+      'nodes:down/up ("down" is the mean downtime and "up" is the mean uptime), such as 0.1:5/50, or 0.1:20s/5min in a timed simulation',
       [
         `:${TIME}/${TIME}`,
         (down, up) => ({ session: { mean: up }, pause: { mean: down }, amnesia: true }),
@@ -71,12 +71,12 @@ export const FAULT_FLAGS: readonly (readonly [string, string, (text: string) => 
   ],
   [
     '--restart <nodes@from-until>',
-    'crash nodes and restart them without their state: 1@10s-15s crashes 1 node at 10s and restarts it at 15s; 0 means no restart',
+    'crash nodes and restart them, so that they lose their state: 1@10s-15s crashes 1 node at 10s and restarts it at 15s; 0 means no restart',
     faultFlag('nodes@from-until, such as 1@10s-15s', [SPAN, toSpanFields]),
   ],
   [
     '--slow <nodes:delay>',
-    'simulate overloaded nodes, which handle incoming messages late but fire their timers on time: 4:2s makes 4 nodes handle each message 2s late; 4:2s@10s-40s does so only from 10s to 40s; 0 means no slow nodes',
+    'simulate overloaded nodes, which handle incoming messages late but fire their timers on time: 4:2s makes 4 nodes handle each message 2s late; 4:2s@10s-40s slows them only from 10s to 40s; 0 means no slow nodes',
     faultFlag('nodes:delay, such as 4:2s, or nodes:delay@from-until, such as 4:2s@10s-40s', [
       `:${TIME}(?:${OPEN_SPAN})?`,
       (delay, from, until) => ({ delay, ...toSpanFields(from, until, delay) }),
@@ -135,7 +135,7 @@ function partitionFields(text: string): object {
   );
   if (wrong !== undefined)
     throw new InvalidArgumentError(
-      `:${wrong} is not valid: use :one-way, :inbound, :datagrams, :all or a selection.`,
+      `:${wrong} is not valid: use :one-way, :inbound, :datagrams, :all, or a selection of nodes.`,
     );
   const fields = options.map((option) =>
     PARTITION_WORDS.has(option) ? [PARTITION_WORDS.get(option), true] : ['peers', option],

@@ -94,5 +94,5 @@ export const DEFAULT_RESULTS = './results';
  */
 export const RESULTS_FLAG = [
   '--results <where>',
-  `results folder, or s3://bucket[/prefix], which is configured by the MINIO_* or AWS_* environment variables (default: ${DEFAULT_RESULTS})`,
+  `results folder or s3://bucket[/prefix]; the MINIO_* or AWS_* environment variables configure access to the bucket (default: ${DEFAULT_RESULTS})`,
 ] as const;

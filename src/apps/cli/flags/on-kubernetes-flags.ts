@@ -27,7 +27,7 @@ const UNSUPPORTED_FLAGS: Readonly<Record<string, string>> = {
   processes: 'use --nodes-per-host to set the number of nodes per pod',
   runsAtOnce: 'the runner in the cluster chooses the number of concurrent runs',
   retries: 'Kubernetes restarts failed pods',
-  from: 'repeating a simulation from its manifest only works locally; instead, pass the original input files, and the seed of that simulation with --seed',
+  from: 'repeating a simulation from its manifest only works locally; instead, pass the original input files, and set --seed to the seed of that simulation',
   resume:
     'to keep following a Simulation that is already in the cluster, run the original command again',
   history: 'a Simulation resource has no field for this setting',
@@ -112,7 +112,7 @@ export function resolveDeployment(
   if (deployment.deployment !== 'memory') {
     rejectTimedOnHosts(
       plan,
-      'use --deployment memory without --nodes-per-host; the runs are then divided among worker pods, whose number you set with --parallelism',
+      'use --deployment memory without --nodes-per-host; the runs are then divided among worker pods, and --parallelism sets the number of these pods',
     );
   }
   return deployment;

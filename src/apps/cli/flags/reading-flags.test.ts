@@ -50,7 +50,7 @@ test('refuses invalid controls, and reports those without effect', () =>
       ['--columns', '0,1', 'a number from 1'],
       ['--skip-lines', '-1', 'an integer from 0'],
       ['--separator', 'ab', 'one ASCII character'],
-      ['--direction', 'both', 'any or mutual'],
+      ['--direction', 'both', 'any" or "mutual'],
       ['--input-format', 'csv', 'edgelist'],
     ]) {
       const { code, stderr } = await run(folder, 'g.txt', flag, value);

@@ -60,10 +60,10 @@ export function runOptions(
   settingOptions(command, 'network');
   settingOptions(command, 'workload');
   settingOptions(command, 'runs')
-    .option('--name <name>', 'name of the simulation (default: from the first path)')
+    .option('--name <name>', 'name of the simulation (default: derived from the first path)')
     .option(
       '--from <manifest>',
-      'repeat the simulation recorded in this manifest.json; a live simulation is resumed in its existing results folder, unless --results names another location, in which case it is measured again',
+      'repeat the simulation recorded in this manifest.json; a live simulation is resumed in its existing results folder; if --results names another location, the live simulation is measured again from the start',
     );
   preparingOptions(command);
   return settingOptions(command, 'output')
@@ -84,12 +84,12 @@ export function runOptions(
     .option(...EXPLAIN_FLAG)
     .option(
       '--baseline <a>',
-      'algorithm that speed-ups are relative to (default: the algorithm named default if it is included, or else the first algorithm)',
+      'algorithm that speed-ups are relative to (default: the algorithm named "default" if it is included, or else the first algorithm)',
     )
     .option('--with-measures <a,b,…>', 'also print these measures of the graphs', listFlag)
     .option(
       '--save-latency <file>',
-      'save the latencies that live runs measured between hosts as a CSV file, which you can pass to --latency',
+      'write a CSV file with the latencies that live runs measured between hosts; you can pass this file to --latency',
     );
 }
 

@@ -68,14 +68,14 @@ const SYNTAX: Readonly<Partial<Record<SettingName, readonly Flag[]>>> = {
   interest: [
     [
       '--interest <after,by,k>',
-      'when nodes stop spreading a rumor: feedback,counter,2 stops after 2 exchanges in a row with nodes that already knew it; blind,counter,2 stops after any 2 exchanges; feedback,coin,2 stops with probability 1/2 after each exchange with a node that already knew it; blind,coin,2 stops with probability 1/2 after any exchange (one rule only; default: never)',
+      'when a node stops spreading a rumor: "feedback,counter,2" stops after 2 exchanges in a row with nodes that already knew the rumor; "blind,counter,2" stops after any 2 exchanges; "feedback,coin,2" stops with probability 1/2 after each exchange with a node that already knew the rumor; "blind,coin,2" stops with probability 1/2 after any exchange (one rule only; default: never)',
       interestFlag,
     ],
   ],
   clock: [
     [
       '--clock <rate>',
-      'with --schedule asynchronous, the rate at which each node takes turns: 1 gives every node one turn per round on average; degree uses the degree of each node as its rate; any other name, such as speed, takes the rate from the node attribute of that name (default: 1)',
+      'with --schedule asynchronous, the rate at which each node takes turns: 1 gives every node one turn per round on average; "degree" uses the degree of each node as its rate; any other name, such as "speed", takes the rate from the node attribute of that name (default: 1)',
       (text) => ({ rate: text === '1' ? 1 : text }),
     ],
   ],
@@ -100,7 +100,7 @@ const SYNTAX: Readonly<Partial<Record<SettingName, readonly Flag[]>>> = {
   communities: [
     [
       '--communities <which>',
-      'how to assign nodes to communities: louvain detects them; planted uses the communities that are stored with the graph; a file, such as groups.csv, lists the community of each node; any other name, such as club, groups the nodes by the attribute of that name (default: louvain)',
+      'how to assign nodes to communities: "louvain" detects the communities; "planted" uses the communities that are stored with the graph; a file, such as groups.csv, lists the community of each node; any other name, such as "club", groups the nodes by the attribute of that name (default: louvain)',
       String,
     ],
   ],
@@ -299,7 +299,7 @@ function interestFlag(text: string): { after: string; by: string; k: number } {
   const [after, by, k, ...others] = text.split(',').map((part) => part.trim());
   if (!k || others.length > 0 || expandRange(k) !== null) {
     throw new InvalidArgumentError(
-      'It must have three parts, such as feedback,counter,2. To compare several rules, write a study file with a setting such as interest: {k: 1..4}.',
+      'It must have three parts, such as feedback,counter,2. To compare several rules, write a study file with a setting such as "interest: {k: 1..4}".',
     );
   }
   return { after, by, k: Number(k) };

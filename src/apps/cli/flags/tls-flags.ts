@@ -73,7 +73,7 @@ export function guardToken(
   if (token === '' || credentials !== undefined || remote === undefined) return;
   if (!insecure) {
     throw inputError(
-      `${variable} would cross the network unencrypted (${remote.host}): use --tls-cert, --tls-key and --tls-ca (to create these files, run gossip certificates), or allow unencrypted traffic with --insecure`,
+      `${variable} would cross the network unencrypted (${remote.host}): use --tls-cert, --tls-key and --tls-ca (to create the files for these flags, run "gossip certificates"), or allow unencrypted traffic with --insecure`,
     );
   }
   warn(

@@ -177,7 +177,7 @@ function parseSweep(flag: ParameterFlag, text: string | true): Sweep {
   // Number('') is 0, so empty items need a separate check.
   if (values.some((value) => !Number.isFinite(value)) || texts.some((item) => item.trim() === ''))
     throw wrong(
-      'a number, a list such as 1,2,3, a range such as 1..10, or a range followed by "?" to draw a random value, such as 1..10?',
+      'a number, a list such as 1,2,3, a range such as 1..10, or a range with a trailing "?" such as "1..10?", which draws a random value',
     );
   if (range === null) return { flag, values, range: null };
   return { flag, values: [], range: { from: values[0], to: values[1], isDrawn: range[3] === '?' } };

@@ -4,7 +4,7 @@ import { TOPICS_SECTION } from './topics.ts';
 /** The most used flags of simulations. */
 export const SIMULATION_FLAGS = {
   '--nodes': 'simulate n nodes, without a graph file',
-  '--algorithm': 'whom nodes pick; see gossip strategies',
+  '--algorithm': 'whom nodes pick (default: any neighbor)',
   '--protocol': 'what nodes send (default: push-pull)',
   '--start': 'start values; source: a rumor at one node',
   '--loss': 'probability that a message is lost',
@@ -27,6 +27,8 @@ export const COMPARISON_FLAGS = {
 /** The text sections that `-h` prints below the list of common flags. */
 export const SIMULATION_SECTIONS = [
   'To compare values, list them: --loss 0,0.1 or --fan-out 1..3.',
+  `Strategies (gossip strategies lists all):
+  default, default_memory, betweenness_weighted, community_based, …`,
   `Protocols (gossip protocols describes them):
   exchange    push-pull, push, pull, push-sum, flow-updating
   broadcast   flood, gossipsub, plumtree

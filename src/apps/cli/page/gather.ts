@@ -206,7 +206,7 @@ function checkExportable(
   const large = graphs.find(({ nodes }) => nodes > MAX_NODES);
   if (large === undefined) return;
   throw inputError(
-    `${folder} has runs on ${large.name} with ${large.nodes} nodes, but an exported page supports at most ${MAX_NODES}: select other simulations, or use gossip serve`,
+    `${folder} has runs on the graph ${large.name} with ${large.nodes} nodes, but an exported page supports at most ${MAX_NODES}: select other simulations, or use gossip serve`,
   );
 }
 

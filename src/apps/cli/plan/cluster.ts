@@ -55,7 +55,7 @@ async function queryCapacity(
         : `The simulation fits the quotas of the namespace ${where}.`;
     const onMachines =
       machines === null
-        ? "The cluster's machines were not checked, because you lack permission to list Kubernetes nodes, or the cluster has none yet."
+        ? "The cluster's machines were not checked, because you lack permission to list Kubernetes nodes, or the cluster has no machines yet."
         : "The simulation fits on the cluster's machines, provided that nothing else runs on them.";
     const limits = { quotas, ...(machines !== null && { cluster: machines }) };
     return { limits, fits: `${inQuotas} ${onMachines}` };

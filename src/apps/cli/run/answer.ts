@@ -44,7 +44,7 @@ export function answerSettings(
   );
   if (baseline !== undefined && format === 'csv') {
     throw inputError(
-      '--baseline requires --format table or json: it only affects speed-ups, which csv output does not include',
+      '--baseline requires --format table or --format json: the baseline only affects speed-ups, which CSV output does not include',
     );
   }
   const measures = measureNames('--with-measures', withMeasures ?? [], MEASURES);
@@ -52,7 +52,7 @@ export function answerSettings(
   const twice = measures.find((name) => parameters.includes(name));
   if (twice !== undefined && format === 'csv') {
     throw inputError(
-      `--with-measures ${twice}: the CSV output already has a column ${twice}, for the algorithm parameter of that name; use --format json`,
+      `--with-measures ${twice}: the CSV output already has a column "${twice}", which holds the algorithm parameter of that name; use --format json`,
     );
   }
   if (measures.length > 0) rejectDifferingComponents(plans);
@@ -77,7 +77,7 @@ function rejectDifferingComponents(plans: readonly SimulationPlan[]): void {
     if (new Set(same.map(({ connection, words }) => connection && words.join())).size === 1)
       continue;
     throw inputError(
-      `--with-measures: the Simulations use different connected components of the graph ${name}, so it has no single set of measures; run them without this flag, then get the measures with gossip results --format table --with-measures`,
+      `--with-measures: the Simulations use different connected components of the graph ${name}, so the graph has no single set of measures; run the Simulations without this flag, then get the measures with gossip results --format table --with-measures`,
     );
   }
 }

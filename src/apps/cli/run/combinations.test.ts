@@ -198,7 +198,7 @@ test('a comma in the name of an attribute makes no list', () =>
 test('a warning about an algorithm is printed once for all combinations', () =>
   inFolder({}, async (folder) => {
     const { stderr } = await run(folder, '--algorithm weighted_factor --fan-out 1..3');
-    assert.is(stderr.match(/favor is not set/g)?.length, 1);
+    assert.is(stderr.match(/favor" is not set/g)?.length, 1);
   }));
 
 test('refuses lists that make no sense, and stores nothing', () =>
@@ -206,7 +206,7 @@ test('refuses lists that make no sense, and stores nothing', () =>
     for (const [flags, message] of [
       [
         '--repetitions 5,10',
-        'It takes one value: a simulation with more repetitions includes all runs of a simulation with fewer',
+        'It takes one value: raising the number of repetitions only adds runs and keeps the earlier runs the same',
       ],
       ['--visualize true,false', 'It takes one value: pictures does not affect the runs'],
       ['--loss 0.1,0.10', 'A value is given twice'],
@@ -234,7 +234,7 @@ test('refuses lists that make no sense, and stores nothing', () =>
     }
     assert.equal(filesBelow(folder), {});
     const { stderr } = await gossipWith({ SIMULATION: 'a' }, 'runner', '--max-rounds', '1,2');
-    assert.match(stderr, '--max-rounds can only have several values with --hosts: without --hosts');
+    assert.match(stderr, '--max-rounds with several values requires --hosts: without --hosts');
   }));
 
 test.run();

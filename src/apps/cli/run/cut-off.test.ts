@@ -163,7 +163,7 @@ test('runs with and without the rule share neither a folder nor a sample', async
       assert.is(code, 2);
       assert.match(
         stderr,
-        `the same simulation with a different stopping rule: its runs ${rule} when`,
+        `the same simulation with a different stopping rule: the stored runs ${rule} when`,
       );
       assert.equal(filesBelow(folder), filesBelow(into));
     });

@@ -149,7 +149,7 @@ refuses(
   'manifest.json',
 );
 refuses(
-  'if the manifest has an unknown field',
+  'if the manifest has a node that is unknown field',
   (_, manifest) => void writeFileSync(manifest, '{"format": 1}'),
   'manifest.json',
   'versions',

@@ -88,7 +88,7 @@ export async function resolveMeasurement(
 async function readManifestFile(file: string): Promise<Uint8Array> {
   if (file.startsWith('s3://')) {
     throw inputError(
-      `--from needs a local file, not ${file}: first copy the simulation to a local folder, by running gossip results export and then gossip results import`,
+      `--from needs a local file, not ${file}: first copy the simulation to a local folder, by running "gossip results export" and then "gossip results import"`,
     );
   }
   try {

@@ -33,7 +33,7 @@ export function checkLivePlans(
   }
   if (overlay !== undefined) {
     throw inputError(
-      '--overlay cannot be combined with --live: remove --live and --on to get the overlay of a simulated run. For live runs, the result files that end in _trace.csv.gz record what each node believes about its peers',
+      '--overlay cannot be combined with --live: remove the flags --live and --on to get the overlay of a simulated run. For live runs, the result files that end in _trace.csv.gz record what each node believes about its peers',
     );
   }
   rejectLongTraces(plans);

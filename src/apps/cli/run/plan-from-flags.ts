@@ -159,7 +159,7 @@ const COMMUNITY_KEYWORDS = ['louvain', 'planted'];
 
 const CHOICES = {
   communities:
-    'louvain, planted, or the name of a file or node attribute that gives the community of each node; a comma-separated list may contain only louvain and planted',
+    '"louvain", "planted", or the name of a file or node attribute that gives the community of each node; a comma-separated list may contain only "louvain" and "planted"',
   values: 'the name of a table file or node attribute that gives the start value of each node',
 };
 

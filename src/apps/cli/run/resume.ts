@@ -109,18 +109,20 @@ export async function resumePlans(
 
 function describeEarlier(earlier: SimulationPlan, current: SimulationPlan): string {
   const differences = [
-    earlier.rules !== current.rules && `rules ${earlier.rules}`,
+    earlier.rules !== current.rules && `version ${earlier.rules} of the simulation rules`,
     ...(['items', 'duration', 'streamTimeout'] as const).map(
-      (field) => earlier.spec[field] !== current.spec[field] && `${field} ${earlier.spec[field]}`,
+      (field) =>
+        earlier.spec[field] !== current.spec[field] && `"${field}: ${earlier.spec[field]}"`,
     ),
-    earlier.spec.streams !== current.spec.streams && 'streams retransmitted',
+    earlier.spec.streams !== current.spec.streams && '"streams: retransmitted"',
     ...Object.entries(ADDED_PARAMETERS).map(
       ([name, value]) =>
-        name in current.executions[0] && !(name in earlier.executions[0]) && `${name} ${value}`,
+        name in current.executions[0] && !(name in earlier.executions[0]) && `"${name}: ${value}"`,
     ),
     (['algorithm', 'protocol'] as const).some(
       (code) => current[code].imports && !earlier[code].imports,
-    ) && 'no record of the files that its code imports, so changes to them are not detected',
+    ) &&
+      'no record of the files that its custom code imports (changes to those files are not detected)',
   ];
   return `--resume: ${earlier.folder} was started by an earlier version of Gossip and continues with its original settings, namely ${new Intl.ListFormat('en').format(differences.filter((text) => typeof text === 'string'))}. Without --resume, this command starts a new simulation`;
 }
@@ -197,7 +199,7 @@ function createNotFoundError(
   const hint =
     others === 0
       ? ''
-      : ` (${others} stored under the same name ${others === 1 ? 'has' : 'have'} a different spec, different graphs or a different seed)`;
+      : ` (${others} stored ${others === 1 ? 'simulation with the same name has' : 'simulations with the same name have'} a different spec, different graphs or a different seed)`;
   return inputError(
     `--resume: ${storage.describe()} has no stored results of ${names} to resume${hint}; run the command without --resume`,
   );

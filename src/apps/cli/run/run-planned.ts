@@ -174,7 +174,7 @@ function liveResumeHint(
   if (from === undefined)
     return 'To continue, run the same command with --resume; without that flag, the live runs start over as a new measurement.';
   if (results.startsWith('s3://'))
-    return 'To continue, run the command that created the manifest again, adding --resume and the same --results that you used now.';
+    return 'To continue, rerun the original command (the one that created the manifest). Add --resume, and set --results to the location that you used this time.';
   return `To continue, run the same command with --from ${shellWord(join(results, manifestKey(folder)))}`;
 }
 
@@ -183,7 +183,7 @@ function defaultResumeHint(plans: readonly SimulationPlan[], { seed }: RunFlags)
   if (Array.isArray(seed)) return SAME_COMMAND;
   const seeds = new Set(plans.map(({ seed }) => seed));
   if (seeds.size === 1) return `To continue, run the same command with --seed ${plans[0].seed}.`;
-  return 'To continue, run gossip run --from MANIFEST.json once for the manifest of each simulation, with the same --results.';
+  return 'To continue, run "gossip run --from MANIFEST.json" once per simulation, with the manifest of that simulation and the same --results.';
 }
 
 const LARGE_OUTPUT_BYTES = 1e9;

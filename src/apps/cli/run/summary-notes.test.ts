@@ -31,7 +31,7 @@ const TWO = ['--algorithm', 'default,default_memory'];
 const SENTENCES = {
   t99: 't99: first round',
   tolerance: 'within the tolerance',
-  speedUp: 'speed-up: mean rounds of default / that of the row',
+  speedUp: 'speed-up: mean rounds of default / the row',
   unpaired: 'Runs with a different seed from their baseline are not paired',
   noSpeedUp: 'A dash instead of a speed-up (-)',
   intervals: /^95 % intervals generalize to further runs/m,
@@ -61,7 +61,7 @@ const SENTENCES = {
   fixed: 'rounds until the fixed end after round 3.',
   faults: /loss 0.1;.* partition \(?share 0.5/,
   reached: 'reached: share of all nodes that hold the final value at the end.',
-  late: 'The partition in round 9000 had no effect on 30 of 30 runs, because they ended before it began.',
+  late: 'The partition in round 9000 had no effect on 30 of 30 runs, because those runs ended before it began.',
   nearMean: 'With protocol push, nodes agree on a value that can differ greatly from the mean.',
 } as const;
 type Sentence = keyof typeof SENTENCES;

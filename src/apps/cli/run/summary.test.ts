@@ -45,7 +45,7 @@ test('has a headline, a table, and one line with the settings that differ from t
 test('time and t99 keep their columns if runs miss a node, and a warning says why', () =>
   inFolder({}, async (folder) => {
     const rumor = [KARATE, '--schedule', 'asynchronous', '--start', 'source'];
-    const why = 'leave out the runs that reached it.';
+    const why = 'leave out the runs that reached that stage.';
     const crashed = await said(folder, ...rumor, '--crash', '0.05@3');
     assert.match(crashed, /\) +t99 +time .*\n.*\n.*\d+ of 30 runs.*\d+ of 30 runs/);
     assert.match(crashed, `\nThe values of "t99" and "time" ${why}`);
@@ -95,7 +95,7 @@ test('names the baseline, and uses the first combination of a sweep', () =>
     assert.match(lines[0], /^algorithm +factor .* speed-up$/);
     assert.match(lines[2], / 1$/);
     assert.match(lines[3], /weighted_factor .* \d\.\d\d \(/);
-    assert.match(out, 'speed-up: mean rounds of weighted_factor (factor 1.5) / that of the row');
+    assert.match(out, 'speed-up: mean rounds of weighted_factor (factor 1.5) / the row');
 
     const chosen = ['--algorithm', 'default,default_memory', '--baseline', 'default_memory'];
     const other = await said(folder, KARATE, '--repetitions', '5', ...chosen, '--explain');
@@ -127,7 +127,7 @@ test('rejects an unknown baseline before any run', () =>
     );
     assert.match(
       await refused('--baseline', 'default', '--format', 'csv'),
-      '--baseline requires --format table or json',
+      '--baseline requires --format table or --format json',
     );
   }));
 

@@ -38,7 +38,7 @@ export async function traceFirstRun(
   const plan = plans.find(({ timedKind }) => timedKind !== undefined);
   if (plan === undefined) {
     throw inputError(
-      '--trace only works for timed simulations: add --latency to make this one timed, or use --history to record the node values of each round',
+      '--trace only works for timed simulations: add --latency to make this simulation timed, or use --history to record the node values of each round',
     );
   }
   const { host } = await createInterruptibleSetup(plan, { history: 'none' }, 0, 0, options, false);

@@ -62,7 +62,7 @@ export async function estimateStudy(
     );
     if (until !== undefined) {
       console.log(
-        `This estimate assumes ${until.atMost} repetitions, the maximum that the until field allows. The study uses fewer repetitions (at least ${until.atLeast}) if that is enough to estimate all speed-ups with the requested accuracy. The trial runs that determine this number can double the total time.`,
+        `This estimate assumes ${until.atMost} repetitions, the maximum that the field "until" allows. The study uses fewer repetitions (at least ${until.atLeast}) if they are enough to estimate all speed-ups with the requested accuracy. The trial runs that determine the number of repetitions can double the total time.`,
       );
     }
     for (const problem of problems) console.log(`Does not fit: ${problem}.`);

@@ -6,8 +6,8 @@ import type { PromptStreams } from '../generate/parameters.ts';
 
 /** The interactive prompts. An empty answer selects the default. */
 const QUESTIONS = {
-  graphs: 'Graphs: files and folders, separated by commas (default: generate one)',
-  algorithms: 'Algorithms, separated by commas (run gossip strategies to list them)',
+  graphs: 'Graphs: files and folders, separated by commas (default: generate a graph)',
+  algorithms: 'Algorithms, separated by commas (run "gossip strategies" to list them)',
   exactness: 'Accuracy of speed-ups, such as 2 % (default: use 30 repetitions)',
 };
 type Answers = Readonly<Record<keyof typeof QUESTIONS, string>>;
@@ -61,13 +61,13 @@ function studyText(file: string, answers: Answers | null): string {
   const algorithms = splitList(answers?.algorithms || DEFAULT_ALGORITHMS);
   const exactness = answers?.exactness ?? '';
   return `# Run this study with ${studyCommandLine(basename(file))}. Run it again to continue after an interruption.
-# A study has the same fields as a Simulation. Their values can be lists such as [a, b] or ranges such as 1..3,
+# A study has the same fields as a Simulation. Each value can be a list such as [a, b] or a range such as 1..3,
 # even inside nested fields. The study runs every combination of the values.
 
 graphs:
 ${graphs.join('\n')}
 
-# How nodes choose partners (run gossip strategies for a list). Each algorithm is compared with the baseline.
+# How nodes choose partners (run "gossip strategies" for a list). Each algorithm is compared with the baseline.
 algorithm: [${algorithms.map(quoted).join(', ')}]
 baseline: ${quoted(algorithms.includes('default') ? 'default' : algorithms[0])}
 
@@ -84,7 +84,7 @@ seed: 1
 
 ${
   exactness === ''
-    ? `# To repeat until speed-ups are accurate to 2 %, use this line instead of repetitions:
+    ? `# To repeat until speed-ups are accurate to 2 %, use the next line instead of the field "repetitions":
 # until: {ratioCI: 2 %, atLeast: 30, atMost: 2000}
 repetitions: 30`
     : `# Repeat the runs until the speed-ups are known with this accuracy.

@@ -148,6 +148,6 @@ function describeExpectedForm(schema: z.ZodType, value: unknown): string | null 
   ];
   const several = isInt
     ? 'a list such as [1, 2] or a range such as 1..3'
-    : 'several such numbers as a list in square brackets';
+    : 'a list of such numbers in square brackets';
   return `it must be ${isInt ? 'an integer' : 'a number'} ${bounds.join(' ')}${asList || `, or ${several}`}`;
 }

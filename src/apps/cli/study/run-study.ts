@@ -81,7 +81,7 @@ export async function runStudy(planned: PlannedStudy, flags: StudyFlags): Promis
   const earlier = flags.on === 'kubernetes' ? null : await findEarlierStudy(planned, storage);
   if (earlier !== null) {
     notice(
-      'this study was started by an earlier version of Gossip, so it continues with the simulation rules and defaults of that version. To get results for the current version, run the command again after the study has finished, or choose another location with --results',
+      'this study was started by an earlier version of Gossip, so it continues with the simulation rules and defaults of that version. To get results for the current version, either let the study finish and then run the command again, or choose another location with --results',
     );
   }
   const manifest = await openStudyManifest(earlier ?? planned, storage, flags);

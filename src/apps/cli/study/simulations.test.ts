@@ -39,7 +39,7 @@ test('reports problems of form, of graphs and of planning at once, by line', () 
     /line 2: algorithm\[1\]: unknown algorithm "defualt"/,
     /line 5: protocol\[1\]: unknown protocol "pul"/,
     /line 6: fanOut: it must be an integer from 1 to 1000, .* 1\.\.3$/,
-    /line 7: loss: this setting belongs under faults: write faults: \{loss: …\}$/,
+    /line 7: loss: this setting belongs under "faults": write "faults: \{loss: …\}$/,
     /line 8: schedule: .* write a list as \[ascending, shuffled\]$/,
     /line 9: repetitions: it takes one value: /,
     /line 10: sources: .* add start: source/,

@@ -85,24 +85,24 @@ const graphs = z
   })
   .refine(
     (entry) => (entry.file === undefined) !== (entry.generate === undefined),
-    'it must have exactly one of the fields file and generate',
+    'it must have exactly one of the fields "file" and "generate"',
   )
   .refine(({ file, communities }) => communities === undefined || file !== undefined, {
     path: ['communities'],
     error:
-      'it can only be used together with the file field; generated graphs have their own communities',
+      'it can only be used together with the field "file"; generated graphs have their own communities',
   })
   .refine(({ file, values }) => values === undefined || file !== undefined, {
     path: ['values'],
     error:
-      'it can only be used together with the file field; for generated graphs, set values: true under generate',
+      'it can only be used together with the field "file"; for generated graphs, set "values: true" under "generate"',
   })
   .superRefine((entry, context) => {
     for (const field of entry.file === undefined ? Object.keys(pickReading(entry)) : [])
       context.addIssue({
         code: 'custom',
         path: [field],
-        message: 'it can only be used together with the file field, not for generated graphs',
+        message: 'it can only be used together with the field "file", not for generated graphs',
       });
   });
 export type StudyGraphs = z.output<typeof graphs>;
@@ -235,17 +235,19 @@ const studySpec = z
     measures: oneOrMore(
       z.enum(
         MEASURE_NAMES,
-        'it must be one of the measures that the command gossip measure computes',
+        'it must be one of the measures that the command "gossip measure" computes',
       ),
     ).optional(),
-    outcome: text.optional().describe('what to compare, such as messages or rounds:p90'),
+    outcome: text.optional().describe('the outcome to compare, such as "messages" or "rounds:p90"'),
     by: text.optional().describe('the setting or graph measure to plot the outcome against'),
     panels: oneOrMore(text).optional(),
     details: z.boolean().optional(),
     require: oneOrMore(text).optional().describe('limits such as rounds<=20'),
     minimize: text
       .optional()
-      .describe('the outcome to minimize when choosing a parameter combination, such as messages'),
+      .describe(
+        'the outcome to minimize when choosing a parameter combination, such as "messages"',
+      ),
     report: text.optional().describe('file for an HTML report with figures, tables and methods'),
     figures: text
       .optional()
@@ -254,7 +256,7 @@ const studySpec = z
       .boolean()
       .optional()
       .describe(
-        'whether to write all figures to the figures folder, in both one-column and two-column widths',
+        'whether to write all figures to the folder given by "figures", in both one-column and two-column widths',
       ),
     table: text
       .regex(TABLE_FILE, 'it must end in .tex, .md or .csv')
@@ -266,18 +268,18 @@ const studySpec = z
     ({ graphs, nodes, nodeTable }) => graphs.length > 0 || (nodes ?? nodeTable) !== undefined,
     {
       path: ['graphs'],
-      error: 'it is missing: specify graphs, or a number of nodes (nodes: 200)',
+      error: 'it is missing: specify graphs, or a number of nodes, as in "nodes: 200"',
     },
   )
   .refine(({ repetitions, until }) => repetitions === undefined || until?.accuracy === undefined, {
     path: ['repetitions'],
     error:
-      'the until field already determines the number of repetitions: remove one of the two fields',
+      'the field "until" already determines the number of repetitions: remove one of the two fields',
   })
   .refine(({ interest, until }) => interest === undefined || until?.accuracy === undefined, {
     path: ['until'],
     error:
-      'an accuracy can only be requested for speed-ups, and a study that sets interest has no speed-ups: set repetitions instead',
+      'an accuracy can only be requested for speed-ups, and a study with the setting "interest" has no speed-ups: set "repetitions" instead',
   });
 type Parsed = z.output<typeof studySpec>;
 /**
@@ -313,7 +315,7 @@ export async function readStudy(file: string): Promise<StudyFile> {
     });
   if (typeof value !== 'object' || Array.isArray(value) || 'apiVersion' in value!) {
     throw inputError(
-      'this file is not a study (a study has top-level fields such as graphs and algorithm); to create a study, run gossip study init, or to run Simulation resources, use gossip run',
+      'this file is not a study (a study has top-level fields such as "graphs" and "algorithm"); to create a study, run gossip study init; to run Simulation resources, use gossip run',
       { place },
     );
   }
@@ -355,12 +357,12 @@ function withHint(error: GossipError): GossipError {
   const { field, place } = error;
   if (field === 'live') {
     return inputError(
-      'studies do not support live runs, because those cannot be reproduced from a seed: remove this field, or use gossip run --live --on processes, which also accepts lists of values in its flags',
+      'studies do not support live runs, because such runs cannot be reproduced from a seed: remove this field, or use gossip run --live --on processes, which also accepts lists of values in its flags',
       { place: place! },
     );
   }
   if (!Object.hasOwn(faultSpec.shape, field ?? '')) return error;
-  return inputError(`this setting belongs under faults: write faults: {${field}: …}`, {
+  return inputError(`this setting belongs under "faults": write "faults: {${field}: …}"`, {
     place: place!,
   });
 }
@@ -374,7 +376,7 @@ function withPlanted(spec: StudySpec, place: Place): StudySpec {
   if (graphs.every((entry) => entry.communities === undefined)) return spec;
   if (communities.includes('planted')) return { ...spec, communities };
   throw inputError(
-    'an entry of graphs specifies its own communities, but they are used only if the study has communities: planted; set that, or remove communities from the entry',
+    'an entry of "graphs" specifies its own communities, but they are used only if the study has "communities: planted"; use that setting, or remove "communities" from the entry',
     { place },
   );
 }
@@ -385,7 +387,7 @@ function withValues(spec: StudySpec, place: Place): StudySpec {
   if (graphs.every((entry) => entry.values === undefined)) return spec;
   if (start.includes('values')) return { ...spec, start };
   throw inputError(
-    'an entry of graphs specifies start values, but they are used only if the study has start: values; set that, or remove values from the entry',
+    'an entry of "graphs" specifies start values, but they are used only if the study has "start: values"; use that setting, or remove "values" from the entry',
     {
       place,
     },

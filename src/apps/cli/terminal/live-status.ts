@@ -3,7 +3,7 @@ import type { LiveStatus, WatchResponse } from '../../../base/gen/gossip/v1/host
 import { MAX_LATENESS } from '../../../engine/events/measurements.ts';
 import { bytesText, countText } from '../../../simulation/estimate/format.ts';
 
-const LATE_WARNING = `This host is falling behind: its timers fire over ${MAX_LATENESS.p99} ms (p99) or ${MAX_LATENESS.max} ms (max) late, so the measured times
+const LATE_WARNING = `This host is falling behind: its timer delays exceed ${MAX_LATENESS.p99} ms (p99) or ${MAX_LATENESS.max} ms (max), so the measured times
 reflect the load on the host as well as the protocol. Use more cores or machines, or fewer nodes or items.`;
 
 /**

@@ -283,7 +283,7 @@ timedTest('hosts: reports hosts that cannot be watched', async () => {
   await driver.configure();
   await driver.play(1, 1, 1, (await inMemory(of, 1, 0))[0]);
   await said([nobody], '', new RegExp(`^the host at ${nobody} does not answer`));
-  await said([client.address], 'another', /requires its token: set GOSSIP_HOSTS_TOKEN/);
+  await said([client.address], 'another', /requires a token: set GOSSIP_HOSTS_TOKEN/);
   await said(
     [client.address],
     processes.token,

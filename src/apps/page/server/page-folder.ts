@@ -58,7 +58,7 @@ async function ensureBuilt(
     );
   }
   notice(
-    'building the web UI, since it has not been built yet (to rebuild it later, use npm run page)',
+    'building the web UI, since it has not been built yet (to rebuild it later, use "npm run page")',
   );
   try {
     const { build } = (await import(BUILDER)) as typeof import('vite');
@@ -66,7 +66,7 @@ async function ensureBuilt(
   } catch (cause) {
     throw new GossipError(
       'failed',
-      `cannot build the web UI (${(cause as Error).message}): run npm run page`,
+      `cannot build the web UI (${(cause as Error).message}): run "npm run page"`,
       { cause },
     );
   }

@@ -114,7 +114,7 @@ function toInputError(address: string, variable: string, error: ConnectError): G
   switch (error.code) {
     case Code.Unauthenticated:
       return inputError(
-        `the host at ${address} requires its token: set ${variable} to that token`,
+        `the host at ${address} requires a token: set ${variable} to the host's token`,
         cause,
       );
     case Code.PermissionDenied:

@@ -65,7 +65,7 @@ test('rejects invalid faults and names the field', () => {
     [{ partitions: Array(17).fill({}) }, /^faults.partitions must have at most 16 entries/],
     [{ partitions: [{ nodes: { random: 10 } }] }, /^faults.partitions.nodes/],
     [{ partitions: [{ nodes: { nodes: [9] } }] }, /^faults.partitions.nodes/],
-    [{ partitions: [{ nodes: { nodes: [1], random: 1 } }] }, /either listed or random/],
+    [{ partitions: [{ nodes: { nodes: [1], random: 1 } }] }, /either "nodes" or "random/],
     [{ outages: [{ ...outage, down: undefined }] }, /^faults.outages.down.kind/],
     [{ outages: [{ ...outage, down: { kind: 2, scale: 1e-9 } }] }, /^faults.outages.down.scale/],
     [{ outages: [{ ...outage, up: { kind: 2, scale: Infinity } }] }, /must be finite/],
@@ -112,7 +112,7 @@ test('rejects invalid settings of a live run and names the field', async () => {
   for (const live of ['{', 'null', '1', '{"time":{}}', '['.repeat(1e6)]) {
     assert.throws(
       () => parse({ live }),
-      /^live must be plain data, encoded as JSON, in which time\.isLive/,
+      /^live" must be JSON-encoded plain data in which time\.isLive/,
     );
   }
   const delays = Float64Array.of(1);
@@ -128,9 +128,9 @@ test('rejects invalid settings of a live run and names the field', async () => {
       { latency: { kind: 'distance', latitudes: byNode(Number.NaN), longitudes: byNode(0) } },
       /latitudes must be finite/,
     ],
-    [{ start: { kind: 'source', source: 'random', count: 11 } }, /^start must have sources/],
-    [{ start: { kind: 'source', source: { node: 10 } } }, /^start must have sources/],
-    [{ start: { kind: 'source', source: { nodes: [] } } }, /^start must have sources/],
+    [{ start: { kind: 'source', source: 'random', count: 11 } }, /^start" must have sources/],
+    [{ start: { kind: 'source', source: { node: 10 } } }, /^start" must have sources/],
+    [{ start: { kind: 'source', source: { nodes: [] } } }, /^start" must have sources/],
     [{ start: { kind: 'source', source: { nodes: [0.5] } } }, /^start.source/],
   ];
   for (const [changes, problem] of cases) assert.throws(() => parseLive(changes), problem);

@@ -120,7 +120,7 @@ function parseLiveSettings(text: string): object {
   } catch {
     // Fall through to the error below.
   }
-  throw inputError('live must be plain data, encoded as JSON, in which time.isLive is true');
+  throw inputError('the field "live" must be JSON-encoded plain data in which time.isLive is true');
 }
 
 /** Maps the path of a setup field to the name of the corresponding request field, for error messages. */
@@ -278,7 +278,7 @@ function toSelectionMessage(selection: Selection) {
 function fromSelectionMessage(selection: proto.Selection | undefined, field: string): Selection {
   const { nodes, random } = selection ?? { nodes: [], random: 0 };
   if (random > 0 && nodes.length > 0)
-    throw inputError(`${field} must be either listed or random, not both`);
+    throw inputError(`${field} must set either "nodes" or "random", not both`);
   return nodes.length > 0 ? { kind: 'nodes', nodes } : { kind: 'random', count: random };
 }
 
@@ -332,7 +332,7 @@ function parseGraph(graph: proto.Graph | undefined): Graph {
       const back = next[neighbors[slot]]++;
       if (back >= offsets[neighbors[slot] + 1] || neighbors[back] !== node) {
         throw inputError(
-          `graph.neighbors: the edge between nodes ${node} and ${neighbors[slot]}, or an earlier edge of node ${neighbors[slot]}, is listed at one end only, but each edge must appear in the neighbor lists of both its nodes`,
+          `graph.neighbors: each edge must appear in the neighbor lists of both its nodes, but one edge is listed at one end only. It is either the edge between nodes ${node} and ${neighbors[slot]}, or an earlier edge of node ${neighbors[slot]}`,
         );
       }
     }

@@ -88,7 +88,9 @@ export function createClockedRun(
   const count = processes.length;
   const nodes = processes.find(({ first }) => ranges.some((range) => range.first === first));
   if (nodes === undefined)
-    throw inputError('nodes must be the node ranges of one process that is listed in peers');
+    throw inputError(
+      'the field "nodes" must contain the node ranges of one of the processes listed in "peers"',
+    );
   if (latencies.length !== count ** 2) throw inputError(`latencies must be ${count ** 2} numbers`);
   const measured = withMeasuredLatencies(
     configuration,

@@ -104,7 +104,9 @@ export function createConcurrentRun(index: number, settings: ConcurrentRunSettin
 
   function begin(request: Pick<ResetRequest, 'repetition' | 'start'>): void {
     if (request.start.length !== graph.nodeCount || !request.start.every(Number.isFinite)) {
-      throw inputError(`start must have ${graph.nodeCount} finite values, one per node`);
+      throw inputError(
+        `the field "start" must have ${graph.nodeCount} finite values, one per node`,
+      );
     }
     if (request.repetition <= repetition) {
       throw inputError(
@@ -169,7 +171,7 @@ export function createConcurrentRun(index: number, settings: ConcurrentRunSettin
       }
       if (unfinished > 0) {
         throw inputError(
-          `rounds from ${unfinished} on are in progress or have failed: begin a new run`,
+          `the rounds starting at round ${unfinished} are in progress or have failed: begin a new run`,
         );
       }
       if (firstRound !== next) throw inputError(`the next round is ${next}, not ${firstRound}`);

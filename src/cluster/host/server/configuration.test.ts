@@ -124,7 +124,7 @@ const BAD: readonly (readonly [what: string, given: Configuration, says: string]
   [
     'memory in synchronous rounds of a mean',
     { schedule: Schedule.SYNCHRONOUS, memory: Memory.PLAIN, aggregate: Aggregate.MEAN },
-    'memory must be none for a synchronous mean',
+    'memory" must be "none" if the schedule is "synchronous" and the aggregate is "mean',
   ],
   ['too few names', { names: ['a'] }, 'names has 1 entries, but the graph has 34 nodes'],
   [
@@ -136,7 +136,7 @@ const BAD: readonly (readonly [what: string, given: Configuration, says: string]
   [
     'a range that no peer has',
     { nodes: [{ first: 0, end: 8 }] },
-    'nodes 0..7 are not the range of any entry in peers',
+    'nodes 0..7 do not match the node range of any entry in the field "peers',
   ],
   [
     'a repeated range',

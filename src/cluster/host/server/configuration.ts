@@ -48,7 +48,7 @@ export function parseConfiguration(request: proto.ConfigureRequest): Setup & Pla
   const { graph, schedule, aggregate, memory, behavior } = setup;
   if (request.names.length > 0 && request.names.length !== graph.nodeCount) {
     throw inputError(
-      `names has ${request.names.length} entries, but the graph has ${graph.nodeCount} nodes`,
+      `the field "names" has ${request.names.length} entries, but the graph has ${graph.nodeCount} nodes`,
     );
   }
   if (request.runsAtOnce > MAX_RUNS_AT_ONCE) {
@@ -56,17 +56,17 @@ export function parseConfiguration(request: proto.ConfigureRequest): Setup & Pla
   }
   if (schedule === 'synchronous' && aggregate === 'mean' && memory !== 'none') {
     throw inputError(
-      'memory must be none for a synchronous mean, because hosts could not otherwise work out how many exchanges each node has in a round',
+      'the field "memory" must be "none" if the schedule is "synchronous" and the aggregate is "mean". Otherwise, hosts cannot work out how many exchanges each node has in a round',
     );
   }
   if (schedule === 'synchronous' && aggregate === 'mean' && behavior?.learning) {
     throw inputError(
-      'a synchronous mean cannot have behavior.learning, because hosts could not then work out how many exchanges each node has in a round',
+      'behavior.learning cannot be set if the schedule is "synchronous" and the aggregate is "mean". With learning, hosts cannot work out how many exchanges each node has in a round',
     );
   }
   if (setup.time && request.token === '') {
     throw inputError(
-      'token must not be empty for live runs: peers must present the token to send messages',
+      'the field "token" must not be empty for live runs: peers must present the token to send messages',
     );
   }
   const ranges = request.nodes.map((range) => parseRange(range, 'nodes', graph.nodeCount));
@@ -77,7 +77,9 @@ export function parseConfiguration(request: proto.ConfigureRequest): Setup & Pla
   checkCoverage(peers, graph.nodeCount);
   for (const { first, end } of ranges) {
     if (!peers.some((peer) => peer.first === first && peer.end === end)) {
-      throw inputError(`nodes ${first}..${end - 1} are not the range of any entry in peers`);
+      throw inputError(
+        `nodes ${first}..${end - 1} do not match the node range of any entry in the field "peers"`,
+      );
     }
     if (ranges.filter((range) => range.first === first).length > 1) {
       throw inputError(`nodes: ${first}..${end - 1} is given twice`);

@@ -221,7 +221,7 @@ timedTest('an invalid request is refused and changes nothing', () =>
         host.reset({ epoch: 2n, repetition: 2, start: startOf(of) }),
         'epoch 2 is not the configured epoch',
       ],
-      [host.reset({ epoch: 3n, repetition: 2, start: [1] }), 'start must have 34'],
+      [host.reset({ epoch: 3n, repetition: 2, start: [1] }), 'start" must have 34'],
       [
         host.play({ epoch: 2n, repetition: 1, firstRound: 3, rounds: 1 }),
         'epoch 2 is not the configured epoch',

@@ -58,7 +58,7 @@ async function withoutServer(createTcp: CreateTcp, patience?: number) {
   return { host, live, play };
 }
 
-timedTest('Watch streams a live run over gRPC, gRPC-web or Connect, to its end', () =>
+timedTest('Watch streams a live run over gRPC, gRPC-web and Connect, to its end', () =>
   withHosts(1, async (hosts) => {
     const driver = liveDriverOf(hosts);
     await driver.configure();
@@ -306,8 +306,8 @@ timedTest('wrong steps are invalid arguments, and leave the host working', () =>
     await refused([prepare(2)], /^latencies must be 1 numbers/);
     const [request] = liveRequests([hosts[0].peerAddress], liveFlood(), 2);
     const calls: [() => Promise<unknown>, RegExp][] = [
-      [() => client.configure({ ...request, live: '{' }), /^live must be plain data/],
-      [() => client.configure({ ...request, token: '' }), /^token must not be empty/],
+      [() => client.configure({ ...request, live: '{' }), /^live" must be JSON-encoded plain data/],
+      [() => client.configure({ ...request, token: '' }), /^token" must not be empty/],
       [() => client.reset({ epoch: 1n, repetition: 1 }), /call PlayLive/],
       [() => client.explain({ node: 0 }), /have no rounds/],
     ];

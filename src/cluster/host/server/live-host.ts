@@ -55,7 +55,7 @@ export interface LiveHost {
 /** The time between two reports to the runner, in milliseconds. */
 const REPORT_INTERVAL_MS = 100;
 const INVALID_STEP_MESSAGE =
-  "step must be probe, or a single prepare followed by a single start; the start time must be within a minute of this host's clock";
+  'step must be "probe", or a single "prepare" followed by a single "start"; the start time must be within a minute of this host\'s clock';
 
 /**
  * Creates the part of a host that executes live runs.
@@ -103,7 +103,7 @@ export function createLiveHost(
       return { links: await Promise.all(links) };
     } catch (cause) {
       const fix =
-        'each host must reach the peer port of every host, including its own, at the address that the runner uses for that host';
+        'every host must be able to reach all peer ports, including its own, at the same host addresses that the runner uses';
       const text = `cannot measure the link to a peer: ${(cause as Error).message}; ${fix}`;
       throw new GossipError('failed', text, { cause });
     }

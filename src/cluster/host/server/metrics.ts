@@ -24,7 +24,7 @@ const TOTALS = {
   received: ['gossip_live_received_messages_total', 'Messages that arrived in live runs.'],
   delivered: [
     'gossip_live_deliveries_total',
-    'Items that nodes received for the first time in live runs. With an exchange protocol, changes of node values are counted instead.',
+    'Items that nodes received for the first time in live runs. With an exchange protocol, this counts changes of node values instead of items.',
   ],
 } as const;
 

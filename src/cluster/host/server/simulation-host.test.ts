@@ -111,8 +111,8 @@ test('Reset refuses another epoch, an earlier repetition and invalid start value
     [{ epoch: 0n }, /epoch 0 is not the configured epoch, 1/],
     [{ epoch: 2n }, /epoch 2 is not the configured epoch, 1/],
     [{ repetition: 0 }, /repetition 0 must be greater/],
-    [{ start: [1] }, /start must have 2 finite values/],
-    [{ start: [1, Number.NaN] }, /start must have 2 finite values/],
+    [{ start: [1] }, /start" must have 2 finite values/],
+    [{ start: [1, Number.NaN] }, /start" must have 2 finite values/],
   ];
   for (const [given, says] of refused) assert.throws(() => host.reset(resetWith(given)), says);
   host.reset(resetWith({ repetition: 3 }));

@@ -94,7 +94,7 @@ export function createSimulationHost(
       throw inputError('this host is configured for live runs: call PlayLive instead');
     if (lane < runs.length) return runs[lane];
     throw inputError(
-      `lane ${lane} does not exist: each concurrent run has a lane, numbered from 0, and this host has ${runs.length}`,
+      `lane ${lane} does not exist: there is one lane per concurrent run, numbered from 0, and this host's lane count is ${runs.length}`,
     );
   }
 

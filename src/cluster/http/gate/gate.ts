@@ -146,7 +146,7 @@ export function createGate(
 function createCertificateRejection({ authorized }: TLSSocket): Rejection {
   const problem = authorized
     ? 'the presented certificate was issued for another role; use runner.pem and runner-key.pem'
-    : 'the certificate must be currently valid, and issued by the authority that the server was given with --tls-ca';
+    : 'the certificate must be currently valid, and issued by the authority that the server trusts (--tls-ca on the server)';
   return {
     code: 'permission_denied',
     message: `this server requires the certificate of a runner (--tls-cert, --tls-key): ${problem}`,

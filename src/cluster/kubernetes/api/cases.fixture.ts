@@ -224,7 +224,7 @@ function users(mock: MockCluster): KubeconfigCase[] {
     {
       name: 'client certificate without a key',
       user: { 'client-certificate': 'cert.pem' },
-      expected: /has a client certificate but no key; add client-key/,
+      expected: /has a client certificate but no key; add the field "client-key/,
     },
     {
       name: 'client certificate without a key, beside a token',
@@ -427,13 +427,13 @@ function plugins(): KubeconfigCase[] {
       name: 'plugin: prints no JSON',
       user,
       files: plugin('echo hunter2'),
-      expected: /^(?!.*hunter2).*printed no ExecCredential/,
+      expected: /^(?!.*hunter2).*did not print an ExecCredential/,
     },
     {
       name: 'plugin: prints no token',
       user,
       files: plugin('', {}),
-      expected: /printed no ExecCredential that contains either a token/,
+      expected: /did not print an ExecCredential containing either a token/,
     },
     lenient('answers in another version', { apiVersion: `${GROUP}/v1beta1` }),
     lenient('v1alpha1', { apiVersion: `${GROUP}/v1alpha1` }),

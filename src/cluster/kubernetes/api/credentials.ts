@@ -102,7 +102,7 @@ export function createCredentialSource(
     const hasKey = user['client-key'] ?? user['client-key-data'] ?? issued?.certificate;
     if (hasCertificate && !hasKey && !exec && headers.Authorization === undefined)
       throw credentialsError(
-        'the user has a client certificate but no key; add client-key to the kubeconfig',
+        'the user has a client certificate but no key; add the field "client-key" to the kubeconfig',
       );
     return {
       headers,

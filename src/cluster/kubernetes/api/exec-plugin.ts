@@ -119,13 +119,13 @@ export async function runPlugin(
   );
   if (child.exitCode !== 0) {
     const how = child.signalCode ?? `exit code ${child.exitCode}`;
-    const lacks = mode === 'Always' && !interactive ? ' without the terminal that it needs' : '';
+    const lacks = mode === 'Always' && !interactive ? ' (it needs a terminal, but had none)' : '';
     throw failed(`failed with ${how}${lacks}`, stderrTail.trim().split('\n').at(-1));
   }
   const credential = parseCredential(output);
   if (credential !== null) return credential;
   throw failed(
-    'printed no ExecCredential that contains either a token or a certificate with its key',
+    'did not print an ExecCredential containing either a token or a certificate and key',
   );
 }
 

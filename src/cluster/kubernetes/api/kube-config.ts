@@ -128,13 +128,13 @@ export function loadKubeConfig(
   const server = cluster.server?.replace(/\/+$/, '') ?? '';
   if (!/^https?:\/\//.test(server) || !URL.canParse(server))
     throw configError(
-      `uses the cluster ${clusterName}, which has no valid address; set its server field to a URL such as https://host:port`,
+      `uses the cluster ${clusterName}, which has no valid address; set the cluster's "server" field to a URL such as https://host:port`,
     );
   const user: KubeContext['user'] = find(files, 'user', chosen.user, userSchema) ?? {};
   const extras = Object.keys(user['as-user-extra'] ?? {});
   if (!user.as && (user['as-uid'] || user['as-groups']?.length || extras.length > 0))
     throw configError(
-      `has as-uid, as-groups or as-user-extra for the user ${inQuotes(chosen.user!)}, but no user to impersonate; add the field "as"`,
+      `sets "as-uid", "as-groups" or "as-user-extra" for the user ${inQuotes(chosen.user!)}, but names no user to impersonate; add the field "as"`,
     );
   return { cluster: { ...cluster, server }, user, namespace: chosen.namespace ?? 'default' };
 }

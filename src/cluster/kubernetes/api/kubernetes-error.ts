@@ -113,7 +113,7 @@ export function createResponseError(
         'input',
         /^namespaces .*not found/.test(serverMessage)
           ? 'there is no such namespace; create it first'
-          : `${server} does not have this resource (404 Not Found): ${serverMessage}; if its kind is not installed in the cluster, install the kind`,
+          : `${server} does not have this resource (404 Not Found): ${serverMessage}; if this kind of resource is not installed in the cluster, install it`,
       );
   }
   return createError('failed', `${server} says: ${serverMessage} (status ${status})`);
@@ -144,7 +144,7 @@ export function createConnectionError(subject: RequestSubject, error: unknown): 
   if (reason === 'ERR_TLS_CERT_ALTNAME_INVALID')
     return createError(
       'input',
-      `the certificate of ${whose} is for another host name (${detail}); in the cluster's entry in KUBECONFIG, set server or tls-server-name to a name in the certificate`,
+      `the certificate of ${whose} is for another host name (${detail}); in the cluster's entry in KUBECONFIG, set "server" or "tls-server-name" to a name in the certificate`,
       null,
     );
   // Also match the message, because some certificate error codes do not contain "CERT", such as
@@ -152,13 +152,13 @@ export function createConnectionError(subject: RequestSubject, error: unknown): 
   if (/certificate|CERT_|_CERT|ERR_TLS/i.test(`${reason} ${detail}`))
     return createError(
       'input',
-      `the certificate of ${whose} is not trusted (${reason || detail}); in the cluster's entry in KUBECONFIG, set certificate-authority to the cluster's CA certificate`,
+      `the certificate of ${whose} is not trusted (${reason || detail}); in the cluster's entry in KUBECONFIG, set "certificate-authority" to the cluster's CA certificate`,
       null,
     );
   if (proxy !== undefined)
     return createError(
       'failed',
-      `${server} does not answer through the proxy ${proxy}: ${reason || detail}; check that the server and the proxy are running, or, if the proxy comes from an environment variable, add the server to NO_PROXY`,
+      `${server} does not answer through the proxy ${proxy}: ${reason || detail}; check that the server and the proxy are running. To bypass a proxy that is set by an environment variable, add the server to NO_PROXY`,
       0,
     );
   if (/SSL|EPROTO/.test(reason))

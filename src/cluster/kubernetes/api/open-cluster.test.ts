@@ -107,7 +107,7 @@ test('escapes names in URLs', async () => {
         () => cluster.get(CONFIG_MAP, { namespace: 'ns', name }),
         /is not a valid name/,
       );
-    assert.throws(() => cluster.get(CONFIG_MAP, { name: 'a' }), /without its namespace/);
+    assert.throws(() => cluster.get(CONFIG_MAP, { name: 'a' }), /without a namespace/);
     assert.throws(() => cluster.create(CONFIG_MAP, { metadata: {} }), /has no name/);
     assert.is(asked.length, 1);
   });
@@ -262,7 +262,7 @@ test('errors explain the problem, the place and the fix', async () => {
     [status(404, 'NotFound', 'namespaces "ns" not found'), /there is no such namespace/],
     [
       (response) => response.writeHead(404).end('404 page not found\n'),
-      /does not have this resource \(404 Not Found\): 404 page not found; if its kind is not installed/,
+      /does not have this resource \(404 Not Found\): 404 page not found; if this kind of resource is not installed/,
     ],
     [
       status(422, 'Invalid', 'spec.x: \u001b[31mInvalid'),

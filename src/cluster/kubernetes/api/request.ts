@@ -277,7 +277,7 @@ function collectionPath({ apiVersion, plural, namespaced }: Kind, namespace: str
 function objectPath(kind: Kind, { name, namespace }: ObjectKey, subresource?: string) {
   if (kind.namespaced && namespace === undefined)
     throw new Error(
-      `the ${kind.kind} "${name}" is given without its namespace, which this kind requires`,
+      `the ${kind.kind} "${name}" was given without a namespace, but objects of this kind require one`,
     );
   const path = `${collectionPath(kind, namespace ?? null)}/${segment(name, 'name')}`;
   return subresource === undefined ? path : `${path}/${subresource}`;

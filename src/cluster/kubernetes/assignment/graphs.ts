@@ -60,7 +60,7 @@ export async function readAssignedGraphs(
     // `connect: none`, because a membership protocol runs on all connected components.
     if (sha256 !== null && !matchesHash('none') && !matchesHash(spec.connect)) {
       throw inputError(
-        `${place} was edited after the Simulation was accepted: its SHA-256 differs. Undo the edit or create a new Simulation, so that the results do not mix two versions of the graph`,
+        `${place} was edited after the Simulation was accepted: the graph's SHA-256 differs. Undo the edit or create a new Simulation, so that the results do not mix two versions of the graph`,
       );
     }
     return source;

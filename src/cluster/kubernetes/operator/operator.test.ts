@@ -123,7 +123,7 @@ test('does not play Simulations that are older than the installation', async () 
   const operated = operate(cluster, controller.signal);
   const status = () => parseRawSimulation(cluster.find(SIMULATION, 'a')).status;
   await until(() => status().state === 'Refused');
-  assert.match(status().progress ?? '', /older than the operator/);
+  assert.match(status().progress ?? '', /was created before this operator/);
   controller.abort();
   await operated;
 });

@@ -66,17 +66,21 @@ export const simulationStatus = z.strictObject({
     .int()
     .min(UNSEEN)
     .optional()
-    .describe('generation of the spec that this status describes; -1 if no operator has seen it'),
+    .describe(
+      'generation of the spec that this status describes; -1 if no operator has seen the Simulation',
+    ),
   seed: z
     .int()
     .min(0)
     .max(MAXIMUM_SEED)
     .optional()
-    .describe('seed of the runs: from the spec, or a random one if the spec has none'),
+    .describe(
+      'seed of the runs: taken from the spec, or chosen at random if the spec sets no seed',
+    ),
   measurement: SETTINGS.measurement.schema
     .optional()
     .describe(
-      'for live runs, the name of the measurement; generated for this resource if the spec has none',
+      'for live runs, the name of the measurement; if the spec gives no name, one is generated for this resource',
     ),
   startTime: time.optional().describe('when the Simulation was accepted'),
   completionTime: time.optional().describe('when the Simulation completed or failed'),
@@ -108,7 +112,7 @@ export const simulationStatus = z.strictObject({
     })
     .optional()
     .describe(
-      'the image and Secret that stored the results, so that they can be fetched after the Jobs are gone',
+      'the image and Secret that were used to store the results; recorded so that the results can be fetched after the Jobs are gone',
     ),
   accepted: z
     .array(

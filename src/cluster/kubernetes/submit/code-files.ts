@@ -73,7 +73,7 @@ export function rejectUnsentImports(
   );
   if (unsent === undefined) return;
   throw inputError(
-    `--${field}: ${file} imports ${unsent}, which is not uploaded to Kubernetes. Only ${EXTENSIONS.join(', ')} files in the same folder as the importing file are uploaded: move the imported code into such a file, and update the import`,
+    `--${field}: ${file} imports ${unsent}, which is not uploaded to Kubernetes. A file is uploaded only if it is in the same folder as the importing file and has one of the extensions ${EXTENSIONS.join(', ')}: move the imported code into such a file, and update the import`,
   );
 }
 

@@ -93,7 +93,7 @@ async function waitUntilRunning(
     if (pod === null || phase !== 'Pending' || performance.now() > end) {
       throw new GossipError(
         'failed',
-        `the pod ${name} in ${namespace}, which downloads the results, did not start: ${problem ?? `it is ${phase}`}; run the same command to try again`,
+        `the download pod ${name} in the namespace ${namespace} did not start: ${problem ?? `it is ${phase}`}; run the same command to try again`,
       );
     }
     await sleep(POLL_INTERVAL_MS, undefined, { signal }).catch(() => signal.throwIfAborted());
@@ -169,7 +169,7 @@ export async function resolvePodTemplate(
   const source = operator ?? runner;
   if (source === undefined) {
     throw inputError(
-      `cannot download the results, because the gossip image for the download pod is unknown: there is no Job of the Simulation in ${namespace}, and no operator Deployment that you are allowed to list; to read the results directly from the storage, run gossip results export (docs/operate/kubernetes/use.md)`,
+      `cannot download the results, because the gossip image for the download pod is unknown: there is no Job of the Simulation in the namespace ${namespace}, and no operator Deployment is visible to you. To read the results directly from the storage, run "gossip results export" (docs/operate/kubernetes/use.md)`,
     );
   }
   const { storageSecret } = runner ?? source;

@@ -86,7 +86,9 @@ export async function findGraph(
     existing !== null &&
     sourceHash(useAttributes(existing, used)) === sourceHash(useAttributes(source, used));
   if (!isSame(source)) {
-    const how = isSame({}) ? ' (its node or edge attributes are different or missing)' : '';
+    const how = isSame({})
+      ? ' (the existing Graph has different or missing node or edge attributes)'
+      : '';
     throw inputError(`${place}, which differs from the graph in ${file}${how}: ${hint}`);
   }
   const existingLabels = found.metadata?.labels ?? {};
@@ -128,7 +130,7 @@ export async function rejectExtraGraphs(
   const labels = Object.entries(matchLabels).map((entry) => entry.join('='));
   const shown = others.slice(0, 10).map(({ name }) => name);
   throw inputError(
-    `${simulation} selects Graphs with ${labels.join(',')}, but the namespace ${namespace} has other Graphs with these labels: ${shown.join(', ')}${others.length > 10 ? ' …' : ''}; use another --namespace, or delete those Graphs first`,
+    `${simulation} selects Graphs with the labels ${labels.join(',')}, but the namespace ${namespace} has other Graphs with these labels: ${shown.join(', ')}${others.length > 10 ? ' …' : ''}; use another --namespace, or delete those Graphs first`,
   );
 }
 

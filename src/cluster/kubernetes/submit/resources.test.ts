@@ -174,7 +174,7 @@ test('names the field that the API server would reject', () => {
   const deployment = { deployment: 'memory', nodesPerHost: 2 } as const;
   assert.throws(
     () => buildSimulationResource(simulation({}), { ...WANTED, deployment }),
-    /^sim: spec\.nodesPerHost: it is valid only with deployment: hosts/,
+    /^sim: spec\.nodesPerHost: it is valid only with "deployment: hosts/,
   );
   assert.throws(
     () => buildSimulationResource({ ...simulation({}), name: 'x'.repeat(64) }, WANTED),

@@ -271,7 +271,7 @@ async function rejectIfDifferent(
   const difference = specDifference ?? findGraphDifference(status.accepted, plan);
   if (difference === null) return;
   throw inputError(
-    `${place}, which differs (${difference}) and cannot be changed: use another --name, or delete the existing Simulation (${deleteCommand(cluster, namespace, 'simulation', name)})`,
+    `${place}, which differs from the requested Simulation (${difference}) and cannot be changed: use another --name, or delete the existing Simulation (${deleteCommand(cluster, namespace, 'simulation', name)})`,
   );
 }
 

@@ -41,7 +41,7 @@ const publishedNodeVariables = z.object({
     .transform(nameList)
     .describe('names of the neighbors, sorted by node number'),
   ALGORITHM: required(
-    "an algorithm's name, such as default (run gossip strategies to list the names)",
+    'an algorithm\'s name, such as "default" (run "gossip strategies" to list the names)',
   ),
   REPETITIONS: required('the number of runs for each combination of parameters').transform(
     integerText(1, 2 ** 31 - 1),

@@ -58,7 +58,7 @@ export async function loadWeights(
   const combinations = listParameterCombinations(algorithm, environment);
   if (algorithm.parameters.favor !== undefined && environment.favor === undefined) {
     warn(
-      'FAVOR is not set, so factor favors partners inside the community; to favor partners outside the community, as the originally published runs did, set FAVOR=outside',
+      'FAVOR is not set, so the parameter "factor" favors partners inside the community; to favor partners outside the community, as the originally published runs did, set FAVOR=outside',
     );
   }
   const degree = environment.neighbors.length;
@@ -70,7 +70,7 @@ export async function loadWeights(
     const invalidIndex = weights.findIndex((weight) => !(weight >= 0 && weight < Infinity));
     if (invalidIndex !== -1) {
       throw inputError(
-        `ALGORITHM ${algorithm.name} gives the neighbor ${environment.neighbors[invalidIndex]} the weight ${weights[invalidIndex]}: a weight must be finite and not negative (run gossip strategies check to test the strategy further)`,
+        `ALGORITHM ${algorithm.name} gives the neighbor ${environment.neighbors[invalidIndex]} the weight ${weights[invalidIndex]}: a weight must be finite and not negative (run "gossip strategies check" to test the strategy further)`,
       );
     }
     const [first] = weights;

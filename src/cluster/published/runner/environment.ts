@@ -72,9 +72,9 @@ const publishedRunnerVariables = z.object({
     'whether the graph is one of a series',
   ),
   GRAPH_NAME: name("the graph's name"),
-  ALGORITHM: required("an algorithm's name, such as default").regex(/^[\w.-]{1,100}$/, {
+  ALGORITHM: required('an algorithm\'s name, such as "default"').regex(/^[\w.-]{1,100}$/, {
     error: ({ input }) =>
-      `is ${quoteInput(String(input))}: it must be an algorithm's name, such as default`,
+      `is ${quoteInput(String(input))}: it must be an algorithm's name, such as "default"`,
   }),
   REPETITIONS: required('the number of runs for each combination of parameters').transform(
     integerText(1, 1_000_000),
@@ -103,7 +103,7 @@ const publishedRunnerVariables = z.object({
     .string()
     .optional()
     .transform((text) => (text ?? 'false').toLowerCase() !== 'false')
-    .describe('whether to write pictures; any text except false means yes'),
+    .describe('whether to write pictures; any text except "false" means yes'),
   SIMULATION_PROPERTIES: properties(),
   GRAPH_PROPERTIES: properties().describe('properties of the graph, including graphType'),
 

@@ -69,7 +69,7 @@ export async function runPublishedNodes(
   const { count } = components(graph);
   if (count > 1 && maxRounds === null) {
     throw inputError(
-      `ADJ_LIST is a disconnected graph with ${count} connected components, so no value can reach all nodes; connect them, or pass --max-rounds to run it anyway`,
+      `ADJ_LIST is a disconnected graph with ${count} connected components, so no value can reach all nodes; connect the components, or pass --max-rounds to run the simulation anyway`,
     );
   }
   const addresses = nodes.map(({ name, address }) => address ?? `${name}:${options.port}`);

@@ -129,7 +129,7 @@ function findSeparator(sample: Sample, hasQuotes: boolean): string {
     (rival ?? present.find((candidate) => candidate !== found))?.separator ?? ' ',
   );
   sample.warn(
-    `the first node was read as ${quoted(cells[0])}. If ${other}s separate labels, use --separator ${other}.`,
+    `the first node was read as ${quoted(cells[0])}. If the labels are separated by ${other}s, use --separator ${other}.`,
   );
   return separator;
 }

@@ -112,7 +112,7 @@ export function reviewEdges(
   ) {
     const name = separatorName(alternativeSeparator);
     warn(
-      `line ${firstLine} was split into ${both}. If ${name}s separate cells, use --separator ${name}.`,
+      `line ${firstLine} was split into ${both}. If the cells are separated by ${name}s, use --separator ${name}.`,
     );
   }
   // Text labels are indexed in file order, so the first nodes are the nodes of the first line.
@@ -136,6 +136,6 @@ export function reviewEdges(
   const odd = words.length < 3 && nodeCount >= words.length + 3 ? words : words.filter(isOdd);
   if (odd.length > 0 && reading.missing === undefined)
     warn(
-      `the nodes include ${quotedList(odd, ' and ')}. If such values are not nodes, use ${readingFlags({ missing: odd })} to skip such cells.`,
+      `the nodes include ${quotedList(odd, ' and ')}. If such values are not nodes, use ${readingFlags({ missing: odd })} to skip the cells that contain them.`,
     );
 }

@@ -111,7 +111,7 @@ function inferEndsFromNames(table: Named, names: readonly string[]): readonly nu
     );
   if (overlapping.length > 0 && findOverlappingColumns(edges, ends).length === 0)
     warn(
-      `the wrong columns may have been read as nodes, because other columns have more values in common. ${ifNodes(overlapping)}.`,
+      `the wrong columns may have been read as nodes, because other columns have more values in common with each other. ${ifNodes(overlapping)}.`,
     );
   return ends;
 }

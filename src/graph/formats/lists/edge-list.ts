@@ -98,7 +98,7 @@ export async function readEdgeList(
     if (row.mayHaveComment) comments.strip(row);
     if (rejectsTabs && hasTab(row))
       throw error(
-        'this line has a tab, but the first line is separated by spaces. If both tabs and spaces separate cells, use --separator blank',
+        'this line has a tab, but the first line is separated by spaces. If cells are separated by both tabs and spaces, use --separator blank',
         row.line,
       );
     if (filledCount(row) > 0) addRow(row);

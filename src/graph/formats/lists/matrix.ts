@@ -59,7 +59,7 @@ export function isMatrix(table: Table): boolean {
     (length > 2 || !findNamedEndpoints(table.rows))
   ) {
     throw table.error(
-      `this matrix of 0 and 1 is not square: an adjacency matrix must have as many rows as columns (${size}). If rows and columns are two kinds of nodes, convert it to an edge list with the row and the column of each 1`,
+      `this matrix of zeros and ones is not square: an adjacency matrix must have as many rows as columns (${size}). If rows and columns are two kinds of nodes, convert the matrix to an edge list: for each entry that is 1, write a line with its row and its column`,
     );
   }
   if (!isSquare || size < 3) return false;

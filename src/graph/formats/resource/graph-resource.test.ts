@@ -86,7 +86,7 @@ test('rejects unknown fields and suggests the most similar name', () => {
 test('rejects missing fields and wrong types with field and line', () => {
   assert.match(
     refused({ ...resource({}), spec: {} }),
-    /line 11: spec: a graph must have exactly one of adjacencyList, source and generate/,
+    /line 11: spec: a graph must have exactly one of the fields "adjacencyList", "source" and "generate/,
   );
   assert.match(refused(resource({}, { name: 12 })), /line 12: metadata\.name: .*put 12 in quotes/);
   assert.match(
@@ -279,7 +279,7 @@ test('accepts only object keys within the storage, with any extension or none', 
   for (const wrong of [0, 1.5, 1e9 + 1, '2']) assert.match(nodes(wrong), /spec\.source\.nodes: /);
   assert.match(
     refused(elsewhere({ object: 'a.txt', nodes: 1 }, { adjacencyList: ['0'] })),
-    /spec: a graph must have exactly one of adjacencyList, source and generate/,
+    /spec: a graph must have exactly one of the fields "adjacencyList", "source" and "generate/,
   );
 });
 

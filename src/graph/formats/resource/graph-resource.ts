@@ -72,7 +72,7 @@ export const graphResource = z.strictObject({
       generate: generateSpec
         .optional()
         .describe(
-          'generates a random graph from a graph family (run gossip generate to list the families)',
+          'generates a random graph from a graph family (run "gossip generate" to list the families)',
         ),
       graphType: text.optional().describe('how the graph was made'),
       valueList: z
@@ -93,11 +93,11 @@ export const graphResource = z.strictObject({
       edgeAttributes: createMapSchema(MAX_KEY_LENGTH, z.string().max(MAX_LIST_LENGTH), MAX_ENTRIES)
         .optional()
         .describe(
-          'numeric edge attributes that strategies can refer to, such as weight: each is a list with one number per edge, with the edges sorted by their smaller node id and then by their larger node id',
+          'numeric edge attributes, such as "weight", that strategies can refer to: each is a list with one number per edge, with the edges sorted by their smaller node id and then by their larger node id',
         ),
       origin: originSpec
         .optional()
-        .describe('the settings with which the gossip generate command created the graph'),
+        .describe('the settings that "gossip generate" used to create the graph'),
       graphProperties: createMapSchema(
         MAX_KEY_LENGTH,
         z.union([text, z.number(), z.boolean()]),
@@ -108,7 +108,8 @@ export const graphResource = z.strictObject({
     }),
     [
       {
-        message: 'a graph must have exactly one of adjacencyList, source and generate',
+        message:
+          'a graph must have exactly one of the fields "adjacencyList", "source" and "generate"',
         holds: ({ adjacencyList, source, generate }) =>
           [adjacencyList, source, generate].filter((field) => field !== undefined).length === 1,
         cel: '[has(self.adjacencyList), has(self.source), has(self.generate)].filter(one, one).size() == 1',

@@ -32,7 +32,7 @@ export const originSpec = z.strictObject({
         .max(64)
         .regex(/^[0-9a-f]{64}$/)
         .optional()
-        .describe("SHA-256 of the measure's file, for a custom measure"),
+        .describe('for a custom measure, the SHA-256 of the file that defines it'),
     })
     .optional()
     .describe(

@@ -84,7 +84,7 @@ function chargeBudget(budget: MemoryBudget, { nodes, edges, steps = 0 }: Size): 
   budget.bytes -= 4 * nodes + 8 * edges + steps / STEPS_PER_BYTE;
   if (budget.bytes >= 0) return;
   throw inputError(
-    `a graph of ${nodes} nodes and about ${Math.round(edges)} edges is too large to generate here: use the gossip run command instead`,
+    `a graph of ${nodes} nodes and about ${Math.round(edges)} edges is too large to generate here: use the "gossip run" command instead`,
   );
 }
 

@@ -139,7 +139,7 @@ export function rejectBadSplit(
   const name = separatorName(separator);
   if (rows.some(cutsBrackets)) {
     throw sample.error(
-      `${name}s appear within bracketed labels, such as the tuples of a networkx grid, so the labels cannot be split: separate them with tabs (in networkx, delimiter="\\t"), or number the nodes (convert_node_labels_to_integers)`,
+      `${name}s appear within bracketed labels, such as the tuples of a networkx grid, so it is unclear where each label ends: separate the labels with tabs (in networkx, delimiter="\\t"), or number the nodes (convert_node_labels_to_integers)`,
     );
   }
   const cells = rows.flatMap((row) => row.cells.slice(0, 2).filter((_, at) => !row.quoted[at]));
@@ -151,6 +151,6 @@ export function rejectBadSplit(
         !cells.every(isInteger);
   if (!isMixed) return;
   throw sample.error(
-    `both blanks and ${separator === ' ' ? 'comma' : name}s appear between labels: use the same separator everywhere. If only ${name}s separate the labels, use --separator ${name}`,
+    `both blanks and ${separator === ' ' ? 'comma' : name}s appear between labels: use the same separator everywhere. If the labels are separated only by ${name}s, use --separator ${name}`,
   );
 }

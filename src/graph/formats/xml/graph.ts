@@ -88,7 +88,7 @@ export async function readXmlGraph(
       throw elementError(
         file,
         element,
-        'is not supported, because it may join more than two nodes and a gossip exchange has only two: write an <edge> for each pair of nodes',
+        'is not supported, because it may join more than two nodes, whereas a gossip exchange involves only two: write an <edge> for each pair of nodes',
       );
     }
   }

@@ -28,7 +28,7 @@ export default createFamily({
       ({ degrees, ...others }) =>
         Object.values(others).filter((value) => value !== undefined).length ===
         (degrees === undefined ? 4 : 0),
-      'give either degrees alone, or all of nodeCount, exponent, averageDegree and maximumDegree',
+      'give either "degrees" alone, or all of nodeCount, "exponent", averageDegree and maximumDegree',
     ),
   sizeOf: ({ degrees, nodeCount = 0, averageDegree = 0 }) => {
     const given = degrees?.split(',').map(Number);
@@ -46,7 +46,7 @@ export default createFamily({
     if (!isGraphical(degrees)) {
       throw inputError(
         given === undefined
-          ? 'no graph has this many nodes of high degree: lower maximumDegree or averageDegree'
+          ? 'these parameters give too many nodes of high degree to form a graph: lower maximumDegree or averageDegree'
           : 'no graph has these degrees: their sum must be even, and the highest degrees must not need more neighbors than the other nodes can provide',
       );
     }

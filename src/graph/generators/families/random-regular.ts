@@ -23,7 +23,7 @@ export function randomRegular(nodeCount: number, degree: number, draw: () => num
   ) {
     throw inputError(
       `no graph of ${nodeCount} nodes has degree ${degree} at every node: the degree must be an integer from 0 to ` +
-        `${nodeCount - 1}, and nodes * degree must be even`,
+        `${nodeCount - 1}, and the number of nodes times the degree must be even`,
     );
   }
   return graphFromDegrees(new Uint32Array(nodeCount).fill(degree), draw);

@@ -14,7 +14,7 @@ const DELTA_IN = 0.2;
  * probability 0.3.
  */
 export default createFamily({
-  summary: 'adds edges that prefer nodes of high degree, giving a few large hubs',
+  summary: 'new edges tend to attach to nodes of high degree, giving a few large hubs',
   parameters: z
     .strictObject({
       nodeCount: nodeCount(3),
@@ -26,7 +26,7 @@ export default createFamily({
       edgeMultiplier: real(
         1,
         1000,
-        'number of scale-free graphs to merge; 2.3 merges two graphs and about 30% of the edges of a third',
+        'number of scale-free graphs to merge; for example, 2.3 merges two graphs and about 30% of the edges of a third',
       ).default(1),
     })
     .refine(

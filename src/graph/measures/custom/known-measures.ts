@@ -47,7 +47,7 @@ const MEASURE: PluginKind<CustomMeasure, Measure> = {
   isName: (name) => /^[a-z][A-Za-z0-9_]{0,62}$/.test(name),
   nameRule: 'has up to 63 letters, digits and _, and begins with a lower case letter',
   whyReserved: (name) =>
-    RESERVED.includes(name) ? `the name ${name} is reserved; rename the file` : null,
+    RESERVED.includes(name) ? `the name "${name}" is reserved; rename the file` : null,
 };
 
 /**
@@ -104,7 +104,7 @@ async function loadMeasureFile(file: string): Promise<Measure> {
       if (isRight) return exactly(value as number);
       const right = isCount ? 'an integer, because isCount is true,' : 'a finite number';
       throw inputError(
-        `${file}: measure returned ${shown(value)}; it must return ${right} or null`,
+        `${file}: the function "measure" returned ${shown(value)}; it must return ${right} or null`,
       );
     },
   };

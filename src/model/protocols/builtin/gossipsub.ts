@@ -100,22 +100,25 @@ const count = (description: string, value: number, minimum = 0) =>
 
 export default {
   summary:
-    "libp2p's protocol: a node forwards items to a mesh of peers, and announces them to others",
+    "libp2p's protocol: a node forwards items to a mesh of peers, and announces the items to other peers",
   parameters: {
     d: {
       ...count(
-        'the target size of the mesh; dLow, dHigh and dOut are derived from it unless you set them',
+        'the target size of the mesh; dLow, dHigh and dOut are derived from this value unless you set them',
         6,
       ),
       aliases: ['D', 'mesh_n'],
     },
     dLow: {
-      ...count('if the mesh has fewer peers than this, the node adds peers until it has d', 5),
+      ...count(
+        'if the mesh has fewer peers than this, the node adds peers until the mesh has the target size "d"',
+        5,
+      ),
       aliases: ['Dlo', 'D_low', 'mesh_n_low'],
     },
     dHigh: {
       ...count(
-        'if the mesh has this many peers or more, the node removes peers until it has d',
+        'if the mesh has this many peers or more, the node removes peers until the mesh has the target size "d"',
         12,
       ),
       aliases: ['Dhi', 'D_high', 'mesh_n_high'],
@@ -151,12 +154,13 @@ export default {
     },
     idontwant: {
       description:
-        'whether a node that receives an item of 1KiB or more immediately asks its mesh peers not to send it a copy',
+        'whether a node that receives an item of 1KiB or more immediately asks its mesh peers not to send another copy',
       type: 'boolean',
       default: true,
     },
     validate: {
-      description: 'the time a node spends validating an item before it delivers and forwards it',
+      description:
+        'the time a node spends validating an item before delivering and forwarding the item',
       type: 'duration',
       default: 0,
       minimum: 0,
@@ -279,7 +283,7 @@ function settle(values: Values, given: ReadonlySet<keyof Values>): Values | stri
   const maxOut = Math.max(0, Math.min(dLow - 1, half));
   if (!given.has('dOut')) dOut = Math.min(dOut, maxOut, Math.max(0, half - 1));
 
-  const fix = 'or omit the parameter so that it is derived from d';
+  const fix = 'or omit the parameter so that it is derived from "d"';
   if (dLow > d) return `dLow=${dLow} is above d=${d}: use at most ${d}, ${fix}`;
   if (dHigh < d) return `dHigh=${dHigh} is below d=${d}: use at least ${d}, ${fix}`;
   if (dOut > maxOut) {

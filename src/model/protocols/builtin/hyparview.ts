@@ -148,7 +148,7 @@ export default {
     },
     passiveWalk: {
       ...count(
-        'a node that receives a join request with this many hops left adds the joining node to its backup peers (paper: PRWL; iroh: passive_random_walk_length)',
+        'if a join request has this many hops left, the node that receives it adds the joining node to its backup peers (paper: PRWL; iroh: passive_random_walk_length)',
         3,
         0,
       ),

@@ -88,7 +88,7 @@ export default {
     },
     threshold: {
       description:
-        'a link outside the tree replaces a link of the tree if it shortens the path from the source by at least this many hops',
+        'a link outside the tree replaces a link of the tree if this change shortens the path from the source by at least this many hops',
       aliases: ['optimization_threshold'],
       type: 'integer',
       default: 7,

@@ -17,7 +17,8 @@ function grownTo(size: number): Uint32Array<ArrayBuffer> {
  * "Community-based gossip algorithm for distributed averaging", 2023.
  */
 export default {
-  summary: "chooses one of the neighbors' communities uniformly, then a neighbor in it uniformly",
+  summary:
+    "chooses one of the neighbors' communities uniformly, then a neighbor in that community uniformly",
   parameters: {},
   measures: ['community'],
   weigh(view, _parameters, out) {

@@ -18,7 +18,7 @@ const PER_NEIGHBOR = 2;
  */
 export default {
   summary:
-    "chooses one of the neighbors' communities uniformly, then a neighbor in it uniformly; nodes learn the communities by label propagation",
+    "chooses one of the neighbors' communities uniformly, then a neighbor in that community uniformly; nodes learn the communities by label propagation",
   parameters: {},
   measures: [],
   learning: {

@@ -6,7 +6,7 @@ import type { Strategy } from '../strategy.ts';
  */
 export default {
   summary:
-    "gives neighbors inside (or outside) the node's community the weight `factor`, and the others 1",
+    "gives neighbors inside (or outside) the node's community the weight `factor`, and all other neighbors the weight 1",
   parameters: {
     factor: {
       type: 'number',

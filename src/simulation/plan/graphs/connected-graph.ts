@@ -133,13 +133,13 @@ export function listComponentWarnings(
     const all = graph.nodeCount + connection.leftOutNodes;
     if (2 * graph.nodeCount > all) return [];
     return [
-      `${name}: the results cover only ${graph.nodeCount} of its ${all} nodes, because it has ${connection.parts} connected components; use --connect edges to join the components, or --connect none to simulate the graph as it is`,
+      `${name}: the results cover only ${graph.nodeCount} of the graph's ${all} nodes, because the graph has ${connection.parts} connected components; use --connect edges to join the components, or --connect none to simulate the graph as it is`,
     ];
   }
   if (spec.connect !== undefined || source.isComplete || getSourceComponents(source).count === 1)
     return [];
   return [
-    `${name}: all ${getSourceComponents(source).count} of its connected components are simulated because maxRounds is set, but no value can cross between them; use --connect largest (connect: largest) to simulate only the largest component`,
+    `${name}: all ${getSourceComponents(source).count} connected components of the graph are simulated because maxRounds is set, but values cannot spread from one component to another; use --connect largest (connect: largest) to simulate only the largest component`,
   ];
 }
 

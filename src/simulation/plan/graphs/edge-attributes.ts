@@ -33,7 +33,7 @@ export function loadEdgeAttributes(
     if (connection?.addedEdges) {
       throw graphError(
         file,
-        `${needs}, but the edges added to join the components of the graph ${graph} do not have it: simulate one component with --connect largest (connect: largest), or add connecting edges with this attribute to the file`,
+        `${needs}, but the edges added to join the components of the graph ${graph} lack this attribute: simulate one component with --connect largest (connect: largest), or add connecting edges with this attribute to the file`,
         { field: 'spec.connect' },
       );
     }
@@ -42,7 +42,7 @@ export function loadEdgeAttributes(
     if (missing !== -1) {
       throw graphError(
         file,
-        `${needs}, but ${edgeText(source, missing)} has none: on every line that lists this edge, give it a finite number without thousands separators`,
+        `${needs}, but ${edgeText(source, missing)} has none: on every line that lists this edge, set the attribute to a finite number without thousands separators`,
         FIELD,
       );
     }
@@ -72,7 +72,7 @@ function describeAvailableAttributes(source: GraphSource, wanted: string): strin
   if (wanted !== 'weight') return `${has}: add it to the file`;
   const named =
     known.length === 0 ? '' : `--weight ${shellWord(known[0])} uses that attribute, and `;
-  return `${has}: ${named}--weight count uses the number of times an edge is listed, as for repeated contacts`;
+  return `${has}: ${named}"--weight count" weights each edge by the number of times it is listed, which suits lists of repeated contacts`;
 }
 
 /**

@@ -34,7 +34,7 @@ export function namedNode(
     throw inputError(`${field}: ${problem}`, { place, field: `spec.${field}` });
   const keywords =
     nodes.length === 0
-      ? '. Use node ids or names, a selection such as class=home, random, or max-degree'
+      ? '. Use node ids or names, a selection (such as class=home), or one of the keywords "random" and "max-degree"'
       : '';
   throw graphError(source.file, `source ${problem}${keywords}`, { field: 'spec.source' });
 }

@@ -96,7 +96,7 @@ export function resolveClockRates(
   if (ticks > 0) return rates;
   throw graphError(
     file,
-    `the clock rate ${clock.rate} is 0 for all nodes of graph ${name}: no node would ever take a turn`,
+    `the clock rate (attribute ${clock.rate}) is 0 for all nodes of graph ${name}: no node would ever take a turn`,
     {
       field,
     },

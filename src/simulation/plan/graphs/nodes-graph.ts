@@ -54,7 +54,7 @@ export async function withNodes(
   if (nodes === undefined) {
     if (spec.peers === undefined) return { simulation, shape: null };
     throw inputError(
-      'peers applies only to a graph that is generated with nodes (--nodes), and an input graph already has its edges: remove peers (--peers), or set nodes instead of giving a graph',
+      'peers applies only to a generated graph, because an input graph already has its edges: remove peers (--peers), or set nodes (--nodes) instead of giving a graph',
       { field: 'spec.peers' },
     );
   }
@@ -82,7 +82,7 @@ export async function withNodes(
   const isListed = !isTimed || !isUniform || keepsPairs || spec.clock?.rate === 'degree';
   if (isListed && nodes > MAX_COMPLETE_NODES) {
     throw inputError(
-      `nodes is ${nodes}, but complete graphs are limited to ${MAX_COMPLETE_NODES} nodes: a larger complete graph requires a timed simulation (--latency) with the default algorithm, equal clock rates and a protocol without per-neighbor state; use these settings, use fewer nodes, or run gossip generate to create a sparse graph`,
+      `nodes is set to ${nodes}, but complete graphs are limited to ${MAX_COMPLETE_NODES} nodes: a larger complete graph requires a timed simulation (--latency) with the default algorithm, equal clock rates and a protocol without per-neighbor state; use these settings, use fewer nodes, or run "gossip generate" to create a sparse graph`,
       { field: 'spec.nodes' },
     );
   }
@@ -104,7 +104,7 @@ function checkTableSize(nodes: number, nodeTable: string | undefined): void {
   throw inputError(
     nodeCount < 2
       ? `nodeTable has ${nodeCount} node${nodeCount === 1 ? '' : 's'}, but a network needs at least 2: add rows, or give a graph`
-      : `nodes is ${nodes}, but nodeTable has ${nodeCount} nodes: remove --nodes, or set nodes: ${nodeCount}`,
+      : `nodes is set to ${nodes}, but nodeTable has ${nodeCount} nodes: remove --nodes, or set nodes: ${nodeCount}`,
     { field: 'spec.nodeTable' },
   );
 }
@@ -125,12 +125,12 @@ function resolvePeers(nodes: number, peers = Math.min(SETTINGS.peers.assumed, no
     );
   if ((nodes * peers) % 2 === 1) {
     throw createError(
-      `every edge has two ends, so the product of nodes and peers must be even; use --peers ${peers + 1} or --nodes ${nodes + 1}`,
+      `every edge has two ends, so the number of nodes times the number of peers must be even; use --peers ${peers + 1} or --nodes ${nodes + 1}`,
     );
   }
   if (nodes * peers <= MAX_NEIGHBORS) return peers;
   throw createError(
-    `the product of nodes and peers must be at most ${MAX_NEIGHBORS}; use fewer nodes or fewer peers`,
+    `the number of nodes times the number of peers must be at most ${MAX_NEIGHBORS}; use fewer nodes or fewer peers`,
   );
 }
 
@@ -174,7 +174,7 @@ export function generateNodesGraph(
   const neighbors = 2 * listedEdges(shape);
   if (neighbors > MAX_NEIGHBORS || 4 * (nodes + neighbors) > maxBytes) {
     throw inputError(
-      `the graph of ${nodes} nodes is too large to generate here: simulate it with the command gossip run`,
+      `the graph of ${nodes} nodes is too large to generate here: simulate it with the command "gossip run"`,
       {
         field: 'spec.nodes',
       },

@@ -37,7 +37,9 @@ export function parsePlantedCommunities(
   const { name, file, graph, communities } = source;
   if (spec.communities !== 'planted') return null;
   const createError = (problem: string, field?: string) =>
-    graphError(file, `communities is planted, but the graph ${name} ${problem}`, { field });
+    graphError(file, `communities is set to "planted", but the graph ${name} ${problem}`, {
+      field,
+    });
   if (communities === undefined) {
     const other = source.attributes?.size
       ? `name a node attribute (--communities NAME); ${listAttributes(source, false)}`

@@ -89,7 +89,7 @@ function formatSummaryLine(subject: string, all: readonly LoadedGraph[]): string
   return visibleLine(`${subject}: ${clauses.join('; ')}`);
 }
 
-const ORDER = "nodes take turns in the file's order (--order-nodes name sorts them)";
+const ORDER = "nodes take turns in the file's order (to sort them by name, use --order-nodes name)";
 
 /** Counts a graph's connected components, reusing the result from planning if there is one. */
 function countComponents({ source, uses: [use] }: LoadedGraph): number {

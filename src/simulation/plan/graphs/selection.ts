@@ -131,7 +131,7 @@ function attributeSearch(
       );
     },
     problem: (value) =>
-      `no node of the graph ${source.name} has the ${attribute} ${quoted(value)}: choose from ${known.slice(0, 20).map(quoted).join(', ')}${known.length > 20 ? ' …' : ''}`,
+      `no node of the graph ${source.name} has the value ${quoted(value)} for the attribute ${attribute}: choose from ${known.slice(0, 20).map(quoted).join(', ')}${known.length > 20 ? ' …' : ''}`,
   };
 }
 

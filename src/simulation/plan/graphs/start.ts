@@ -53,21 +53,21 @@ export function resolveStart(source: Selectable, spec: SimulationSpec, warnings:
   const kind = spec.start ?? (random ? 'random' : valueList === null ? 'numbers' : 'values');
   if (spec.source !== undefined && kind !== 'source') {
     throw inputError(
-      `source ${spec.source} is given, but start is ${kind}: add start: source (--start source)`,
+      `source is set to ${spec.source}, but the setting "start" is "${kind}": add start: source (--start source)`,
       { field: 'spec.source' },
     );
   }
   // An explicit `start` overrides the `valueList` on purpose, so it needs no warning.
   if (valueList !== null && kind !== 'values' && spec.start === undefined) {
     warnings.push(
-      `${name}: its valueList is not used, since start is ${kind} (randomInitialization: true)`,
+      `${name}: its valueList is not used, since the setting "start" is "${kind}" (randomInitialization: true)`,
     );
   }
   if (kind === 'values') {
     if (valueList === null)
       throw graphError(
         file,
-        `start is values, but the graph ${name} has no valueList and no node attribute "value": specify a table with the value of each node (--values FILE), or a node attribute (--values NAME); ${listAttributes(source, true)}`,
+        `start is set to "values", but the graph ${name} has no valueList and no node attribute "value": specify a table with the value of each node (--values FILE), or a node attribute (--values NAME); ${listAttributes(source, true)}`,
         {
           field: 'spec.start',
         },
@@ -79,7 +79,7 @@ export function resolveStart(source: Selectable, spec: SimulationSpec, warnings:
   if (sources > graph.nodeCount) {
     throw graphError(
       file,
-      `sources is ${sources}, but the graph ${name} has only ${graph.nodeCount} nodes`,
+      `sources is set to ${sources}, but the graph ${name} has only ${graph.nodeCount} nodes`,
       {
         field: 'spec.sources',
       },
@@ -92,7 +92,7 @@ export function resolveStart(source: Selectable, spec: SimulationSpec, warnings:
   const count = Math.max(1, nodes.length);
   if (given !== 'random' && (spec.sources ?? count) !== count) {
     throw inputError(
-      `source ${excerpt(given)} selects ${count === 1 ? 'one node' : `${count} nodes`}, but sources is ${sources}: remove either source or sources`,
+      `source ${excerpt(given)} selects ${count === 1 ? 'one node' : `${count} nodes`}, but the setting "sources" is ${sources}: remove either "source" or "sources"`,
       { field: 'spec.sources' },
     );
   }
@@ -105,7 +105,7 @@ export function resolveStart(source: Selectable, spec: SimulationSpec, warnings:
   if (sources > 1) return { kind, source: 'random', count: sources };
   if (spec.source !== undefined && graph.labels?.includes(given)) {
     warnings.push(
-      `${name}: source ${given} is a keyword, so it does not select the node with this name`,
+      `${name}: the source "${given}" is a keyword, so it does not select the node with this name`,
     );
   }
   return { kind, source: given === 'random' ? given : 'max-degree' };

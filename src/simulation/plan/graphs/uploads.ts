@@ -47,7 +47,7 @@ export function readUploads(source: GraphSource): Float64Array {
   if (!texts) {
     throw graphError(
       file,
-      `--upload nodes needs the node attribute upload or host_bandwidth_up, but ${listAttributes(source, false)}: add it with --node-table FILE, or give all nodes one rate, such as --upload 20Mbit`,
+      `--upload nodes needs the node attribute "upload" or "host_bandwidth_up", but ${listAttributes(source, false)}: add the attribute with --node-table FILE, or give all nodes one rate, such as --upload 20Mbit`,
       FIELD,
     );
   }
@@ -59,7 +59,7 @@ export function readUploads(source: GraphSource): Float64Array {
     const has = text === '' ? `no ${name}` : `the ${name} ${quoted(text)}`;
     throw graphError(
       file,
-      `node ${quoted(labelOf(graph, node))} of the graph ${source.name} has ${has}: give each node a rate with a unit, such as 20Mbit or 1Gbit, or the word unlimited`,
+      `node ${quoted(labelOf(graph, node))} of the graph ${source.name} has ${has}: give each node a rate with a unit, such as 20Mbit or 1Gbit, or the word "unlimited"`,
       FIELD,
     );
   });

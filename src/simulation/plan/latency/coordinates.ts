@@ -86,7 +86,7 @@ function readDegrees(source: GraphSource, coordinate: Coordinate): Float64Array 
   if (name === undefined) {
     throw graphError(
       source.file,
-      `--latency distance needs the ${coordinate.what} of each node, but ${listAttributes(source, true)}: give the nodes the attributes latitude and longitude in degrees, or use another value for --latency`,
+      `--latency distance needs the ${coordinate.what} of each node, but ${listAttributes(source, true)}: give the nodes the attributes "latitude" and "longitude" in degrees, or use another value for --latency`,
       FIELD,
     );
   }

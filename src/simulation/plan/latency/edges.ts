@@ -188,7 +188,7 @@ export function edgeLatency(
   const delays = values.map((value) => Math.round(value * factor * 1000));
   if (differing !== -1) {
     warnings.push(
-      `${edgeText(source, differing)} is listed with different latencies; the smallest is used in both directions, here ${delays[differing] / 1000} ms`,
+      `${edgeText(source, differing)} is listed with different latencies; the smallest, ${delays[differing] / 1000} ms, is used in both directions`,
     );
   }
   const original = findOriginalName(source, name);

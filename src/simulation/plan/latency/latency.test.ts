@@ -60,7 +60,7 @@ test('names the edge or the node that lacks what the latency needs', async () =>
     ['g.csv', `${table}\n`, 'edges:delay', /between "b" and "c" of the graph g has none/],
     ['g.csv', `${table}7\n`, 'edges:ms', /only "delay".*--latency "edges:delay/],
     ['g.txt', PATH, 'edges', /have no numeric attributes/],
-    ['g.txt', PATH, 'distance', /attributes latitude and longitude/],
+    ['g.txt', PATH, 'distance', /attributes "latitude" and "longitude/],
     ['g.gml', gml('lat 1 lon 2', 'lat 1'), 'distance', /longitude.*node "1".*has none/],
     ['g.gml', gml('lat 1 lng 2', 'lat 91 lng 2'), 'distance', /node "1".*has 91/],
     ['g.gml', gml('region "eastus"', 'region "mars"'), 'regions', /node "1".*"mars".*East US/],

@@ -37,7 +37,7 @@ export function withLatency(
   const { kind } = parseForm(spec);
   if (kind !== 'regions' && spec.regions !== undefined) {
     throw inputError(
-      `regions has no effect with the latency ${quoted(spec.latency!)}: remove either regions or latency`,
+      `regions has no effect with the latency ${quoted(spec.latency!)}: remove either the setting "regions" or the setting "latency"`,
       { field: 'spec.regions' },
     );
   }
@@ -85,7 +85,7 @@ export function planLatency(
   const range = parseRange(latency);
   if (range === null) {
     throw inputError(
-      `latency: ${quoted(latency)} is not one of 50ms, 10ms..150ms, edges, edges:NAME, distance, regions or regions:A,B,C; the path of a latency table is accepted only on the command line and in studies; elsewhere, put the table itself in the field regions`,
+      `latency: ${quoted(latency)} is not in one of the forms "50ms", "10ms..150ms", "edges", "edges:NAME", "distance", "regions" or "regions:A,B,C"; the path of a latency table is accepted only on the command line and in studies; elsewhere, put the table itself in the field "regions"`,
       FIELD,
     );
   }

@@ -45,7 +45,7 @@ const isEntry = (cell: string): boolean => isValue(cell) || NO_LATENCY.test(cell
 
 /** Tells the generic table reader how to recognize the header of a latency table, and which format to suggest in errors. */
 export const LATENCY_TABLE: TableKind = {
-  form: 'write rows of from,to,ms, or a matrix with the names of the sites in its first row and its first column',
+  form: 'write rows in the form "from,to,ms", or a matrix with the names of the sites in its first row and its first column',
   isHeader: (rows) => findEndpointColumns(rows) !== null || namesRowsBelow(rows),
 };
 

@@ -69,7 +69,7 @@ export async function readLatencyTables(
     const file = context.pathOf(text);
     if (!existsSync(file)) {
       throw inputError(
-        `latency: ${quoted(text)} is neither a file nor one of 50ms, 10ms..150ms, edges, edges:NAME, distance, regions and regions:A,B,C`,
+        `latency: ${quoted(text)} is not a file, and is not in one of the forms "50ms", "10ms..150ms", "edges", "edges:NAME", "distance", "regions" or "regions:A,B,C"`,
         { field: 'spec.latency' },
       );
     }

@@ -40,7 +40,7 @@ export function withRegions(
   const { argument } = parseForm(spec);
   if (custom === undefined && latency!.startsWith('table')) {
     throw inputError(
-      `the latency ${quoted(latency!)} refers to a table that was not provided: specify its file on the command line or in a study, or add the field regions`,
+      `the latency ${quoted(latency!)} refers to a table that was not provided: specify the table's file on the command line or in a study, or add the field "regions"`,
       FIELD,
     );
   }
@@ -82,7 +82,7 @@ function checkTable(regions: Regions): Float64Array {
   const delays = known ?? regionDelays(regions);
   if (delays?.length !== names.length ** 2)
     throw refuse(
-      `the matrix ms must have ${names.length} rows of ${names.length} numbers: one row and one column for each region name`,
+      `the matrix "ms" must have ${names.length} rows of ${names.length} numbers: one row and one column for each region name`,
     );
   if (packed !== undefined) unpacked = { packed, delays: new WeakRef(delays) };
   const find = createRegionSearch(names);

@@ -207,7 +207,7 @@ function estimateMissing(
   const first = delays.findIndex(Number.isNaN);
   const createMissingError = (cell: number) =>
     refuse(
-      `there is no latency ${pairText(cell)}, and ${missing} of the ${pairs} pairs of sites have no latency: give a latency for each pair, in one direction or both, or remove the sites with gaps`,
+      `there is no latency ${pairText(cell)}; in total, ${missing} of the ${pairs} pairs of sites have no latency: give a latency for each pair, in one direction or both, or remove the sites with gaps`,
     );
   if (missing > MAX_ESTIMATED_SHARE * pairs) throw createMissingError(first);
   // Work from a copy, so that estimates use only measured latencies and never earlier estimates.

@@ -46,7 +46,7 @@ export function resolveBehavior(
   if (schedule === 'synchronous' && !supports.synchronous) {
     refuse(
       'schedule',
-      `protocol ${name} does not work with schedule synchronous`,
+      `protocol ${name} does not work with the schedule "synchronous"`,
       'choose another schedule',
     );
   }
@@ -71,21 +71,21 @@ export function resolveBehavior(
     if (!supports.interest) {
       refuse(
         'interest',
-        `protocol ${name} does not support the setting interest`,
+        `protocol ${name} does not support the setting "interest"`,
         'use push-pull, push or pull',
       );
     }
     if (start !== 'source') {
       refuse(
         'interest',
-        'the setting interest applies only to simulations that spread a rumor',
+        'the setting "interest" applies only to simulations that spread a rumor',
         'add start: source (--start source)',
       );
     }
     if (aggregate === 'mean') {
       refuse(
         'interest',
-        'the setting interest applies only to spreading a rumor, not to computing a mean',
+        'the setting "interest" applies only to spreading a rumor, not to computing a mean',
         'set aggregate: minimum',
       );
     }

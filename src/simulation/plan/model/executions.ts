@@ -123,7 +123,7 @@ export async function listExecutions(
   const shared = protocolParameters.find((key) => Object.hasOwn(algorithm.parameters, key));
   if (shared !== undefined) {
     throw inputError(
-      `both ${algorithm.name} and the protocol ${name} have a parameter ${shared}: rename it in one of their files`,
+      `both ${algorithm.name} and the protocol ${name} have a parameter named ${shared}: rename the parameter in the strategy's file or in the protocol's file`,
       { place, field: 'spec.algorithm' },
     );
   }

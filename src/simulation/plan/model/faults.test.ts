@@ -112,15 +112,15 @@ test('rejects faults that make no sense, with the field and the fix', () => {
   const times = { from: 2, until: 4 };
   const session = { mean: 5 };
   const cases: [object, string, RegExp][] = [
-    [{ crash: { share: 0.1 } }, 'crash', /add the field at or the field rate/],
+    [{ crash: { share: 0.1 } }, 'crash', /add the field "at" or the field "rate/],
     [{ crash: { share: 0.1, at: 1, rate: 0.1 } }, 'crash.rate', /remove one/],
-    [{ crash: { at: 1 } }, 'crash', /add one of the fields share, count, nodes or where/],
+    [{ crash: { at: 1 } }, 'crash', /add one of the fields "share", "count", "nodes" or "where/],
     [{ crash: { at: 1, share: 1 } }, 'crash', /all nodes would be down permanently/],
     [{ crash: { at: 1, count: 11 } }, 'crash.count', /has 10 nodes/],
-    [{ crash: { at: 1, share: 0.01 } }, 'crash.share', /use count: 1/],
+    [{ crash: { at: 1, share: 0.01 } }, 'crash.share', /use "count: 1/],
     [{ crash: { at: 1, nodes: ['x'] } }, 'crash.nodes', /x is not a node/],
     [{ crash: { at: 1, nodes: [1], count: 2 } }, 'crash.nodes', /remove all but one/],
-    [{ crash: { at: 1, count: 2, amnesia: true } }, 'crash.amnesia', /add the field recover/],
+    [{ crash: { at: 1, count: 2, amnesia: true } }, 'crash.amnesia', /add the field "recover/],
     [{ churn: { session, pause: { mean: 5, shape: 2 } } }, 'churn.pause.shape', /remove it/],
     [{ churn: { session, pause: { mean: 5, distribution: 'weibull' } } }, 'churn.pause', /shape/],
     [
@@ -133,10 +133,10 @@ test('rejects faults that make no sense, with the field and the fix', () => {
     [
       { partition: { community: 7, count: 1, ...times } },
       'partition.community',
-      /remove the fields share/,
+      /remove the fields "share/,
     ],
     [{ pause: times }, 'pause', /add share/],
-    [{ pause: { count: 1 } }, 'pause', /add from and until$/],
+    [{ pause: { count: 1 } }, 'pause', /add from" and "until$/],
     [{ pause: { count: 1, from: 2 } }, 'pause', /add until$/],
     [{ pause: { count: 1, length: '1s', from: '1s', until: '2s' } }, 'pause', /add every$/],
     [{ pause: { count: 1, length: '1s', every: '2s', until: '0s' } }, 'pause.until', /after from/],

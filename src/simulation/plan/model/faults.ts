@@ -127,25 +127,28 @@ function resolveCrash(source: Selectable, { crash }: FaultSpec, isTimed: boolean
   const field = 'faults.crash';
   const { at, rate, recover, amnesia } = crash;
   if (at === undefined && rate === undefined) {
-    throw createFieldError(field, 'the crash time is missing: add the field at or the field rate');
+    throw createFieldError(
+      field,
+      'the crash time is missing: add the field "at" or the field "rate"',
+    );
   }
   if (at !== undefined && rate !== undefined) {
     throw createFieldError(
       `${field}.rate`,
-      'the fields at and rate are both given: remove one of them',
+      'the fields "at" and "rate" are both given: remove one of them',
     );
   }
   if (amnesia && recover === undefined) {
     throw createFieldError(
       `${field}.amnesia`,
-      'this field applies only to nodes that recover: add the field recover',
+      'this field applies only to nodes that recover: add the field "recover"',
     );
   }
   const nodes = resolveSelection(source, crash, field, rate !== undefined);
   if (at !== undefined && recover === undefined && countSelected(nodes) >= source.graph.nodeCount) {
     throw createFieldError(
       field,
-      'all nodes would be down permanently: choose fewer nodes, or add the field recover (the mean time until a node is up again)',
+      'all nodes would be down permanently: choose fewer nodes, or add the field "recover" (the mean time until a node is up again)',
     );
   }
   // The random time until a node crashes. Its mean is chosen so that a running node crashes within one round with
@@ -179,7 +182,7 @@ function resolvePause(source: Selectable, pause: NonNullable<FaultSpec['pause']>
     );
     throw createFieldError(
       field,
-      `a single pause needs the fields from and until, while repeated pauses (timed simulations only) need the fields length and every: add ${missing.join(' and ')}`,
+      `a single pause needs the fields "from" and "until", while repeated pauses (timed simulations only) need the fields "length" and "every": add the missing field or fields (${missing.join(' and ')})`,
     );
   }
   const span = resolveSpan(pause, field);
@@ -243,7 +246,7 @@ function resolvePartition(
   if (isOneWay && inbound) {
     throw createFieldError(
       `${field}.inbound`,
-      'oneWay (drop only outgoing messages) and inbound (drop only incoming messages) cannot be combined: remove one, or remove both to drop all messages',
+      'oneWay (drop only outgoing messages) and "inbound" (drop only incoming messages) cannot be combined: remove one, or remove both to drop all messages',
     );
   }
   const span = resolveSpan(partition, field);
@@ -290,7 +293,7 @@ function selectCommunityMembers(
   if ((share ?? count ?? nodes ?? where) !== undefined) {
     throw createFieldError(
       field,
-      'community already selects the nodes: remove the fields share, count, nodes and where',
+      'the field "community" already selects the nodes: remove the fields "share", "count", "nodes" and "where"',
     );
   }
   if (communities === null) {
@@ -324,7 +327,7 @@ function resolveDuration(lengths: LengthsSpec, field: string): Duration {
     if (shape === undefined) return { kind: 'exponential', mean };
     throw createFieldError(
       `${field}.shape`,
-      'an exponential distribution has no shape parameter: remove shape, or set distribution to weibull or pareto',
+      'an exponential distribution has no shape parameter: remove "shape", or set "distribution" to "weibull" or "pareto"',
     );
   }
   if (shape === undefined) throw createFieldError(field, `${distribution} requires shape`);
@@ -335,7 +338,7 @@ function resolveDuration(lengths: LengthsSpec, field: string): Duration {
     return { kind: 'pareto', shape, minimum: (mean * (shape - 1)) / shape };
   throw createFieldError(
     `${field}.shape`,
-    `${shape} must be at least ${MIN_PARETO_SHAPE}, since a Pareto distribution has no finite mean if its shape is 1 or less`,
+    `the shape is ${shape}, but it must be at least ${MIN_PARETO_SHAPE}, since a Pareto distribution has no finite mean if its shape is 1 or less`,
   );
 }
 
@@ -374,11 +377,14 @@ function resolveSelection(
     throw refuse(given[1][0], `the fields ${names} cannot be combined: remove all but one`);
   }
   if (given.length === 0 && !defaultsToAll) {
-    throw refuse('', 'no nodes are selected: add one of the fields share, count, nodes or where');
+    throw refuse(
+      '',
+      'no nodes are selected: add one of the fields "share", "count", "nodes" or "where"',
+    );
   }
   if (selected !== undefined) return { kind: 'nodes', nodes: selected };
   if (count !== undefined && count > nodeCount) {
-    throw refuse('count', `count is ${count}, but the graph ${name} has only ${nodeCount} nodes`);
+    throw refuse('count', `"count" is ${count}, but the graph ${name} has only ${nodeCount} nodes`);
   }
   if (nodes !== undefined) {
     return { kind: 'nodes', nodes: nodes.map((text) => namedNode(source, text, `${field}.nodes`)) };
@@ -387,7 +393,7 @@ function resolveSelection(
   if (chosen === 0) {
     throw refuse(
       'share',
-      `share ${share} of the ${nodeCount} nodes of ${name} rounds to 0 nodes: use count: 1`,
+      `a share of ${share} of the ${nodeCount} nodes of ${name} rounds to 0 nodes: use "count: 1" instead`,
     );
   }
   return { kind: 'random', count: chosen };

@@ -82,7 +82,7 @@ test('beside a broadcast, exchanges spread an update in time, with the same late
   const [exchanges, flood] = await plans('--protocol push-pull,flood');
   assert.equal([exchanges.spec.latency, flood.spec.latency], ['50ms', '50ms']);
   assert.is(exchanges.id, (await plans('--latency 50ms --start source --redraw run'))[0].id);
-  const [mean] = await plans('--protocol push-sum,flood --aggregate mean');
+  const [mean] = await plans('--protocol push-sum,flood --aggregate "mean');
   assert.is(mean.graphs[0].start.kind, 'random');
 });
 

@@ -267,7 +267,7 @@ test('a custom timed protocol has a checked shape, and may replace a built-in on
     [{ kinds: ['a', 'a'] }, /kinds: it must not list the same kind twice/],
     [{ kinds: ['=cmd'] }, /kinds.0: it must begin with a lower case letter/],
     [{ counters: { constructor: 'x' } }, /counters.constructor/],
-    [{ parameters: { wait: { ...wait, aliases: ['wait'] } } }, /wait is already the name/],
+    [{ parameters: { wait: { ...wait, aliases: ['wait'] } } }, /wait is already used as/],
     [{ parameters: { factor: wait } }, /parameters.factor/],
     [{ parameters: { wait: { ...wait, default: -1 } } }, /wait.default: it must be at least 0ms/],
     [

@@ -83,7 +83,7 @@ export function withTime(
   if (spec.measurement !== undefined && !spec.live) {
     throw specError(
       'measurement',
-      'measurement applies only to live runs: add live: true (--live), or remove measurement',
+      'measurement applies only to live runs: add live: true (--live), or remove the setting "measurement"',
     );
   }
   for (const [field, setting] of settingsWhere((candidate) => !appliesIn(candidate, mode))) {
@@ -102,7 +102,7 @@ export function withTime(
     const maxItemSize = amountText(MAX_LIVE_ITEM_BYTES, 'size');
     throw specError(
       'itemSize',
-      `itemSize is ${timed.itemSize}, but a message in a live run is limited to ${amountText(MAX_LIVE_MESSAGE_BYTES, 'size')}, including its header: lower the item size (--item-size ${maxItemSize}), or remove live to simulate in memory`,
+      `itemSize is ${timed.itemSize}, but a message in a live run is limited to ${amountText(MAX_LIVE_MESSAGE_BYTES, 'size')}, including its header: lower the item size (--item-size ${maxItemSize}), or remove live (--live) to simulate in memory`,
     );
   }
   return timed;
@@ -199,7 +199,7 @@ function resolveBroadcastSettings(
   if ((spec.start ?? 'source') !== 'source') {
     throw specError(
       'start',
-      `start ${spec.start} has no meaning for the broadcast protocol ${name}, whose nodes publish items: remove it (--start, --values); to select the publishing nodes, use source (--source)`,
+      `start "${spec.start}" has no meaning for the broadcast protocol ${name}, whose nodes publish items: remove it (--start, --values); to select the publishing nodes, use source (--source)`,
     );
   }
   if (isMembership(loaded.protocol)) rejectEdgeSettings(spec, name);
@@ -238,7 +238,7 @@ function resolveExchangeSettings(spec: SimulationSpec): Partial<SimulationSpec> 
   if (schedule !== 'ascending' && schedule !== 'asynchronous') {
     throw specError(
       'schedule',
-      `schedule ${schedule} has no meaning in a timed simulation: remove it to get one turn per period, or choose exponentially distributed times between turns (--schedule asynchronous)`,
+      `schedule "${schedule}" has no meaning in a timed simulation: remove it to get one turn per period, or choose exponentially distributed times between turns (--schedule asynchronous)`,
     );
   }
   const limit = Math.min(

@@ -21,14 +21,14 @@ export function resolveUntil({
   };
   if (given.length > 0 && interest !== undefined) {
     refuse(
-      'if interest is set, a run always ends when no node spreads the rumor: remove until',
+      'if "interest" is set, a run always ends when no node spreads the rumor: remove "until"',
       '',
     );
   }
   if ((coverage ?? fixed) !== undefined && given.length > 1) {
     const names = given.map(([name]) => name).join(' and ');
     refuse(
-      `${names} are given, but neither coverage nor fixed can be combined with another field: keep only one field`,
+      `the fields ${names} are given, but neither "coverage" nor "fixed" can be combined with another field: keep only one field`,
       '',
     );
   }

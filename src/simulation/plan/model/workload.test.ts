@@ -48,8 +48,8 @@ test('a source or an interval asks for items, and has no effect without any', as
   const [plain, other] = [await plan({}), await plan({ items: 0, source: 3, itemInterval: '1s' })];
   assert.is(other.id, plain.id);
   assert.equal(other.warnings, [
-    's: source has no effect, since items is 0',
-    's: itemInterval has no effect, since items is 0',
+    's: source has no effect, since the number of items is 0',
+    's: itemInterval has no effect, since the number of items is 0',
   ]);
 });
 
@@ -76,7 +76,7 @@ test('the defaults of custom code are checked', async () => {
   assert.is(await workOf(...own(() => ({ items: 2, streamTimeout: 1.5 }))), '2 200B 16s 1.5ms');
   for (const [defaults, problem] of [
     [() => undefined, 'it must be an object'],
-    [() => ({ item: 1 }), 'only the fields items'],
+    [() => ({ item: 1 }), 'only these fields: items'],
     [() => ({ items: 1.5 }), 'wrong items: it must be an integer'],
     [() => ({ afterFaults: Number.NaN }), 'wrong afterFaults'],
     [() => JSON.parse('{'), 'defaults() threw SyntaxError'],

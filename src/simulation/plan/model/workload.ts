@@ -57,7 +57,7 @@ const defaultsShape = z.strictObject(
     warmUp: anyTime,
     afterFaults: anyTime,
   },
-  'it must be an object with only the fields items, itemBytes, streamTimeout, warmUp and afterFaults',
+  'it must be an object with only these fields: items, itemBytes, streamTimeout, warmUp and afterFaults',
 );
 
 /** Returns the maximum of each field. An absent field counts as the global default. */

@@ -45,9 +45,7 @@ export function recordRounds(executor: Executor): RecordingExecutor {
   function executeTimed(setup: RunSetup, run: number, onProgress?: TimedListeners['onProgress']) {
     if (!setup.host.time!.isLive) return executeTimedRun(setup.host, run, { signal, onProgress });
     if (executor.executeLive !== undefined) return executor.executeLive(setup, run, onProgress);
-    throw inputError(
-      'a live run needs host processes: start it with the command gossip run --on processes',
-    );
+    throw inputError('a live run needs host processes: start it with "gossip run --on processes"');
   }
 
   return {

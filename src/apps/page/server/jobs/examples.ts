@@ -36,7 +36,7 @@ const EXAMPLES: readonly Example[] = [
     name: 'gnutella',
     title: 'Gnutella',
     summary:
-      'A published sample of the Gnutella peer-to-peer network in August 2002: long chains of hosts with few neighbors. If nodes remember their earlier partners, a value needs a quarter fewer rounds to spread.',
+      'A published sample of the Gnutella peer-to-peer network in August 2002: long chains of hosts with few neighbors. If nodes remember their earlier partners, a value needs about 25 % fewer rounds to spread.',
     nodes: 1000,
     edges: 1170,
     repetitions: 30,
@@ -47,7 +47,7 @@ const EXAMPLES: readonly Example[] = [
     name: 'holme-kim',
     title: 'Holme-Kim graph',
     summary:
-      'A published graph with hubs and triangles. A value spreads in a quarter of the rounds if nodes prefer neighbors that lie on many shortest paths.',
+      'A published graph with hubs and triangles. A value needs only a quarter as many rounds to spread if nodes prefer neighbors that lie on many shortest paths.',
     nodes: 1000,
     edges: 1145,
     repetitions: 30,

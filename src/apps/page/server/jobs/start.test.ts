@@ -56,7 +56,7 @@ test('a check lists the simulations of files, including compressed ones', async 
     ['', 'sweep', 'weighted_factor', ['triangle'], 10],
   );
   assert.match(folder, /^sweep-[0-9a-f]{8}$/);
-  assert.match(warnings.join(), /favor is not set/);
+  assert.match(warnings.join(), /favor" is not set/);
   const again = await check(started, ...files);
   assert.is(again.jobs[0].folder, folder);
 });

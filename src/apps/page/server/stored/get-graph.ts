@@ -73,7 +73,7 @@ export function getMeasure(find: FindSimulation, loadGraph: LoadGraph, analyzer:
     const score = SCORES.find((name) => name === measure);
     if (score === undefined && measure !== 'degree' && measure !== 'community') {
       throw invalid(
-        `measure: ${quoteField(measure)} is unknown. Use degree, community, ${SCORES.join(', ')}`,
+        `measure: ${quoteField(measure)} is unknown. Use one of these values: degree, community, ${SCORES.join(', ')}`,
       );
     }
     const simulation = await find(request.folder);

@@ -98,7 +98,10 @@ test('returns measures in full precision', () =>
     assert.ok(Math.abs(hubs.reduce((sum, value) => sum + value, 0) - 1) < 1e-9);
     for (const measure of ['', 'constructor', '<b>', 'degree ']) {
       const call = client.getMeasure({ ...request, measure });
-      assert.match(await refused(call, Code.InvalidArgument), /Use degree, community, betweenness/);
+      assert.match(
+        await refused(call, Code.InvalidArgument),
+        /Use one of these values: degree, community, betweenness/,
+      );
     }
   }));
 

@@ -215,7 +215,7 @@ function parseHistory(rounds: ReturnType<typeof parseRounds>, place: string): St
       const node = nodes.get(number);
       if (node === undefined || typeof value !== 'number') {
         throw invalidHistory(
-          `round ${index} has an unknown node, or an invalid value for that node: ${number.slice(0, 20)}`,
+          `round ${index} has a node that is unknown or has an invalid value: ${number.slice(0, 20)}`,
         );
       }
       now[node] = value;

@@ -157,7 +157,7 @@ export function getRecording(
     );
     if (other === undefined) return recording;
     throw failedPrecondition(
-      `${describeRunPlace(requested)} cannot be shown: replaying it gives a value of ${other.name} that differs from the stored value. Run gossip verify to check the stored results`,
+      `${describeRunPlace(requested)} cannot be shown: the replayed value of "${other.name}" differs from the stored value. Run gossip verify to check the stored results`,
     );
   }
 

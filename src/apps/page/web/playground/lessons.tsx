@@ -163,7 +163,7 @@ export const ROUND_LESSONS: readonly Lesson[] = [
       },
     })),
     result: (experiment) =>
-      `Over 30 runs, the rumor needs on average ${rounds(experiment)} rounds without memory, and ${rounds(experiment, 1)} with it.`,
+      `Over 30 runs, the rumor needs on average ${rounds(experiment)} rounds without memory, and ${rounds(experiment, 1)} with memory.`,
   },
   {
     name: 'order',

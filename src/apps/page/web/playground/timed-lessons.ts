@@ -89,8 +89,8 @@ export const TIMED_LESSONS: readonly TimedLesson[] = [
     title: 'Noticing a crash',
     short: 'Crashes',
     paragraphs: [
-      'A crashed node cannot report its own crash. With SWIM, each node probes another node every second. If no answer comes, directly or via other nodes, it tells the cluster that it suspects that node. The suspected node is marked as failed unless it refutes the suspicion before a timeout.',
-      'How long should that timeout be? Here, the timeout of patient nodes is four times as long as that of hasty nodes. Hasty nodes notice a crash sooner. But a lost message looks just like a crash, so on a bad network, hasty nodes wrongly mark more running nodes as failed.',
+      'A crashed node cannot report its own crash. With SWIM, each node probes another node every second. If the probed node does not answer, either directly or via other nodes, the probing node tells the cluster that it suspects a crash. The suspected node is marked as failed unless it refutes the suspicion before a timeout.',
+      'How long should that timeout be? Here, "patient" nodes wait four times as long as "hasty" nodes. Hasty nodes notice a crash sooner. But a lost message looks just like a crash, so on a bad network, hasty nodes wrongly mark more running nodes as failed.',
     ],
     question: 'How many messages are lost?',
     variants: [0, 30].map((loss) => {

@@ -195,7 +195,7 @@ test('accepts nodes without a Graph, and leaves generating it to the workers', a
   const { graphs, folder } = await accepted(fields, [], [], { deployment: 'memory' });
   assert.equal(graphs, [{ name: '5000-nodes', nodes: 5000, edges: 50_000 }]);
   assert.is(folder, null);
-  assert.match((await judge(fields, [])).message, /in time.*add deployment: memory/);
+  assert.match((await judge(fields, [])).message, /in time.*add "deployment: memory/);
   assert.match((await judge({ ...fields, peers: 5000 }, [])).message, /from 2 to 4999/);
 });
 

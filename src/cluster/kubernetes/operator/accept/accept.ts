@@ -83,7 +83,7 @@ async function validate(request: AcceptRequest): Promise<Acceptance> {
     : await planWithCustomProtocol(plannableSpec, request, strategies);
   if (isTimed(plan.spec) && !spec.live && onHosts(deployment)) {
     throw inputError(
-      'spec.deployment: a timed simulation runs on workers, not on hosts: add deployment: memory to simulate it, or add live: true to measure real runs on hosts',
+      'spec.deployment: a timed simulation runs on workers, not on hosts: add "deployment: memory" to simulate it, or add "live: true" to measure real runs on hosts',
     );
   }
   const accepted = acceptedGraphs(plan, unlisted);
@@ -260,7 +260,7 @@ function noGraphError({ graphSelector }: SimulationSpec, namespace: string): Gos
     ([key, value]) => `${key}: ${value}`,
   );
   return inputError(
-    `spec.graphSelector ${labels.join(', ')} matches no Graph in the namespace ${namespace}; the operator keeps checking until a matching Graph exists`,
+    `spec.graphSelector (${labels.join(', ')}) matches no Graph in the namespace ${namespace}; the operator keeps checking until a matching Graph exists`,
     { reason: 'NoGraph' },
   );
 }

@@ -56,7 +56,7 @@ export async function readGraphs(
     bytes += JSON.stringify(resource.spec ?? null).length;
     if (bytes > MAX_BYTES) {
       throw inputError(
-        `the Graphs that spec.graphSelector matches are larger than ${MAX_BYTES / 2 ** 20} MiB together: use several Simulations, or put the graphs into the storage and refer to them with spec.source in each Graph`,
+        `the total size of the Graphs that match spec.graphSelector is larger than ${MAX_BYTES / 2 ** 20} MiB: use several Simulations, or put the graphs into the storage and refer to them with spec.source in each Graph`,
         { reason: 'InvalidSpec' },
       );
     }

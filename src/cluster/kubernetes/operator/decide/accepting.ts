@@ -31,7 +31,7 @@ export function decideAcceptance(observed: Observation): Decision {
 const PREDATES_OPERATOR: StateReason = {
   reason: 'FoundBeforeInstallation',
   message:
-    'the Simulation is older than the operator, so another operator may already have run it; to run it, set the annotation gossip.io/play: "true"',
+    'the Simulation was created before this operator was installed, so another operator may already have run it; to run it, set the annotation gossip.io/play: "true"',
 };
 
 /**

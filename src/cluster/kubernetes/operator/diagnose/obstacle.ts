@@ -34,7 +34,7 @@ const REMEDIES: readonly (readonly [message: RegExp, remedy: string])[] = [
   [/(secret|configmap) "[^"]*" not found/, 'create it in this namespace'],
   [
     /image/i,
-    'in the installed Kustomize overlay, set the images field to an image that the machines can pull',
+    'in the installed Kustomize overlay, set the "images" field to an image that the machines can pull',
   ],
 ];
 

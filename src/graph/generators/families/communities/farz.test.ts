@@ -81,7 +81,10 @@ test('joins similar degrees by gamma, closes triangles by alpha, and evens sizes
 test('rejects impossible parameters', () => {
   const make = (nodeCount: number, m: number, communityCount: number) =>
     farz.make({ ...DEFAULTS, nodeCount, m, communityCount }, deriveKey([1]));
-  assert.throws(() => make(20, 10, 2), /20 nodes are too few for 10 edges each: lower m below 10/);
+  assert.throws(
+    () => make(20, 10, 2),
+    /20 nodes are too few for 10 edges each: lower the parameter "m" below 10/,
+  );
   assert.throws(() => make(20, 2, 21), /lower communityCount to 20 or less/);
   checkSimple(make(20, 2, 1).graph);
 });

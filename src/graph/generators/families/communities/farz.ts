@@ -28,7 +28,7 @@ export default createFamily({
     phi: real(
       0,
       1e9,
-      'constant added to each community size when a new node picks its community in proportion to size; high values make the sizes similar',
+      'a new node picks a community with a probability proportional to its size plus this constant; high values make the community sizes similar',
     ).default(1),
     epsilon: real(
       1e-30,
@@ -36,7 +36,7 @@ export default createFamily({
       'constant added to the number of common neighbors, so that nodes with no common neighbors can also be chosen',
     ).default(1e-7),
     b: probability(
-      'when a node gains a neighbor, the probability that it is also connected to each node adjacent to that neighbor',
+      'when a node gains a neighbor, the node is also connected to each node adjacent to that neighbor with this probability',
     ).default(0),
     program: z
       .boolean('it must be true or false')
@@ -56,7 +56,7 @@ export default createFamily({
     const { nodeCount, m, communityCount } = parameters;
     if (2 * m >= nodeCount)
       throw inputError(
-        `${nodeCount} nodes are too few for ${m} edges each: lower m below ${nodeCount / 2}`,
+        `${nodeCount} nodes are too few for ${m} edges each: lower the parameter "m" below ${nodeCount / 2}`,
         {
           field: 'm',
         },

@@ -56,7 +56,7 @@ test('rejects impossible parameters and suggests changes', () => {
     [{ mixing: 0, maximumCommunitySize: 40 }, /has 50 of them in its community: raise maximumComm/],
     [
       { nodeCount: 100, minimumCommunitySize: 60, maximumCommunitySize: 100 },
-      /no graph was found in 10 tries: some edges between communities could not be placed: lower mixing/,
+      /no graph was found in 10 tries: some edges between communities could not be placed: lower "mixing/,
     ],
     // One of the two communities has more edge ends than the other.
     [
@@ -68,7 +68,7 @@ test('rejects impossible parameters and suggests changes', () => {
         minimumCommunitySize: 149,
         maximumCommunitySize: 151,
       },
-      /no graph was found in 10 tries: some edges between communities could not be placed: lower mixing/,
+      /no graph was found in 10 tries: some edges between communities could not be placed: lower "mixing/,
     ],
     [
       { mixing: 0.1, maximumCommunitySize: 46, averageDegree: 45 },

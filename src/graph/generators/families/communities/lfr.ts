@@ -82,13 +82,13 @@ function tryToMake(
   );
   const nodeAt = placeNodes(drawnInside, layout, deriveKey([PLACES], key));
   if (nodeAt === null)
-    return 'the communities were too small for the degrees: raise maximumCommunitySize or mixing, or lower maximumDegree';
+    return 'the communities were too small for the degrees: raise maximumCommunitySize or "mixing", or lower maximumDegree';
   const degrees = nodeAt.map((node) => drawn[node]);
   const inside = nodeAt.map((node) => drawnInside[node]);
   makeEven(inside, degrees, layout);
   const joined = joinCommunities(degrees, inside, layout, deriveKey([EDGES], key));
   if (joined === null)
-    return 'some edges between communities could not be placed: lower mixing, maximumDegree or maximumCommunitySize';
+    return 'some edges between communities could not be placed: lower "mixing", maximumDegree or maximumCommunitySize';
   return { graph: joined.graph, communities: layout.communities };
 }
 
@@ -111,7 +111,7 @@ function createDegreeDistribution(parameters: Parameters): Distribution {
     throw fieldProblem(
       'maximumCommunitySize',
       `a node with ${maximumDegree} neighbors has ${Math.floor((1 - mixing) * maximumDegree)} of them in its community: ` +
-        'raise maximumCommunitySize above that number, raise mixing, or lower maximumDegree',
+        'raise maximumCommunitySize above the latter number, raise "mixing", or lower maximumDegree',
     );
   }
   const distribution = powerLawOfMean(averageDegree, maximumDegree, parameters.degreeExponent);

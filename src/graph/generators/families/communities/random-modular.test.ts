@@ -56,9 +56,9 @@ test('draws degrees from the requested distribution', () => {
 
 test('rejects impossible parameters and suggests changes', () => {
   const wrong: [Partial<Parameters<typeof randomModular.make>[0]>, RegExp][] = [
-    [{ degree: 7.5 }, /degree 7.5 at every node: degree must be an integer/],
+    [{ degree: 7.5 }, /degree 7.5 at every node: "degree" must be an integer/],
     [{ nodeCount: 601, degree: 7 }, /nodeCount \* degree must be even/],
-    [{ degree: 700 }, /at most 599 neighbors each: lower degree/],
+    [{ degree: 700 }, /at most 599 neighbors each: lower "degree/],
     [
       { degree: 1.2, degreeDistribution: 'scale-free' },
       /cannot have the average 1.2: raise degree/,

@@ -42,10 +42,10 @@ const PARAMETERS = z.strictObject({
   communityCount: integer(1, 'number of communities'),
   modularity: real(0, 1, 'modularity of the communities (± 0.01)'),
   degreeDistribution: distribution(
-    'distribution of degrees: regular, poisson, geometric or scale-free',
+    'distribution of degrees: "regular", "poisson", "geometric" or "scale-free"',
   ),
   communitySizeDistribution: distribution(
-    'distribution of community sizes: regular, poisson, geometric or scale-free',
+    'distribution of community sizes: "regular", "poisson", "geometric" or "scale-free"',
   ),
 });
 type Parameters = z.output<typeof PARAMETERS>;
@@ -86,22 +86,22 @@ function tryToMake(
   const ends = sumValues(degrees);
   const expected = expectedShare(degrees, layout);
   if (modularity + expected > 1)
-    return `the modularity can be at most ${(1 - expected).toFixed(3)}: lower modularity or raise communityCount`;
+    return `the modularity can be at most ${(1 - expected).toFixed(3)}: lower "modularity" or raise communityCount`;
 
   let found = 0;
   for (let round = 0, aim = modularity; round < ROUNDS; round++, aim += modularity - found) {
     const { k0, k1 } = deriveKey([EDGES, round], key);
     const inside = insideDegrees(degrees, layout, (aim + expected) * ends, unit(k0, k1, 0, 0));
     if (inside === null)
-      return 'the communities were too small for the degrees: lower communityCount, degree or modularity';
+      return 'the communities were too small for the degrees: lower communityCount, "degree" or "modularity"';
     const joined = joinCommunities(degrees, inside, layout, { k0, k1 });
     if (joined === null)
-      return 'some edges between communities could not be placed: raise modularity or communityCount, or lower degree';
+      return 'some edges between communities could not be placed: raise "modularity" or communityCount, or lower "degree"';
     found = joined.endsInside / ends - expected;
     if (Math.abs(found - modularity) <= Math.max(TOLERANCE, 2 / ends))
       return { graph: joined.graph, communities: layout.communities };
   }
-  return `the modularity was ${found.toFixed(3)}, not the requested ${modularity}: lower communityCount, degree or modularity`;
+  return `the modularity was ${found.toFixed(3)}, not the requested ${modularity}: lower communityCount, "degree" or "modularity"`;
 }
 
 /** Returns the share of edges that would be within communities by chance. Newman's modularity subtracts this term. */
@@ -147,7 +147,7 @@ function createDegreeDistribution(parameters: Parameters): Distribution {
   estimateMaxEdges((nodeCount * degree) / 2);
   if (name === 'regular' && (!Number.isInteger(degree) || (nodeCount * degree) % 2 === 1))
     throw degreeError(
-      `no graph of ${nodeCount} nodes has degree ${degree} at every node: degree must be an integer, and nodeCount * degree must be even`,
+      `no graph of ${nodeCount} nodes has degree ${degree} at every node: "degree" must be an integer, and nodeCount * degree must be even`,
     );
   // Cap the degree, because a hub above this limit would need several edges to the same neighbor.
   const maxDegree = Math.min(nodeCount - 1, Math.floor(Math.sqrt(degree * nodeCount)));
@@ -159,7 +159,7 @@ function createDegreeDistribution(parameters: Parameters): Distribution {
   if (distribution !== null) return distribution;
   throw degreeError(
     degree > nodeCount - 1
-      ? `${nodeCount} nodes have at most ${nodeCount - 1} neighbors each: lower degree`
-      : `a ${name} degree distribution on ${nodeCount} nodes cannot have the average ${degree}: ${degree < 3 ? 'raise' : 'lower'} degree, or choose another degreeDistribution`,
+      ? `${nodeCount} nodes have at most ${nodeCount - 1} neighbors each: lower "degree"`
+      : `a ${name} degree distribution on ${nodeCount} nodes cannot have the average ${degree}: ${degree < 3 ? 'raise' : 'lower'} "degree", or choose another degreeDistribution`,
   );
 }

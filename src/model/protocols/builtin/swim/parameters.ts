@@ -104,7 +104,7 @@ export const SETTINGS = {
     },
     suspicionMult: {
       ...count(
-        'scales the minimum time until a suspect is declared dead, which is this value * log10(number of nodes) * probeInterval (memberlist: SuspicionMult; Consul: suspicion_mult)',
+        'scales the minimum time until a suspect is declared dead; that time is this value * log10(number of nodes) * probeInterval (memberlist: SuspicionMult; Consul: suspicion_mult)',
         4,
         1,
       ),
@@ -112,7 +112,7 @@ export const SETTINGS = {
     },
     pushPullInterval: {
       ...duration(
-        'the time between two exchanges of full member lists; it is scaled up for more than 32 nodes, and 0 disables these exchanges (memberlist: PushPullInterval; Consul: fixed)',
+        'the time between two exchanges of full member lists; this time is scaled up in clusters of more than 32 nodes, and 0 disables these exchanges (memberlist: PushPullInterval; Consul: fixed)',
         30_000,
         0,
       ),
@@ -128,7 +128,7 @@ export const SETTINGS = {
     },
     reconnectInterval: {
       ...duration(
-        'the time between two attempts to reconnect to a dead node, over the whole cluster; 0 disables reconnecting, as in memberlist without Serf (Serf: ReconnectInterval; Consul: fixed)',
+        'the time between two attempts to reconnect to a dead node, counting the attempts of all nodes together; 0 disables reconnecting, as in memberlist without Serf (Serf: ReconnectInterval; Consul: fixed)',
         30_000,
         0,
       ),

@@ -58,7 +58,7 @@ export function crashWords(results: readonly SideResults[], change?: string): An
   const alarms =
     perDay === 0
       ? 'In these runs, no running node was marked failed'
-      : `Running nodes were wrongly marked failed at a rate of ${rateDigits(perDay)} a day in the whole cluster`;
+      : `Running nodes were wrongly marked failed at a rate of ${rateDigits(perDay)} per day across the whole cluster`;
   const price = [`The price: each node sends ${meanText(side, perSecond)}.`, `${alarms}.`];
   if (!isComplete(side)) {
     return {
@@ -88,7 +88,7 @@ function crashChange(results: readonly SideResults[], change: string): AnswerTex
   const bytes = `Each node sends ${describeDifference(results, perSecond)}.`;
   if (!results.every(isComplete)) {
     return {
-      headline: `With ${change}, ${shareText(other)} of the crashes became known to all nodes, compared with ${shareText(base)}.`,
+      headline: `With ${change}, ${shareText(other)} of the crashes became known to all nodes, compared with ${shareText(base)} without this change.`,
       details: [wrongly, bytes],
     };
   }
@@ -201,7 +201,7 @@ function broadcastChange(results: readonly SideResults[], change: string): Answe
   const bytes = `A node sends ${describeDifference(results, perItem, ' per item')}.`;
   if (!results.every(isComplete)) {
     return {
-      headline: `With ${change}, ${shareText(other)} of the expected deliveries were made, compared with ${shareText(base)}.`,
+      headline: `With ${change}, ${shareText(other)} of the expected deliveries were made, compared with ${shareText(base)} without this change.`,
       details: [
         'Delivery times are not compared, because they would leave out the items that never arrived.',
         bytes,

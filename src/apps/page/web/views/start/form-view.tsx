@@ -155,7 +155,7 @@ export function FormView({
           <div class="fields">
             <Field
               label="Name"
-              help="The name under which the results are stored. The name of the strategy is appended to it."
+              help="The name under which the results are stored. The strategy's name is appended to this name."
               problem={problemOf('name')}
             >
               {(described) => (

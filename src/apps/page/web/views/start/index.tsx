@@ -115,7 +115,7 @@ function describeContents(
       : `${counted(simulations.length, 'Simulation')}: ${formatNames(simulations.map(({ name }) => name))}`,
   ].filter(Boolean);
   return (
-    parts.join('; ') || 'Contains no Graph or Simulation resource with apiVersion gossip.io/v1.'
+    parts.join('; ') || 'Contains no Graph or Simulation resource with apiVersion "gossip.io/v1".'
   );
 }
 

@@ -58,7 +58,7 @@ const FIELD_TEXTS = new Map(
     aggregate: ['What nodes agree on'],
     protocol: [
       'Protocol',
-      'What two nodes send each other: push-pull, push, pull, push-sum, flow-updating, or a custom protocol.',
+      'Determines what two nodes send each other. Use "push-pull", "push", "pull", "push-sum", "flow-updating", or the name of a custom protocol.',
     ],
     fanOut: ['Fan-out', 'Number of partners that a node chooses in each turn.'],
     tolerance: [
@@ -79,12 +79,12 @@ const FIELD_TEXTS = new Map(
     ],
     source: [
       'Informed node',
-      'The nodes that know the rumor at the start. Enter node names such as "ann,bob", or "random", or "max-degree" for the node with the most neighbors.',
+      'The nodes that know the rumor at the start. Enter node names, such as "ann,bob". You can also enter "random" for a random choice, or "max-degree" for the node with the most neighbors.',
     ],
     sources: ['Number of informed nodes', 'The nodes are chosen at random, unless you name them.'],
     'clock.rate': [
       'Turns per round',
-      "The average number of turns that a node takes per round. Enter 1, or 'degree' for the node's number of neighbors, or the name of a numeric node attribute in the graph's file.",
+      "The average number of turns that a node takes per round. Enter 1 for one turn per round, or 'degree' for one turn per neighbor. You can also enter the name of a numeric node attribute in the graph's file.",
     ],
     redraw: [
       'Draw start values for each',
@@ -112,7 +112,7 @@ const FIELD_TEXTS = new Map(
       'With "counter", a node stops spreading the rumor after k counted exchanges. With "coin", it stops with probability 1/k after each counted exchange.',
     ],
     'interest.k': [
-      'Exchanges until it gives up (k)',
+      'Exchanges until a node gives up (k)',
       'By default, nodes never stop spreading the rumor. Setting any field in this group turns on loss of interest, and k then defaults to 1.',
     ],
     'faults.loss': [
@@ -123,7 +123,7 @@ const FIELD_TEXTS = new Map(
     'faults.crash.at': ['Round of the crash', 'The nodes are down from this round on.'],
     'faults.crash.rate': [
       'Chance of a crash per round',
-      'Use this instead of a fixed round in which all selected nodes crash.',
+      'Use this instead of "Round of the crash", which makes all selected nodes crash in the same round.',
     ],
     'faults.crash.recover': [
       'Mean rounds until recovery',
@@ -137,7 +137,7 @@ const FIELD_TEXTS = new Map(
     ...selection('partition', 'are cut off'),
     'faults.partition.community': [
       'Community that is cut off',
-      'Cuts off a whole community instead of a share or a number of nodes. The communities must be planted, that is, defined by the graph file or generator.',
+      'Cuts off a whole community. Use this instead of specifying a share or a number of nodes. The communities must be planted, that is, defined by the graph file or generator.',
     ],
     'faults.partition.from': [
       'Round of the split',
@@ -150,11 +150,11 @@ const FIELD_TEXTS = new Map(
     ],
     ...selection('pause', 'pause'),
     'faults.pause.from': [
-      'Round in which they stop',
+      'Round in which nodes stop',
       'The nodes are down from this round on, and keep their state.',
     ],
     'faults.pause.until': [
-      'Round in which they resume',
+      'Round in which nodes resume',
       'The nodes are up again from this round on.',
     ],
     'until.among': [
