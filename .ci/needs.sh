@@ -11,7 +11,7 @@ provide() {
   for need; do
     [[ "$provided " != *" $need "* ]] || continue
     provided+=" $need"
-    # Checks that are running may serve the page.
+    # Checks that are running may serve the web UI.
     [ "$need" != page ] || wait
     current=needs run_check by_exit_code "$need" "need_$need"
     case $need in
@@ -68,8 +68,8 @@ missing() { echo "$1" && return 1; }
 # npm writes this file last, so it shows that all packages are installed.
 need_npm() { [ node_modules/.package-lock.json -nt package-lock.json ] || npm ci; }
 
-# Commands build the page when they miss it, and two at the same time would remove each other's files.
-# need_page: the page, which is built again
+# Commands build the web UI when they miss it, and two at the same time would remove each other's files.
+# need_page: the web UI, which is built again
 need_page() { npm run --silent page; }
 
 # need_deno: Deno on the PATH, or else installed from PyPI

@@ -61,7 +61,7 @@ const STORED_RESULTS_FLAGS = [
  */
 export function compareCommand(done: (code: number) => void): Command {
   const command = new DocumentedCommand('compare')
-    .description('analyze stored or new runs: rankings, trends, limits and reports')
+    .description('analyze runs: rankings, trends, requirements and reports')
     .argument(
       '[where...]',
       'results to compare (folders or s3://bucket[/prefix]), or graphs, which are first simulated as with gossip run',

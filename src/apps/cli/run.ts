@@ -48,7 +48,7 @@ export const RETRIES_FLAG = [
  */
 export function runCommand(done: (code: number) => void): Command {
   const command = new DocumentedCommand('run')
-    .description('simulate protocols and strategies, and compare how fast they are')
+    .description('simulate and compare protocols or strategies')
     .argument(
       '[path...]',
       'files and folders with graphs (see --input-format) or with Graph and Simulation resources (YAML)',

@@ -142,6 +142,9 @@ interface ErrorSource {
   readonly settings: MinioSettings;
 }
 
+const RENEW =
+  'get new credentials, then run the command again: results that were already stored are kept';
+
 /** Converts an error from the `minio` client to a GossipError that states the problem, the server's message and the fix. */
 export function minioError(
   error: unknown,
@@ -158,15 +161,13 @@ export function minioError(
     inputError(text(problem, fix), { reason, cause: error });
   /** Creates an error that the user can fix by changing a storage setting. */
   const setting = (problem: string, fix: string) => input(problem, fix, 'StorageSettings');
-  const renew =
-    'get new credentials, then run the command again: results that were already stored are kept';
   switch (normalizeErrorCode(error)) {
     case 'InvalidAccessKeyId':
       return setting(
         `${server} does not know ${user}`,
         settings.token === null
           ? `set it to a user of this server; for temporary credentials, also set ${token}`
-          : `if it has expired, ${renew}`,
+          : `if it has expired, ${RENEW}`,
       );
     case 'SignatureDoesNotMatch':
       return setting(
@@ -175,7 +176,7 @@ export function minioError(
       );
     case 'ExpiredToken':
     case 'TokenRefreshRequired':
-      return setting(`${token} has expired`, renew);
+      return setting(`${token} has expired`, RENEW);
     case 'InvalidToken':
     case 'InvalidTokenId':
       return settings.token === null

@@ -7,7 +7,7 @@ export const SIMULATION_FLAGS = {
   '--algorithm': 'whom nodes pick (default: any neighbor)',
   '--protocol': 'what nodes send (default: push-pull)',
   '--start': 'start values; source: a rumor at one node',
-  '--loss': 'probability that a message is lost',
+  '--loss': 'loss probability; streams retransmit',
   '--crash': 'crash nodes: 3@5 (round) or 1@10s (time)',
   '--latency': 'one-way delay: 50ms, 10ms..150ms, regions',
   '--repetitions': 'number of runs (default: 30)',
@@ -26,10 +26,10 @@ export const COMPARISON_FLAGS = {
 
 /** The text sections that `-h` prints below the list of common flags. */
 export const SIMULATION_SECTIONS = [
-  'To compare values, list them: --loss 0,0.1 or --fan-out 1..3.',
-  `Strategies (gossip strategies lists all):
+  'To compare values, list them: --loss 0,0.1 or --fan-out 1..3.\nResults are stored in ./results, unless you set --results.',
+  `Strategies ("gossip strategies" lists all):
   default, default_memory, betweenness_weighted, community_based, …`,
-  `Protocols (gossip protocols describes them):
+  `Protocols ("gossip protocols" describes them):
   exchange    push-pull, push, pull, push-sum, flow-updating
   broadcast   flood, gossipsub, plumtree
   membership  swim, hyparview`,
