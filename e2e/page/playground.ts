@@ -50,7 +50,7 @@ try {
     // The page rounds to one decimal, and the terminal to two.
     assert.ok(Math.abs(Number(mean) - shown[side]) <= 0.0551, `${mean} in ${printed}`);
   }
-  console.log('ok    its commands print the latencies');
+  console.log('ok    its commands print the same numbers');
 
   for (const lesson of IN_TIME) {
     await page.goto(`${pathToFileURL(file).href}#/${lesson}`);

@@ -32,7 +32,7 @@ export async function unprinted(
       compared++;
     }
   }
-  return compared === 0 ? ['the page cannot load the code of numeric attributes'] : wrong;
+  return compared === 0 ? ['the page has no numbers'] : wrong;
 }
 
 /** Returns the cells of each row by their heads, without the remarks that the page has below them. */

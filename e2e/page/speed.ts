@@ -198,7 +198,7 @@ async function followers(): Promise<void> {
   }
   const others = {
     [`a simulation that ${FOLLOWERS} pages follow`]: took.followed,
-    [`a simulation beside ${FOLLOWERS} standalone HTML files that scrub a stored run`]: took.beside,
+    [`a simulation beside ${FOLLOWERS} pages that scrub a stored run`]: took.beside,
   };
   for (const [name, other] of Object.entries(others)) {
     for (const what of ['processor', 'clock'] as const) {

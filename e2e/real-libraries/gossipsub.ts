@@ -122,7 +122,7 @@ The library delivered every item to every surviving node. ${least === 1 ? 'So do
 
 ### Method
 
-The unmodified library ran under virtual time on a random graph from 100 nodes with 20 neighbors each: one topic, ids of 20 bytes,
+The unmodified library ran under virtual time on a random graph of 100 nodes with 20 neighbors each: one topic, ids of 20 bytes,
 no signatures, no scoring. Meshes formed for 90 s. Then random surviving nodes published 20 items of 200 bytes, 3 s apart, and the run
 ended 10 s after the last interval. [\`e2e/real-libraries\`](../../e2e/real-libraries) has the numbers and the graph.
 
@@ -161,7 +161,7 @@ ${tableOf('quic', 'var')}
 
 ### Not measured
 
-- A mesh under loss, with jitter, across partitions, or with nodes come back.
+- A mesh under loss, with jitter, across partitions, or with nodes that come back.
 - Other graphs, more than 100 nodes, and items that follow each other faster than every 3 s.
 - Scoring, signatures, and several topics. Gossip has none of these.
 - The libraries for Rust, JavaScript and Nim. They differ: for example, the first two publish to all peers by default, and Rust

@@ -122,7 +122,7 @@ ${table(['settings', '`delivered`', '`largest_part` at the end'], [first, ...oth
 
 So this number says how long the repair takes, compared with the time over which items are published. The paper counts cycles instead.
 Here a crashed node is silent: a survivor that gets no item finds its dead neighbors only by its shuffles, one each minute, and the
-repair takes some minutes. Require agreement only among the nodes that are missing at the end are in [islands](../guides/failure-detection.md#hyparview).`;
+repair takes some minutes. The nodes that are missing at the end are in [islands](../guides/failure-detection.md#hyparview).`;
 }
 
 function iroh(judge: Judge): string {
@@ -155,7 +155,7 @@ function iroh(judge: Judge): string {
   return `### The bounds of iroh-gossip
 
 The tests of iroh-gossip assert bounds for Plumtree on HyParView, with 100 nodes, latencies of 10 to 100 ms, and 30 items. Gossip's
-numbers are means of 30 runs of \`plumtree+hyparview\`, with the first item, which floods. Redundancy sets the number of duplicates for
+numbers are means of 30 runs of \`plumtree+hyparview\`, with the first item, which floods. Redundancy is the number of duplicates for
 each delivery.
 
 ${table(['', 'iroh-gossip asserts', 'Gossip'], rows)}

@@ -172,7 +172,7 @@ seed 1, and with \`reconnectInterval=0\`, since memberlist ran without Serf.
 
 - The library's quantiles count the origin of an update, and Gossip's columns do not. That makes \`p50_ms\` one node later. So the
   check notes the time of each delivery, and counts the origin too.
-- \`missed_share\` is the fraction of the other nodes that lack the update when gossip about it has ceased, also if push-pull repairs
+- \`missed_share\` is the share of the other nodes that lack the update when gossip about it has ceased, also if push-pull repairs
   that later. For Gossip, that is ${CEASED} s after the update. These repairs give \`max_ms\` a long tail, so its medians are compared.
 - The library's clusters had settled under their loss. Gossip's do so in the default warm-up.
 - \`datagram_bytes_per_s\` is the sum of \`bytes_per_s_KIND\` over all kinds but \`tcp_ping\`, \`tcp_ack\` and \`push_pull\`.

@@ -115,7 +115,7 @@ async function saysTheSame(
     const row = table.locator('tbody tr').nth(index).locator('th, td.number, td.knows');
     const said = (await row.allInnerTexts()).map((text) => text.trim().split('\n')[0]);
     if (gist(said.join(' | ')) !== gist(cells.join(' | ')))
-      wrong.push(`the table has node locations ${said}, gossip compare ${cells}`);
+      wrong.push(`the table says ${said}, gossip compare ${cells}`);
   }
   if (expected.length !== rows.length) wrong.push(`gossip compare prints ${printed.join('\n')}`);
   return wrong;

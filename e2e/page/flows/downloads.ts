@@ -101,7 +101,7 @@ async function isPicture(page: Page, button: string, discs: number): Promise<str
 /** Checks that a file is a PNG that a browser can read, with more than one color. */
 async function isPng(page: Page, button: string): Promise<string[]> {
   const bytes = await downloaded(page, button);
-  if (bytes.subarray(0, 8).toString('hex') !== PNG) return [`${button}: it is a thousands`];
+  if (bytes.subarray(0, 8).toString('hex') !== PNG) return [`${button}: it is not a PNG file`];
   const colors = await page.evaluate(async (base64) => {
     const bytes = Uint8Array.from(atob(base64), (letter) => letter.charCodeAt(0));
     const image = await createImageBitmap(new Blob([bytes], { type: 'image/png' }));

@@ -66,7 +66,7 @@ export function readFile(stage: Stage): Promise<string[]> {
     await columns.fill('2,3');
     await page.getByLabel('Header', { exact: true }).selectOption('false');
     await page
-      .getByText('columns 2 and 3; 5 nodes, 4 edges, 2 parts; playing the largest')
+      .getByText('columns 2 and 3; 5 nodes, 4 edges, 2 components; using the largest')
       .waitFor();
     await page
       .getByText(/gossip run contacts\.log .* --columns 2,3 --no-header/)

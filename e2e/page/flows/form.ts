@@ -25,7 +25,7 @@ export function form(stage: Stage): Promise<string[]> {
     await page.getByText('More settings', { exact: true }).click();
     const name = page.getByLabel('Name', { exact: true });
     await name.fill('a_name');
-    wrong.push(...(await refused(name, 'It')));
+    wrong.push(...(await refused(name, 'is not a valid name')));
     wrong.push(...(await lookAt(tab, 'form-wrong')));
 
     await repetitions.fill(`${REPETITIONS}`);
@@ -104,7 +104,7 @@ async function playsTheSame(
     );
     if (started.size < REPETITIONS) wrong.push(`${folder} has ${started.size} objects`);
     for (const key of differences(started, played)) {
-      if (!mayDiffer(key)) wrong.push(`${key} differs from the graph in: ${command}`);
+      if (!mayDiffer(key)) wrong.push(`${key} differs from the result of: ${command}`);
     }
   }
   return wrong;

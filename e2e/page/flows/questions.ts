@@ -24,7 +24,7 @@ export async function crashQuestion(stage: Stage): Promise<string[]> {
       await tabTo(page, page.getByRole('spinbutton', { name: 'Nodes' }));
       await page.keyboard.type('5000');
       await page
-        .getByText('Enter a whole number from 5 to 2,000. The answer is for 500.')
+        .getByText('Enter a whole number from 5 to 2,000. The answer shown is for 500.')
         .waitFor();
       if ((await page.locator('.headline').innerText()).includes('100 nodes'))
         wrong.push('the answer for 100 nodes stays');
@@ -78,7 +78,7 @@ export function broadcastQuestion(stage: Stage): Promise<string[]> {
     wrong.push(...(await differences(stage, page)), ...(await lookAt(tab, 'question-mesh')));
     await page.waitForURL(/mesh=8%2C4/);
     await page.reload();
-    if ((await answer(page, mesh)) !== said) wrong.push('its link was issued for another answer');
+    if ((await answer(page, mesh)) !== said) wrong.push('its link shows another answer');
 
     await page.goto(`${stage.url}#/ask?question=broadcast&nodes=30&size=200&upload=2&loss=5`);
     await answer(page, /No protocol kept up with the load/);

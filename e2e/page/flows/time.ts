@@ -143,7 +143,7 @@ export async function timedBeliefs(stage: Stage): Promise<string[]> {
     const stages = {
       'first suspected': 'first_suspect_ms',
       'first declared dead': 'first_dead_ms',
-      'dead for all': 'all_dead_ms',
+      'considered dead by all nodes': 'all_dead_ms',
     };
     const entry = (words: string) =>
       page.locator('.entries li', { hasText: new RegExp(`${words}.*after the crash`) });
@@ -152,8 +152,10 @@ export async function timedBeliefs(stage: Stage): Promise<string[]> {
         ...differs(words, timeIn(await entry(words).locator('span').innerText()), row[column]),
       );
     }
-    await press(page, entry('dead for all').getByRole('button'));
-    await page.getByText(new RegExp(`${NODES - 1} hold node \\d+ dead, 0 suspect it`)).waitFor();
+    await press(page, entry('considered dead by all nodes').getByRole('button'));
+    await page
+      .getByText(new RegExp(`${NODES - 1} consider node \\d+ dead, 0 suspect it`))
+      .waitFor();
     await page.keyboard.press('ArrowLeft');
     return [...wrong, ...(await lookAt(tab, 'time-beliefs'))];
   });

@@ -58,7 +58,7 @@ async function rumor(tab: Tab): Promise<string[]> {
   const expected = [
     'Default strategy on karate, run 1 · 10 % loss · Gossip',
     'Default strategy on karate · 10 % loss',
-    'round 2 of 6, exchange 5 of 34: 1 of 34 nodes know it',
+    'round 2 of 6, exchange 5 of 34: 1 of 34 nodes know the rumor',
     'does not know',
     'knows',
     ...['Default strategy', 'Default with complex memory'].flatMap((subject) => [
@@ -122,7 +122,7 @@ async function form(tab: Tab): Promise<string[]> {
   }
   // Churn needs both lengths.
   await page.getByLabel('Mean rounds up').fill('20');
-  await page.getByLabel('Mean rounds and up for').fill('2');
+  await page.getByLabel('Mean rounds down').fill('2');
   await page.getByLabel('Also run without faults').check();
   await page.locator('.jobs-to-be li').nth(1).waitFor();
   return [...wrong, ...(await lookAt(tab, 'settings'))];
