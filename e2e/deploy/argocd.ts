@@ -13,7 +13,7 @@ const script: string = data['resource.customizations.health.gossip.io_Simulation
 const lua = ['lua5.1', 'lua', 'lua5.4'].find((name) => spawnSync(name, ['-v']).status === 0);
 
 const said = (type: string, status: string, message: string) => ({ type, status, message });
-const accepted = said('Accepted', 'True', 'retrying the run');
+const accepted = said('Accepted', 'True', 'it is played');
 const CASES: readonly [what: string, status: Value | null, health: string, message: string][] = [
   ['not seen yet', null, 'Progressing', 'waiting for the operator'],
   ['played', { state: 'Running', progress: 'runs 3/5' }, 'Progressing', 'runs 3/5'],

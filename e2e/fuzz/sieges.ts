@@ -55,7 +55,7 @@ async function slowly(socket: Socket, text: string): Promise<void> {
 /** Attacks on a connection. */
 export const SIEGES: Readonly<Record<string, (socket: Socket, port: number) => Promise<void>>> = {
   'a byte a second': (socket) => slowly(socket, 'GET / HTTP/1.1\r\nx: '),
-  async 'answers that are not supported'(socket, port) {
+  async 'answers that are not read'(socket, port) {
     socket.pause();
     const asked = `GET /metrics HTTP/1.1\r\nhost: 127.0.0.1:${port}\r\n\r\n`;
     socket.write(asked.repeat(SOME));

@@ -75,8 +75,8 @@ await check(
   async () => {
     kubectl(['create', 'namespace', BARE]);
     kubectl(['label', 'namespace', BARE, `${LABEL}=true`]);
-    await until('has the same name as the node', SECONDS, () =>
-      said().includes(`namespace ${BARE} are not been run`),
+    await until('it is named', SECONDS, () =>
+      said().includes(`cannot run Simulations in the namespace ${BARE}:`),
     );
     kubectl(['apply', '-k', 'deploy/namespace']);
     const storage = ['MINIO_ENDPOINT=minio.gossip:9000', 'MINIO_USER=gossip'];

@@ -56,7 +56,7 @@ process.exitCode = exitCode();
 async function started(name: string, repetitions: number): Promise<void> {
   const spec = { deployment: 'memory', parallelism: WORKERS, repetitions };
   apply(simulationOf(name, { name: 'karate' }, spec));
-  await until('all a timed', PATIENCE, () => {
+  await until('all workers play', PATIENCE, () => {
     const { hosts, runs } = simulation(name).status ?? {};
     return hosts?.ready === WORKERS && (runs?.done ?? 0) > 0;
   });

@@ -34,7 +34,7 @@ async function sameAsInMemory(): Promise<string[]> {
   ];
   const wrong: string[] = [];
   if (there !== here) wrong.push('the output in memory differs', there, here);
-  if (again !== there) wrong.push('to repeat the command gives different output', again);
+  if (again !== there) wrong.push('repeating the command gives different output', again);
   type Graphs = { items: { metadata: { name: string }; spec: { generate?: object } }[] };
   const { items } = read<Graphs>('get', 'graphs');
   const graph = items.find(({ metadata }) => metadata.name.startsWith('holme-n60'));

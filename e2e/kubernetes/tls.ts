@@ -66,7 +66,7 @@ try {
 process.exitCode = exitCode();
 
 async function refused(): Promise<string[]> {
-  await until('hosts support', PATIENCE, () => simulation(NAME).status?.state === 'Running');
+  await until('hosts play', PATIENCE, () => simulation(NAME).status?.state === 'Running');
   await until('the stranger is there', PATIENCE, () => running('job-name=stranger').length > 0);
   const wrong: string[] = [];
   for (const [caller, { calls, frames }] of Object.entries(attempts())) {
@@ -76,13 +76,10 @@ async function refused(): Promise<string[]> {
     // The certificate of another host is accepted, but then the shared secret is missing.
     const expected = caller === 'a host' ? '0: refusal 1' : '';
     const said = answersIn(Buffer.from(frames, 'hex')).join();
-    if (said !== expected)
-      wrong.push(`${caller} the replayed value, and is told ${said || 'nothing'}`);
+    if (said !== expected) wrong.push(`${caller} gives a value, and is told ${said || 'nothing'}`);
   }
   const { state } = simulation(NAME).status ?? {};
-  return state === 'Running'
-    ? wrong
-    : [...wrong, `the Simulation was created before this ${state}`];
+  return state === 'Running' ? wrong : [...wrong, `the Simulation is ${state}`];
 }
 
 async function looked(): Promise<string[]> {

@@ -190,7 +190,7 @@ for (const [moment, callsOf] of Object.entries(HANGS)) {
       assert.is(notices.length, 1);
       assert.match(
         notices[0],
-        /: the host of nodes 150 to 299 at \S+ does not answer; it is played/,
+        /: the host of nodes 150 to 299 at \S+ does not answer; retrying the run/,
       );
     } finally {
       await player.close();

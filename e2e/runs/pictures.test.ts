@@ -98,8 +98,11 @@ test('runs that are too large or too long for pictures are played, with one noti
       assert.is(code, 0, stderr);
       const said = stderr.split('\n').filter((line) => /pictures|GEXF/.test(line));
       assert.is(said.length, 2, stderr);
-      assert.match(said[0], /the graph large has 2001 nodes .* GEXF only/);
-      assert.match(said[1], /runs on parts that took more than 1000 rounds have no GEXF/);
+      assert.match(said[0], /the graph large has 2001 nodes .* only as GEXF files/);
+      assert.match(
+        said[1],
+        /on the graph parts, runs that took more than 1000 rounds have no GEXF/,
+      );
       const files = Object.keys(filesBelow(results));
       for (const path of files.filter(isPicture))
         assert.match(path, /large\/run-.\/rounds\/.*gexf$/);
@@ -135,7 +138,7 @@ test('--visualize false overrides a Simulation, and a long name is rejected', ()
       assert.is(refused.code, 2);
       assert.match(
         refused.stderr,
-        /long\.yaml: the name of the graph has.*visualize writes allow at most 239/,
+        /long\.yaml: the name of the graph has.*the limit is 239 if "visualize" is set/,
       );
     },
   ));

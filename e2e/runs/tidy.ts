@@ -14,7 +14,7 @@ const SIMULATIONS = [
   '--protocol push --fan-out 2 --loss 0.1',
   '--start source --source 1,2 --interest blind,coin,3',
   '--crash 0.2@3 --schedule asynchronous',
-  '--aggregate "mean --max-rounds 3',
+  '--aggregate mean --max-rounds 3',
 ];
 
 const folder = temporaryFolder();

@@ -76,7 +76,7 @@ function inLittleMemory(): void {
   const table = join(results, simulation, 'runs.csv');
   const expected = readFileSync(table, 'utf8');
   const parquet = ['--format', 'parquet', '--output', join(folder, 'runs.parquet')];
-  for (const from of ['their runs.csv', 'their individual records instead']) {
+  for (const from of ['their runs.csv', 'their individual records']) {
     if (from !== 'their runs.csv') renameSync(table, join(folder, 'runs.csv'));
     for (const more of [
       [],

@@ -90,7 +90,7 @@ export const VALUES: Record<string, readonly [unknown, unknown]> = {
 
 export const goodGraphs: readonly Good[] = [
   ['a graph of two nodes', { adjacencyList: line }],
-  ['nodes per graph in a storage', { source: { object: 'graphs/big.txt.gz', nodes: 1e9 } }],
+  ['a graph in a storage', { source: { object: 'graphs/big.txt.gz', nodes: 1e9 } }],
   ['a graph to generate', { generate: { family: 'ring', nodeCount: 9, seed: 1 } }],
   ['a name of 253 characters', { adjacencyList: line }, `${'x.'.repeat(126)}x`],
   [
@@ -105,15 +105,12 @@ export const goodSimulations: readonly Good[] = [
   ['a selector alone', {}],
   ['live runs on hosts', { live: true, deployment: 'hosts' }],
   ['a name of 63 characters', {}, 'x'.repeat(63)],
-  ['a protocol name has dots', {}, 'a.b-c.0'],
+  ['a name with dots', {}, 'a.b-c.0'],
   ['the smallest and largest numbers', { seed: Number.MAX_SAFE_INTEGER, factor: [1e-300, 1e300] }],
   ['whole numbers where others may be', { factor: [1, 2.0], parameters: { a: 1.0, b: [2.0] } }],
   ['parameters of each type', { parameters: { a: 0.5, b: 'x', c: [1, 'y', 0.25] } }],
   ['a node as the source, and a word', { start: 'source', source: 'max-degree' }],
-  [
-    'memory with the runs are then divided among worker pods, and',
-    { deployment: 'memory', parallelism: 1000 },
-  ],
+  ['memory with its workers', { deployment: 'memory', parallelism: 1000 }],
   ['maps as large as may be', { parameters: keys(100, [0.5]), simulationProperties: keys(1000) }],
   [
     'all that may be asked of pods',
@@ -135,12 +132,12 @@ export const badGraphs: readonly Bad[] = [
   [
     'a graph without a graph',
     {},
-    /spec: .*one of the fields "adjacencyList", "source" and "generate/,
+    /spec: .*one of the fields "adjacencyList", "source" and "generate"/,
   ],
   [
     'a graph that is in two places',
     { adjacencyList: line, source: { object: 'a.txt', nodes: 2 } },
-    /spec: .*one of the fields "adjacencyList", "source" and "generate/,
+    /spec: .*one of the fields "adjacencyList", "source" and "generate"/,
   ],
   ['adjacency lines as one text', { adjacencyList: '0 1,' }, /spec\.adjacencyList: .*type array/],
   ['a number as a line', { adjacencyList: [0] }, /spec\.adjacencyList\[0\]: .*type string/],
@@ -161,7 +158,7 @@ export const badGraphs: readonly Bad[] = [
     /spec\.graphProperties: Too many/,
   ],
   [
-    'a property that exceeds the size limit of long',
+    'a property that is too long',
     { adjacencyList: line, graphProperties: { a: 'x'.repeat(10_001) } },
     /spec\.graphProperties\.a: Too long/,
   ],
@@ -191,7 +188,11 @@ export const badSimulations: readonly Bad[] = [
     { graphSelector: undefined },
     /graphSelector\.matchLabels: .*it must have at least one label/,
   ],
-  ['nodes and a selector', { nodes: 10 }, /spec\.nodes: .*instead of a graph/],
+  [
+    'nodes and a selector',
+    { nodes: 10 },
+    /spec\.nodes: .*it cannot be combined with graphSelector/,
+  ],
   ['a selector without labels', { graphSelector: {} }, /graphSelector\.matchLabels: Required/],
   [
     'a selector of no label',
@@ -200,11 +201,7 @@ export const badSimulations: readonly Bad[] = [
   ],
   ['a number as a label', selects({ name: 3 }), /graphSelector\.matchLabels\.name: .*type string/],
   ['too many labels', selects(keys(101)), /graphSelector\.matchLabels: Too many/],
-  [
-    'a key that exceeds the size limit of long',
-    selects({ ['k'.repeat(318)]: 'x' }),
-    /matchLabels: .*at most 317/,
-  ],
+  ['a key that is too long', selects({ ['k'.repeat(318)]: 'x' }), /matchLabels: .*at most 317/],
   ['an unknown field', { repetition: 3 }, /unknown field "spec\.repetition"/],
   ['an unknown field of pods', { pod: { securityContext: {} } }, /"spec\.pod\.securityContext"/],
   ['a text as a number', { repetitions: '3' }, /spec\.repetitions: .*type integer/],
@@ -237,7 +234,7 @@ export const badSimulations: readonly Bad[] = [
   [
     'workers with deployment: hosts',
     { parallelism: 2 },
-    /spec\.parallelism: .*it is valid only with "deployment: memory/,
+    /spec\.parallelism: .*it is valid only with "deployment: memory"/,
   ],
   [
     'live runs on workers',
@@ -247,12 +244,12 @@ export const badSimulations: readonly Bad[] = [
   [
     'hosts with memory',
     { deployment: 'memory', nodesPerHost: 2 },
-    /spec\.nodesPerHost: .*it is valid only with "deployment: hosts/,
+    /spec\.nodesPerHost: .*it is valid only with "deployment: hosts"/,
   ],
   [
     'unencrypted hosts with memory',
     { deployment: 'memory', tls: false },
-    /spec\.tls: .*it is valid only with "deployment: hosts/,
+    /spec\.tls: .*it is valid only with "deployment: hosts"/,
   ],
   ['too many workers', { deployment: 'memory', parallelism: 1001 }, /spec\.parallelism: /],
   ['half a suspension', { suspend: 'yes' }, /spec\.suspend: .*type boolean/],
