@@ -11,7 +11,10 @@ test('refuses more processes than the limit of open files allows, and names the 
   } catch (error) {
     assert.instance(error, GossipError);
     assert.is((error as GossipError).code, 'input');
-    assert.match((error as Error).message, /^1000000000 processes need about 4\d{9} open files/);
+    assert.match(
+      (error as Error).message,
+      /^starting 1000000000 processes needs about 4\d{9} open files/,
+    );
     assert.match((error as Error).message, /\(ulimit -n 4\d{9}\), or .* --processes P$/);
   }
 });

@@ -30,7 +30,7 @@ test('a failed start explains the cause and leaves no process', async () => {
     [
       'its threads are short',
       shell('kill -ABRT $$'),
-      /^a host process was killed by SIGABRT: threads .* limit: raise the limit/,
+      /^a host process was killed by SIGABRT: the process may have reached the thread limit .* limit: raise the limit/,
     ],
     [
       'it prints something else',

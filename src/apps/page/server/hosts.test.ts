@@ -145,7 +145,9 @@ timedTest('hosts: sends the graph, then the same rounds as in memory', async () 
     await until('both wait', () => one.problems().length === 2);
     assert.equal(
       one.problems(),
-      proxies.map(({ address }) => `the host at ${address} is waiting for a runner`),
+      proxies.map(
+        ({ address }) => `the host at ${address} is waiting for a runner to start a simulation`,
+      ),
     );
     await driver.configure();
     await driver.play(1, 1, 1, played[0]);
@@ -287,7 +289,7 @@ timedTest('hosts: reports hosts that cannot be watched', async () => {
   await said(
     [client.address],
     processes.token,
-    /^none of these hosts has node 17 of 34 \(from 0\): list all hosts/,
+    /^none of these hosts has node 17 of the graph's 34 nodes \(numbered from 0\): list all hosts/,
   );
   const none = watcher([], '');
   const call = createClient(

@@ -124,7 +124,7 @@ test('rejects other hosts and origins, even for reading', () =>
         assert.is(status, 403, path);
         assert.match(
           `${body}`,
-          /(this server is not|a page of) \\?"(http:\/\/)?evil\.example(:\d+)?\\?"/,
+          /(this server is not|a page from) \\?"(http:\/\/)?evil\.example(:\d+)?\\?"/,
         );
       }
       const headers = {

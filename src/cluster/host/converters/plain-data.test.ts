@@ -54,7 +54,7 @@ test('refuses what is no plain data', () => {
     assert.throws(() => parsePlainData(JSON.stringify(`\0${text}`)));
   }
   for (const text of [JSON.stringify(nested(65)), '{"a":'.repeat(1e6), '['.repeat(2 ** 24)]) {
-    assert.throws(() => parsePlainData(text), /at most 64 levels/);
+    assert.throws(() => parsePlainData(text), /not be nested more than 64 levels/);
   }
 });
 

@@ -43,7 +43,7 @@ test('rejects an invalid behavior and names the field', () => {
     [{ settings: '{"unknown":1}' }, /^behavior: Unrecognized key: "unknown"/],
     [{ settings: '{' }, /^behavior.settings must be a JSON object/],
     [{ settings: '1' }, /^behavior.settings must be a JSON object/],
-    [{ learning: {} }, /^behavior.learning.strategy must neither be empty/],
+    [{ learning: {} }, /^behavior.learning.strategy must not be empty/],
     [
       { learning: { strategy: 'a', measures: { hubScore: { values: [1] } } } },
       /^behavior.learning.measures.hubScore has 1 numbers, but graph.neighbors has 2/,
@@ -112,7 +112,7 @@ test('rejects invalid settings of a live run and names the field', async () => {
   for (const live of ['{', 'null', '1', '{"time":{}}', '['.repeat(1e6)]) {
     assert.throws(
       () => parse({ live }),
-      /^live" must be JSON-encoded plain data in which time\.isLive/,
+      /^the field "live" must be JSON-encoded plain data in which time\.isLive/,
     );
   }
   const delays = Float64Array.of(1);
@@ -128,9 +128,9 @@ test('rejects invalid settings of a live run and names the field', async () => {
       { latency: { kind: 'distance', latitudes: byNode(Number.NaN), longitudes: byNode(0) } },
       /latitudes must be finite/,
     ],
-    [{ start: { kind: 'source', source: 'random', count: 11 } }, /^start" must have sources/],
-    [{ start: { kind: 'source', source: { node: 10 } } }, /^start" must have sources/],
-    [{ start: { kind: 'source', source: { nodes: [] } } }, /^start" must have sources/],
+    [{ start: { kind: 'source', source: 'random', count: 11 } }, /^start must have source nodes/],
+    [{ start: { kind: 'source', source: { node: 10 } } }, /^start must have source nodes/],
+    [{ start: { kind: 'source', source: { nodes: [] } } }, /^start must have source nodes/],
     [{ start: { kind: 'source', source: { nodes: [0.5] } } }, /^start.source/],
   ];
   for (const [changes, problem] of cases) assert.throws(() => parseLive(changes), problem);

@@ -124,9 +124,13 @@ const BAD: readonly (readonly [what: string, given: Configuration, says: string]
   [
     'memory in synchronous rounds of a mean',
     { schedule: Schedule.SYNCHRONOUS, memory: Memory.PLAIN, aggregate: Aggregate.MEAN },
-    'memory" must be "none" if the schedule is "synchronous" and the aggregate is "mean',
+    '"memory" must be "none" if the schedule is "synchronous" and the aggregate is "mean"',
   ],
-  ['too few names', { names: ['a'] }, 'names has 1 entries, but the graph has 34 nodes'],
+  [
+    'too few names',
+    { names: ['a'] },
+    'the field "names" has 1 entries, but the graph has 34 nodes',
+  ],
   [
     'an empty range',
     { nodes: [{ first: 3, end: 3 }] },

@@ -188,7 +188,10 @@ timedTest('PlayEach plays several runs in parallel until a request is invalid', 
       assert.equal(together, (await inMemory(of, repetition, 4)).values);
     }
     for (const { said } of [first, second]) {
-      assert.is(said, 'lane 3 does not exist: this host has 3, numbered from 0');
+      assert.is(
+        said,
+        "lane 3 does not exist: there is one lane per concurrent run, numbered from 0, and this host's lane count is 3",
+      );
     }
   }),
 );

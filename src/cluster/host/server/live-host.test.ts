@@ -232,7 +232,7 @@ timedTest('a peer that does not read fails the run, and the next run has no back
     const large = liveFlood({ graph, items: 100, interval: 1000, itemBytes: 2 ** 23 });
     await driver.configure(large, [deaf.address]);
     const [error] = await (await driver.start()).ended;
-    const said = `^more than 256 MiB of messages are waiting to be sent; the peer with the largest backlog is ${deaf.address}: send less`;
+    const said = `^more than 256 MiB of messages are waiting to be sent; the peer with the largest backlog is ${deaf.address}: reduce the traffic`;
     assertError(error, Code.Aborted, new RegExp(said));
     const next = openLive(driver.clients[0]);
     await next.ask(prepare(2, 2));
@@ -306,8 +306,11 @@ timedTest('wrong steps are invalid arguments, and leave the host working', () =>
     await refused([prepare(2)], /^latencies must be 1 numbers/);
     const [request] = liveRequests([hosts[0].peerAddress], liveFlood(), 2);
     const calls: [() => Promise<unknown>, RegExp][] = [
-      [() => client.configure({ ...request, live: '{' }), /^live" must be JSON-encoded plain data/],
-      [() => client.configure({ ...request, token: '' }), /^token" must not be empty/],
+      [
+        () => client.configure({ ...request, live: '{' }),
+        /^the field "live" must be JSON-encoded plain data/,
+      ],
+      [() => client.configure({ ...request, token: '' }), /^the field "token" must not be empty/],
       [() => client.reset({ epoch: 1n, repetition: 1 }), /call PlayLive/],
       [() => client.explain({ node: 0 }), /have no rounds/],
     ];

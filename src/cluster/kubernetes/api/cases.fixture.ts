@@ -256,7 +256,7 @@ function users(mock: MockCluster): KubeconfigCase[] {
     {
       name: 'as-groups without as',
       user: { token: 'a', 'as-groups': ['dev'] },
-      expected: /no user to impersonate; add the field "as$/,
+      expected: /no user to impersonate; add the field "as"$/,
     },
     {
       name: 'a server with a path',
@@ -272,7 +272,7 @@ function users(mock: MockCluster): KubeconfigCase[] {
     {
       name: 'a wrong tls-server-name',
       cluster: { 'tls-server-name': 'other.test' },
-      expected: /certificate of \S+ is for another host name .* tls-server-name/,
+      expected: /certificate of \S+ is for another host name .* "tls-server-name"/,
       exec: true,
     },
     {

@@ -135,7 +135,7 @@ test('refuses an edited graph and an unknown worker before anything is written',
     );
     const broken = async () => ({ ...parse(GRAPHS.ring), spec: {} });
     assert.match(await refused(folder, { readGraph: broken }), /^Graph lab\/ring: spec/);
-    assert.match(await refused(folder, { worker: 2 }), /no worker 2: it has 2/);
+    assert.match(await refused(folder, { worker: 2 }), /no worker 2: its worker count is 2/);
   }));
 
 test('reads a graph with spec.source.object from the storage of the results', () =>

@@ -241,7 +241,7 @@ test('reports why a Simulation failed, and whether the input was invalid', () =>
   assert.is(readSimulationEnd(status('Running')), null);
   assert.equal(readSimulationEnd(status('Complete', 'played')), { problem: null });
   assert.equal(readSimulationEnd(status('Refused', 'no Graph is called x')), {
-    problem: { code: 'input', message: 'it is refused: no Graph is called x' },
+    problem: { code: 'input', message: 'it was rejected: no Graph is called x' },
   });
   assert.equal(
     readSimulationEnd(status('Failed', '3 of 4 hosts did not start', {}, 'HostsDidNotStart')),

@@ -187,7 +187,10 @@ test(
     }
     const without = clusterFixture();
     await bring(without, folder, ['calls.csv']);
-    assert.match(await refused(bring(without, folder, ['calls.csv'], weighted)), 'or missing)');
+    assert.match(
+      await refused(bring(without, folder, ['calls.csv'], weighted)),
+      'or missing node or edge attributes)',
+    );
   }),
 );
 
@@ -252,10 +255,13 @@ test(
     const other = bring(cluster, folder, ['ring.txt'], { algorithm, repetitions: 3 });
     assert.match(
       await refused(other),
-      /Simulation ring-default, which differs \(spec\.repetitions: existing 30, requested 3\).*--name.*kubectl delete simulation ring-default -n n/,
+      /Simulation ring-default, which differs from the requested Simulation \(spec\.repetitions: existing 30, requested 3\).*--name.*kubectl delete simulation ring-default -n n/,
     );
     const seeded = bring(cluster, folder, ['ring.txt', 'star.yaml'], { algorithm, seed: 3 });
-    assert.match(await refused(seeded), /differs \(spec\.graphSelector/);
+    assert.match(
+      await refused(seeded),
+      /differs from the requested Simulation \(spec\.graphSelector/,
+    );
     assert.is(cluster.changes.length, length);
     // Further algorithms use the seed of the existing Simulations.
     cluster.setStatus(SIMULATION, 'ring-default', { state: 'Running', seed: 99 });
@@ -266,7 +272,7 @@ test(
     cluster.setStatus(SIMULATION, 'ring-default', { state: 'Running', accepted });
     assert.match(
       await refused(bring(cluster, folder, ['ring.txt'], { algorithm })),
-      /differs \(its graph ring differs\)/,
+      /differs from the requested Simulation \(its graph ring differs\)/,
     );
   }),
 );
@@ -304,7 +310,7 @@ test(
     const flags = { name: 'again' };
     assert.match(
       await refused(bring(cluster, folder, ['star.yaml', 'sim.yaml'], flags)),
-      /^again selects Graphs with series=tests, but the namespace n has other Graphs with these labels: further;/,
+      /^again selects Graphs with the labels series=tests, but the namespace n has other Graphs with these labels: further;/,
     );
   }),
 );

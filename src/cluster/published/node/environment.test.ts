@@ -42,10 +42,10 @@ const WRONG: readonly (readonly [what: string, variables: Variables, said: RegEx
   [
     'a gap',
     { NEIGHBORS: 'a,,b' },
-    /^NEIGHBORS has "" in it: each entry must have the form name, name:port or name=host:port, where the name ends/,
+    /^NEIGHBORS contains "": the variable must be a list of node names/,
   ],
-  ['a colon', { NEIGHBORS: 'a,b:1' }, /^NEIGHBORS has "b:1" in it/],
-  ['a neighbor twice', { NEIGHBORS: 'a,b,a' }, /^NEIGHBORS names "a" twice/],
+  ['a colon', { NEIGHBORS: 'a,b:1' }, /^NEIGHBORS contains "b:1"/],
+  ['a neighbor twice', { NEIGHBORS: 'a,b,a' }, /^NEIGHBORS lists "a" twice/],
   ['itself', { NEIGHBORS: 'a,sim-g0-n5' }, /^NEIGHBORS names the node itself, sim-g0-n5/],
   ['no algorithm', { ALGORITHM: undefined }, /^ALGORITHM is missing: it must be an algorithm's/],
   ['an empty algorithm', { ALGORITHM: '' }, /^ALGORITHM is empty/],
@@ -82,9 +82,13 @@ const WRONG: readonly (readonly [what: string, variables: Variables, said: RegEx
   ],
   ['no factor', { ...FACTOR, FACTOR: undefined }, /^FACTOR is missing or empty: .*weighted_factor/],
   ['an empty factor', { ...FACTOR, FACTOR: '' }, /^FACTOR is missing or empty/],
-  ['a word for it', { ...FACTOR, FACTOR: '1,x' }, /^FACTOR has "x" at place 2: it must be numbers/],
-  ['hexadecimal', { ...FACTOR, FACTOR: '0x10' }, /^FACTOR has "0x10" at place 1/],
-  ['infinity', { ...FACTOR, FACTOR: 'Infinity' }, /^FACTOR has "Infinity" at place 1/],
+  [
+    'a word for it',
+    { ...FACTOR, FACTOR: '1,x' },
+    /^FACTOR has "x" at position 2: the variable must contain numbers/,
+  ],
+  ['hexadecimal', { ...FACTOR, FACTOR: '0x10' }, /^FACTOR has "0x10" at position 1/],
+  ['infinity', { ...FACTOR, FACTOR: 'Infinity' }, /^FACTOR has "Infinity" at position 1/],
   ['factor 0', { ...FACTOR, FACTOR: '0' }, /^FACTOR is 0: it must be greater than 0/],
   ['no such side', { ...FACTOR, FAVOR: 'both' }, /^FAVOR is "both": it must be inside or outside/],
   ['an empty side', { ...FACTOR, FAVOR: '' }, /^FAVOR is empty: it must be inside or outside/],
@@ -112,7 +116,7 @@ const WRONG: readonly (readonly [what: string, variables: Variables, said: RegEx
   [
     'probability 0',
     { ...PROBABILITIES, SAME_COMMUNITY_PROBABILITIES_NEIGHBORS: '0.0,1.0' },
-    /^SAME_COMMUNITY_PROBABILITIES_NEIGHBORS has "0.0" at place 1: it must be numbers above 0/,
+    /^SAME_COMMUNITY_PROBABILITIES_NEIGHBORS has "0.0" at position 1: the variable must contain numbers above 0/,
   ],
   [
     'too few',
@@ -127,7 +131,7 @@ const WRONG: readonly (readonly [what: string, variables: Variables, said: RegEx
   [
     'half a community',
     { ...COMMUNITY, NEIGHBORING_COMMUNITIES: '0,0.5' },
-    /^NEIGHBORING_COMMUNITIES has "0.5" at place 2/,
+    /^NEIGHBORING_COMMUNITIES has "0.5" at position 2/,
   ],
   [
     'too many communities',
@@ -142,7 +146,7 @@ const WRONG: readonly (readonly [what: string, variables: Variables, said: RegEx
   [
     'a seed without a place',
     { HOSTNAME: 'a', SEED: '1' },
-    /^NODE_INDEX is missing, and HOSTNAME, a/,
+    /^NODE_INDEX is missing, and HOSTNAME \(a\)/,
   ],
   ['a port of words', { PEER_PORT: 'ninety' }, /^PEER_PORT is "ninety": it must be an integer/],
   ['a port too large', { GRPC_PORT: '65536' }, /^GRPC_PORT is "65536".* to 65535/],
@@ -161,8 +165,8 @@ for (const kind of ['BETWEENNESS_CENTRALITIES', 'EIGENVECTOR_CENTRALITIES', 'HUB
     ['is missing', undefined, 'is missing or empty'],
     ['is empty', '', 'is missing or empty'],
     ['is too short', '0.5', 'has 1 numbers, but NEIGHBORS has 2 names'],
-    ['has a word', '0.5,x', 'has "x" at place 2: it must be numbers from 0 to 1'],
-    ['is above 1', '0.5,2', 'has "2" at place 2'],
+    ['has a word', '0.5,x', 'has "x" at position 2: the variable must contain numbers from 0 to 1'],
+    ['is above 1', '0.5,2', 'has "2" at position 2'],
   ] as const) {
     test(`environment: ${variable} ${what}`, async () => {
       assert.match(

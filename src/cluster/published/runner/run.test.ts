@@ -235,7 +235,7 @@ onRing('nodes that have played before are refused', [0, 1, 2, 3], async (ring) =
   const { error, files } = await played({ NODES });
   assert.match(
     String(error),
-    /took part 16 participations in exchanges instead of the expected 8 times.*restart the nodes/,
+    /report 16 participations in exchanges instead of the expected 8:.*restart the nodes/,
   );
   assert.not.ok(files.some((file) => file.endsWith('_run.json')));
 });
@@ -290,7 +290,10 @@ test('refuses a graph in parts without --max-rounds', async () => {
   const parts = { ADJ_LIST: '0 1,1,2 3,3,', NODES: 'x-n0,x-n1,x-n2,x-n3' };
   const { error } = await played(parts);
   assert.is((error as GossipError).code, 'input');
-  assert.match(String(error), /ADJ_LIST is a disconnected graph with 2 parts.*--max-rounds/);
+  assert.match(
+    String(error),
+    /ADJ_LIST is a disconnected graph with 2 connected components.*--max-rounds/,
+  );
 });
 
 test.run();

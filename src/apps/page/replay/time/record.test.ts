@@ -259,7 +259,7 @@ test('refuses an item that the run lacks, and edges that are no nodes', async ()
   const drawing = { edges: { name: 'ring', of: () => ['a'] } };
   assert.match(
     await refusal(broadcastOf({ ...flood, drawing }), 1),
-    'drawing.edges has a, but must contain only node indices',
+    'drawing.edges contains a, but must contain only node indices',
   );
 });
 

@@ -107,7 +107,7 @@ const onTriangle: [lines: string[], line: number, field: string, text: RegExp][]
     'spec.source',
     /source z is not a node of the graph triangle/,
   ],
-  [['source: a'], 6, 'spec.source', /start is random: add start: source/],
+  [['source: a'], 6, 'spec.source', /"start" is "random": add start: source/],
   [['start: values'], 6, 'spec.start', /has no valueList/],
 ];
 for (const [lines, line, field, text] of onTriangle) {
@@ -124,7 +124,10 @@ test('rejects missing, disconnected and duplicate graphs, and files without a Si
   const sim = file('sim.yaml', simulationYaml('sim', 'square'));
   const [match] = await problems(started, TRIANGLE, sim);
   assert.equal([match.file, match.field], ['sim.yaml', 'spec.graphSelector']);
-  assert.match(match.text, /^graphSelector name: square matches no graph; there are triangle$/);
+  assert.match(
+    match.text,
+    /^graphSelector name: square matches no graph; the available graphs are triangle$/,
+  );
   const [none] = await problems(started, sim);
   assert.match(none.text, /no graph was given/);
   const alone = file('a.yaml', simulationYaml('a', 'parts', 'start: source', 'source: 2'));
@@ -214,7 +217,7 @@ test('rejects files designed to exhaust memory or time', async () => {
     [
       'a.txt.gz',
       gzipSync(Buffer.alloc(80 * 2 ** 20, `0${' '.repeat(998)}1\n`)),
-      /more than 64 MiB/,
+      /after decompression exceeds the limit of 64 MiB/,
     ],
     ['a.gexf', '<!DOCTYPE x [<!ENTITY a "b">]><gexf/>', /DOCTYPE/],
     ['a.txt', `0 ${'9'.repeat(400)}x\n1 ${'9'.repeat(2000)}\n`, /label has 2000 characters/],

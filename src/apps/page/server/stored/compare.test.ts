@@ -125,13 +125,16 @@ test('explains why runs cannot be compared', () =>
     const larger = { ...club, graphType: 'another' };
     const first = await playInto(storage, 'default');
     const cases: [RegExp, Parameters<typeof playInto>[2]][] = [
-      [/its seed of the start is 8, but the baseline's is 7/, { seed: 8 }],
+      [/its value for "seed of the start" is 8, but the baseline's is 7/, { seed: 8 }],
       [
-        /its aggregate is maximum, but the baseline's is minimum/,
+        /its value for "aggregate" is maximum, but the baseline's is minimum/,
         { spec: { aggregate: 'maximum' } },
       ],
-      [/its schedule is shuffled/, { spec: { schedule: 'shuffled' } }],
-      [/its start is source random, but the baseline's is random/, { spec: { start: 'source' } }],
+      [/its value for "schedule" is shuffled/, { spec: { schedule: 'shuffled' } }],
+      [
+        /its value for "start" is source random, but the baseline's is random/,
+        { spec: { start: 'source' } },
+      ],
       [/its graph karate differs from the baseline's graph of the same name/, { graphs: [larger] }],
       [/its graph is club, but the baseline's is karate/, { graphs: [{ ...club, name: 'club' }] }],
       [/^6 of 6 runs did not converge \(54 to 100 %\)/, { spec: { maxRounds: 1 } }],
@@ -171,7 +174,7 @@ test('rejects invalid contestants', async () => {
   const contestant = { folder, graph: 'a', execution: 1 };
   const refusals: [Partial<typeof contestant>[], Code, RegExp][] = [
     [[], Code.InvalidArgument, /0 entries\. Use 1 to 16/],
-    [Array(17).fill(contestant), Code.InvalidArgument, /17 are given/],
+    [Array(17).fill(contestant), Code.InvalidArgument, /the list has 17 entries/],
     [
       [contestant, { ...contestant, execution: 2 }],
       Code.NotFound,

@@ -52,7 +52,10 @@ test('reports errors, and continues with the next work', async () => {
 test('rejects betweenness that would take too long', async () => {
   const error = await doGraphWork(work('betweenness'), 0).catch((error) => error);
   assert.is(error.code, 'input');
-  assert.match(error.message, /^betweenness of ring would take about .* the limit is 0 s/);
+  assert.match(
+    error.message,
+    /^computing the betweenness of ring would take about .* the limit is 0 s/,
+  );
 });
 
 test('threads stop with the server', async () => {

@@ -146,7 +146,10 @@ test('does not play a modified manifest', () =>
     );
     const place = { folder: plan.folder, graph: 'karate' };
     const said = await refused(reader(storage).getValues({ place }), Code.FailedPrecondition);
-    assert.match(said, /its id \S+ does not match the id computed from its content/);
+    assert.match(
+      said,
+      /the id \S+ in the manifest does not match the id computed from its content/,
+    );
   }));
 
 test('shows the stored history of the published system', async () => {

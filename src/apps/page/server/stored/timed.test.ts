@@ -63,7 +63,7 @@ test('shows no replay that differs from the stored row', () =>
     const call = reader(storage).getRecording({ place: { folder: plan.folder, graph: 'karate' } });
     assert.match(
       await refused(call, Code.FailedPrecondition),
-      'another mean_ms that differs from the stored',
+      'the replayed value of "mean_ms" differs from the stored',
     );
   }));
 

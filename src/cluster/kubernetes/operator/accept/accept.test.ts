@@ -97,7 +97,7 @@ for (const [what, fields, graphs, reason, words] of [
     {},
     [],
     'NoGraph',
-    /^spec\.graphSelector series: s matches no Graph in the namespace n/,
+    /^spec\.graphSelector \(series: s\) matches no Graph in the namespace n/,
   ],
   [
     'a source that is a part of its own',
@@ -195,7 +195,7 @@ test('accepts nodes without a Graph, and leaves generating it to the workers', a
   const { graphs, folder } = await accepted(fields, [], [], { deployment: 'memory' });
   assert.equal(graphs, [{ name: '5000-nodes', nodes: 5000, edges: 50_000 }]);
   assert.is(folder, null);
-  assert.match((await judge(fields, [])).message, /in time.*add "deployment: memory/);
+  assert.match((await judge(fields, [])).message, /a timed simulation.*add "deployment: memory/);
   assert.match((await judge({ ...fields, peers: 5000 }, [])).message, /from 2 to 4999/);
 });
 

@@ -47,7 +47,10 @@ test('limits how many Simulations play at once', () => {
     ready(all, name);
   }
   all.reconcile({}, {}, 'c');
-  assert.is(line(all, 'c'), 'waiting for one of 2 Simulations to end (--simulations-at-once: 2)');
+  assert.is(
+    line(all, 'c'),
+    'waiting for one of 2 running Simulations to end (--simulations-at-once: 2)',
+  );
   complete(all, 'a');
   all.reconcile({}, {}, 'c');
   assert.is(state(all, 'c'), 'Starting');

@@ -51,7 +51,7 @@ for (const [what, found, said] of [
     findContainerObstacle(
       pod({ waiting: { reason: 'ImagePullBackOff', message: 'Back-off pulling image "x"' } }),
     ),
-    'Back-off pulling image "x": set the "images" field to an image that the machines can pull',
+    'Back-off pulling image "x": in the installed Kustomize overlay, set the "images" field to an image that the machines can pull',
   ],
   [
     'a missing program',

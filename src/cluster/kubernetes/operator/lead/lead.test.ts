@@ -159,7 +159,7 @@ test('refuses a Simulation without a Graph, and plays it when the Graph exists',
     await state(cluster, 'b', 'Refused');
     assert.match(
       statusOf(cluster, 'a').progress ?? '',
-      /^spec\.graphSelector series: s matches no Graph/,
+      /^spec\.graphSelector \(series: s\) matches no Graph/,
     );
     assert.match(statusOf(cluster, 'b').progress ?? '', /^spec\.algorithm: unknown algorithm/);
     graph(cluster, 'g');

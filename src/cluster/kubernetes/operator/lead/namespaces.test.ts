@@ -106,7 +106,9 @@ test('reports a namespace without Roles once, plays the others, and plays it whe
     await known('a/s', 'b/s', 'own/s');
     assert.equal(played.counts(), { played: 3, refused: 0 });
   });
-  const refused = said.filter((text) => /namespace a are not played.*deploy\/namespace/.test(text));
+  const refused = said.filter((text) =>
+    /cannot run Simulations in the namespace a:.*deploy\/namespace/.test(text),
+  );
   assert.is(refused.length, 1, said.join('\n'));
 });
 

@@ -101,7 +101,11 @@ test('refuses what the runs cannot answer, and names the field', async () => {
   const contestants = [{ folder }];
   const refusals: [Parameters<typeof client.getTrend>[0], Code, RegExp][] = [
     [{}, Code.InvalidArgument, /0 entries\. Use 1 to 500/],
-    [{ contestants: Array(501).fill({ folder }) }, Code.InvalidArgument, /501 are given/],
+    [
+      { contestants: Array(501).fill({ folder }) },
+      Code.InvalidArgument,
+      /the list has 501 entries/,
+    ],
     [{ contestants: [{ folder: 'other' }] }, Code.NotFound, /"other"/],
     [
       { contestants, question: { outcome: 'ronds' } },

@@ -91,7 +91,7 @@ test('says what a change saves, and then what it costs', () => {
   assert.is(changed(MESH), 'With this, these runs show no clear difference.');
   assert.is(
     changed(spread('a', 10, 10, 0.9)),
-    'With this, 90 % of the expected deliveries were made, compared with 100 %.',
+    'With this, 90 % of the expected deliveries were made, compared with 100 % without this change.',
   );
 });
 
@@ -106,7 +106,7 @@ test('gives the time of a crash only if all crashes became known', () => {
 });
 
 test('gives false alarms for the whole cluster', () => {
-  assert.match(crashWords([swim({ false_deaths: 0.5 })]).details.join(' '), '1,200 a day');
+  assert.match(crashWords([swim({ false_deaths: 0.5 })]).details.join(' '), '1,200 per day');
 });
 
 test('claims more false alarms only beyond chance', () => {
@@ -118,7 +118,7 @@ test('claims more false alarms only beyond chance', () => {
   );
   const once = hasty([0.5, 0, 0, 0, 0]);
   assert.not.match(once.headline, 'false alarms');
-  assert.match(once.details.join(' '), 'which may be due to chance');
+  assert.match(once.details.join(' '), 'but this difference may be due to chance');
 });
 
 test('bytes that a backlog cuts short do not win', () => {

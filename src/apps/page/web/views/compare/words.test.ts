@@ -164,7 +164,10 @@ test('counts runs that did not converge', () => {
 
 test('a rumor is known, and has no values', () => {
   const run = { nodes: 34, final: 0, aggregate: Aggregate.MINIMUM, levels: [0, 1] };
-  assert.is(holdingText({ holding: 3, distinct: 2, spread: 1 }, run), '3 of 34 nodes know it');
+  assert.is(
+    holdingText({ holding: 3, distinct: 2, spread: 1 }, run),
+    '3 of 34 nodes know the rumor',
+  );
 });
 
 test.run();

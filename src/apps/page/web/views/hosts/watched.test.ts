@@ -27,7 +27,7 @@ test('collects graph, rounds and problems, and starts again with the next graph'
   assert.equal(byRound(watched.decoder.rounds, 'spread'), [null, null, null, 2, null, 2]);
   assert.is(
     roundText(2, watched.decoder.rounds.at(-1)!, 3),
-    'Run 2, round 5: 3 nodes hold 2 distinct values, 2 of the nodes hold the final value',
+    'Run 2, round 5: 3 nodes hold 2 distinct values, and 2 of the nodes hold the final value',
   );
   watched = withMessage(watched, { graph: graph('x'), problems: [] });
   assert.equal(watched.decoder.rounds, []);

@@ -25,7 +25,7 @@ test('names the invalid item of a list', () => {
     ['0.5, 0.50', '0.5 is given twice.'],
     [
       Array.from({ length: 1001 }, (_, i) => i / 2000).join(),
-      '1001 values are too many. Enter at most 1000.',
+      'Too many values (1001). Enter at most 1000.',
     ],
   ] as const) {
     assert.equal(parseList(share, text), { problem }, text.slice(0, 20));

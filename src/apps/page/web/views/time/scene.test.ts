@@ -105,7 +105,7 @@ test('tells the story of a crash with the times of the row, and of the return', 
     ],
   );
   const { text } = createSceneProgress(scene, subject).at(milestones[3].time, new Uint8Array(30));
-  assert.is(text, `29 hold node ${subject} dead, 0 suspect it, 0 hold it alive`);
+  assert.is(text, `29 consider node ${subject} dead, 0 suspect it, 0 consider it alive`);
 });
 
 test.run();

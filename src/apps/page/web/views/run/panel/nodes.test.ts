@@ -30,9 +30,9 @@ test('says in words when a node learns and forgets a rumor', () => {
   assert.equal(said(1, 1), []);
   assert.equal(said(0, 0), ['It knows the rumor from 0']);
   assert.equal(said(1, 0, 1, null, 0), [
-    'It learns it in 1',
-    'It forgets it in 2',
-    'It learns it by 4',
+    'It learns the rumor in 1',
+    'It forgets the rumor in 2',
+    'It learns the rumor by 4',
   ]);
   assert.is(
     describeValueChange({ valueBefore: 1, valueAfter: 1 }, 0),
