@@ -25,7 +25,7 @@ const GRAPHS: Readonly<Record<string, Expected>> = {
   't06-empty-target.csv': /line 3: column "Target" is empty/,
   'z13-empty-first.tsv': /line 1: column 1 is empty/,
   't05-pandas-index.csv': [3, 3],
-  't11-tuple.txt': /line 1: .*brackets/,
+  't11-tuple.txt': /line 1: .*bracketed labels/,
   't01-tab-names.txt': [3, 3],
   't02-comma-names.txt': [3, 3],
   'z17-csv-mixed.csv': /line [12]: /,

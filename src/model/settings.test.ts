@@ -54,7 +54,20 @@ test('other values change the id, and have a column', async () => {
 });
 
 test('every setting has a flag with its name, its help and its default', () => {
-  const { options } = settingOptions(new Command());
+  const command = new Command();
+  for (const topic of [
+    'graphs',
+    'algorithms',
+    'messages',
+    'values',
+    'faults',
+    'network',
+    'workload',
+    'runs',
+    'output',
+  ])
+    settingOptions(command, topic);
+  const { options } = command;
   const others = ['parameters', 'faults'];
   for (const name of namesWhere(({ flag }) => flag !== null)) {
     const option = options.find(({ long }) => long === `--${splitCamelCase(name, '-')}`);

@@ -214,7 +214,7 @@ test('a wrong call says what would be right', () => {
     [(node) => node.send('1', 0, 1), 'must be another node'],
     [(node) => node.send(1, 0), 'the size of a message is undefined'],
     [(node) => node.send(1, new Set(), 1), 'contains an object of the class Set'],
-    [(node) => node.send(1, circle, 1), 'contains itself'],
+    [(node) => node.send(1, circle, 1), 'contains a circular reference'],
     [
       (node) => node.send(1, { kind: 'b' }, 1),
       'kind b, which is not listed in the "kinds" field of the protocol',

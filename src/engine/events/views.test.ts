@@ -133,7 +133,7 @@ test('wrong reports name their cause', () => {
   );
   fails(
     scripted([[1, 0, 1, 'gone']]),
-    /a belief is gone, but must be alive, suspect, dead, unknown/,
+    /the belief passed to believe\(\) is gone, but must be one of alive, suspect, dead, unknown/,
   );
   fails(
     { ...scripted([[1, 0, 1, 'dead']]), membership: undefined },

@@ -215,7 +215,7 @@ test('errors of a protocol name the handler and the node', () => {
   const lying = { ...flood, receive: (node, _, item) => node.deliver(item, node.id) };
   assert.throws(
     () => playOnHosts(broadcastOf(lying, RING)),
-    /deliver\(0, \d\) must name the sender/,
+    /deliver\(0, \d\) has an invalid sender: the second argument must be the index of another node/,
   );
 });
 
@@ -223,10 +223,10 @@ test('a fact that cannot have happened is refused', () => {
   const configuration = broadcastOf(flood, { graph: complete(4), duration: 1e6 });
   const { trace } = playOnHosts(configuration);
   for (const [fact, problem] of [
-    [[1e6, FACT.deliver, 1, 0, 0, 0], /after the run/],
+    [[1e6, FACT.deliver, 1, 0, 0, 0], /after the end of the run/],
     [[5, FACT.deliver, 1, 0, 0, 0], /out of order/],
     [[Number.NaN, FACT.deliver, 1, 0, 0, 0], /out of order/],
-    [[Infinity, FACT.deliver, 1, 0, 0, 0], /after the run/],
+    [[Infinity, FACT.deliver, 1, 0, 0, 0], /after the end of the run/],
     [[9e5, FACT.deliver, 4, 0, 0, 0], /the graph has 4 nodes/],
     [[9e5, FACT.deliver, 1, 0, 1, 0], /1 is not the index of a published item/],
     [[9e5, FACT.stream, 1, 0, 9, 200], /kind of recorded event/],

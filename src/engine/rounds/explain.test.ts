@@ -32,7 +32,11 @@ const CASES: Readonly<
   Record<string, { given: Partial<ChoiceSettings>; says: RegExp; draws: number[] }>
 > = {
   uniform: { given: { weights: null }, says: / neighbors = /, draws: [1] },
-  'fixed weights': { given: {}, says: /is kept|the pick goes to the alias,/, draws: [1] },
+  'fixed weights': {
+    given: {},
+    says: /the pick stays with this neighbor|the pick goes to the alias,/,
+    draws: [1],
+  },
   memory: {
     given: { memory: 'complex' },
     says: /sum of the weights|accepted|all weights are 0/,

@@ -46,12 +46,12 @@ test('reads the edges of a digraph as arcs, unless they have two arrows or none'
 test('rejects invalid and excessive files', async () => {
   const group = `{${Array.from({ length: 2000 }, (_, node) => node).join(' ')}}`;
   for (const [content, message] of [
-    ['graph {\n/*\n*/ a -- ; }', /g\.dot, line 3: cannot read this DOT: ";" is unexpected/],
+    ['graph {\n/*\n*/ a -- ; }', /g\.dot, line 3: cannot read this DOT file: ";" is unexpected/],
     ['graph { a -- b', /the file ends too early/],
-    ['graph { a -> b }', /line 1: cannot read this DOT/],
+    ['graph { a -> b }', /line 1: cannot read this DOT file/],
     ['graph { a -- subgraph "s" { b } }', /"subgraph" is a keyword/],
     ['graph { }', /the graph is empty/],
-    [`graph ${'{'.repeat(1e5)}`, /cannot read this DOT/],
+    [`graph ${'{'.repeat(1e5)}`, /cannot read this DOT file/],
     [`graph { ${group} -- ${group} }`, /at most 2097152 nodes, edges and attributes/],
     [' '.repeat(5 << 20), /at most 4 MiB/],
   ] as const)

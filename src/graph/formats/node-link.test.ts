@@ -66,7 +66,7 @@ test('reads numbers in links as positions if ids are texts, as in d3', async () 
   const both = { nodes: [{ id: '2' }, { id: '1' }, { id: '0' }], links };
   assert.match(
     await refused(both),
-    /links\[0\]\.source: 2 is both the id of one node and the list index of another/,
+    /links\[0\]\.source: 2 is ambiguous, because it is both the id of one node and the list index of another/,
   );
 });
 

@@ -73,7 +73,7 @@ test('returns null for undefined measures and explains why', async () => {
   for (const name of ['diameter', 'averagePathLength', 'stdevEccentricity']) {
     assert.is(inParts.values[name], null);
   }
-  assert.match(inParts.remarks.join(), 'infinite, because the graph has 2 disconnected parts');
+  assert.match(inParts.remarks.join(), 'infinite, because the graph has 2 connected components');
   near(inParts.values.averageClosenessCentrality, (2 * (4 / 9) + 2 / 3) / 4);
 
   const alone = await valuesOf(graphFromEdges(1, Uint32Array.of(), Uint32Array.of()));

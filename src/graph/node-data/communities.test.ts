@@ -120,7 +120,7 @@ test('reads communities from node attributes of networkx, Gephi, igraph and d3',
   };
   const found = await ofAttributes('g.json', JSON.stringify(d3));
   assert.is(found?.communities, '1,2');
-  assert.match(found?.said ?? '', /g\.json: communities are read from the node attribute group$/);
+  assert.match(found?.said ?? '', /g\.json: communities are read from the node attribute "group"$/);
   const gml = 'graph [ node [ id 3 block 1 ] node [ id 2 block 0 ] ]';
   assert.is((await ofAttributes('g.gml', gml))?.communities, '0,1');
   assert.is(await ofAttributes('g.txt', FRIENDS), null);
@@ -132,7 +132,7 @@ test('rejects ambiguous attributes, but prefers the name community', async () =>
   assert.is((await ofAttributes('g.graphml', graphml(both, both)))?.communities, '5,5');
   assert.match(
     await messageOf(ofAttributes('g.graphml', graphml(node, ''))),
-    /node "1" of graph g has no community: set its attribute membership/,
+    /node "1" of graph g has no community: set its attribute "membership"/,
   );
   // Dynamic graphs have such attributes.
   assert.match(

@@ -70,7 +70,10 @@ test('refuses a table without exactly one number for each node', async () => {
     ['a,"1,250"\nb,2\n=c,3', /"1,250", which is not a number/],
     ['a;1.250\nb;2,5\n=c;3', /line 1: "1.250" has a point, but "2,5" has a decimal comma/],
     ['a,1e301\nb,2\n=c,3', /"1e301", which is too large/],
-    ['node,x,y\na,1,2', /no column has the name "value": give that name to one of node, x, y/],
+    [
+      'node,x,y\na,1,2',
+      /no column has the name "value": give that name to one of the columns node, x, y/,
+    ],
     ['', /the file is empty: write a node and its value/],
   ] as const) {
     assert.match(await messageOf(given(text)), problem);

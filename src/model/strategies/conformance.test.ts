@@ -96,7 +96,11 @@ test('reports exactly the broken rule', () => {
       `${check}, ${wrong.weigh}`,
     );
     assert.match(findings[0].view, /neighbors?.*, low .*, side /);
-    assert.match(findings[0].message, /must/);
+    const fix =
+      check === 'measures listed'
+        ? /; (add it to the strategy's "measures" list|the measures are \w+)/
+        : /must/;
+    assert.match(findings[0].message, fix);
   }
 });
 

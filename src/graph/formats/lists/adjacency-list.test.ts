@@ -80,7 +80,7 @@ test('warns about lines that do not look like an adjacency list', async () => {
   assert.match(await warned('1 2 5\n2 3 7\n3 4 1\n'), /have no line or more than one line\. If/);
   assert.match(await warned('1 2 3\n1 3 2\n2 3 1\n3\n'), /have no line or more than one line/);
   assert.match(await warned('ann lea lea\nlea lea\n'), /"lea" is its own neighbor/);
-  assert.not.match(await warned('1 2 3\n2 3 1\n3\n'), /lines/);
+  assert.not.match(await warned('1 2 3\n2 3 1\n3\n'), /line/);
 });
 
 test('counts comments among the lines', async () => {

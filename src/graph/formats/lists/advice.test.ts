@@ -147,7 +147,12 @@ const WARNED: Case[] = [
   ],
   ['from,to\nann,bob\nbob,-\n', /the nodes include "-"/, 'ann–bob bob–-', 'ann–bob'],
   ['0,1\n1,2\n2,3\n', /line 1 was read as an edge between "0" and "1"/, '0–1 1–2 2–3', '1–2 2–3'],
-  ['u,v\nann,bob\nbob,cid\n', /an edge of "u" and "v"/, 'u–v ann–bob bob–cid', 'ann–bob bob–cid'],
+  [
+    'u,v\nann,bob\nbob,cid\n',
+    /an edge between "u" and "v"/,
+    'u–v ann–bob bob–cid',
+    'ann–bob bob–cid',
+  ],
   [
     '4 3\n1 2\n2 3\n1 4\n',
     /line 1 was read as the node and edge counts/,
@@ -171,7 +176,7 @@ const WARNED: Case[] = [
   ['1 2\n2 3\n3 4\n-1 -1\n4 -1\n', /the nodes include "-1"/, '1–2 2–3 3–4 4–-1', '1–2 2–3 3–4'],
   [
     'userId,movieId\n1,1\n1,3\n2,1\n',
-    /a number that occurs in "userId" and "movieId"/,
+    /a number that occurs in both columns, "userId" and "movieId"/,
     '1–2 1–3',
     'a1–b1 a1–b3 b1–a2',
   ],

@@ -101,7 +101,7 @@ test('reads the columns that the user gives, by name or number, in lines of any 
   ]) {
     const source = await read(content, 'g.csv', { columns, header: true });
     assert.equal([edgesOf(source), source.graph.nodeCount], ['ann–bob bob–cid', 4]);
-    assert.match(source.warnings[0], /line 4 lacks a node, so no edge\.$/);
+    assert.match(source.warnings[0], /line 4 lacks a node, so no edge was added\.$/);
   }
   const named = await read(content, 'g.csv', { columns: ['who', 'whom', 'also'] });
   assert.equal([edgesOf(named), named.warnings], ['ann–bob bob–cid bob–dan', []]);

@@ -18,7 +18,7 @@ test('reads arcs with their lengths', async () => {
 });
 
 test('rejects a file that contradicts its first line', async () => {
-  assert.match(await messageOf(read('p edge 3 3\ne 1 2\n')), /announces 3 edges, but has 1/);
+  assert.match(await messageOf(read('p edge 3 3\ne 1 2\n')), /declares 3 edges, but has 1/);
   assert.match(await messageOf(read('p edge 3 1\ne 1 4\n')), /line 2: found "4"/);
   assert.match(await messageOf(read('p edge 999999999 1\ne 1 4\n')), /nodes have no edge/);
 });

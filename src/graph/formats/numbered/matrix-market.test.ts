@@ -40,7 +40,7 @@ test('rejects other matrices and invalid files with their line', async () => {
       '%%MatrixMarket matrix coordinate real skew-symmetric\n2 2 1\n',
       /line 1: .*skew-symmetric" is not supported/,
     ],
-    [`${head}2 2 2\n2 1 1\n`, /the file announces 2 entries, but has 1/],
+    [`${head}2 2 2\n2 1 1\n`, /the file declares 2 entries, but has 1/],
     [`${head}2 2 1\n2 3 1\n`, /line 3: found "3" instead of an integer from 1 to 2/],
     [`${head}2 2 1\n2 x 1\n`, /line 3: found "x" instead of an integer/],
     [`${head}2 2\n`, /line 2: found "" instead of an integer/],

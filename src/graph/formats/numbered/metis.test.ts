@@ -33,13 +33,13 @@ test('tells a ring that is larger than the sample from an edge list with the sam
 
 test('rejects a file that contradicts its first line', async () => {
   const refused = (content: string) => messageOf(read(content, 'g.graph'));
-  assert.match(await refused('3 3\n2\n1 3\n2\n'), /announces 3 edges, but has 2/);
+  assert.match(await refused('3 3\n2\n1 3\n2\n'), /declares 3 edges, but has 2/);
   assert.match(
     await refused('2 1\n2\n1 3\n'),
     /line 3: found "3" instead of an integer from 1 to 2/,
   );
-  assert.match(await refused('2 1\n2\n1\n1 2\n'), /line 4: .* the line would add another/);
-  assert.match(await refused('999999999 2\n2\n1 3\n2\n'), /announces 999999999 nodes, but has 3/);
+  assert.match(await refused('2 1\n2\n1\n1 2\n'), /line 4: .* this line would add another node/);
+  assert.match(await refused('999999999 2\n2\n1 3\n2\n'), /declares 999999999 nodes, but has 3/);
 });
 
 test.run();

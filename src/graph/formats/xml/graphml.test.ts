@@ -67,7 +67,7 @@ test('uses the direction of an edge, or that of the graph if it has none', async
 test('rejects hyperedges', async () => {
   assert.match(
     await refused(graphml('\n<hyperedge><endpoint node="0"/></hyperedge>')),
-    /g\.graphml, line 7: this <hyperedge> may join more than two nodes/,
+    /g\.graphml, line 7: this <hyperedge> is not supported, because it may join more than two nodes/,
   );
 });
 
@@ -104,14 +104,17 @@ test('accepts any prefix of the right namespace', async () => {
     assert.is(adjacencyText((await read(content)).graph), '0 1,1', content);
   }
   const { warnings: notices } = await read(`<graphml xmlns="urn:x">${graph('')}</graphml>`);
-  assert.match(notices[0], 'g.graphml: read as GraphML, although its XML namespace is "urn:x"');
+  assert.match(
+    notices[0],
+    'g.graphml: the file was read as GraphML, although its XML namespace is "urn:x"',
+  );
   const edgeOfOthers = `<graphml xmlns="${uri}" xmlns:b="b">${graph('', 'b:')}</graphml>`;
   const { graph: without, warnings } = await read(edgeOfOthers);
   assert.is(without.edgeCount, 0);
   assert.match(warnings[0], 'skipped <b:edge> in <graph> (1)');
   assert.match(
     await refused(`<graphml xmlns="${uri}" xmlns:b="b">${graph('b:')}</graphml>`),
-    /this is not GraphML: <graphml> has no <graph>/,
+    /this is not GraphML: <graphml> contains no <graph> element/,
   );
 });
 

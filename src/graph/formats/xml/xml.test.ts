@@ -44,7 +44,7 @@ test('rejects XML that is not well-formed with its line', async () => {
   assert.match(await refused('<constructor/>'), /this is not GraphML/);
   assert.match(
     await refused('<graphml></graphml>'),
-    /this is not GraphML: <graphml> has no <graph>/,
+    /this is not GraphML: <graphml> contains no <graph> element/,
   );
 });
 

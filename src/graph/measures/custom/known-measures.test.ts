@@ -52,7 +52,7 @@ test('runs only the files of requested measures', async ({ folder }) => {
 test('rejects files without a measure and invalid results', async ({ folder }) => {
   const wrong: [code: string, message: RegExp][] = [
     ['7', /default export .* an object with the properties "meaning" and "measure/],
-    ['{ measure: () => 1 }', /meaning .* a string/],
+    ['{ measure: () => 1 }', /meaning.* a single-line string/],
     ["{ meaning: 'x', measure: 1 }", /measure .* a function/],
     [
       "{ meaning: 'x', measure: () => 0 / 0 }",
@@ -78,7 +78,7 @@ test('rejects files without a measure and invalid results', async ({ folder }) =
 test('rejects names that are taken', async ({ folder }) => {
   for (const [name, expected] of [
     ['density.js', /density is a built-in measure/],
-    ['errors.js', /the name errors is reserved/],
+    ['errors.js', /the name "errors" is reserved/],
   ] as const) {
     writeFileSync(join(folder, name), '');
     assert.match(await refusal(() => knownMeasures(folder)), expected);

@@ -187,13 +187,10 @@ test('bounds that are not given follow d', () => {
 });
 
 test('refuses given bounds that contradict d', () => {
-  assert.throws(() => bounds({ d: 3, dLow: 4 }), /dLow=4 is above d=3: give at most 3/);
-  assert.throws(() => bounds({ dHigh: 5 }), /dHigh=5 is below d=6: give at least 6/);
-  assert.throws(() => bounds({ dOut: 4 }), /dOut=4 must be .* half of d=6: give at most 3/);
-  assert.throws(
-    () => bounds({ dLow: 2, dOut: 2 }),
-    /dOut=2 must be below dLow=2 .* give at most 1/,
-  );
+  assert.throws(() => bounds({ d: 3, dLow: 4 }), /dLow=4 is above d=3: use at most 3/);
+  assert.throws(() => bounds({ dHigh: 5 }), /dHigh=5 is below d=6: use at least 6/);
+  assert.throws(() => bounds({ dOut: 4 }), /dOut=4 must be .* half of d=6: use at most 3/);
+  assert.throws(() => bounds({ dLow: 2, dOut: 2 }), /dOut=2 must be below dLow=2 .* use at most 1/);
   assert.throws(() => bounds({ windows: 2 }), /windows is 2 .* at least 3/);
 });
 

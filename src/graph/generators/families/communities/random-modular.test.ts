@@ -58,12 +58,12 @@ test('rejects impossible parameters and suggests changes', () => {
   const wrong: [Partial<Parameters<typeof randomModular.make>[0]>, RegExp][] = [
     [{ degree: 7.5 }, /degree 7.5 at every node: "degree" must be an integer/],
     [{ nodeCount: 601, degree: 7 }, /nodeCount \* degree must be even/],
-    [{ degree: 700 }, /at most 599 neighbors each: lower "degree/],
+    [{ degree: 700 }, /at most 599 neighbors each: lower "degree"/],
     [
       { degree: 1.2, degreeDistribution: 'scale-free' },
-      /cannot have the average 1.2: raise degree/,
+      /cannot have the average 1.2: raise "degree"/,
     ],
-    [{ modularity: 0.95 }, /the modularity can be at most 0.900: lower modularity/],
+    [{ modularity: 0.95 }, /the modularity can be at most 0.900: lower "modularity"/],
     [{ communityCount: 200, modularity: 0.8 }, /communities were too small for the degrees/],
     [{ communityCount: 1000 }, /lower communityCount to 600 or less/],
   ];
