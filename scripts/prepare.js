@@ -3,6 +3,7 @@
 // Plain JavaScript, because it runs on any Node.
 import { spawnSync } from 'node:child_process';
 import {
+  copyFileSync,
   existsSync,
   mkdirSync,
   readdirSync,
@@ -25,8 +26,10 @@ if (/[\\/]_cacache[\\/]tmp[\\/]git-clone\w+$/.test(root)) {
     );
     process.exit(1);
   }
-  if (!existsSync('node_modules')) repairGlobalInstall();
+  const globalFolder = unlinkGlobalInstall();
+  if (globalFolder !== null || !existsSync('node_modules')) npm(root, 'ci', '--include=dev');
   node('build.ts', '--external');
+  if (globalFolder !== null) reinstallDependencies(globalFolder);
   for (const name of readdirSync('.')) {
     if (name !== 'dist') rmSync(name, { recursive: true });
   }
@@ -35,18 +38,40 @@ if (/[\\/]_cacache[\\/]tmp[\\/]git-clone\w+$/.test(root)) {
 }
 
 /**
- * npm passes `--global` on to the install in the clone. That one then installs no dependencies, and puts a link to the
- * clone in place of the empty folder that waits for the package. The link would be all that is left in the end.
+ * Works around a bug of npm, which passes `--global` on to the install in the clone. That install adds no dependencies
+ * to the clone, and replaces the package's global folder with a link to the clone, which is deleted in the end.
+ *
+ * @returns {string | null} the global folder, which is now empty; null if this is not a global install
  */
-function repairGlobalInstall() {
-  const { npm_config_global_prefix: prefix = '', npm_execpath: npm = '' } = process.env;
-  const link = join(prefix, process.platform === 'win32' ? '' : 'lib', 'node_modules', 'gossip');
-  if (existsSync(link) && realpathSync(link) === root) {
-    unlinkSync(link);
-    mkdirSync(link);
-  }
-  const local = ['--global=false', '--location=project', `--prefix=${root}`];
-  node(npm, 'ci', ...local, '--include=dev', '--ignore-scripts');
+function unlinkGlobalInstall() {
+  const prefix = process.env.npm_config_global_prefix ?? '';
+  const folder = join(prefix, process.platform === 'win32' ? '' : 'lib', 'node_modules', 'gossip');
+  if (!existsSync(folder) || realpathSync(folder) !== root) return null;
+  unlinkSync(folder);
+  mkdirSync(folder);
+  return folder;
+}
+
+/**
+ * Installs the dependencies into the global folder. npm was still unpacking them when the link replaced that folder.
+ *
+ * @param {string} folder
+ */
+function reinstallDependencies(folder) {
+  rmSync(join(folder, 'node_modules'), { recursive: true, force: true });
+  copyFileSync('dist/package.json', join(folder, 'package.json'));
+  npm(folder, 'install', '--no-package-lock');
+}
+
+/**
+ * Runs npm in a project folder, whatever the flags of the outer install are.
+ *
+ * @param {string} folder
+ * @param {...string} args
+ */
+function npm(folder, ...args) {
+  const local = ['--global=false', '--location=project', `--prefix=${folder}`, '--ignore-scripts'];
+  node(process.env.npm_execpath ?? '', ...args, ...local);
 }
 
 /**
