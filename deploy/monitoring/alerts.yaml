@@ -13,7 +13,7 @@ spec:
             severity: critical
           annotations:
             summary: There is no leader among the Gossip operators, so no Simulation starts.
-            description: Playing Simulations continue. Check the log of the Deployment gossip-operator, and whether Prometheus can scrape it.
+            description: Running Simulations continue. Check the log of the Deployment gossip-operator, and whether Prometheus can scrape it.
         - alert: GossipOperatorFails
           expr: sum by (namespace) (increase(gossip_operator_reconciliations_total{result="failed"}[10m])) > 5
           for: 10m

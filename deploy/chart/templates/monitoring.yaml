@@ -451,7 +451,7 @@ spec:
       rules:
         - alert: GossipHasNoLeader
           annotations:
-            description: Playing Simulations continue. Check the log of the Deployment gossip-operator, and whether Prometheus can scrape it.
+            description: Running Simulations continue. Check the log of the Deployment gossip-operator, and whether Prometheus can scrape it.
             summary: There is no leader among the Gossip operators, so no Simulation starts.
           expr: max by (namespace) (gossip_operator_leader) < 1 or absent(gossip_operator_leader)
           for: 2m
