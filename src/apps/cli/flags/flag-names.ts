@@ -46,6 +46,7 @@ export function withFlagNames(error: GossipError, flags: object): GossipError {
     .replace(/^(--[a-z-]+)( .* remove it) \(\1\)/, '$1$2');
   const { code, reason, field, others } = error;
   return new GossipError(code, words, {
+    place: isFromFile ? error.place : undefined,
     reason: reason ?? undefined,
     field: field ?? undefined,
     others: others.map((other) => withFlagNames(other, flags)),
