@@ -229,7 +229,7 @@ test('a wrong call says what would be right', () => {
   }
   assert.match(
     errorOf({ ...sendOne('send'), receive: (node) => node.deliver(0) }),
-    'must name the sender',
+    'has an invalid sender: the second argument must be the index of another node',
   );
 });
 
