@@ -54,7 +54,7 @@ const ROWS: [
     300,
     {},
     [machine(300)],
-    /needs 300 hosts.*can hold 299 if nothing else runs there: give nodesPerHost: 2$/,
+    /needs 300 hosts.*can hold 299 if nothing else runs there: set nodesPerHost: 2$/,
   ],
   ['several machines together', 219, {}, [machine(110), machine(110)], null],
   [
@@ -104,7 +104,7 @@ const ROWS: [
     250,
     { pod: { nodeSelector: { disk: 'hdd' } } },
     [SSD, machine(10)],
-    /none of the 2 machines .*: change spec\.pod\.nodeSelector or/,
+    /cannot be scheduled on any of the 2 machines .*: change spec\.pod\.nodeSelector or/,
   ],
   ['CPU', 30, asks({ cpu: '100m' }), [small('2', '64Gi')], /can hold 19 if/],
   [
@@ -112,7 +112,7 @@ const ROWS: [
     30,
     asks({ memory: '1Gi' }),
     [small('16', '8Gi')],
-    /can hold 7 if.*give nodesPerHost: 5$/,
+    /can hold 7 if.*set nodesPerHost: 5$/,
   ],
   [
     'hosts fit machine by machine',

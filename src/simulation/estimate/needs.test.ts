@@ -104,20 +104,20 @@ test('suggests a change for needs that exceed a limit', () => {
       200,
       {},
       { hosts: 50 },
-      [/^it needs 200 hosts, but at most 50 hosts are allowed: give nodesPerHost: 4 or more$/],
+      [/^it needs 200 hosts, but at most 50 hosts are allowed: set nodesPerHost: 4 or more$/],
     ],
     [
       200,
       {},
       { pods: 51 },
-      [/^it needs 201 pods, but the limit is 51 pods: give nodesPerHost: 4 or more$/],
+      [/^it needs 201 pods, but the limit is 51 pods: set nodesPerHost: 4 or more$/],
     ],
     [200, {}, { pods: 1 }, [/it cannot run there$/]],
     [
       200,
       {},
       quota({ pods: '50' }),
-      [/the ResourceQuota small allows 50 pods: give nodesPerHost: 5 or more$/],
+      [/the ResourceQuota small allows 50 pods: set nodesPerHost: 5 or more$/],
     ],
     [200, {}, quota({ pods: '50' }, true), []],
     [
@@ -140,14 +140,14 @@ test('suggests a change for needs that exceed a limit', () => {
       [/^it needs 2 Jobs, but .* 1 Job \(count\/jobs.batch\)$/],
     ],
     [200, {}, quota({ pods: 'many' }), []],
-    [200, workers, { pods: 3 }, [/^it needs 4 pods, .*: give parallelism: 3 or less$/]],
+    [200, workers, { pods: 3 }, [/^it needs 4 pods, .*: set parallelism: 3 or less$/]],
     [200, workers, { hosts: 3 }, [/^it needs 4 workers, but at most 3 workers are allowed/]],
     [
       1_000_000,
       {},
       {},
       [
-        /^it needs 1,000,000 hosts, but a Kubernetes Job has at most 100,000 hosts: give nodesPerHost: 10 /,
+        /^it needs 1,000,000 hosts, but a Kubernetes Job has at most 100,000 hosts: set nodesPerHost: 10 /,
       ],
     ],
   ];
@@ -212,7 +212,10 @@ test('estimates the number, memory and start time of processes', () => {
   assert.ok(many.memory > few.memory && many.memory > 100 * 30e6);
   assert.ok(many.time.starting > few.time.starting);
   const small = estimateNeeds(sizesOf([graph(100)]), way, { memory: GIBIBYTE });
-  assert.match(small.problems.join(), /^it needs about .* GiB of memory, but the limit is 1 GiB$/);
+  assert.match(
+    small.problems.join(),
+    /^the simulation needs about .* GiB of memory, but the limit is 1 GiB$/,
+  );
 });
 
 test('estimates more time for more work in every deployment', () => {

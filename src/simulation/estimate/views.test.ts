@@ -57,10 +57,10 @@ test('the suspicions that loss causes take memory, unless streams are reliable',
 test('a run that cannot fit is refused with about the most nodes that do', async () => {
   const faults = { crash: { share: 0.3, at: '1s' } };
   for (const [fields, problem, ...room] of [
-    [{ nodes: 40_000 }, 'than full member lists can have, 32,768'],
+    [{ nodes: 40_000 }, 'exceeds the limit of 32,768 nodes for full member lists'],
     [{ nodes: 30_000 }, 'of memory, but the limit is 2 GiB', 2 * GIB],
     [{ nodes: 10_000, faults }, 'faults that affect fewer nodes'],
-    [{ nodes: 3000, protocol: 'plumtree+swim' }, 'waiting messages'],
+    [{ nodes: 3000, protocol: 'plumtree+swim' }, 'pending messages'],
     [{ nodes: 1_000_000, protocol: 'hyparview' }, '--max-old-space-size', 64 * GIB, GIB],
   ]) {
     const message = await threadsOf(fields, ...room);

@@ -17,7 +17,10 @@ test('draws small graphs without a notice', () => {
     assert.is(describeSkippedPictures('g', graph), null);
   }
   assert.is(maxPicturedRounds(ring(3)), 1000);
-  assert.match(tooManyRounds('g', ring(3)), /^runs on g that took more than 1000 rounds/);
+  assert.match(
+    tooManyRounds('g', ring(3)),
+    /^on the graph g, runs that took more than 1000 rounds/,
+  );
 });
 
 test('large graphs have only GEXF files, and very large graphs have none', () => {
@@ -25,7 +28,7 @@ test('large graphs have only GEXF files, and very large graphs have none', () =>
     assert.not.ok(isDrawn(graph));
     assert.match(
       describeSkippedPictures('g', graph)!,
-      /the graph g has .* GEXF only: .* up to 2000 nodes and 20000/,
+      /the graph g has .* only as GEXF files: .* up to 2000 nodes and 20000/,
     );
   }
   assert.is(maxPicturedRounds(sized(10_000, 30_000)), 49);
@@ -33,7 +36,7 @@ test('large graphs have only GEXF files, and very large graphs have none', () =>
   assert.is(gexfBytes(sized(400_000, 1_600_000)), 0);
   assert.match(
     describeSkippedPictures('g', sized(400_000, 1_600_000))!,
-    /^visualize" has no effect: the graph g has/,
+    /^the setting "visualize" has no effect: the graph g has/,
   );
 });
 

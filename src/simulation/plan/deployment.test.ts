@@ -38,7 +38,7 @@ test('refuses fields of the other kind of deployment', () => {
   assert.match(wrong({ nodesPerHost: 2, deployment: 'memory' }), /^spec.nodesPerHost: it is valid/);
   assert.match(
     wrong({ parallelism: 2 }),
-    /^spec.parallelism: it is valid only with "deployment: memory/,
+    /^spec.parallelism: it is valid only with "deployment: memory"/,
   );
   assert.match(wrong({ parallelism: 2, deployment: 'hosts' }), /^spec.parallelism: it is valid/);
   assert.match(wrong({ tls: false, deployment: 'memory' }), /^spec.tls: it is valid/);

@@ -21,23 +21,23 @@ const weighted = { algorithm: 'betweenness_weighted_memory', favor: 'inside' };
 const CASES: [spec: object, ...warnings: string[]][] = [
   [{}],
   [{ aggregate: 'mean', tolerance: 0.1 }],
-  [{ tolerance: 0.1 }, 's: tolerance has no effect, since the aggregate is minimum, not mean'],
+  [{ tolerance: 0.1 }, 's: tolerance has no effect, since the aggregate is "minimum", not "mean"'],
   [
     { until: { among: 'all' }, faults: { crash: { count: 1, at: 2 } } },
-    's: until" waits for all nodes to agree, but crashed nodes never recover, so runs may never converge: remove until (--until), or add the field "recover" to the crash',
+    's: the setting "until" waits for all nodes to agree, but crashed nodes never recover, so runs may never converge: remove until (--until), or add the field "recover" to the crash',
   ],
   [{ until: { among: 'all' }, faults: { crash: { count: 1, at: 2, recover: 3 } } }],
   [{ redraw: 'run' }],
   [{ redraw: 'run', start: 'source' }],
   ...[{ start: 'numbers' }, { start: 'source', source: '1' }].map((start): [object, string] => [
     { redraw: 'run', ...start },
-    's: redraw: run" has no effect, since neither the start values nor the source is random',
+    's: the setting "redraw: run" has no effect, since neither the start values nor the source is random',
   ]),
   [{ ...weighted, factor: [1, 2], weightingParamA: [0.5, 1] }],
   [{ ...weighted, factor: [2], weightingParamA: [0, 1], priorPartnerFactor: [0, 1] }],
   [
     { ...weighted, factor: [1, 2, 4], weightingParamA: [0, 1], priorPartnerFactor: [0, 1] },
-    's: factor" has no effect if weightingParamA is 0: its values 1, 2, 4 then give the same runs',
+    's: the parameter "factor" has no effect if weightingParamA is 0: its values 1, 2, 4 then give the same runs',
   ],
   [{ ...weighted, factor: [3, 2, 3] }, `s: 1 of 3 combinations of parameters ${TWICE}`],
   [
@@ -53,7 +53,7 @@ test('names exactly the fields that have no effect', async () => {
 test('warns if the source is a keyword and also the name of a node', async () => {
   const spec = { start: 'source', source: 'random', orderNodes: 'name' };
   assert.equal(await warningsOf(spec, 'a random\n'), [
-    'g: source random is a keyword, so it does not select the node with this name',
+    'g: the source "random" is a keyword, so it does not select the node with this name',
   ]);
   assert.equal(await warningsOf({ ...spec, source: 'a' }, 'a random\n'), []);
 });

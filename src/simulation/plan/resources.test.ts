@@ -86,10 +86,16 @@ test('limits the total size after decompression', async () => {
   const zeros = gzipSync(Buffer.alloc(300_000, ' '));
   for (const name of ['a.txt.gz', 'a.yaml.gz', 'a.gexf.gz', 'a.adjlist.gz']) {
     const error = await errorOf(parseResources([named(name, zeros)], 200_000));
-    assert.match(error.message, /^a\..*: all files together have more than 0 MiB/);
+    assert.match(
+      error.message,
+      /^a\..*: the total size of the files after decompression exceeds the limit of 0 MiB/,
+    );
   }
   const halves = ['a.txt', 'b.txt'].map((name) => named(name, `0 1\n${' '.repeat(600_000)}`));
-  assert.match((await errorOf(parseResources(halves, MAX))).message, /^b\.txt: .* more than 1 MiB/);
+  assert.match(
+    (await errorOf(parseResources(halves, MAX))).message,
+    /^b\.txt: .* exceeds the limit of 1 MiB/,
+  );
   const { graphs } = await parseResources(halves.slice(1), MAX);
   assert.is(graphs.length, 1);
 });
@@ -130,9 +136,12 @@ test('skips folders in a folder, and links to folders', async () => {
 
     symlinkSync('f.yaml', join(folder, 'e.yaml'));
     symlinkSync('e.yaml', join(folder, 'f.yaml'));
-    for (const path of [folder, join(folder, 'f.yaml')]) {
+    for (const [path, problem] of [
+      [folder, /[ef]\.yaml: .* link that .* to itself$/],
+      [join(folder, 'f.yaml'), /f\.yaml: .* a loop of symbolic links$/],
+    ] as const) {
       const { message } = await errorOf(readResources([path]));
-      assert.match(message, /[ef]\.yaml: .* link that .* to itself$/);
+      assert.match(message, problem);
     }
     for (const name of ['e.yaml', 'f.yaml']) unlinkSync(join(folder, name));
     symlinkSync('nowhere', join(folder, 'g.txt'));

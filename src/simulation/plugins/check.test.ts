@@ -61,7 +61,7 @@ const UNSETTLED: Wrong = [
 const STUCK_SECONDS = 1;
 const STUCK: Wrong[] = [
   [strategy('while (true);'), /has not finished loading after \d+ s: look for an endless loop/],
-  [strategy('', 'while (true)'), /is still in weigh after \d+ s: look for an endless loop/],
+  [strategy('', 'while (true)'), /is still running weigh after \d+ s: look for an endless loop/],
 ];
 
 test('returns no findings for a valid strategy, and stops its thread', async ({ directory }) => {

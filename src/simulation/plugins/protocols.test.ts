@@ -60,7 +60,7 @@ test('does not run a file with another SHA-256 than expected', async ({ director
   const { load } = openProtocols([directory]);
   const sha256 = createHash('sha256').update(GOOD).digest('hex');
   assert.match(await refusal(() => load('other', sha256)), /other\.js was not run: its SHA-256 is/);
-  assert.match(await refusal(() => load('other', null)), /expected was a built-in protocol/);
+  assert.match(await refusal(() => load('other', null)), /a built-in protocol was expected/);
   assert.match(await refusal(() => load('push', sha256)), /push is a built-in protocol, but/);
   assert.not('gossipRan' in globalThis);
 });
@@ -70,7 +70,11 @@ test('names the file, the invalid field and what it must be', async ({ directory
     ["summary: 'as push'", 'summary: 3', /summary is invalid: it must be a single-line string/],
     ["'initiator'", "'nobody'", /speakers is invalid: it must be 'both', 'initiator' or 'partner'/],
     ["['minimum']", '[]', /aggregates is invalid: it must have at least one entry/],
-    ["['minimum']", "['sum']", /aggregates.0 is invalid: it must be "minimum", "maximum" or "mean/],
+    [
+      "['minimum']",
+      "['sum']",
+      /aggregates.0 is invalid: it must be "minimum", "maximum" or "mean"/,
+    ],
     ['fanOut: true', 'fanOut: 1', /supports.fanOut is invalid: it must be true or false/],
     ['message: 1', 'message: 0', /numbers.message is invalid: it must be an integer from 1 to 64/],
     ['neighbor: 0', 'neighbor: 1e9', /numbers.neighbor is invalid: it must be an integer/],
@@ -129,7 +133,7 @@ test('checks a file in its own thread', async ({ directory }) => {
   writeFileSync(file, GOOD.replace('message[0] = node.value;', 'while (true);'));
   assert.match(
     await refusal(() => checkProtocolFile(file, 1)),
-    /is still in say, hear or a handler after 1 s/,
+    /is still running say, hear or a handler after 1 s/,
   );
 });
 

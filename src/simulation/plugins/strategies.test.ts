@@ -93,7 +93,7 @@ test('does not run a file with another SHA-256 than expected', async ({ director
   const { load } = openStrategies([directory]);
   const sha256 = createHash('sha256').update(GOOD).digest('hex');
   assert.match(await refusal(() => load('other', sha256)), /other\.js was not run: its SHA-256 is/);
-  assert.match(await refusal(() => load('other_memory', null)), /expected was a built-in strategy/);
+  assert.match(await refusal(() => load('other_memory', null)), /a built-in strategy was expected/);
   assert.match(await refusal(() => load('default', sha256)), /default is a built-in strategy/);
   assert.not('gossipRan' in globalThis);
   writeFileSync(join(directory, 'other.js'), GOOD);
@@ -177,9 +177,9 @@ const BROKEN: [source: string, message: RegExp][] = [
   ["import './nope.js'; export default 1", /cannot be loaded: .*nope\.js/s],
   ["throw 'a tantrum'", /cannot be loaded: a tantrum/],
   ['export const strategy = 1;', /has no default export/],
-  ['export default 7;', /its default export .* an object with the fields "summary/],
-  [GOOD.replace("'all alike'", '7'), /summary .* a string/],
-  [GOOD.replace("'all alike'", "'two\\nlines'"), /summary .* one line/],
+  ['export default 7;', /its default export .* an object with the fields "summary"/],
+  [GOOD.replace("'all alike'", '7'), /summary .* a single-line string/],
+  [GOOD.replace("'all alike'", "'two\\nlines'"), /summary .* a single-line string/],
   [GOOD.replace("['degree']", "['degree', 'beauty']"), /measures\.1 .* one of degree, same/],
   [GOOD.replace("['degree']", "'degree'"), /measures .* a list/],
   [GOOD.replace('weigh(', 'weight('), /weigh .* a function/],

@@ -113,16 +113,21 @@ const WRONG: [what: string, check: string, message: RegExp, changes: object][] =
   [
     'onTimeout',
     'handlers called',
-    /^onTimeout is never used.*did you mean timeout\?/,
+    /^"onTimeout" is never used.*did you mean timeout\?/,
     { onTimeout() {} },
   ],
   ['warmup', 'handlers called', /did you mean warmUp\?/, { warmup: 5 }],
   ['an unknown handler', 'handlers called', /the handlers are start, publish/, { tick() {} }],
-  ['timeout without a timer', 'handlers called', /^is never called/, { timeout() {} }],
+  [
+    'timeout without a timer',
+    'handlers called',
+    /^the "timeout" handler is never called/,
+    { timeout() {} },
+  ],
   [
     'unreachable with datagrams',
     'handlers called',
-    /^unreachable is never called/,
+    /^the "unreachable" handler is never called/,
     { ...sending((node, peer, item) => node.sendDatagram(peer, item, 1)), unreachable() {} },
   ],
   [
@@ -161,7 +166,7 @@ const WRONG: [what: string, check: string, message: RegExp, changes: object][] =
   [
     'a kept node',
     'own state',
-    /^the node that start was given is used after/,
+    /^the node object passed to the "start" handler is used after/,
     { start: (node) => ({ node }), ...receiving((node) => node.state.node.id) },
   ],
   [
@@ -179,7 +184,7 @@ const WRONG: [what: string, check: string, message: RegExp, changes: object][] =
     receiving(() => performance.now()),
   ],
   ['setInterval', 'deterministic', /use node\.setTimer/, { start: () => setInterval(() => {}, 1) }],
-  ['an async handler', 'deterministic', /^end is async/, { async end() {} }],
+  ['an async handler', 'deterministic', /^the "end" handler is async/, { async end() {} }],
   [
     'forwarding every copy',
     'ends',
@@ -210,7 +215,7 @@ const WRONG: [what: string, check: string, message: RegExp, changes: object][] =
   [
     'no forwarding',
     'delivery',
-    /only 20 of 55 deliveries/,
+    /only 20 of the 55 expected deliveries/,
     { receive: (node, from, item) => node.deliver(item, from) },
   ],
 ];
@@ -275,7 +280,12 @@ const WRONG_MEMBERSHIP = [
       },
     },
   ],
-  ['items that go nowhere', 'delivery', /only 0 of 55 deliveries/, { ...heartbeat, publish() {} }],
+  [
+    'items that go nowhere',
+    'delivery',
+    /only 0 of the 55 expected deliveries/,
+    { ...heartbeat, publish() {} },
+  ],
   [
     'wrong defaults',
     'runs',

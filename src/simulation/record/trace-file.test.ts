@@ -108,19 +108,27 @@ test('refuses the trace of another run', async () => {
 test('names the line that is invalid, also under a correct hash', async () => {
   assert.is((await read(rehashed(',215', ',216'))).numbers[5], 216);
   const cases: [string | RegExp, string, RegExp][] = [
-    [/\n/g, '\r\n', /line 2: it must be time_us,fact,node,peer,detail,amount and a line feed$/],
+    [
+      /\n/g,
+      '\r\n',
+      /line 2: it must be time_us,fact,node,peer,detail,amount, followed by a line feed$/,
+    ],
     [/^/, '\ufeff', /line 1: it must be # and a JSON object$/],
     ['"format":1', '"format":2', /line 1: format: /],
     ['"first":5', '"first":6', /line 1: hosts: the hosts must hold consecutive ranges of nodes/],
-    ['[250,250]', '[250]', /line 1: hosts: .* a latency per host$/],
+    ['[250,250]', '[250]', /line 1: hosts: .* one latency per host$/],
     ['[250,250]', '[250,-1]', /line 1: hosts\.0\.latencies\.1: /],
     [',215', `,${'1'.repeat(100)}`, /line 3: it has more than 96 bytes$/],
     ...[',', ', ', ',abc', ',0x10', ',215,1', ',215\r', ''].map((to): [string, string, RegExp] => [
       ...([',215', to] as const),
-      /line 3: it must have time_us,/,
+      /line 3: it must have the fields time_us,/,
     ]),
     ...['0,stream,,', '0,constructor,3,', '-1,stream,3,', 'Infinity,stream,3,', '\n'].map(
-      (to): [string, string, RegExp] => ['0,stream,3,', to, /line 3: it must have time_us,/],
+      (to): [string, string, RegExp] => [
+        '0,stream,3,',
+        to,
+        /line 3: it must have the fields time_us,/,
+      ],
     ),
   ];
   for (const [from, to, expected] of cases) {

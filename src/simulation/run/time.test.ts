@@ -108,7 +108,11 @@ test('a record must have exactly the outcomes of its simulation', () =>
     const edits = [
       ['"requests"', '"answers"', /requests/],
       ['"run":', '"num_rounds":3,"run":', /num_rounds/],
-      ['"delivery":[', '"delivery":[2,', /shares/],
+      [
+        '"delivery":[',
+        '"delivery":[2,',
+        /field delivery: it must be a list of numbers from 0 to 1/,
+      ],
     ];
     for (const [from, to, problem] of edits) {
       await inFolder({ ...kept, [path]: text.replace(from, to) }, async (edited) => {
@@ -206,7 +210,7 @@ test('a counter cannot have the name of another column', async () => {
       const own = ['--protocols', join(folder, 'code'), '--protocol', 'own'];
       assert.match(
         (await gossip(...onPath(folder, ...own))).stderr,
-        `the counter ${name} has the name`,
+        `the counter ${name} has the same name`,
       );
     });
   }
@@ -216,7 +220,7 @@ test('what only rounds have is refused by name, before anything is stored', () =
   inFolder(FILES, async (folder) => {
     const cases = [
       [['--history', 'changes'], /--history changes .* is a timed simulation/],
-      [['--on', 'processes'], /is a timed simulation.* without --on processes/],
+      [['--on', 'processes'], /is a timed simulation.* removing the flags --on processes/],
       [
         ['--on', 'kubernetes', '--deployment', 'hosts'],
         /is a timed simulation.* --deployment memory/,
@@ -242,7 +246,7 @@ test('--trace writes the messages of the first run, also of a stored one, and re
     for (let again = 0; again < 2; again++) {
       assert.match(
         (await traced('trace.jsonl')).stderr,
-        /trace\.jsonl has the 2 messages of run 1 of path-\S+ on path\n/,
+        /trace\.jsonl contains the 2 messages of run 1 of path-\S+ on path\n/,
       );
     }
     assert.match(

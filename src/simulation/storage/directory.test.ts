@@ -113,7 +113,10 @@ test('a failed put leaves no file, and its message has the path and a fix', asyn
   const child = putter(folder, 4_000_000, "trap '' XFSZ; ulimit -f 100;");
   const [said] = await once(child.stdout, 'data');
   await once(child, 'exit');
-  assert.match(`${said}`, /^input cannot write .*[/\\]0: .*\(EFBIG\); .*choose another folder/);
+  assert.match(
+    `${said}`,
+    /^input cannot write .*[/\\]0: .*\(EFBIG\); .*choose a folder on another file system/,
+  );
   assert.equal(await readdir(folder), []);
 });
 

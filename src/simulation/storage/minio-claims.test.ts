@@ -65,7 +65,7 @@ for (const rival of ['0', 'f']) {
       const storage = await open();
       const written = storage.put('a/b', 'x', ONCE);
       while (notices.length < 2) await sleep(10);
-      assert.match(notices[1], /^waiting up to 2 minutes for .* claim on s3:\/\/bucket\/a\/b/);
+      assert.match(notices[1], /^waiting up to 2 minutes for .* lock on s3:\/\/bucket\/a\/b/);
       assert.equal(await Array.fromAsync(storage.list('')), []);
       objects.set(claim, { bytes: Buffer.alloc(0), time: new Date(Date.now() - 62_000) });
       assert.is(await written, true);

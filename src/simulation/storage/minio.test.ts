@@ -102,7 +102,7 @@ test('trusts a self-signed certificate only if it is in MINIO_CA', () =>
         AWS_CA_BUNDLE: fileURLToPath(import.meta.url),
       };
       const { message } = await failure(openStorage('s3://bucket', AWS));
-      assert.match(message, /is not trusted .* only the certificates in AWS_CA_BUNDLE count/);
+      assert.match(message, /is not trusted .* only the certificates in AWS_CA_BUNDLE are trusted/);
       const storage = await openStorage('s3://bucket', { ...settings, MINIO_CA: CERTIFICATE });
       assert.is(new TextDecoder().decode((await storage.get('a'))!), 'secret');
     },
@@ -195,7 +195,7 @@ test('a fix fits the settings that were given', async () => {
   const cases: [Record<string, string>, Answer[], RegExp][] = [
     [{ MINIO_SESSION_TOKEN: 't' }, [error(403, 'InvalidTokenId')], /rejects MINIO_SESSION_TOKEN/],
     [{ MINIO_SESSION_TOKEN: 't' }, [error(403, 'InvalidAccessKeyId')], /if it has expired/],
-    [{ MINIO_ADDRESSING_STYLE: 'virtual' }, [buckets, buckets], /MINIO_ADDRESSING_STYLE to "path/],
+    [{ MINIO_ADDRESSING_STYLE: 'virtual' }, [buckets, buckets], /MINIO_ADDRESSING_STYLE to "path"/],
   ];
   for (const [more, answers, said] of cases) {
     await withServer(answers, async (environment) => {
@@ -249,7 +249,7 @@ test('opening fails with an input error if the server does not speak S3 or rejec
     ],
     [
       [error(301, 'PermanentRedirect', '<Endpoint>bucket.s3.eu.example</Endpoint>')],
-      /\(status 301 PermanentRedirect: Said by a test\); set MINIO_ENDPOINT to http:\/\/s3.eu.example, and MINIO_ADDRESSING_STYLE to virtual$/,
+      /\(status 301 PermanentRedirect: Said by a test\); set MINIO_ENDPOINT to http:\/\/s3.eu.example, and set MINIO_ADDRESSING_STYLE to "virtual"$/,
     ],
     [
       [error(301, 'PermanentRedirect')],
@@ -257,9 +257,9 @@ test('opening fails with an input error if the server does not speak S3 or rejec
     ],
     [
       [error(403, 'AccessDenied', '', 'Please use virtual hosted style to access.')],
-      /AccessDenied: Please use virtual hosted style to access.\); set MINIO_ADDRESSING_STYLE to "virtual$/,
+      /AccessDenied: Please use virtual hosted style to access.\); set MINIO_ADDRESSING_STYLE to "virtual"$/,
     ],
-    [[error(403, 'PathStyleDomainForbidden')], /set MINIO_ADDRESSING_STYLE to "virtual/],
+    [[error(403, 'PathStyleDomainForbidden')], /set MINIO_ADDRESSING_STYLE to "virtual"/],
     [[error(400, 'SomethingElse')], /says: status 400 SomethingElse: Said by a test$/],
     [[(response) => response.destroy()], /does not answer \(E/],
   ];

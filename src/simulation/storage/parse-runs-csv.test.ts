@@ -71,7 +71,10 @@ test('rejects an invalid runs.csv with the line and the field', () => {
     } catch (error) {
       const { code, message } = error as { code: string; message: string };
       assert.is(code, 'input');
-      assert.match(message, /^a\/runs\.csv.*remove the file, so that the runs/);
+      assert.match(
+        message,
+        /^a\/runs\.csv.*remove the file, and the results will be read from the stored records/,
+      );
       for (const word of words) assert.match(message, word);
       return;
     }
@@ -81,7 +84,7 @@ test('rejects an invalid runs.csv with the line and the field', () => {
   refused('simulation,graph\n', 'line 1', 'its first columns must be simulation,graph,');
   refused(good.slice(0, -1), 'line 3', 'the final line break is missing');
   refused(good.slice(0, -30), 'line 3');
-  refused(good.replace('s,g,a', 's,"g,a'), 'line 2', 'quote');
+  refused(good.replace('s,g,a', 's,"g,a'), 'line 2', 'quotation mark');
   refused(good.replace('s,g,a', 's,g'), 'line 2', '17 fields');
   refused(good.replace('s,g,a', 's,g,a,'), 'line 2', '19 fields');
   refused(good.replace(',1,2,1,', ',1,2.5,1,'), 'line 3, field run');
@@ -100,7 +103,7 @@ test('rejects an invalid runs.csv with the line and the field', () => {
   refused(noted.replace(',1,2,1,', ',1,2.5,1,'), 'line 4, field run');
   refused(Uint8Array.of(0xff), /encoded|valid/i);
   // Hostile input must not overflow the stack or use memory for each field.
-  refused(good.replace('s,g,a', `s,"${'"'.repeat(2e7)}",a`), 'line 2', 'quote');
+  refused(good.replace('s,g,a', `s,"${'"'.repeat(2e7)}",a`), 'line 2', 'quotation mark');
   refused(good.replace('s,g,a', `s,g${','.repeat(2e7)}`), 'line 2', 'quotation mark or the final');
 });
 

@@ -98,7 +98,10 @@ test('rejects an invalid run object with its key and field', () => {
       const { code, message } = error as { code: string; message: string };
       assert.is(code, 'input');
       assert.match(message, pattern);
-      assert.match(message, /^a\/b_run\.json.*; remove the file, so that its runs$/);
+      assert.match(
+        message,
+        /^a\/b_run\.json.*; remove the file, so that its runs are simulated again$/,
+      );
       return;
     }
     assert.unreachable(`${text} must be refused`);

@@ -92,10 +92,13 @@ test('refuses names that do not mean one node', async () => {
     ['start: source, source: "anna,ana"', /source ana is not a node .* nearest name is "anna"/],
     ['start: source, source: ","', /source , is not a node/],
     ['start: source, source: bob', /source bob names 2 nodes .* ids are "n1", "n2"/],
-    ['start: source, source: [n0, n1], sources: 3', /n0,n1 is 2 nodes, but sources is 3/],
-    ['source: zoe', /source zoe is given, but start is random/],
+    [
+      'start: source, source: [n0, n1], sources: 3',
+      /n0,n1 selects 2 nodes, but the setting "sources" is 3/,
+    ],
+    ['source: zoe', /source is set to zoe, but the setting "start" is "random"/],
     ['faults: {crash: {nodes: [zoe], at: 1}}', /faults.crash.nodes: zoe is not a node/],
-    ['start: source, source: anna', /source names n0 in g, but n1 in h/, other],
+    ['start: source, source: anna', /source refers to n0 in g, but to n1 in h/, other],
   ] as const) {
     assert.match((await planned(fields, graph, ...more)).problem, problem);
   }

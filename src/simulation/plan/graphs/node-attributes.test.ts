@@ -16,16 +16,19 @@ test('an attribute sets the rates of clocks', () => {
 
 test('rejects rates that are negative, all 0, or so large that a round would not end', () => {
   assert.throws(() => read(1, -1, 1, 1), /speed of node "1" of graph ring is -1/);
-  assert.throws(() => read(0, 0, 0, 0), /speed is 0 for all nodes/);
-  assert.throws(() => read(1, 1e300, 1, 1), /1e\+300 in total, but a round has at most 4000 turns/);
-  assert.throws(() => read(1e308, 1e308, 1, 1), /Infinity in total/);
+  assert.throws(() => read(0, 0, 0, 0), /\(attribute speed\) is 0 for all nodes/);
+  assert.throws(
+    () => read(1, 1e300, 1, 1),
+    /add up to 1e\+300, but a round can have at most 4000 turns/,
+  );
+  assert.throws(() => read(1e308, 1e308, 1, 1), /add up to Infinity/);
 });
 
 test('speaks of periods in time', () => {
   const speed = Float64Array.of(1, 5000, 1, 1);
   assert.throws(
     () => resolveClockRates(source, { ...spec, period: '200ms' }, { speed }),
-    /a period has at most 4000 turns: use smaller rates and a shorter period/,
+    /a period can have at most 4000 turns: use smaller rates and a shorter period/,
   );
 });
 

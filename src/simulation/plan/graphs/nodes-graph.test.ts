@@ -73,11 +73,14 @@ test('explains graphs that cannot be', async () => {
   assert.match(await planOf({ ...flood, nodes: 9, peers: 9 }), /from 2 to 8/);
   assert.match(await planOf({ ...flood, nodes: 10, peers: 1 }), /from 2 to 9/);
   assert.match(await planOf({ ...flood, nodes: 10_000_000 }), /at most 100000000/);
-  assert.match(await planOf({ nodes: 10_001 }), /at most 10000 nodes/);
+  assert.match(await planOf({ nodes: 10_001 }), /limited to 10000 nodes/);
   assert.match(await planOf({ nodes: 1000 }, 1e6), /too large to generate here/);
-  assert.match((await gossip('plan', KARATE, '--nodes', '9')).stderr, /--nodes .* karate is given/);
+  assert.match(
+    (await gossip('plan', KARATE, '--nodes', '9')).stderr,
+    /--nodes .* karate is also given/,
+  );
   const { stderr } = await gossip('plan', KARATE, '--protocol', 'flood', '--peers', '4');
-  assert.match(stderr, /remove peers/);
+  assert.match(stderr, /remove --peers/);
 });
 
 test('graphs that are not stored are generated again to verify, repeat and resume', async () => {
@@ -130,7 +133,7 @@ test('flags, studies and Simulations take nodes', () =>
       assert.equal(await idsOf('study', 'study', join(folder, 'study.yaml')), ids);
       assert.equal(await idsOf('resource', 'run', join(folder, 'simulation.yaml')), [ids[0]]);
       const { stderr } = await gossip('study', join(folder, 'both.yaml'));
-      assert.match(stderr, /both.yaml, line 1.*karate is given/);
+      assert.match(stderr, /both.yaml, line 1.*karate is also given/);
     },
   ));
 

@@ -58,16 +58,21 @@ test('names the edge or the node that lacks what the latency needs', async () =>
   for (const [name, text, latency, problem] of [
     ['g.csv', `${table}-1\n`, 'edges:delay', /between "b" and "c" of the graph g has -1/],
     ['g.csv', `${table}\n`, 'edges:delay', /between "b" and "c" of the graph g has none/],
-    ['g.csv', `${table}7\n`, 'edges:ms', /only "delay".*--latency "edges:delay/],
+    ['g.csv', `${table}7\n`, 'edges:ms', /only "delay".*--latency edges:delay/],
     ['g.txt', PATH, 'edges', /have no numeric attributes/],
-    ['g.txt', PATH, 'distance', /attributes "latitude" and "longitude/],
+    ['g.txt', PATH, 'distance', /attributes "latitude" and "longitude"/],
     ['g.gml', gml('lat 1 lon 2', 'lat 1'), 'distance', /longitude.*node "1".*has none/],
     ['g.gml', gml('lat 1 lng 2', 'lat 91 lng 2'), 'distance', /node "1".*has 91/],
     ['g.gml', gml('region "eastus"', 'region "mars"'), 'regions', /node "1".*"mars".*East US/],
     ['g.gml', gml('region "eastus"', ''), 'regions', /node "1" of the graph g has no region/],
     ['g.txt', PATH, 'regions:eastus,mars', /unknown region "mars": choose from East US, West/],
     ['g.txt', PATH, 'regions:eastus,East US', /East US is named twice/],
-    ['g.txt', PATH, 'package.json', /only the command line and studies accept a file/],
+    [
+      'g.txt',
+      PATH,
+      'package.json',
+      /path of a latency table is accepted only on the command line and in studies/,
+    ],
   ])
     assert.match(await problemOf(planOf(name, text, { latency })), problem);
 });
@@ -109,7 +114,7 @@ test('converts the numbers of edges as their name says, unless settings do', asy
   const titled = await planOf('g.txt', '# round trips in seconds\na b 0.1\n', { latency: 'edges' });
   assert.is(titled.graphs[0].latency.delays[0], 50_000);
   const ambiguous = planOf('g.csv', 'source,target,rtt_a,rtt_b\na,b,1,2\n', { latency: 'edges' });
-  assert.match(await problemOf(ambiguous), /"rtt_a", "rtt_b".*--latency "edges:rtt_a/);
+  assert.match(await problemOf(ambiguous), /"rtt_a", "rtt_b".*--latency edges:rtt_a/);
   const lossy = planOf('g.csv', 'source,target,packet_loss\na,b,0.1\n', { latency: 'edges' });
   assert.not.match(await problemOf(lossy), 'edges:packet_loss');
   const { warnings, spec } = await planOf('g.txt', PATH, { latency: '50ms', roundTrip: true });

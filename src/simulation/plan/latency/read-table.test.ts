@@ -161,7 +161,7 @@ test('an ambiguous table names a flag that works', async () => {
 test('says what is wrong with a table, and where', async () => {
   const many = Array.from({ length: 2501 }, (_, site) => `r${site},r0,1\n`).join('');
   for (const [text, problem] of [
-    ['', /empty: write rows in the form "from,to,ms/],
+    ['', /empty: write rows in the form "from,to,ms"/],
     ['from,to,ms\n', /has no latencies/],
     ['a,b\nc,d\n', /not a latency table/],
     ['{"a": {"b": 1}}', /this is JSON/],

@@ -43,7 +43,7 @@ const REFUSED: [fields: object, field: string, right: string][] = [
   [{ ...rumor, interest: { by: 'dice' } }, 'interest.by', 'counter'],
   [{ ...rumor, sources: 0 }, 'sources', '1'],
   [{ ...rumor, sources: 4 }, 'sources', '3 nodes'],
-  [{ ...rumor, sources: 2, source: '0' }, 'sources', 'remove one of them'],
+  [{ ...rumor, sources: 2, source: '0' }, 'sources', 'remove either "source" or "sources"'],
   [{ sources: 2 }, 'sources', 'start: source'],
   [{ ...asynchronous, clock: { rate: 2 } }, 'clock.rate', '1'],
   [{ ...asynchronous, clock: {} }, 'clock.rate', 'missing'],

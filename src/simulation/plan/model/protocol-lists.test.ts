@@ -27,7 +27,7 @@ test('a range and a list of regions are each one latency', async () => {
   );
   assert.is(await names('--period 1s --jitter 0,5ms'), 'jitter-0ms jitter-5ms');
   assert.match(await problemOf('--latency 50'), /^--latency: "50": add a unit/);
-  assert.match(await problemOf('--latency 50ms,0.05s'), 'list each value once');
+  assert.match(await problemOf('--latency 50ms,0.05s'), 'list each value only once');
 });
 
 test('an unlimited uplink can be listed, and is the same as none', async () => {
@@ -82,17 +82,17 @@ test('beside a broadcast, exchanges spread an update in time, with the same late
   const [exchanges, flood] = await plans('--protocol push-pull,flood');
   assert.equal([exchanges.spec.latency, flood.spec.latency], ['50ms', '50ms']);
   assert.is(exchanges.id, (await plans('--latency 50ms --start source --redraw run'))[0].id);
-  const [mean] = await plans('--protocol push-sum,flood --aggregate "mean');
+  const [mean] = await plans('--protocol push-sum,flood --aggregate mean');
   assert.is(mean.graphs[0].start.kind, 'random');
 });
 
 test('what no protocol of a list uses is refused', async () => {
   const cases = {
-    'push-pull,flood --max-rounds 9': 'maxRounds has no meaning',
-    'push-pull,flood --preset ethereum': 'preset has no meaning',
+    'push-pull,flood --max-rounds 9': '--max-rounds applies only to round-based simulations',
+    'push-pull,flood --preset ethereum': '--preset has no meaning',
     'push-pull,flood --parameter d=4': 'each of push-pull, flood has no parameter "d"',
-    'gossipsub,flood --period 1s': 'period has no meaning',
-    'gossipsub,flood --algorithm default_memory': 'algorithm has no meaning',
+    'gossipsub,flood --period 1s': '--period has no meaning',
+    'gossipsub,flood --algorithm default_memory': '--algorithm has no meaning',
     'gossipsub,flod': 'did you mean flood?',
   };
   for (const [flags, problem] of Object.entries(cases)) {

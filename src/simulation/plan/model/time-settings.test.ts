@@ -214,11 +214,14 @@ test('each setting is refused by name wherever it has no meaning', async () => {
   };
   const modes = { rounds: {}, exchanges: { period: '1s' }, broadcasts: { protocol: 'flood' } };
   for (const [mode, fields] of Object.entries(modes)) {
-    for (const [name] of settingsWhere((setting) => !appliesIn(setting, mode))) {
+    for (const [name, setting] of settingsWhere((one) => !appliesIn(one, mode))) {
       // These end the rounds.
       if (mode === 'rounds' && ['latency', 'regions', 'period', 'live'].includes(name)) continue;
       const problem = await problemOf({ ...fields, [name]: values[name] ?? '2s' });
-      assert.match(problem, `spec.${name}: here: ${name} has no meaning`);
+      const isForRounds = mode === 'exchanges' && !appliesIn(setting, 'broadcasts');
+      let why = isForRounds ? 'applies only to round-based simulations' : 'has no meaning';
+      if (name === 'measurement') why = 'applies only to live runs';
+      assert.match(problem, `spec.${name}: here: ${name} ${why}`);
     }
   }
 });
@@ -236,13 +239,16 @@ const REFUSED: readonly [fields: object, problem: RegExp][] = [
   [{ itemSize: '2GiB' }, /^itemSize: it must be from 1B to 1GiB/],
   [
     { period: '1s', schedule: 'synchronous' },
-    /schedule synchronous has no meaning in a timed simulation/,
+    /schedule "synchronous" has no meaning in a timed simulation/,
   ],
-  [{ ...FLOOD, start: 'random' }, /start random has no meaning/],
+  [{ ...FLOOD, start: 'random' }, /start "random" has no meaning/],
   [{ ...FLOOD, algorithm: 'default_memory' }, /algorithm has no meaning for flood/],
-  [{ protocol: 'picker', algorithm: 'community_label_propagation' }, /learns from exchanges/],
+  [
+    { protocol: 'picker', algorithm: 'community_label_propagation' },
+    /learns from pairwise exchanges/,
+  ],
   [{ ...FLOOD, items: 5, duration: '12s' }, /published at 12s, but the run ends at 12s/],
-  [{ ...FLOOD, items: 1_000_000 }, /longer than a run can last, 120h/],
+  [{ ...FLOOD, items: 1_000_000 }, /exceed the maximum run duration of 120h/],
   [{ ...FLOOD, faults: { crash: { count: 1, at: 30 } } }, /crash.at: 30 has no unit.*30s/],
   [{ faults: { crash: { count: 1, at: 3, recover: '1s' } } }, /recover: 1s is a duration/],
   [{ ...FLOOD, faults: { pause: { count: 1, from: '1min', until: '9s' } } }, /must be after/],
@@ -267,7 +273,7 @@ test('a custom timed protocol has a checked shape, and may replace a built-in on
     [{ kinds: ['a', 'a'] }, /kinds: it must not list the same kind twice/],
     [{ kinds: ['=cmd'] }, /kinds.0: it must begin with a lower case letter/],
     [{ counters: { constructor: 'x' } }, /counters.constructor/],
-    [{ parameters: { wait: { ...wait, aliases: ['wait'] } } }, /wait is already used as/],
+    [{ parameters: { wait: { ...wait, aliases: ['wait'] } } }, /"wait" is already used as/],
     [{ parameters: { factor: wait } }, /parameters.factor/],
     [{ parameters: { wait: { ...wait, default: -1 } } }, /wait.default: it must be at least 0ms/],
     [
@@ -282,7 +288,10 @@ test('a custom timed protocol has a checked shape, and may replace a built-in on
   const problemWith = (more) =>
     problemOf({ protocol: 'mine' }, codeWith({ mine: { ...PICKER, ...more } }));
   for (const name of ['hops', 'seed', 'num_rounds', 'jitter_ms', 'bytes_per_s_a', 'crash_at_ms']) {
-    assert.match(await problemWith({ counters: { [name]: 'x' } }), `counter ${name} has the name`);
+    assert.match(
+      await problemWith({ counters: { [name]: 'x' } }),
+      `counter ${name} has the same name`,
+    );
   }
   assert.match(await problemWith({ settle: () => ({}) }), 'returned undefined for wait');
   assert.match(await problemWith({ settle: () => null.x }), 'protocols.mine: settle threw');
@@ -290,7 +299,7 @@ test('a custom timed protocol has a checked shape, and may replace a built-in on
   const waiting = { summary: 'x', parameters: { wait: number }, measures: [], weigh() {} };
   assert.match(
     await problemOf({ protocol: 'picker', algorithm: 'waiting' }, codeWith(undefined, { waiting })),
-    'both waiting and the protocol picker have a parameter wait',
+    'both waiting and the protocol picker have a parameter named wait',
   );
   const push = (await createRegistry(PROTOCOL).load('push')).code;
   assert.not(isTimed((await plan(FLOOD, codeWith({ flood: push }))).spec));

@@ -77,8 +77,8 @@ test('the defaults of custom code are checked', async () => {
   for (const [defaults, problem] of [
     [() => undefined, 'it must be an object'],
     [() => ({ item: 1 }), 'only these fields: items'],
-    [() => ({ items: 1.5 }), 'wrong items: it must be an integer'],
-    [() => ({ afterFaults: Number.NaN }), 'wrong afterFaults'],
+    [() => ({ items: 1.5 }), 'an invalid items: it must be an integer'],
+    [() => ({ afterFaults: Number.NaN }), 'an invalid afterFaults'],
     [() => JSON.parse('{'), 'defaults() threw SyntaxError'],
   ]) {
     assert.match(await problemOf(...own(defaults)), problem);

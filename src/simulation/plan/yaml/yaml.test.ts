@@ -71,7 +71,9 @@ test('warns about a duplicate key, and refuses it if the values differ', async (
   for (const lines of same) {
     const { warnings } = await parse(simulation(...lines));
     const [key] = lines[0].split(':');
-    assert.equal(warnings, [`a.yaml, line 7: ${key} is already on line 6, with the same value`]);
+    assert.equal(warnings, [
+      `a.yaml, line 7: the key ${key} is already on line 6, with the same value`,
+    ]);
   }
   const different = [
     ['factor: [1, 2]', 'factor: [2, 1]'],
@@ -84,7 +86,7 @@ test('warns about a duplicate key, and refuses it if the values differ', async (
     const [key] = lines[0].split(':');
     assert.is(
       await refusal(simulation(...lines)),
-      `a.yaml, line 7: ${key} is already on line 6, with another value: remove one of them`,
+      `a.yaml, line 7: the key ${key} is already on line 6, with another value: remove one of them`,
     );
   }
   const many = Array.from({ length: 100 }, (_, i) => `k${i}: 1, k${i}: 1`);
