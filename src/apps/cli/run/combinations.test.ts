@@ -198,7 +198,7 @@ test('a comma in the name of an attribute makes no list', () =>
 test('a warning about an algorithm is printed once for all combinations', () =>
   inFolder({}, async (folder) => {
     const { stderr } = await run(folder, '--algorithm weighted_factor --fan-out 1..3');
-    assert.is(stderr.match(/favor" is not set/g)?.length, 1);
+    assert.is(stderr.match(/"favor" is not set/g)?.length, 1);
   }));
 
 test('refuses lists that make no sense, and stores nothing', () =>
@@ -208,11 +208,11 @@ test('refuses lists that make no sense, and stores nothing', () =>
         '--repetitions 5,10',
         'It takes one value: raising the number of repetitions only adds runs and keeps the earlier runs the same',
       ],
-      ['--visualize true,false', 'It takes one value: pictures does not affect the runs'],
+      ['--visualize true,false', 'It takes one value: writing pictures does not affect the runs'],
       ['--loss 0.1,0.10', 'A value is given twice'],
       ['--fan-out 1..3,2', 'A value is given twice'],
       ['--protocol push,', 'It has an empty item'],
-      ['--loss 0..0.3', 'list'],
+      ['--loss 0..0.3', 'for fractional values, use a comma-separated list'],
       ['--fan-out 1..3?', 'remove the "?"'],
       ['--fan-out 0..3', 'from 1 to 1000'],
       ['--seed 1..1000000000000', 'at most 1000 values'],

@@ -98,7 +98,7 @@ test('requires the nodes of the communities file only in the graphs that are use
       const typed = await gossip('run', a, '--communities', 'plantd');
       assert.match(
         typed.stderr,
-        /plantd: there is no such file; use louvain", "planted", or the name of a file/,
+        /plantd: there is no such file; use "louvain", "planted", or the name of a file/,
       );
     },
   ));

@@ -46,7 +46,7 @@ test('crashes on a sparse graph give a mean of a few rounds, and the reason', ()
     await printed('compare', folder, '--report', report);
     assert.match(
       readFileSync(report, 'utf8'),
-      /12 of which did not converge; in 12, nodes were permanently cut off/,
+      /12 of which did not converge; in 12 of these runs, nodes were permanently cut off/,
     );
   }));
 
@@ -119,7 +119,7 @@ test('the same command continues an earlier simulation under its rule, and says 
       text,
       /3 of 5 did not converge.*In the runs that did not converge, crashes may have cut nodes off/s,
     );
-    assert.not.match(text, "or until no node's value can change");
+    assert.not.match(text, 'or until no value can change');
     const more = await printed(
       'run',
       ...SAME,
@@ -154,7 +154,7 @@ test('a study continues its simulations under their rule', () =>
 test('runs with and without the rule share neither a folder nor a sample', async () => {
   for (const [from, into, rule] of [
     [EARLIER, LATER, 'end'],
-    [LATER, HALF, 'go on'],
+    [LATER, HALF, 'continue'],
   ]) {
     await inFolder({}, async (folder) => {
       cpSync(into, folder, { recursive: true });

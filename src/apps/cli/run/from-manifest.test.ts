@@ -126,7 +126,7 @@ refuses(
     writeFileSync(other, graphYaml('other', ['0 1', '1']));
     return [other];
   },
-  'other.yaml: no graph of',
+  'other.yaml: contains none of the graphs of',
 );
 refuses('if start values were edited', given('a.yaml', '5,4', '4,5'), 'ring', 'SHA-256');
 
@@ -144,12 +144,12 @@ test('--from uses the graph in the results if its file was edited or deleted', (
 
 refuses('with a flag that changes the simulation', () => ['--seed', '3'], '--seed', '--from');
 refuses(
-  'if the manifest can only be not JSON',
+  'if the manifest is not JSON',
   (_, manifest) => void writeFileSync(manifest, 'no'),
   'manifest.json',
 );
 refuses(
-  'if the manifest has a node that is unknown field',
+  'if the manifest has an unknown field',
   (_, manifest) => void writeFileSync(manifest, '{"format": 1}'),
   'manifest.json',
   'versions',
@@ -179,7 +179,10 @@ test('--from does not run the custom strategy of a manifest unless --strategies 
     assert.is(code, 2);
     const sha256 = createHash('sha256').update(STRATEGY).digest('hex');
     const stored = join(dirname(manifest), '_gossip/_strategies');
-    assert.match(stderr, `read ${stored}/by_degree.js (SHA-256 ${sha256}), then add --strategies`);
+    assert.match(
+      stderr,
+      `review ${stored}/by_degree.js (SHA-256 ${sha256}), then add --strategies`,
+    );
     assert.equal(filesBelow(join(folder, 'again')), {});
     const [, flag, advised] = /add (--strategies) (\S+)/.exec(stderr)!;
     const allowed = await gossip(...again, flag, advised);
@@ -190,7 +193,7 @@ test('--from does not run the custom strategy of a manifest unless --strategies 
 test('--from rejects an address of S3, and says how to get the file', async () => {
   const { code, stderr } = await gossip('run', '--from', 's3://bucket/a-0123abcd/manifest.json');
   assert.is(code, 2);
-  assert.match(stderr, /--from needs a local file, .* gossip results export/);
+  assert.match(stderr, /--from needs a local file, .* "gossip results export"/);
 });
 
 test('--from rejects a folder and asks for its manifest.json', () =>

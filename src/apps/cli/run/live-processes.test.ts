@@ -121,7 +121,7 @@ test('a protocol that throws gives one error, and its run is not played again', 
     assert.is(said.code, 2, said.stderr);
     assert.is(said.stderr.match(/out of order/g)?.length, 1, said.stderr);
     assert.match(said.stderr, 'broken.ts');
-    assert.not.match(said.stderr, 'replayed');
+    assert.not.match(said.stderr, 'retrying the run');
     assert.equal(childrenOf(process.pid), before);
   }));
 

@@ -152,7 +152,10 @@ const REFUSED: readonly [flags: readonly string[], problem: RegExp][] = [
   [[...LIVE, '--trace', 'x.jsonl'], /--trace cannot .*_trace\.csv\.gz/],
   [['--live', '--on', 'kubernetes', '--trace', 'x.jsonl'], /--trace cannot .*_trace\.csv\.gz/],
   [[...LIVE, '--protocol', 'hyparview', '--overlay', 'x.txt'], /--overlay cannot/],
-  [[...LIVE, '--max-rounds', '3'], /maxRounds has no meaning in a timed simulation/],
+  [
+    [...LIVE, '--max-rounds', '3'],
+    /--max-rounds applies only to round-based simulations, but this simulation is timed/,
+  ],
 ];
 
 test('refuses what cannot be played live before it writes anything', () =>

@@ -23,15 +23,18 @@ test('one run of swim is answered in sentences, with the names that Consul has',
   played(
     '--protocol swim --preset consul-lan --latency regions --crash 1@10s --explain',
     async (text, compare) => {
-      assert.match(text, /^On average, a crashed node is suspected after .* dead for all after/);
+      assert.match(
+        text,
+        /^On average, a crashed node is suspected after .* considered dead by all nodes after/,
+      );
       // 5 runs of 70 s, in which one of 12 nodes is up for only 10 s: -ln(0.025) / 1.083.
       assert.match(text, 'in 1.1 node-hours: at most 3.5 false deaths per node and hour');
       assert.match(text, 'or 981 a day among 12 nodes');
       assert.match(text, /go to other regions\..*by kind: .*syncs of whole member lists \d/s);
       assert.not.match(text, /ping_req|nack/);
       assert.match(text, '(gossip_lan): probe_interval 1s, probe_timeout 500ms');
-      assert.match(text, 'With swim, member lists');
-      assert.not.match(text, /peers|item|Nothing fails|no setting/);
+      assert.match(text, 'With swim, the simulation counts the uncompressed size of member lists');
+      assert.not.match(text, /peers|item|no faults and no items|no setting/);
       const [head, row] = (await compare('--format', 'csv')).split('\n');
       assert.match(head, /,ranked_by,.*,false_deaths_high,false_deaths_events,/);
       assert.match(row, ',all_dead_ms,');
@@ -41,7 +44,7 @@ test('one run of swim is answered in sentences, with the names that Consul has',
 test('a short answer has the unit of false alarms, and only the parameters that are changed', async () => {
   await played('--protocol swim --preset lan,wan --duration 5s', (text) => {
     assert.match(text, 'false alarms are per node and hour.');
-    assert.not.match(text, /Consul|probe interval|these differ too/);
+    assert.not.match(text, /Consul|probe interval|settings also differ/);
   });
   await played(
     '--protocol swim --preset consul-lan --parameter suspicionMult=6 --duration 5s',
@@ -96,7 +99,7 @@ test('a trend of detection times has the false alarms beside it', () =>
   played('--protocol swim --crash 0,1@2s --duration 20s', async (_, compare) => {
     const text = await compare();
     assert.match(text, /False alarms per node and hour.*\n +1 +0 \(at most/s);
-    assert.not.match(text, 'means no crash');
+    assert.not.match(text, 'is no crash');
   }));
 
 test('a restart that nobody marks is not blamed on the duration', () =>

@@ -143,9 +143,12 @@ test('says which attributes are not used', async () => {
   assert.match(stderr, `groups.csv is called ${rows[0].node_table} in results`);
   assert.match(
     stderr,
-    'the node attribute "upload is not used; to use it as each node\'s upload rate, pass --upload nodes',
+    "the node attribute upload is not used; to use it as each node's upload rate, pass --upload nodes",
   );
-  assert.match(stderr, 'but the latency is 50ms; --latency regions');
+  assert.match(
+    stderr,
+    'but the latency setting "50ms" ignores them; to use the locations, pass --latency regions',
+  );
 });
 
 test('selects by attribute, by region and by name, and records how many', async () => {
@@ -251,7 +254,7 @@ test('names what is wrong with a table or a selection', async () => {
     ['', 'count\n2000000\n', /the limit is 1000000/],
     ['', 'node,class\na,x\n', /at least 2/],
     ['', 'node,class\na,x\na,y\n', /two nodes are called "a"/],
-    ['--nodes 5', 'count\n4\n', /nodes is 5, but nodeTable has 4/],
+    ['--nodes 5', 'count\n4\n', /nodes is set to 5, but --node-table has 4/],
     ['path.txt', 'node,class\nz,x\n', /z is not a node of the graph path/],
     ['path.txt', 'count,class\n6,x\n', /each row must describe one node of that graph/],
     [
@@ -259,10 +262,14 @@ test('names what is wrong with a table or a selection', async () => {
       'node,upload\na,20\nb,1Gbit\n',
       /node "a".*upload "20": give each node a rate with a unit/,
     ],
-    ['--upload nodes', 'count,upload_MBps\n4,9\n', /needs the node attribute "upload/],
-    ['--upload nodes', 'count\n4\n', /needs the node attribute "upload/],
+    ['--upload nodes', 'count,upload_MBps\n4,9\n', /needs the node attribute "upload"/],
+    ['--upload nodes', 'count\n4\n', /needs the node attribute "upload"/],
     ['--latency distance', 'node,lat,lon\na,1,2\nb,,\n', /node "b".*has none/],
-    ['--source class=hom', GROUPS, /has the class "hom": choose from "home", "dc"/],
+    [
+      '--source class=hom',
+      GROUPS,
+      /has the value "hom" for the attribute class: choose from "home", "dc"/,
+    ],
     ['--crash tier=a@1s', GROUPS, /no attribute "tier"/],
     ['--crash class!=home+dc@1s', GROUPS, /selects no node/],
     ['--partition 1:inbound:one-way@1s-2s', GROUPS, /remove both/],

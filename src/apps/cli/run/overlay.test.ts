@@ -41,7 +41,10 @@ test('--overlay keeps the names of the nodes in each format, and replaces an ear
         ['headings.csv', 'from,to,u,v'],
       ]) {
         const { stderr } = await run(folder, graph, file);
-        assert.match(stderr, /overlay at the end of run 1 of \S+ on \w+: 4 nodes and 6 edges\n/);
+        assert.match(
+          stderr,
+          /overlay as it was at the end of run 1 of \S+ on \w+: 4 nodes and 6 edges\n/,
+        );
         assert.equal(await read(join(folder, file)), [names, 6]);
       }
     }
@@ -93,7 +96,7 @@ test('--overlay refuses what it cannot write, before anything is stored', () =>
     }
     const swim = ['--nodes', '5', '--protocol', 'swim', '--results', join(folder, 'results')];
     const { stderr } = await gossip('run', ...swim, '--overlay', join(folder, 'out.txt'));
-    assert.match(stderr, /partial views .* as in --protocol hyparview/);
+    assert.match(stderr, /partial views, .* as in --protocol hyparview/);
     assert.equal(filesBelow(folder), FILES);
   }));
 

@@ -1,5 +1,5 @@
-import { readFileSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
+import { globSync, readFileSync, rmSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { csvRecords } from '../../../simulation/storage/index.ts';
@@ -40,7 +40,9 @@ function withFiles(name: string, use, files: Record<string, string> = FILES): vo
         const results = line.includes('--results') ? '' : ` --results ./results-${++count}`;
         const { code, stdout, stderr } = await said(`run ${line} ${SEED.join(' ')}${results}`);
         assert.is(code, 0, stderr);
-        const path = /^Results: ([^,\n]+)/m.exec(stderr)[1];
+        // With several simulations, only their parent folder is printed. The first one is read.
+        const [, several, place] = /^Results: (\d+ folders in )?(.+)/m.exec(stderr);
+        const path = several ? dirname(globSync(join(place, '*/runs.csv')).sort()[0]) : place;
         const { 'timings.csv': _, ...files } = timeless(filesBelow(path));
         const [head, ...lines] = csvRecords(files['runs.csv']);
         const rows = lines.map((cells) =>
@@ -63,9 +65,9 @@ withFiles('plays the largest part as a file with only this part, and says so', a
   assert.match(whole.stdout, /nodes left out\n.*\n.* 5\n/);
   assert.match(
     whole.stdout,
-    'Runs on islands used the largest of 3 parts, with 5 of 10 nodes left out.',
+    'Runs on islands used the largest of 3 components, with 5 of 10 nodes left out.',
   );
-  assert.match(whole.stderr, 'the results cover only 5 of its 10 nodes');
+  assert.match(whole.stderr, "the results cover only 5 of the graph's 10 nodes");
   assert.equal((await run('./islands.txt --connect largest')).files, whole.files);
   assert.is((await run('./islands.txt --connect largest --max-rounds 9')).row.nodes, '5');
 });
@@ -85,7 +87,7 @@ withFiles('plays the part of named sources', async ({ run }) => {
 withFiles('refusals name flags that work', async ({ run, said }) => {
   for (const [line, words] of [
     ['--start source --source ann,kim', /the sources ann and kim are in different components/],
-    ['--start source --sources 6', /has 5 nodes\. Runs on islands is the largest of 3/],
+    ['--start source --sources 6', /has only 5 nodes\. Runs on islands use the largest of 3/],
     ['./crash.yaml', /zoe .* 5 of 10 nodes left out/],
   ]) {
     const { code, stderr } = await said(`run ./islands.txt ${line} --results ./none`);
@@ -111,7 +113,10 @@ withFiles('joins the parts in the same way for every seed and algorithm', async 
 withFiles('plays all parts with --max-rounds, with the id of earlier versions', async ({ run }) => {
   const { row, files, stderr } = await run('./islands.txt --max-rounds 9');
   assert.equal([row.id, row.nodes, row.left_out_nodes], ['fa806ff3', '10', undefined]);
-  assert.match(stderr, 'all its 3 parts are simulated because maxRounds is set');
+  assert.match(
+    stderr,
+    'all 3 connected components of the graph are simulated because maxRounds is set',
+  );
   const asked = await run('./islands.txt --max-rounds 9 --connect none');
   assert.equal(asked.files, files);
   assert.not.match(asked.stderr, 'simulated because maxRounds');
@@ -178,7 +183,8 @@ withFiles(
   'results, comparisons and reports say what was left out',
   async ({ run, said, folder }) => {
     await run('./islands.txt --algorithm default,default_memory --results ./results');
-    const sentence = 'Runs on islands used the largest of 3 parts, with 5 of 10 nodes left out.';
+    const sentence =
+      'Runs on islands used the largest of 3 components, with 5 of 10 nodes left out.';
     assert.match((await said('results ./results')).stdout, 'islands (5 nodes left out)');
     assert.match(
       (await said('results ./results --format table')).stdout,
@@ -211,7 +217,7 @@ withFiles(
   async ({ said }) => {
     const { code, stderr } = await said('run ./all.yaml --with-measures density --results ./none');
     assert.is(code, 2);
-    assert.match(stderr, 'the Simulations use different connected components of g');
+    assert.match(stderr, 'the Simulations use different connected components of the graph g');
   },
   {
     'all.yaml': [

@@ -43,7 +43,10 @@ test('strategies use planted communities if they are requested', async () => {
 
 test('rejects missing and incomplete planted communities', async () => {
   const planted = ['--communities', 'planted'];
-  assert.match(await play('none', '', ...planted), /planted", but the graph none has none/);
+  assert.match(
+    await play('none', '', ...planted),
+    /planted", but the graph none has no communities/,
+  );
   assert.match(
     await play('far', '  communities: 0,1,999999999,0,0,0\n', ...planted),
     /has "999999999" among its communities: each must be an integer from 0 to 9999999/,

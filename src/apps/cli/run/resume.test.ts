@@ -56,7 +56,10 @@ test('--resume requires --seed if several simulations match', () =>
     for (const seed of ['4', '9']) await gossip(...args, '--seed', seed);
     const { code, stdout, stderr } = await gossip(...args, '--resume');
     assert.equal([code, stdout], [2, '']);
-    assert.match(stderr, /^gossip: --resume: club-default, club-default-memory in /m);
+    assert.match(
+      stderr,
+      /^gossip: --resume: .* has results of club-default, club-default-memory for /m,
+    );
     assert.match(stderr, /for several seeds \(4, 9\); choose one with --seed\n$/);
     const said = await gossip(...args, '--resume', '--seed', '9');
     assert.is(said.code, 0, said.stderr);
@@ -86,7 +89,7 @@ test('--resume rejects a simulation with another name, spec, graph or seed', () 
     assert.is(none.code, 2);
     assert.match(
       none.stderr,
-      /found no club-default to resume in .*results; start without --resume/,
+      /results has no stored results of club-default to resume; run the command without --resume/,
     );
     await gossip(...args, '--repetitions', '2', '--algorithm', 'default_memory');
     await gossip(...args, '--repetitions', '2', '--seed', '5');
@@ -101,7 +104,7 @@ test('--resume rejects a simulation with another name, spec, graph or seed', () 
       assert.is(code, 2);
       assert.match(
         stderr,
-        /\(1 with this name has a different spec, different graphs or a different seed\)/,
+        /\(1 stored simulation with the same name has a different spec, different graphs or a different seed\)/,
       );
     }
     const { code, stderr } = await gossip(...args, '--resume', '--from', 'manifest.json');
@@ -133,7 +136,10 @@ test('--resume does not take a folder without a manifest for another simulation'
     remove(folder, /manifest\.json$/);
     const { code, stderr } = await gossip(...RUN, '--seed', '1', '--resume', '--results', folder);
     assert.is(code, 2);
-    assert.match(stderr, `to resume ${folder}; run the command without --resume`);
+    assert.match(
+      stderr,
+      `${folder} has no stored results of club-default, club-default-memory to resume; run the command without --resume`,
+    );
   }));
 
 test.run();

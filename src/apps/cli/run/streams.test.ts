@@ -97,7 +97,10 @@ test("items above a library's limit get a warning with a size that fits", async 
   ]) {
     const flags = `--protocol ${protocol} --items 1 --item-size`;
     const { stderr } = await run(`${flags} ${size}`);
-    assert.match(stderr, `exceed the default message limit of ${library}`);
+    assert.match(
+      stderr,
+      `but ${library} would not deliver them, because with framing they exceed its default message size limit`,
+    );
     const [, fitting] = /--item-size (\d+B)/.exec(stderr);
     assert.not.match((await run(`${flags} ${fitting}`)).stderr, 'limit');
   }
@@ -120,7 +123,7 @@ test('a custom protocol has limits, a backlog and urgent messages, and may call 
   };`;
   const { runs, stderr } = await run('--protocol padded --items 1', { 'padded.ts': source });
   assert.equal([runs[0].mean_ms, runs[0].uplink, runs[0].stream_timeout_ms], [150, 3 / 2, 5000]);
-  assert.match(stderr, 'message limit of mine');
+  assert.match(stderr, /but mine would not deliver them, .* message size limit/);
 });
 
 test.run();

@@ -31,9 +31,9 @@ const TWO = ['--algorithm', 'default,default_memory'];
 const SENTENCES = {
   t99: 't99: first round',
   tolerance: 'within the tolerance',
-  speedUp: 'speed-up: mean rounds of default / the row',
+  speedUp: 'speed-up: mean rounds of default divided by the row',
   unpaired: 'Runs with a different seed from their baseline are not paired',
-  noSpeedUp: 'A dash instead of a speed-up (-)',
+  noSpeedUp: 'A dash instead of a speed-up means',
   intervals: /^95 % intervals generalize to further runs/m,
   sameValues: 'with the same start values',
   newValues: 'each with newly drawn start values',
@@ -62,7 +62,8 @@ const SENTENCES = {
   faults: /loss 0.1;.* partition \(?share 0.5/,
   reached: 'reached: share of all nodes that hold the final value at the end.',
   late: 'The partition in round 9000 had no effect on 30 of 30 runs, because those runs ended before it began.',
-  nearMean: 'With protocol push, nodes agree on a value that can differ greatly from the mean.',
+  nearMean:
+    'With the protocol "push", nodes agree on a value that can differ greatly from the mean.',
 } as const;
 type Sentence = keyof typeof SENTENCES;
 
@@ -238,7 +239,7 @@ for (const [args, sentences] of CASES) {
       );
       const isUsualEnd = expected.includes('agree') || expected.includes('agreeUp');
       assert.is(short.includes('Runs last until'), !isUsualEnd, short);
-      assert.match(short, /\n--explain for details\.\n$/);
+      assert.match(short, /\nUse --explain for details\.\n$/);
     }));
 }
 

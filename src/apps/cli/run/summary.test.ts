@@ -36,7 +36,7 @@ test('has a headline, a table, and one line with the settings that differ from t
       assert.equal(notes.split('\n'), [
         `karate; ${schedule === 'ascending' ? '' : `schedule ${schedule}; `}5 runs each; seed 9.`,
         '95 % intervals generalize to further runs on the same graph with the same start values.',
-        '--explain for details.',
+        'Use --explain for details.',
         '',
       ]);
     }
@@ -45,7 +45,7 @@ test('has a headline, a table, and one line with the settings that differ from t
 test('time and t99 keep their columns if runs miss a node, and a warning says why', () =>
   inFolder({}, async (folder) => {
     const rumor = [KARATE, '--schedule', 'asynchronous', '--start', 'source'];
-    const why = 'leave out the runs that reached that stage.';
+    const why = 'leave out the runs that did not get that far.';
     const crashed = await said(folder, ...rumor, '--crash', '0.05@3');
     assert.match(crashed, /\) +t99 +time .*\n.*\n.*\d+ of 30 runs.*\d+ of 30 runs/);
     assert.match(crashed, `\nThe values of "t99" and "time" ${why}`);
@@ -95,12 +95,12 @@ test('names the baseline, and uses the first combination of a sweep', () =>
     assert.match(lines[0], /^algorithm +factor .* speed-up$/);
     assert.match(lines[2], / 1$/);
     assert.match(lines[3], /weighted_factor .* \d\.\d\d \(/);
-    assert.match(out, 'speed-up: mean rounds of weighted_factor (factor 1.5) / the row');
+    assert.match(out, 'speed-up: mean rounds of weighted_factor (factor 1.5) divided by the row');
 
     const chosen = ['--algorithm', 'default,default_memory', '--baseline', 'default_memory'];
     const other = await said(folder, KARATE, '--repetitions', '5', ...chosen, '--explain');
     assert.match(other, /^default_memory .* 1$/m);
-    assert.match(other, 'mean rounds of default_memory / that');
+    assert.match(other, 'mean rounds of default_memory divided by');
     const json = JSON.parse(
       await said(folder, KARATE, '--repetitions', '5', ...chosen, '--format', 'json'),
     );

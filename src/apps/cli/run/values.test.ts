@@ -91,7 +91,7 @@ test('reads communities from a named attribute, and says which attributes exist'
       assert.is(manifests.filter(([, text]) => text.includes('"communities": "7 8 7"')).length, 2);
       const graph = await readGraph(GML, 'g.gml');
       const { warnings } = await simulate(graph, { communities: 'side' });
-      assert.match(warnings.join(), 'communities are read from the node attribute side');
+      assert.match(warnings.join(), 'communities are read from the node attribute "side"');
       for (const [flags, problem] of [
         [
           '--communities planted',
@@ -102,8 +102,8 @@ test('reads communities from a named attribute, and says which attributes exist'
           '--start values',
           /--values NAME\); the graph g has the numeric node attributes side, age/,
         ],
-        ['--values age', /node "2" of graph g has no value: set its attribute age/],
-        ['--values side --start values range', /--values cannot be combined with --start random/],
+        ['--values age', /node "2" of graph g has no value: set its attribute "age"/],
+        ['--values side --start random', /--values cannot be combined with --start random/],
       ] as const) {
         const { code, stderr } = await gossip(...run, ...flags.split(' '));
         assert.is(code, 2);

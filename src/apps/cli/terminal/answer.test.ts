@@ -38,7 +38,10 @@ const headsOf = (text) => text.match(/\b[a-d](?= time)/g).join('');
 
 test('prints two sentences and the warnings, and the rest only with --explain', () => {
   const short = renderAnswers([ANSWER]);
-  assert.match(short, /^First\.\nSecond\.\n\nname .*\n\nA warning\.\n--explain says more\.$/s);
+  assert.match(
+    short,
+    /^First\.\nSecond\.\n\nname .*\n\nA warning\.\nUse --explain for details\.$/s,
+  );
   assert.match(short, /^swim \(preset 100\)( +100 ±11 ms){4}$/m);
   const long = renderAnswers([ANSWER], { explain: true });
   assert.match(long, /Second\.\nThird\.\n\n.*A warning\.\nA method\.\na: its definition/s);
