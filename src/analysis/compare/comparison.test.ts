@@ -58,7 +58,7 @@ test('an algorithm with fewer than 5 runs has no rank and is not in the answer',
   assert.equal([rows[0].algorithm, rows[0].ranks, fastest], ['hasty', null, [1, 2]]);
   assert.match(
     conclusionsOf(comparison)[0],
-    /^On ring, among the rows with a value in each of at least 5 runs, fast and alike/,
+    /^On ring, among the rows with at least 5 runs and a value in each run, fast and alike/,
   );
 });
 

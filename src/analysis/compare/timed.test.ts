@@ -40,7 +40,7 @@ test('a protocol that delivers less never wins by time', () => {
   const ranking = compare([HASTY, THOROUGH]);
   assert.match(
     conclusionsOf(ranking)[0],
-    'No conclusion for hasty: 60 % were delivered, against 100 %',
+    'No conclusion for hasty: 60 % were delivered, compared with 100 %',
   );
   assert.match(conclusionsOf(ranking)[1], 'thorough delivers 100 %');
   assert.match(latexOf(ranking), String.raw`hasty & 60 \%`);

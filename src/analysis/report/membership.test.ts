@@ -132,7 +132,7 @@ test('the methods describe the protocols that were played, and no items if there
       description: findBuiltIn('plumtree+hyparview').description,
     },
   });
-  assert.match(other, /connected overlay.*Rodrigues 2007.*share delivered/s);
+  assert.match(other, /connected overlay.*Rodrigues 2007.*delivered share/s);
   assert.not.match(other, /SWIM|false death/);
 });
 

@@ -31,7 +31,7 @@ test('a curve is the mean of its runs, each of which keeps its last share', () =
   assert.equal(cornersOf('quick').at(-1), [300, 60]);
   assert.equal(changes('slow').slice(1), [[260, 100]]);
   assert.equal(texts('.titles text'), ['Delivered: quick 60\u00a0%']);
-  assert.not.match(figure.caption, 'logarithmic');
+  assert.not.match(figure.caption, 'is logarithmic');
 });
 
 test('curves that differ tenfold get a logarithmic axis, and a run may deliver nothing', () => {
@@ -39,7 +39,7 @@ test('curves that differ tenfold get a logarithmic axis, and a run may deliver n
   const { cornersOf, figure } = read(compare([QUICK, SLOW]), 'over-time', { spreads });
   const rise = (name) => cornersOf(name, true).find(([, y]) => y > 0);
   assert.equal([...rise('quick'), ...rise('slow')], [16, 50, 2000, 100]);
-  assert.match(figure.caption, 'The axis is logarithmic.');
+  assert.match(figure.caption, 'The axis of time is logarithmic.');
 });
 
 test('time against bytes has units and intervals, and marks what delivered less', () => {
@@ -123,7 +123,7 @@ test('a report in time never speaks of rounds, and credits only the table that i
   const shipped = await textOf('regions');
   assert.not.match(shipped, /\bround(?![ -]trip)|converge/i);
   assert.match(shipped, /Azure.*CC BY 4\.0.*The model does not include queue overflows/);
-  assert.not.match(await textOf('table:3fa9c1d2'), /Azure|Jitter|On streams with/);
+  assert.not.match(await textOf('table:3fa9c1d2'), /Azure|jitter|loss applies/);
 });
 
 test('one report has the runs in rounds and those in time', async () => {

@@ -96,7 +96,7 @@ test('names the missing line or the different column of runs.csv', () => {
   };
   assert.is(lineDifference('runs.csv', 2, header, ['1', '90'], ['1', '90']), null);
   assert.equal(at(['1', '91']), ['line 2, column exchanges', '"91"', '"90"']);
-  assert.equal(at(null), ['line 2', 'nothing: this line and all later lines', 'a run']);
+  assert.equal(at(null), ['line 2', 'nothing: this line and all later lines are missing', 'a run']);
   assert.equal(at(['1']), ['line 2', '1 fields', '2 fields']);
   assert.equal(at(['1', '90', '']), ['line 2', '3 fields', '2 fields']);
 });

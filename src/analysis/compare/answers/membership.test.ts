@@ -61,9 +61,9 @@ test('a run that missed the crash is named, blanks no row, and gets no rank', ()
   assert.equal([cellOf(table, 2, 'detected').slice(0, 4), cellOf(table, 2, 'rank')], ['91.7', '-']);
   assert.match(
     conclusionsOf(comparison).join(' '),
-    /flaky: 91.7 % were detected.* of the others, a has the lowest/,
+    /flaky: 91.7 % were detected.* among the remaining rows, a has the lowest/,
   );
-  assert.match(saidOf(comparison), 'leave out the runs that failed to detect a crash');
+  assert.match(saidOf(comparison), 'leave out the runs that missed a crash');
   const [head, , , last] = formatComparisonCsv(comparison)
     .split('\n')
     .map((line) => line.replace(/".*"/, 'quoted').split(','));

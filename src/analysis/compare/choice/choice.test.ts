@@ -113,7 +113,7 @@ test('a run that did not converge fails a mean, and counts against a quantile', 
 test('names the nearest combination if none qualifies', () => {
   assert.is(
     answer([sample(1, around(30)), sample(2, around(15))], 'rounds<=5'),
-    'No combination meets rounds<=5.\nNearest is fan-out 2, with rounds 15.00 (14.69 to 15.31).',
+    'No combination meets rounds<=5.\nThe closest is fan-out 2, with rounds 15.00 (14.69 to 15.31).',
   );
 });
 
@@ -139,7 +139,7 @@ test('with only a cost, it names the cheapest, its rivals and the frontier', () 
   const comparison = compare(samples, { minimize: 'messages' });
   assert.match(
     conclusionsOf(comparison).join(' '),
-    /^Without requirements, fan-out 1 has the lowest mean messages: 30.00 .* The cost of fan-out 3 is not significantly higher\.$/,
+    /^Without requirements, fan-out 1 has the lowest mean messages: 30.00 .* The cost of fan-out 3 is not significantly higher than that of the chosen combination\.$/,
   );
   assert.equal(
     comparison.choice.cases[0].candidates.map(

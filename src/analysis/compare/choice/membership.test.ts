@@ -16,8 +16,8 @@ test('no false death meets a limit only from -ln(0.05) / limit node-hours on', (
 test('too few node-hours are named, with the repetitions and the duration that are enough', () => {
   const comparison = compare([members('swim')], SAFE);
   const answer = saidOf(comparison);
-  assert.match(answer, '120 node-hours were observed to tell, since that takes about 3,000');
-  assert.match(answer, /about 300 repetitions would decide.* --duration 25h\./);
+  assert.match(answer, '120 node-hours were observed, but about 3,000 are needed');
+  assert.match(answer, /about 300 repetitions would give a verdict.* --duration 25h\./);
   assert.equal(verdictsOf([members('swim', { hours: 25 * 10 })], SAFE), ['meets']);
   assert.is(tablesOf(comparison)[0].rows[0][1], '0 (at most 0.031)');
 });

@@ -296,7 +296,7 @@ test('measures a graph that lacks the parameter on the axis, or leaves it out', 
   assert.equal(pointsOf(comparison), [['', '', '10: 12', '20: 24']]);
   assert.is(
     warningsOf(comparison)[0],
-    'These graphs are left out because they have no value of nodeCount: file.',
+    'These graphs are left out because they have no value for the measure "nodeCount": file.',
   );
 });
 
@@ -351,7 +351,7 @@ test('refuses a question that the runs cannot answer, with a fix', () => {
     [{ by: 'fanOut' }, 'all runs have the value 1; use protocol or loss'],
     [{ by: 'loss', panels: ['loss'] }, 'this variable is already the horizontal axis'],
     [{ outcome: 'round' }, 'there is no such outcome; use rounds'],
-    [{ outcome: 'rounds:p100' }, 'rounds:median, or "rounds:p90'],
+    [{ outcome: 'rounds:p100' }, 'rounds:median, or rounds:p90'],
     [{ outcome: 'converged:median' }, 'a share of runs has no quantiles'],
     [{ outcome: 'time50' }, 'these runs do not have this outcome'],
   ])

@@ -97,7 +97,7 @@ test('packs only the given simulation', async () => {
   const notices: string[] = [];
   const count = await pack(storage, top, file, (text) => void notices.push(text));
   assert.is(count, Object.keys(objects).length);
-  assert.equal(notices, [`${note} is not packed: it is not part of a simulation`]);
+  assert.equal(notices, [`${note} is not packed: it is not part of a simulation's results`]);
 });
 
 test('packing a simulation during play includes a mark only with the objects of its run', async () => {
@@ -264,8 +264,8 @@ test('rejects hostile archives without writing any object', async () => {
 test('rejects files that are not archives of exactly one simulation', async () => {
   const { top, objects } = whole();
   const { storage, held } = memoryStorage();
-  await refused(await archive(), storage, 'has no simulation');
-  await refused(await archive([`${top}/x`, 'x']), storage, 'has no simulation');
+  await refused(await archive(), storage, 'contains no simulation');
+  await refused(await archive([`${top}/x`, 'x']), storage, 'contains no simulation');
   const renamed = Object.entries(objects).map(
     ([key, text]): Entry => [key.replace(top, 'new'), text],
   );
@@ -304,7 +304,7 @@ test('stops unpacking a file at the size limit', async () => {
   const large = { [`${top}/a/run-1/own_node_value_history.json`]: 'x'.repeat(3e6) };
   const bomb = await archive(...Object.entries({ ...objects, ...large }));
   const error = await unpackSimulation(bomb, storage, 2e6).catch((error) => error);
-  assert.match(error.message, /larger than 0\.002 GB unpacked.*--most/);
+  assert.match(error.message, /unpacks to more than 0\.002 GB.*--max-size/);
   // Also for bytes after the end of the archive.
   const tail = newFile();
   const tar = gunzipSync(await readAll(await packed(objects, top)));

@@ -4,7 +4,7 @@ import * as assert from 'uvu/assert';
 import { gossip, inFolder, KARATE } from '../command.fixture.ts';
 
 const FEW = '--repetitions 5 --seed 1 --jobs 1';
-const POINTER = /\n--explain for details\.\n$/;
+const POINTER = /\nUse --explain for details\.\n$/;
 const FLOOD = '--nodes 20 --protocol flood,gossipsub --peers 4 --items 2 --warm-up 3s';
 
 async function printed(...args: string[]): Promise<string> {

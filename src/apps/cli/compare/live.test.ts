@@ -44,11 +44,11 @@ test('each run is predicted with the latencies that it measured, on top of the e
     const { stdout } = await compare(folder);
     assert.match(stdout, /mean +23\.0 ms +23\.0 ms +0\.00 ms \(-2\.31 to \+2\.31\) +0\.0 %/);
     assert.match(stdout, /bytes\/item .* 0 B \(no variation\)/);
-    assert.match(stdout, 'on 3 hosts, with median one-way latencies of 3 ms between them');
+    assert.match(stdout, 'on 3 hosts, with median one-way latencies of 3 ms between hosts');
     assert.match(stdout, 'Emulated on top: latency 20ms.');
     assert.not.match(stdout, /Datagrams|late run|prediction leaves out/);
     assert.not.match(stdout, /delivered: |predicted: |timers fired/);
-    assert.match(stdout, /\n--explain for details\.\n$/);
+    assert.match(stdout, /\nUse --explain for details\.\n$/);
     const explained = (await compare(folder, '--explain')).stdout;
     for (const text of [
       'With flood, each',
@@ -121,7 +121,10 @@ test('late runs are shown apart, and enter no ranking or curve', () =>
       `${folder}/r.html`,
     );
     const [answer, tables] = stdout.split('flood: 5 runs');
-    assert.match(answer, /^No conclusion for plumtree: hosts were too busy to keep time/);
+    assert.match(
+      answer,
+      /^No conclusion for plumtree: hosts were too busy to keep up with real time/,
+    );
     assert.not.match(answer, /\n.*plumtree|are finished/);
     assert.match(
       tables,
@@ -137,7 +140,10 @@ test('late runs are shown apart, and enter no ranking or curve', () =>
     assert.not.match(report, /NaN|undefined|repeats the runs|common random|discrete-event/);
     const asked = await gossip('compare', `${folder}/r`, '--baseline', 'plumtree');
     assert.is(asked.code, 2);
-    assert.match(asked.stderr, /--baseline plumtree.*?too busy to keep time: 7 of 12/s);
+    assert.match(
+      asked.stderr,
+      /--baseline plumtree.*?7 of 12 live runs, since their hosts were too busy to keep up with real time/s,
+    );
   }));
 
 test('if all runs are late, each format has only their numbers and what to change', () =>
@@ -164,7 +170,10 @@ test('if all runs are late, each format has only their numbers and what to chang
     }
     const report = contentOf(`${folder}/r.html`);
     assert.match(report, 'All 5 runs were late');
-    assert.match(report, /live-differences.*difference of late runs includes/s);
+    assert.match(
+      report,
+      /live-differences.*For late runs, the difference from the prediction includes/s,
+    );
     assert.not.match(report, 'NaN');
   }));
 

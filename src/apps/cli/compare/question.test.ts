@@ -85,7 +85,7 @@ test('reports all problems of the question in a study, each with its line', () =
     assert.is(code, 2);
     assert.match(
       stderr,
-      /line 6.*"traffic": these runs do not have this outcome, which needs interest/,
+      /line 6.*"traffic": these runs do not have this outcome, which needs "interest"/,
     );
     assert.match(
       stderr,

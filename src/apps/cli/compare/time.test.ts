@@ -38,7 +38,7 @@ test('exchanges and broadcasts share one table, whose caption states both worklo
     // 20 of the 29 other nodes are peers of the source, and the rest are two hops away.
     assert.match(table, /^flood +0 +100 % .* 50\.0 ms +100 ms \(all alike\)/m);
     assert.match(table, /^plumtree .* \(first item 18\.\d+\)$/m);
-    assert.match(caption, 'With push-pull, each node knows all other nodes');
+    assert.match(caption, 'With push-pull, each node knows all others');
     assert.match(caption, 'real nodes keep sending');
     assert.match(caption, 'each node has 20 peers, and a run of 22s has 4 items');
 
@@ -86,7 +86,10 @@ test('a duration is a numeric axis, defaults that follow are no variables, and p
     );
     const [few, many] = panels[0].lines.map(({ points }) => points[0].value);
     assert.ok(few < 6 && many > 6, `${few}, ${many}`);
-    assert.match(setting.join(' '), 'these differ too: d low, d high, d out');
+    assert.match(
+      setting.join(' '),
+      'also differ between rows, because they depend on the varied settings: d low, d high, d out',
+    );
     assert.match(await printed(...asked), /heartbeat 700ms +heartbeat 1s/);
     assert.equal((await json('compare', results, '--by', 'dLow')).trend.by.levels, [3, 6]);
   }));
@@ -118,8 +121,8 @@ test('rounds and time get separate answers, and a kind that cannot answer says w
         'these runs are timed, but this outcome exists only in round-based runs',
       ],
       [[timed, '--outcome', 'p99'], 'there is no such outcome; use p99_ms'],
-      [[timed, '--outcome', 'mean_error'], 'which needs aggregate: mean'],
-      [[timed, '--require', 'p99_ms<=2kB'], 'or one with a unit, such as 0.5s'],
+      [[timed, '--outcome', 'mean_error'], 'which needs "aggregate: mean"'],
+      [[timed, '--require', 'p99_ms<=2kB'], 'optionally with a unit, such as 0.5s'],
       [[timed, '--baseline', 'flood'], 'choose one of push-pull, default'],
       [[KARATE, '--results', timed, '--outcome', 'p99_ms'], 'run them with --latency'],
       [

@@ -44,7 +44,10 @@ test('a fault between two items, or too rare for the runs, gets no verdict', asy
   const question = '--nodes 10 --protocol flood --require max_ms<=70ms';
   await assertFixed(`${question} --partition 0.5@4s-5.8s`, '', 'missed-fault', 'fails');
   const [rare] = await candidates(`${question} --churn 1:10s/10h`);
-  assert.match(rare.objection.problem, 'expected to occur only 0.016 times');
+  assert.match(
+    rare.objection.problem,
+    'expected number of times that the churn occurs is only 0.016',
+  );
 });
 
 test('items that follow from a fault do not split its trend', async () => {
@@ -79,7 +82,7 @@ test('runs that ended before a fault have no ratio, in time and in rounds', asyn
     const text = await output(`compare --nodes 20 --repetitions 5 --protocol ${flags}`);
     assert.match(
       text,
-      /^No conclusion for .*push-pull.*ended before the partition.* @(0s-30s|1-11) in --partition/,
+      /^No conclusion for .*push-pull.*ended before the partition.* in --partition to @(0s-30s|1-11)/,
     );
     assert.not.match(text, 'degrade');
   }
@@ -141,7 +144,7 @@ test('a membership protocol without publish keeps its default of no items', asyn
   );
   assert.match(
     await output(`${flags} flood+heartbeat --explain`, '--protocols', EXAMPLES),
-    ', random nodes publish a total of 20 items',
+    'has 20 items',
   );
 });
 
@@ -192,8 +195,14 @@ test('a limit that is met says on what in the workload that depends', async () =
       'flood --item-size 100kB --upload 6Mbit --item-interval 1s --require p99_ms<=9s',
       'if you raise --items',
     ],
-    ['flood --pause 2@0s-1s --require max_ms<=9s', 'the 1 published during the pause may miss it'],
-    ['flood --pause 2:1s/20s --require max_ms<=9s', 'the items affected by the pause may miss it'],
+    [
+      'flood --pause 2@0s-1s --require max_ms<=9s',
+      'the 1 of them published during the pause may still miss the limit',
+    ],
+    [
+      'flood --pause 2:1s/20s --require max_ms<=9s',
+      'the items affected by the pause may still miss the limit',
+    ],
     [
       'flood,plumtree --item-size 100kB --upload 6Mbit --item-interval 1s',
       'For flood, items were published faster',

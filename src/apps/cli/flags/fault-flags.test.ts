@@ -16,7 +16,7 @@ test('each form of each flag gives the fields of its fault', () => {
   for (const [name, text, fields] of [
     ['crash', '3@30s', { count: 3, at: '30s' }],
     ['partition', '0.5@0-4s', { share: 0.5, from: '0s', until: '4s' }],
-    ['partition', '1:one-way@5-1min', { count: 1, ...span, oneWay: true }],
+    ['partition', '1:one-way@10s-1min', { count: 1, ...span, oneWay: true }],
     ['pause', '3@5-25', { count: 3, from: 5, until: 25 }],
     ['pause', '3:2s/30s', { count: 3, length: '2s', every: '30s' }],
     ['pause', '3:2s/30s@0', { count: 3, length: '2s', every: '30s', from: '0s' }],
@@ -32,7 +32,11 @@ test('each form of each flag gives the fields of its fault', () => {
     assert.equal(parse(name, '0'), { count: 0 });
     assert.throws(() => parse(name, `${text}@`), /It must be nodes/);
   }
-  for (const text of ['1@9s-8s', '1@5-8s']) assert.throws(() => parse('join', text), /ascending/);
+  for (const text of ['1@9s-8s', '1@5-8s'])
+    assert.throws(
+      () => parse('join', text),
+      /Both times need a unit, and the second must not be earlier/,
+    );
 });
 
 test('the fixes that rounds suggest for faults of time work', () =>
@@ -42,7 +46,7 @@ test('the fixes that rounds suggest for faults of time work', () =>
       assert.is(code, 2, flag);
       assert.match(
         stderr,
-        'has no meaning in a round-based simulation: make the simulation timed by adding latency',
+        'has no meaning in a round-based simulation: make the simulation timed by adding --latency',
       );
       assert.is((await run(folder, `${flag} --latency 50ms`)).code, 0, flag);
     }

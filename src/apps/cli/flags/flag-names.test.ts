@@ -14,8 +14,8 @@ for (const [flags, message] of [
     '--protocol swim --fan-out 2',
     '--fan-out has no meaning for the broadcast protocol swim: remove it',
   ],
-  ['--crash 50@3', '--crash: count is 50, but the graph karate has 34 nodes'],
-  ['--source 3', '--source 3 is given, but start is random: add --start source'],
+  ['--crash 50@3', '--crash: "count" is 50, but the graph karate has only 34 nodes'],
+  ['--source 3', '--source is set to 3, but the setting "start" is "random": add --start source'],
   [
     '--protocol flood --items 100 --duration 1s --item-interval 3s',
     'the last of 100 items is published at 297s, but the run ends at 1s: raise --duration, or lower --items or --item-interval',

@@ -17,12 +17,12 @@ const firstLine = (folder: string, { stderr }: { stderr: string }) =>
 
 test('says in one line what was read and is played, also if planning fails', () =>
   inFolder({ 'g.dat': TABLE }, async (folder) => {
-    const read = 'g.dat: edge list, columns 2 and 3; 5 nodes, 4 edges, 2 parts';
+    const read = 'g.dat: edge list, columns 2 and 3; 5 nodes, 4 edges, 2 components';
     const played = await run(folder, 'g.dat', '--columns', '2,3');
-    assert.is(firstLine(folder, played), `${read}; playing the largest, without 2 nodes`);
+    assert.is(firstLine(folder, played), `${read}; using the largest, without 2 nodes`);
     assert.not.match(played.stderr, 'gossip: ');
     const joined = await run(folder, 'g.dat', '--columns', '2,3', '--connect', 'edges');
-    assert.is(firstLine(folder, joined), `${read}; playing all, joined by 1 random edge`);
+    assert.is(firstLine(folder, joined), `${read}; using all, joined by 1 random edge`);
     const failed = await run(folder, 'g.dat', '--columns', '2,3', '--algorithm', 'none');
     assert.equal([failed.code, firstLine(folder, failed)], [2, read]);
     const measured = await gossip('measure', join(folder, 'g.dat'), '--columns', '2,3');
@@ -37,7 +37,7 @@ test('sums up many files in one line', () => {
   return inFolder(Object.fromEntries(files), async (folder) => {
     assert.is(
       (await gossip('measure', folder, '--only', 'density')).stderr,
-      '11 files: Graph resource (11 graphs); 2 to 3 nodes, 1 to 2 edges, 1 part; dropped some self-loops (2 graphs)\n',
+      '11 files: Graph resource (11 graphs); 2 to 3 nodes, 1 to 2 edges, 1 component; dropped some self-loops (2 graphs)\n',
     );
   });
 });
@@ -79,7 +79,7 @@ test('a study takes the controls beside its file, and names the fields of flags'
     for (const file of ['list.yaml', 'text.yaml'])
       assert.match(
         firstLine(folder, await play(file)),
-        'columns 2 and 3; 5 nodes, 4 edges, 2 parts; playing',
+        'columns 2 and 3; 5 nodes, 4 edges, 2 components; using',
       );
     assert.match((await play('weight.yaml')).stderr, '--weight is the field weight');
   });
@@ -116,7 +116,7 @@ test('finds a graph that is not stored with the reading in its manifest', () =>
     assert.is((await verify()).code, 2);
     assert.is((await verify(join(folder, 'moved.dat'))).stdout, '2 of 2 equal\n');
     assert.is((await verify(join(folder, 'plain.txt'))).stdout, '2 of 2 equal\n');
-    assert.match((await verify('--columns', '2,3')).stderr, 'name the file');
+    assert.match((await verify('--columns', '2,3')).stderr, 'add the graph file');
   }));
 
 test('verifies and repeats results on files that an earlier version misread', () =>

@@ -35,7 +35,7 @@ test('rejects invalid certificate and key files, and names the flag', async () =
       cert,
       other,
       ca,
-      /--tls-key .*other-key\.pem is not the key of .*host\.pem: give a certificate/,
+      /--tls-key .*other-key\.pem is not the key of .*host\.pem: pass a certificate/,
     ],
     [old, key, ca, /--tls-cert .*old\.pem expired at .*: create a new certificate/],
   ];

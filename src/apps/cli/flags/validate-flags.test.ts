@@ -46,7 +46,7 @@ function valuesFor(option: Option): string[] {
     'http://localhost',
     's3://bucket',
   ];
-  const choices = option.argChoices ?? option.description.split(/[\s:,(;]+/);
+  const choices = option.argChoices ?? option.description.split(/[\s:,(;"]+/);
   const found = [...words, ...choices].find((text) => {
     try {
       option.parseArg?.(text, undefined as never);
@@ -116,6 +116,10 @@ for (const { words, command } of commands) {
 }
 
 test('rejects an unknown flag, and suggests another one only if it is similar', async () => {
+  const owners: Record<string, string> = {
+    '--namespaces': 'gossip operator',
+    '--hosts': 'gossip serve, gossip runner, gossip logs',
+  };
   for (const { words, command } of commands) {
     const args = [...words, ...neededBy(command)];
     const { stderr } = await gossip(...args, '--xyzzy');
@@ -126,8 +130,9 @@ test('rejects an unknown flag, and suggests another one only if it is similar', 
       if (command.options.some((option) => option.long === wrong)) continue;
       const { code, stderr } = await gossip(...args, wrong);
       assert.is(code, 2);
+      const owner = wrong in owners ? `it is a flag of ${owners[wrong]}; ` : '';
       if (long!.length > 5)
-        assert.match(stderr, `unknown option '${wrong}'; did you mean ${long}?`);
+        assert.match(stderr, `unknown option '${wrong}'; ${owner}did you mean ${long}?`);
     }
   }
 });

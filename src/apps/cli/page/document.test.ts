@@ -60,7 +60,10 @@ test('rejects a script or style that would end its element, and reports a damage
     { ...PARTS, style: 'a{}</style>' },
     { ...PARTS, licenses: '<!--' },
   ]) {
-    assert.throws(() => exportedDocument(EXPORTED, parts), /has .* in it/);
+    assert.throws(
+      () => exportedDocument(EXPORTED, parts),
+      /contains (an end tag|the start of an HTML comment) or a carriage return/,
+    );
   }
   for (const packed of ['', '?', 'AAAA', 'H4sIAAAA']) {
     try {

@@ -36,7 +36,7 @@ test('checks the quotas and machines of a cluster, and reports which it could re
       list(machine),
       [],
       2,
-      /^Does not fit: it needs 34 hosts, but .*: give nodesPerHost: 2\.$/m,
+      /^Does not fit: it needs 34 hosts, but .*: set nodesPerHost: 2\.$/m,
     ],
     [
       'enough',
@@ -75,7 +75,10 @@ test('does not claim that a simulation fits if no cluster answers', async () => 
   assert.not.match(stdout, /^It fits/m);
   assert.match(stdout, /^No cluster responded, so it is unknown.*KUBECONFIG names/m);
   const given = await gossip(...ON_KUBERNETES, '--most-pods', '40');
-  assert.match(given.stdout, /^It fits the limits of --most-pods\. Whether it fits/m);
+  assert.match(
+    given.stdout,
+    /^It fits the limits of --max-pods\. No cluster responded, so it is unknown whether the simulation fits/m,
+  );
   const named = await gossip(...ON_KUBERNETES, '--namespace', 'team');
   assert.is(named.code, 2);
   assert.match(named.stderr, /KUBECONFIG names/);

@@ -180,7 +180,10 @@ test('a page is not exported of live results', () =>
       join(folder, 'page.html'),
     );
     assert.is(code, 2);
-    assert.match(stderr, /page cannot show \S+ in time: use gossip serve/);
+    assert.match(
+      stderr,
+      /page cannot show timed simulations \(\S+\): to view them, run gossip serve/,
+    );
   }));
 
 test.run();

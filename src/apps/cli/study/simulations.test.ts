@@ -39,7 +39,7 @@ test('reports problems of form, of graphs and of planning at once, by line', () 
     /line 2: algorithm\[1\]: unknown algorithm "defualt"/,
     /line 5: protocol\[1\]: unknown protocol "pul"/,
     /line 6: fanOut: it must be an integer from 1 to 1000, .* 1\.\.3$/,
-    /line 7: loss: this setting belongs under "faults": write "faults: \{loss: …\}$/,
+    /line 7: loss: this setting belongs under "faults": write "faults: \{loss: …\}"$/,
     /line 8: schedule: .* write a list as \[ascending, shuffled\]$/,
     /line 9: repetitions: it takes one value: /,
     /line 10: sources: .* add start: source/,
@@ -62,7 +62,7 @@ test('reports a problem of many combinations once', () =>
     ],
     /line 3: protocol: protocol push-sum cannot compute the minimum: set aggregate: mean/,
     /line 6: faults\.crash: the crash time is missing/,
-    /line 7: clock: only to the asynchronous schedule/,
+    /line 7: clock: clock applies only to the asynchronous schedule/,
   ));
 
 test('reports no problem that only follows from another one', async () => {
