@@ -42,10 +42,10 @@ test('results from before it are compared, verified and resumed without it', () 
     cpSync(join(stored, 'format-2/time-half-finished'), folder, { recursive: true });
     const flags = '--protocol flood --latency edges --items 3 --loss 0.1 --repetitions 5 --jobs 1';
     const graph = join(stored, 'inputs/calls.csv');
-    assert.not.match(ask(`run ${flags} --resume --results`, folder, graph), 'tail');
-    assert.not.match(ask('compare', folder), 'tail');
+    assert.not.match(ask(`run ${flags} --resume --results`, folder, graph), /(?<!de)tail/);
+    assert.not.match(ask('compare', folder), /(?<!de)tail/);
     assert.match(ask('verify --jobs 1', join(folder, 'calls-default-c8fc32f5')), '5 of 5 equal');
-    const { stderr } = gossip('compare by --outcome tail_ms', folder);
+    const { stderr } = gossip('compare --outcome tail_ms', folder);
     assert.match(stderr, 'these runs were stored before Gossip recorded this outcome');
   }));
 

@@ -87,7 +87,7 @@ refusesFile(
   'graph.yaml',
   GRAPH.replace('kind: Graph', 'kind: Grap'),
   'line 2',
-  'Graph or Simulation',
+  '"Graph" or "Simulation"',
 );
 refusesFile(
   'an unknown field',
@@ -143,7 +143,7 @@ refusesFile(
 refusesFile('an empty edge list', 'nothing.txt', '# nothing\n', 'empty');
 refusesFile('an empty file', 'nothing.yaml', '', 'the file is empty');
 refuses(
-  'an empty YAML file for this Simulation alongside others',
+  'an empty YAML file beside others',
   { 'graph.yaml': GRAPH, 'nothing.yaml': '---\n# nothing\n' },
   ['.'],
   'nothing.yaml',
@@ -201,7 +201,7 @@ refusesFile(
   '"two"',
 );
 refusesFile(
-  'a value that exceeds the size limit of a sum',
+  'a value that is too large for a sum',
   'graph.yaml',
   graphYaml('triangle', TRIANGLE, 'valueList: "1,1e308,1e308"'),
   'valueList',
@@ -304,7 +304,7 @@ for (const flag of ['--factor', '--prior-partner-factor', '--weighting-param-a']
 refusesFlags(
   'a parameter that none of several algorithms uses',
   ['--algorithm', 'default,default_memory', '--favor', 'inside'],
-  '--favor: each of default, default_memory has no parameter "favor". Available: priorPartnerFactor',
+  '--favor: each of default, default_memory has no parameter "favor". Available: --prior-partner-factor',
 );
 refusesFlags(
   'a parameter given by two flags',

@@ -92,7 +92,10 @@ test('archives large graphs unless they are left out, and --from finds them by t
 
     const small = join(folder, 'small.tar.gz');
     const left = await gossip('results', 'export', results, '--output', small, '--without-graphs');
-    assert.match(left.stderr, /not contain the graph ring: .* needs its file \(.*ring\.txt\)/);
+    assert.match(
+      left.stderr,
+      /not contain the graph ring: .* also need the graph file \(.*ring\.txt\)/,
+    );
     const manifest = await imported(small, join(folder, 'without'));
     const again = ['run', '--from', manifest, '--results', join(folder, 'again')];
     renameSync(ring, join(folder, 'renamed.edges'));

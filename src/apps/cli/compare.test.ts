@@ -109,7 +109,7 @@ test('does not promise that further runs reach all nodes if 30 runs did', () => 
     const { stdout } = await gossip('compare', ...flags);
     assert.match(stdout, 'reaches all nodes in 30 of 30 runs (88.4 to 100 %)');
     assert.match(stdout, '0.0000 (all alike)');
-    assert.match(stdout, 'at most 11.6 % of further runs may still differ');
+    assert.match(stdout, 'up to 11.6 % of further runs may still differ');
     assert.not.match(stdout, 'also apply');
     assert.match((await gossip('run', ...flags)).stdout, '100 % (88.4 to 100)');
   });

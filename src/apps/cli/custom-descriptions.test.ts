@@ -54,7 +54,7 @@ test('a renamed copy of swim has its answer, its report and its plan', () =>
     }
     const [builtIn, copied] = [await outputsOf('swim'), await outputsOf('swix')];
     for (const [index, text] of builtIn.entries()) assert.snapshot(copied[index], text);
-    assert.match(copied[0], "In Consul's words (gossip_lan): probe_interval 1s");
+    assert.match(copied[0], "In Consul's terms (gossip_lan): probe_interval 1s");
     assert.match(copied[3], 'SWIM (Das, Gupta and Motivala 2002)');
     assert.match(copied[3], 'Without Lifeguard');
     assert.not.match(copied[3], 'With Lifeguard');

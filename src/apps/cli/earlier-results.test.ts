@@ -175,7 +175,7 @@ for (const [name, flags] of OUTDATED) {
       assert.is(code, 0, stderr);
       assert.match(
         stderr,
-        /was started by an earlier version of Gossip and continues with its original settings, namely \w+ \w.*1 of 2 runs/s,
+        /was started by an earlier version of Gossip and continues with its original settings, namely (version \d|"\w+: \w).*1 of 2 runs/s,
       );
       assert.equal(objectsIn(folder), objectsIn(before));
     }));
@@ -243,8 +243,11 @@ test('a comparison with results from before the window names all that differs', 
     stderr,
     'was recorded before congestion windows were simulated for streams, and such a window',
   );
-  assert.match(stdout, 'gossipsub (streams: retransmitted)');
-  assert.match(stdout, 'ones: stream timeout, outbound queue');
+  assert.match(stdout, 'gossipsub (streams retransmitted)');
+  assert.match(
+    stdout,
+    'also differ between rows, because they depend on the varied settings: stream timeout, outbound queue',
+  );
 });
 
 test('comparisons of uncorrected results say so, and do not repeat their errors', async () => {
@@ -260,7 +263,7 @@ test('comparisons of uncorrected results say so, and do not repeat their errors'
 test('a stored description is read without the code of its protocol', async () => {
   const { stdout } = await gossip('compare', join(TESTING, 'format-2/time-described'), '--explain');
   assert.match(stdout, 'With described, short waits act like none.');
-  assert.match(stdout, "In Example's words (relay): mean_wait 100ms.");
+  assert.match(stdout, "In Example's terms (relay): mean_wait 100ms.");
 });
 
 test.run();

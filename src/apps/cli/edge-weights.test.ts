@@ -87,7 +87,7 @@ test('the flags that a graph without weights is refused with give it weights', (
     ];
     const { stderr } = await gossip(...run(join(folder, 'none')));
     const stored = [];
-    for (const [flag, name] of stderr.matchAll(/--weight (\S+)/g)) {
+    for (const [flag, name] of stderr.matchAll(/--weight ([^\s"]+)/g)) {
       await succeed(...run(join(folder, name)), ...flag.split(' '));
       stored.push(JSON.parse(filesNamed(join(folder, name), 'graph.json')[0]).spec.edgeAttributes);
     }
@@ -112,17 +112,22 @@ const REFUSED: [what: string, text: string, message: RegExp, flags?: string[]][]
   [
     'no numeric attributes',
     'source,target\na,b\n',
-    /have no numeric attributes: --weight count" weights each edge by the number of times/,
+    /have no numeric attributes: "--weight count" weights each edge by the number of times/,
   ],
-  ['other numbers', 'source,target,km\na,b,2\n', /have only "km": --weight km takes/],
+  ['other numbers', 'source,target,km\na,b,2\n', /have only "km": --weight km uses that attribute/],
   [
     'an edge without a number',
     table('a,b,1', 'b,c,'),
     /between "b" and "c" of the graph g has none/,
   ],
   ['a negative weight', table('a,b,1', 'b,c,-1'), /between "b" and "c" .* has the weight -1/],
-  ['a bridge of weight 0', table('a,b,1', 'b,c,0', 'c,d,1'), /"b" and "c" .* into 2 parts/],
-  ['a node that nobody pushes to', table('a,b,1', 'b,c,0'), /into 2 parts/, ['--protocol', 'push']],
+  ['a bridge of weight 0', table('a,b,1', 'b,c,0', 'c,d,1'), /"b" and "c" .* into 2 components/],
+  [
+    'a node that nobody pushes to',
+    table('a,b,1', 'b,c,0'),
+    /into 2 components/,
+    ['--protocol', 'push'],
+  ],
   [
     'added edges',
     table('a,b,1', 'c,d,1'),
@@ -145,7 +150,7 @@ test('advises no flags for a Graph resource, on which they have no effect', asyn
   const { stderr } = await gossip('plan', KARATE, ...WEIGHTED);
   assert.match(
     stderr,
-    /have no numbers: add the missing attribute to edgeAttributes in a Graph resource\n$/,
+    /have no numeric attributes: add the missing attribute to edgeAttributes in a Graph resource\n$/,
   );
 });
 

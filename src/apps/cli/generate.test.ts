@@ -79,7 +79,7 @@ test('--check names graphs that cannot be generated again, and checks the others
   assert.is(code, 1);
   assert.match(
     stdout,
-    /^ring-5 cannot be generated again: version 9 of the generators made this graph/,
+    /^ring-5 cannot be generated again: this graph was made with generator version 9/,
   );
   assert.match(stdout, /\nring-6 equals the ring graph .*\nring-7 equals the ring graph/);
   writeFileSync(file, text.replace('family: ring', 'family: x'));
@@ -188,7 +188,7 @@ test('connects a disconnected graph as --connect says, and reports the changes',
     '--seed',
     '1',
   ];
-  assert.match((await gossip(...sparse)).stderr, /added \d+ edges to connect/);
+  assert.match((await gossip(...sparse)).stderr, /added \d+ edges to make each graph connected/);
   assert.match((await gossip(...sparse, '--connect', 'largest')).stderr, /removed \d+ nodes/);
   // Published graphs have these names in graphProperties, too.
   const largest = (await gossip(...sparse, '--connect', 'largest')).stdout;
@@ -216,7 +216,7 @@ test('rejects invalid arguments and writes no file', async () => {
     [/--node-count 5,,7: it must be a number, a list/, 'ring', '--node-count', '5,,7'],
     [/--node-count 5,: it must be a number, a list/, 'ring', '--node-count', '5,'],
     [
-      /--values is not supported by gexf files: use --format yaml/,
+      /--values is not supported by the format "gexf": use --format yaml/,
       'ring',
       '--node-count',
       '5',
@@ -224,7 +224,7 @@ test('rejects invalid arguments and writes no file', async () => {
       ...gexf,
     ],
     [
-      /--series is not supported by gexf files: use --format yaml/,
+      /--series is not supported by the format "gexf": use --format yaml/,
       'ring',
       '--node-count',
       '5',

@@ -123,8 +123,8 @@ const HOSTILE: Readonly<Record<string, [make: () => Promise<Uint8Array>, says: s
       },
       'nor a manifest',
     ],
-    'an invalid manifest': [() => changed('manifest.json', () => '{}'), 'is not a manifest'],
-    'a valid manifest for another folder': [
+    'an invalid manifest': [() => changed('manifest.json', () => '{}'), 'is not a valid manifest'],
+    'a manifest of another folder': [
       () => inManifest(/"id": "\w+"/, '"id": "01234567"'),
       'the folder in the archive is',
     ],
@@ -142,7 +142,7 @@ const HOSTILE: Readonly<Record<string, [make: () => Promise<Uint8Array>, says: s
     ],
     'a strategy that was edited': [
       () => changed('first.js', (code) => `${code};`),
-      'is not the strategy in the manifest',
+      'does not match the hash that the manifest records for this strategy',
     ],
     'a row that is not JSON': [
       () => changed('run-2/ring-first_run.json', (text) => text.slice(9)),

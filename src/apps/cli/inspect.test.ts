@@ -144,7 +144,10 @@ timedTest('--why prints the weights, the draw and the chosen neighbor', () =>
     assert.is(explained.draws.length, 1);
     const nobody = await gossip('inspect', address, '--why', '33');
     assert.is(nobody.code, 2);
-    assert.match(nobody.stderr, 'this host has no node 33; it has m1, m2, m3, m4, m5, …');
+    assert.match(
+      nobody.stderr,
+      'this host has no node named 33; its nodes are m1, m2, m3, m4, m5, …',
+    );
   }),
 );
 
@@ -243,7 +246,7 @@ test('names the warm-up of a live run, and marks a host that is late', () => {
   });
   assert.is(liveLine(late), `run 1, 1 of 5 s: ${facts} p99 7.1 ms (max 12.3 ms); LATE`);
   assert.match(liveText(late), 'This host is falling behind');
-  assert.not.match(liveText(early), 'is late');
+  assert.not.match(liveText(early), 'is falling behind');
 });
 
 timedTest('reports unreachable hosts and invalid tokens', () =>
@@ -253,7 +256,7 @@ timedTest('reports unreachable hosts and invalid tokens', () =>
       process.env.GOSSIP_TOKEN = 'another';
       const tries: [args: string[], code: number, says: string][] = [
         [[address], 2, `the host at ${address} requires a token: set GOSSIP_TOKEN`],
-        [[address, '--watch'], 2, 'requires its token'],
+        [[address, '--watch'], 2, 'requires a token'],
         [['127.0.0.1:1'], 1, 'the host at 127.0.0.1:1 does not answer: '],
         [['127.0.0.1:1', '--watch'], 1, 'does not answer'],
         [

@@ -80,7 +80,7 @@ test('numeric node attributes set weights and rates, change the id, and are stor
     const refused = [
       ['height', /has no numeric node attribute "height": it has battery, idle, age/],
       ['age', /node "dan" of graph team has no numeric value for the attribute age/],
-      ['idle', /idle is 0 for all nodes/],
+      ['idle', /\(attribute idle\) is 0 for all nodes/],
     ] as const;
     for (const [name, message] of refused) {
       const { code, stderr } = await play(...clocks, name);

@@ -112,7 +112,10 @@ test('an archive alone repeats the simulation, and one with a changed import is 
     rmSync(archive);
     await succeed('results', 'export', results, '--output', archive);
     const { stderr } = await gossip('results', 'import', archive, '--results', join(folder, 'bad'));
-    assert.match(stderr, 'k.ts is not the protocol in the manifest');
+    assert.match(
+      stderr,
+      'k.ts does not match the hash that the manifest records for this protocol',
+    );
   }));
 
 test('no path in a manifest leads out of the folder of stored code', () => {

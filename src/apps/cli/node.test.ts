@@ -56,7 +56,7 @@ test('a host that other machines can reach requires a token, certificates or --n
   assert.is(code, 2);
   assert.match(
     stderr,
-    /^gossip: everyone who can reach 0\.0\.0\.0 .* set GOSSIP_TOKEN, .* --no-token\n$/,
+    /^gossip: everyone who can reach 0\.0\.0\.0 .* require authentication with GOSSIP_TOKEN .* --no-token\n$/,
   );
   const { child, ended } = startGossip('node', '--with-parent', '--no-token', ...ports);
   await within('a host says its ports', once(child.stdout!, 'data'));

@@ -155,11 +155,11 @@ test('rejects contradicting flags and simulations that processes cannot run, bef
         [[KARATE, '--on', 'sockets'], /one of memory, processes/],
         [
           [large, ...on],
-          /301 nodes with 1 per host need 301 processes, .* raise --nodes-per-host, or set --processes/,
+          /301 nodes, at 1 nodes? per host, need 301 processes, .* raise --nodes-per-host, or set --processes/,
         ],
         [
           [KARATE, ...on, ...SYNCHRONOUS_MEAN, '--algorithm', 'default,default_memory'],
-          /karate-default-memory: .* cannot play default_memory with schedule synchronous .*--on memory/,
+          /karate-default-memory: .* cannot run default_memory with the schedule "synchronous" .*--on memory/,
         ],
       ];
       const before = childrenOf(process.pid);

@@ -321,10 +321,13 @@ test('reports what cannot be exported, and writes no file', () =>
     const asks: [args: string[], says: RegExp][] = [
       [
         [results, '--output', output],
-        /large-default-\w+ has runs on large with 20001 nodes, but an exported page supports at most 20000/,
+        /large-default-\w+ has runs on the graph large with 20001 nodes, but an exported page supports at most 20000/,
       ],
       [[results, 'other', '--output', output], /there is no simulation other in /],
-      [[TIMED, '--output', output], /page cannot show \S+ in time: use gossip serve/],
+      [
+        [TIMED, '--output', output],
+        /page cannot show timed simulations \(\S+\): to view them, run gossip serve/,
+      ],
       [[folder, '--output', output], /there is no simulation in /],
       [[results], /required option '--output <file>' not specified/],
     ];

@@ -26,7 +26,7 @@ test('estimates the needs of runs in memory without storing any', async () => {
       join(folder, 'results'),
     );
     assert.is(code, 0);
-    assert.is(stderr, `${KARATE}: Graph resource; 34 nodes, 78 edges, 1 part\n`);
+    assert.is(stderr, `${KARATE}: Graph resource; 34 nodes, 78 edges, 1 component\n`);
     assert.match(stdout, /^karate-default: 30 runs on a graph of 34 nodes, in memory$/m);
     assert.match(lineOf(stdout, 'results'), / 94 objects /);
     assert.match(lineOf(stdout, 'rounds'), / estimated from 3 pilot runs in memory$/);
@@ -46,7 +46,7 @@ test('names the loop that plays, and estimates its time', async () => {
     ['lanes', ''],
     ['fast', '--repetitions 1'],
     ['fast', '--loss 0.1'],
-    ['fast', '--loss 0.1 --aggregate "mean'],
+    ['fast', '--loss 0.1 --aggregate mean'],
     ['fast', '--crash 1@2'],
     ['fast', '--fan-out 2'],
     ['fast', HEAR_TWICE],
@@ -101,7 +101,7 @@ test('estimates the number of stored objects exactly', async () => {
 test('counts pods on Kubernetes, and reports what does not fit', async () => {
   const fits = await gossip(...ON_KUBERNETES, '--nodes-per-host', '10');
   assert.is(fits.code, 0);
-  assert.match(lineOf(fits.stdout, 'hosts'), / 4 pods {2}10 nodes on each; /);
+  assert.match(lineOf(fits.stdout, 'hosts'), / 4 pods {2}10 nodes each; /);
   assert.match(
     lineOf(fits.stdout, 'API objects'),
     /5 Pods, 2 Jobs, 1 Service, 1 EndpointSlice, 1 Secret, 1 NetworkPolicy$/,
@@ -110,7 +110,7 @@ test('counts pods on Kubernetes, and reports what does not fit', async () => {
   assert.is(tooMany.code, 2);
   assert.match(
     tooMany.stdout,
-    /^Does not fit: it needs 35 pods, but the limit is 20 pods: give nodesPerHost: 2 or more\.$/m,
+    /^Does not fit: it needs 35 pods, but the limit is 20 pods: set nodesPerHost: 2 or more\.$/m,
   );
   assert.is((await gossip(...ON_KUBERNETES, '--most-pods', '20', '--nodes-per-host', '2')).code, 0);
   assert.is((await gossip(...ON_KUBERNETES, '--memory', '100Mi')).code, 2);
@@ -147,7 +147,7 @@ test('rejects flags that have no effect on a plan', async () => {
     [[], /no graphs were given: pass/],
     [[KARATE, '--resume'], /--resume is not supported by gossip plan/],
     [[KARATE, '--format', 'csv'], /--format csv is not supported by gossip plan/],
-    [[KARATE, '--most-pods', '3'], /--most-pods requires --on kubernetes/],
+    [[KARATE, '--most-pods', '3'], /--max-pods requires --on kubernetes/],
     [[KARATE, '--machines', '3'], /--machines requires --on kubernetes/],
     [[KARATE, '--cpu', '3'], /--cpu requires --on kubernetes/],
     [[KARATE, '--deployment', 'memory'], /--deployment requires --on kubernetes/],

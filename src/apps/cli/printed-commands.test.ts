@@ -34,7 +34,10 @@ for (const name of NAMES) {
     within({ 'ring.txt': RING }, async () => {
       await gossip('run', 'ring.txt', '--repetitions', '2', '--results', name);
       const { stderr } = await gossip('results', '--simulation', 'other', '--', name);
-      assert.match(shell(/; (gossip results .*) lists all/s.exec(stderr)![1]), 'ring');
+      assert.match(
+        shell(/; to list all simulations, run (gossip results .*)\n$/s.exec(stderr)![1]),
+        'ring',
+      );
       const [folder] = readdirSync(name);
       shell(formatRerunCommand(name, folder));
       assert.equal(readdirSync('results'), [folder]);
@@ -77,7 +80,10 @@ test('a folder named export is listed, not exported', () =>
   within({ 'ring.txt': RING }, async () => {
     await gossip('run', 'ring.txt', '--repetitions', '2', '--results', 'export');
     const { stderr } = await gossip('verify', 'export', '--simulation', 'other');
-    assert.match(shell(/; (gossip results .*) lists all/.exec(stderr)![1]), 'ring');
+    assert.match(
+      shell(/; to list all simulations, run (gossip results .*)/.exec(stderr)![1]),
+      'ring',
+    );
   }));
 
 test('kubectl deletes in the context that was chosen', () => {

@@ -43,7 +43,7 @@ test('gossip protocols lists all protocols, with those of a folder', async () =>
     {
       name: 'hear-twice',
       summary:
-        'both nodes send each other their value, and believe a better one when they hear it twice',
+        'both nodes tell each other their value, and believe a better one when they hear it twice',
       speakers: 'both',
       aggregates: ['minimum', 'maximum'],
       keepsMean: false,
@@ -177,7 +177,7 @@ test('repeats a custom protocol only with permission, and only if its file is th
     writeFileSync(join(copies, 'hear-twice.ts'), "throw new Error('it was run');");
     const changed = await gossip(...again, ...named);
     assert.is(changed.code, 2);
-    assert.match(changed.stderr, `expected was ${protocol.sha256}`);
+    assert.match(changed.stderr, `but ${protocol.sha256} was expected`);
   }));
 
 test('names the folder and the fix if a protocol cannot be used', async () => {

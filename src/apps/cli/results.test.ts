@@ -185,7 +185,7 @@ test('reports missing results and missing arguments', () =>
       await refused([results, '--graph', 'KARATE', ...format], 'no simulation on the graph KARATE');
     }
     await refused([results, '--format', 'parquet'], '--output');
-    await refused([results, '--format', 'xml'], 'table", "csv", "json, parquet');
+    await refused([results, '--format', 'xml'], 'table, csv, json, parquet');
     await refused(['export', results], 'there are 3 simulations', 'karate-default-');
     await refused(['export', results, 'foo'], 'there is no simulation foo');
     const output = ['--output', join(folder, 'no/x')];

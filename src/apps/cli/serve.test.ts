@@ -104,7 +104,7 @@ test('rejects the folder of a single simulation', () =>
   inFolder({ 'club-1a2b3c4d/manifest.json': '{}' }, async (folder) => {
     const { code, stderr } = await gossip('serve', '--results', join(folder, 'club-1a2b3c4d'));
     assert.is(code, 2);
-    assert.match(stderr, `is the folder of a single simulation: use ${folder}`);
+    assert.match(stderr, `is the folder of a single simulation: use its parent folder, ${folder}`);
   }));
 
 test('waits for a storage that starts later', async () => {

@@ -57,7 +57,7 @@ test('randomInitialization: true draws start values, and warns that the valueLis
   assert.not.equal(first, [[8, 6, 7, 5]]);
   assert.match(
     stderr,
-    'valued: its valueList is not used, since the setting "start" is random (randomInitialization: true)',
+    'valued: its valueList is not used, since the setting "start" is "random" (randomInitialization: true)',
   );
 });
 
@@ -172,7 +172,7 @@ test('warns about the default of favor if factor is given without it', () =>
     const silent = await gossip(...run, '--repetitions', '1');
     assert.match(
       silent.stderr,
-      'favor" is not set, so the parameter "factor" favors partners inside',
+      '"favor" is not set, so the parameter "factor" favors partners inside',
     );
     for (const more of [
       ['--favor', 'inside'],

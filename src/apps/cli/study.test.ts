@@ -109,8 +109,11 @@ repetitions: 5
     const manifest = Object.keys(files).find((path) => path.endsWith('/manifest.json'));
     assert.ok(manifest, stderr);
     assert.is(JSON.parse(files[manifest]).graphs[0].communities, parts.join(' '));
-    const louvain = await study(folder, `${text}communities: "louvain\n`);
-    assert.match(louvain.stderr, /line 4: communities: .* but they are used only if the study has/);
+    const louvain = await study(folder, `${text}communities: louvain\n`);
+    assert.match(
+      louvain.stderr,
+      /line 4: communities: .* but they are used only if the study has "communities: planted"/,
+    );
   }));
 
 test('continues an interrupted study and writes the same bytes', () =>
@@ -178,7 +181,10 @@ test('until adds repetitions for the requested accuracy, with the same results a
       'repetitions: 8',
       'until: {ratioCI: 0.1 %, atLeast: 20, atMost: 25}',
     );
-    assert.match((await study(folder, short)).stderr, /25 repetitions, the maximum that atMost\)/);
+    assert.match(
+      (await study(folder, short)).stderr,
+      /25 repetitions, the maximum that atMost allows/,
+    );
     const endless = await study(folder, `${short}maxRounds: 1\n`);
     assert.match(endless.stderr, /there are no speed-ups, because runs did not converge/);
     const alone = short.replace('[default, default_memory]', 'default');
@@ -289,15 +295,18 @@ test('reports errors of a study with line, field and fix', () =>
       ['algorithm: defualt', /algorithm: .*defualt.* did you mean default\?/],
       ['algorithm: default\nschedule: [ascending, shufled]', /line 3: schedule\[1\]: .*shuffled/],
       ['algorithm: default\nschedule: shufled', /line 3: schedule: .*shuffled/],
-      ['algorithm: default\nmeasures: [densty]', /measures\[0\]: it must be a measure/],
+      ['algorithm: default\nmeasures: [densty]', /measures\[0\]: it must be one of the measures/],
       ['algorithm: default\nfactor: 2', /factor: none of the algorithms has this parameter/],
       ['algorithm: [{algorithm: default, factr: 2}]', /algorithm\[0\]\.factr: .*mean factor\?/],
       ['algorithm: default\nuntil: {ratioCI: 2}', /until\.ratioCI: write it with %, such as 2 %/],
       [
         'algorithm: default\nrepetitions: 3\nuntil: {ratioCI: 2 %}',
-        /repetitions: until" already determines the number/,
+        /repetitions: the field "until" already determines the number/,
       ],
-      ['algorithm: default\nsource: 3', /source 3 is given, but start is .*add start: source/],
+      [
+        'algorithm: default\nsource: 3',
+        /source is set to 3, but the setting "start" is .*add start: source/,
+      ],
       ['algorithm: [default, default]', /default is given twice/],
       ['algorithm: default\nseed: [3, 3]', /club-seed-3-default is defined twice/],
       ['algorithm: default\n---\na: 1', /the file has several YAML documents/],
@@ -324,7 +333,7 @@ test('reports errors of a study with line, field and fix', () =>
       ['[]', /graphs: the list is empty/],
       [
         '[{communities: a.csv}]',
-        /graphs\[0\]: it must have exactly one of the fields "file" and "generate/,
+        /graphs\[0\]: it must have exactly one of the fields "file" and "generate"/,
       ],
       [`[{file: ${KARATE}, communities: club.yaml}]`, /club\.yaml, line \d: /],
     ];
@@ -334,7 +343,10 @@ test('reports errors of a study with line, field and fix', () =>
       assert.match(stderr, message);
     }
     assert.match((await gossip('study', KARATE)).stderr, /this file is not a study/);
-    assert.match((await gossip('run', join(folder, 'club.yaml'))).stderr, /gossip study/);
+    assert.match(
+      (await gossip('run', join(folder, 'club.yaml'))).stderr,
+      /if this is a study, run it with "gossip study"/,
+    );
   }));
 
 test('--dry-run estimates the needs of a study and stores nothing', () =>

@@ -25,8 +25,16 @@ const CASES: Record<string, [host: Shown, caller: Shown, message: RegExp | null]
     other.runner,
     /certificate that cannot be verified with --tls-ca \(\w+/,
   ],
-  'a wrong name': [ours.runner, ours.runner, /without the name host\.gossip\.internal: start it/],
-  'an expired host': [old.host, ours.runner, /certificate that expired at \d{4}-.*: create new/],
+  'a wrong name': [
+    ours.runner,
+    ours.runner,
+    /without the name host\.gossip\.internal: start the host/,
+  ],
+  'an expired host': [
+    old.host,
+    ours.runner,
+    /certificate that expired at \d{4}-.*: run "gossip certificates" to create new/,
+  ],
   'a caller with the role of a host': [
     ours.host,
     ours.host,
@@ -35,7 +43,7 @@ const CASES: Record<string, [host: Shown, caller: Shown, message: RegExp | null]
   'a caller from another authority': [
     ours.host,
     { ...other.runner, ca: ours.runner.ca },
-    /issued by the authority that the server trusts \(--tls-ca/,
+    /signed by the certificate authority that the host trusts \(its --tls-ca|issued by the authority that the server trusts \(--tls-ca/,
   ],
 };
 

@@ -72,7 +72,7 @@ test('prints the first difference with object, round, node and both values', () 
     spoil(results, /values\/exec-2\/run-3\/.*(summary|run)\.json/, (text) => `${text} `);
     const lines = await verified(1, results);
     assert.is(lines.length, 2);
-    assert.match(lines[0], new RegExp(`^${history}, round 1, node 3: stored 77, played \\d$`));
+    assert.match(lines[0], new RegExp(`^${history}, round 1, node 3: stored 77, repeated \\d$`));
     assert.is(lines[1], '15 of 16 equal');
   }));
 
@@ -97,8 +97,8 @@ test('compares the summary, the row and the line in runs.csv of each run', () =>
     const expected = [
       [changes, 'stored nothing'],
       [missing, 'stored nothing'],
-      [row, 'field useful: stored 98, played'],
-      [summary, 'field num_rounds: stored 99, played'],
+      [row, 'field useful: stored 98, repeated'],
+      [summary, 'field num_rounds: stored 99, repeated'],
       [table, 'line 10: stored 1 fields'],
     ];
     for (const [path, words] of expected) {
@@ -176,11 +176,14 @@ test('reports the line of a damaged runs.csv, and runs without objects', () =>
     await differs(`${lines.slice(0, 3).join('\n')}\n`, 'line 4: stored nothing: this line');
     await differs(
       whole.slice(0, -3),
-      'line 32: stored a quotation mark or the final line break is missing',
+      'line 32: stored an incomplete line: a closing quote or the line break is missing',
     );
-    await differs(`${whole}${lines.slice(-3).join('\n')}`, 'line 34: stored a run, played nothing');
+    await differs(
+      `${whole}${lines.slice(-3).join('\n')}`,
+      'line 34: stored a run, repeated nothing',
+    );
     const edited = lines.with(5, lines[5].replace('true', 'false')).join('\n');
-    await differs(edited, 'line 6, column converged: stored "false", played "true"');
+    await differs(edited, 'line 6, column converged: stored "false", repeated "true"');
     writeFileSync(join(results, path), whole);
     const block = Object.keys(filesBelow(results)).find((key) => key.endsWith('.jsonl'))!;
     rmSync(join(results, block));
@@ -217,7 +220,7 @@ test('reports edited manifests, unknown seeds and missing runs', () =>
     assert.is(code, 2);
     assert.match(
       stderr,
-      /manifest\.json: its id \w+ does not match the id computed from its content/,
+      /manifest\.json: the id \w+ in the manifest does not match the id computed from its content/,
     );
   }));
 

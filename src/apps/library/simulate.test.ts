@@ -245,7 +245,7 @@ test('errors name the option, or the line of the graph', async () => {
 test('readGraph takes a reading, checks it, and names the fields of flags', async () => {
   const table = '1 2 3\n2 3 4\n3 4 2\n';
   const { read } = await simulate(await readGraph(table, 'g', { columns: ['2', 3] }));
-  assert.is(read, 'g: edge list, columns 2 and 3; 3 nodes, 3 edges, 1 part');
+  assert.is(read, 'g: edge list, columns 2 and 3; 3 nodes, 3 edges, 1 component');
   const refusal = (reading: object, input: Parameters<typeof readGraph>[0] = table) =>
     readGraph(input, 'g', reading).then(() => '', String);
   assert.match(await refusal({ colums: [2, 3] }), 'did you mean columns?');
@@ -272,7 +272,7 @@ test('a signal stops it, and warnings are those of the graph and the plan', asyn
     start: 'numbers',
   });
   assert.match(read, /^graph\.txt: .*1 self-loop/);
-  assert.match(warnings.join('\n'), /redraw: run" has no effect/);
+  assert.match(warnings.join('\n'), /"redraw: run" has no effect/);
   const estimated = await simulate(PATH, { algorithm: 'betweenness_weighted', sample: 2 });
   assert.match(estimated.warnings.join('\n'), /betweenness is estimated from 2 of 4 nodes/);
 });
