@@ -1,12 +1,13 @@
 // npm runs this after `npm ci` and `npm install`, and before it packs a folder. In a checkout it does nothing. To install
-// from a git URL, npm packs a temporary clone: there it replaces the clone with dist/, whose code imports the `dependencies`.
+// from a git URL, npm packs a temporary clone: there it replaces the clone with dist/.
 // Plain JavaScript, because it runs on any Node.
 import { spawnSync } from 'node:child_process';
 import {
-  copyFileSync,
+  cpSync,
   existsSync,
   mkdirSync,
   readdirSync,
+  readFileSync,
   realpathSync,
   renameSync,
   rmSync,
@@ -27,9 +28,13 @@ if (/[\\/]_cacache[\\/]tmp[\\/]git-clone\w+$/.test(root)) {
     process.exit(1);
   }
   const globalFolder = unlinkGlobalInstall();
-  if (globalFolder !== null || !existsSync('node_modules')) npm(root, 'ci', '--include=dev');
-  node('build.ts', '--external');
-  if (globalFolder !== null) reinstallDependencies(globalFolder);
+  if (globalFolder !== null || !existsSync('node_modules')) installBuildTools();
+  if (globalFolder === null) node('build.ts', '--external');
+  else {
+    // npm was unpacking the dependencies when the link replaced their folder, so they may be incomplete: bundle them.
+    node('build.ts');
+    restoreInstallScripts(globalFolder);
+  }
   for (const name of readdirSync('.')) {
     if (name !== 'dist') rmSync(name, { recursive: true });
   }
@@ -52,26 +57,23 @@ function unlinkGlobalInstall() {
   return folder;
 }
 
-/**
- * Installs the dependencies into the global folder. npm was still unpacking them when the link replaced that folder.
- *
- * @param {string} folder
- */
-function reinstallDependencies(folder) {
-  rmSync(join(folder, 'node_modules'), { recursive: true, force: true });
-  copyFileSync('dist/package.json', join(folder, 'package.json'));
-  npm(folder, 'install', '--no-package-lock');
+/** Installs all packages into the clone, whatever the flags of the outer install are. */
+function installBuildTools() {
+  const local = ['--global=false', '--location=project', `--prefix=${root}`];
+  node(process.env.npm_execpath ?? '', 'ci', ...local, '--include=dev', '--ignore-scripts');
 }
 
 /**
- * Runs npm in a project folder, whatever the flags of the outer install are.
+ * Copies the dependencies that have install scripts into the global folder, because npm fails if it cannot run them.
  *
  * @param {string} folder
- * @param {...string} args
  */
-function npm(folder, ...args) {
-  const local = ['--global=false', '--location=project', `--prefix=${folder}`, '--ignore-scripts'];
-  node(process.env.npm_execpath ?? '', ...args, ...local);
+function restoreInstallScripts(folder) {
+  const { packages } = JSON.parse(readFileSync('package-lock.json', 'utf8'));
+  for (const [path, { hasInstallScript, dev }] of Object.entries(packages)) {
+    if (path !== '' && hasInstallScript && !dev)
+      cpSync(path, join(folder, path), { recursive: true });
+  }
 }
 
 /**
