@@ -8,7 +8,7 @@ import { createNaive } from './testing/naive.ts';
 import { behaviorWith, hostOf, mean } from './theory.fixture.ts';
 
 const GRAPHS = [
-  ['complete graphs are limited to', complete(40), 60],
+  ['a complete graph', complete(40), 60],
   ['a ring', ring(16), 500],
 ] as const;
 

@@ -155,7 +155,7 @@ test('rejects contradicting flags and simulations that processes cannot run, bef
         [[KARATE, '--on', 'sockets'], /one of memory, processes/],
         [
           [large, ...on],
-          /301 nodes, at 1 nodes? per host, need 301 processes, .* raise --nodes-per-host, or set --processes/,
+          /301 nodes, at 1 per host, need 301 processes, .* raise --nodes-per-host, or set --processes/,
         ],
         [
           [KARATE, ...on, ...SYNCHRONOUS_MEAN, '--algorithm', 'default,default_memory'],

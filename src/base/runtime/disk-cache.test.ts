@@ -27,10 +27,7 @@ test('reads a value back unchanged, even in another process', ({ folder }) => {
   const read = createDiskCache(below, 1e6).read('a key') as typeof value;
   assert.equal(read, value);
   assert.is(read.scores.buffer.byteLength, 16, 'an array has a buffer of its own');
-  assert.is(
-    createDiskCache(below, 1e6).read('the repeated run is stored under a different key'),
-    undefined,
-  );
+  assert.is(createDiskCache(below, 1e6).read('another key'), undefined);
 });
 
 test('treats truncated and changed files as missing', ({ folder }) => {

@@ -98,7 +98,7 @@ test('sends JSON to /v1/traces unless a protocol is set', async () => {
 for (const protocol of PROTOCOLS) {
   const isGrpc = protocol === 'grpc';
 
-  test(`${protocol}: sends spans with headers and assume no compression`, async () => {
+  test(`${protocol}: sends spans with headers and compression`, async () => {
     const { received, spans, said } = await traced(
       {
         OTEL_EXPORTER_OTLP_PROTOCOL: isGrpc ? 'http/json' : 'grpc',

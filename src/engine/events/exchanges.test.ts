@@ -206,7 +206,7 @@ const REGULAR = randomRegular(24, 4, sequence(deriveKey([1])));
 const WEIGHTS = randomWeights(REGULAR, 1).map((weight) => 0.05 + weight);
 const CLOCKS = { schedule: 'asynchronous', latency: latency(0), redraw: 'run' };
 const SETUPS = {
-  'complete graphs are limited to': { graph: complete(24) },
+  'a complete graph': { graph: complete(24) },
   'a ring with plain memory': { graph: ring(7), memory: 'plain', priorPartnerFactor: 0.1 },
   'a star with a fast hub': { graph: star(6), rates: Float64Array.of(5, 1, 1, 1, 0.5, 2) },
   'a regular graph with weights': { graph: REGULAR, weights: WEIGHTS },

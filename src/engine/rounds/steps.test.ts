@@ -160,7 +160,7 @@ test('explains a pick like hosts do for every configuration', async () => {
 
 for (const [name, graph] of [
   ['a star', star(80)],
-  ['complete graphs are limited to', complete(70)],
+  ['a complete graph', complete(70)],
 ] as const) {
   test(`records and explains the same on ${name}, with large degrees`, async () => {
     for (const schedule of SCHEDULES) {

@@ -134,7 +134,7 @@ test('all implementations play the same for every configuration', async () => {
 
 const LARGE: [string, Graph, { rounds: number; hosts: number }][] = [
   ['a star', star(150), { rounds: 3, hosts: 3 }],
-  ['complete graphs are limited to', complete(90), { rounds: 3, hosts: 2 }],
+  ['a complete graph', complete(90), { rounds: 3, hosts: 2 }],
   // More nodes than the number of turns that are prepared at a time.
   ['a regular graph', randomRegular(2100, 4, sequence(deriveKey([5]))), { rounds: 2, hosts: 2 }],
 ];

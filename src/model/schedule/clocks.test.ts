@@ -82,7 +82,7 @@ function slowestOf(graph: Graph): { gap: number; vector: Float64Array } {
 // distance from the mean is at most exp(-gap t) times that at the start. From the eigenvector, the expected values
 // themselves shrink by exp(-gap t), so the distance is also at least exp(-2 gap t).
 for (const [name, graph] of [
-  ['complete graphs are limited to', complete(40)],
+  ['a complete graph', complete(40)],
   ['a ring', ring(20)],
   ['a star', star(40)],
   ['a random 4-regular graph', randomRegular(100, 4, sequence(deriveKey([3])))],

@@ -133,7 +133,7 @@ export async function planResources(request: PlanRequest): Promise<Planning> {
     await attempt(given, async () => {
       if (overrides.fields.nodes !== undefined && graphs.length > 0) {
         throw inputError(
-          `${overrides.written('nodes')} generates a graph, but the graph ${graphs[0].name} is also given: remove either the option or the given graph`,
+          `${overrides.written('nodes')} generates a graph, but the graph ${graphs[0].name} is also given: remove one of the two`,
           { field: 'spec.nodes' },
         );
       }

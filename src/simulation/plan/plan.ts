@@ -326,7 +326,7 @@ function checkVisualizable({ name, graph, file }: GraphSource): string[] {
   if (name.length > MAX_VISUALIZED_NAME_LENGTH) {
     throw graphError(
       file,
-      `the name of the graph has ${name.length} characters, but the limit is ${MAX_VISUALIZED_NAME_LENGTH} if "visualize" is set, because picture files are named after the graph`,
+      `the name of the graph has ${name.length} characters, but the limit is ${MAX_VISUALIZED_NAME_LENGTH} with the setting "visualize" (--visualize), because picture files are named after the graph`,
       { field: 'spec.visualize' },
     );
   }

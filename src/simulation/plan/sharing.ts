@@ -42,7 +42,7 @@ export function processesFor(nodeCount: number, { nodesPerHost, processes }: Sha
   if (processes !== null) return Math.min(processes, hosts);
   if (hosts <= MAX_PROCESSES) return hosts;
   throw inputError(
-    `${nodeCount} nodes, at ${nodesPerHost} nodes per host, need ${hosts} processes, more than the default limit of ${MAX_PROCESSES}: raise --nodes-per-host, or set --processes`,
+    `${nodeCount} nodes, at ${nodesPerHost} per host, need ${hosts} processes, more than the default limit of ${MAX_PROCESSES}: raise --nodes-per-host, or set --processes`,
   );
 }
 

@@ -31,9 +31,7 @@ const PATIENT = 120;
 const GOOD = {
   plain: strategy(''),
   'with a timer that ends': strategy('setTimeout(() => {}, 10);'),
-  'with an await whose promise never settles ends': strategy(
-    'await new Promise((done) => setTimeout(done, 10));',
-  ),
+  'with an await that ends': strategy('await new Promise((done) => setTimeout(done, 10));'),
 };
 
 const FULL = 'const all = []; while (true) all.push(new Array(1e6).fill(0))';
@@ -74,7 +72,7 @@ test('returns no findings for a valid strategy, and stops its thread', async ({ 
 
 test('takes a limit that is longer than any timer', async ({ directory }) => {
   const file = join(directory, 'unlimited.js');
-  writeFileSync(file, GOOD['with an await whose promise never settles ends']);
+  writeFileSync(file, GOOD['with an await that ends']);
   assert.equal(await checkStrategyFile(file, Number.POSITIVE_INFINITY), []);
 });
 

@@ -23,36 +23,32 @@ async function withServer(
 const ONCE = { ifAbsent: true };
 
 for (const conditions of ['honored', 'refused', 'ignored'] as const) {
-  timedTest(
-    `conditions, a combination counts as best if ${conditions}: a repeat keeps the object, and nothing else stays`,
-    () =>
-      withServer(conditions, async (open, { objects }, notices) => {
-        const storage = await open();
-        assert.is(await storage.put('a/manifest.json', 'first', ONCE), true);
-        assert.is(await storage.put('a/manifest.json', 'second', ONCE), false);
-        assert.is(notices.length, conditions === 'honored' ? 0 : 1);
-        for (const text of notices)
-          assert.match(text, /127.0.0.1:\d+ does not support conditional writes/);
-        assert.is(await (await open()).put('a/manifest.json', 'third', ONCE), false);
-        assert.equal([...objects.keys()], ['bucket/a/manifest.json']);
-        assert.is(String(objects.get('bucket/a/manifest.json')?.bytes), 'first');
-      }),
+  timedTest(`conditions are ${conditions}: a repeat keeps the object, and nothing else stays`, () =>
+    withServer(conditions, async (open, { objects }, notices) => {
+      const storage = await open();
+      assert.is(await storage.put('a/manifest.json', 'first', ONCE), true);
+      assert.is(await storage.put('a/manifest.json', 'second', ONCE), false);
+      assert.is(notices.length, conditions === 'honored' ? 0 : 1);
+      for (const text of notices)
+        assert.match(text, /127.0.0.1:\d+ does not support conditional writes/);
+      assert.is(await (await open()).put('a/manifest.json', 'third', ONCE), false);
+      assert.equal([...objects.keys()], ['bucket/a/manifest.json']);
+      assert.is(String(objects.get('bucket/a/manifest.json')?.bytes), 'first');
+    }),
   );
 
-  timedTest(
-    `conditions, a combination counts as best if ${conditions}: of several commands at once, exactly one writes`,
-    () =>
-      withServer(conditions, async (open, { objects }) => {
-        const storages = await Promise.all(Array.from({ length: 4 }, open));
-        for (let key = 0; key < 8; key++) {
-          const written = await Promise.all(
-            storages.map((storage, i) => storage.put(`k${key}`, `${i}`, ONCE)),
-          );
-          assert.is(written.filter(Boolean).length, 1);
-          assert.is(String(objects.get(`bucket/k${key}`)?.bytes), `${written.indexOf(true)}`);
-        }
-        assert.is(objects.size, 8);
-      }),
+  timedTest(`conditions are ${conditions}: of several commands at once, exactly one writes`, () =>
+    withServer(conditions, async (open, { objects }) => {
+      const storages = await Promise.all(Array.from({ length: 4 }, open));
+      for (let key = 0; key < 8; key++) {
+        const written = await Promise.all(
+          storages.map((storage, i) => storage.put(`k${key}`, `${i}`, ONCE)),
+        );
+        assert.is(written.filter(Boolean).length, 1);
+        assert.is(String(objects.get(`bucket/k${key}`)?.bytes), `${written.indexOf(true)}`);
+      }
+      assert.is(objects.size, 8);
+    }),
   );
 }
 

@@ -26,7 +26,7 @@ export function findProvisos(experiment: Experiment, claim: Claim): string[] {
     const during = Math.min(items, Math.ceil(until / interval)) - Math.ceil(from / interval);
     if (until === Infinity || during === items) return [];
     return during > 0
-      ? `${lead}, so the ${during} of them published during the ${faultName(window)} may still miss the limit`
+      ? `${lead}, so the ${during} item${during === 1 ? '' : 's'} published during the ${faultName(window)} may still miss the limit`
       : `no item was published during the ${faultName(window)}`;
   });
   return exceedsUplink(experiment) ? [...provisos, EXCESS_LOAD] : provisos;

@@ -197,7 +197,7 @@ test('a limit that is met says on what in the workload that depends', async () =
     ],
     [
       'flood --pause 2@0s-1s --require max_ms<=9s',
-      'the 1 of them published during the pause may still miss the limit',
+      'the 1 item published during the pause may still miss the limit',
     ],
     [
       'flood --pause 2:1s/20s --require max_ms<=9s',

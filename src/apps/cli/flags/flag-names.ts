@@ -3,6 +3,7 @@
  * Simulation, but users who typed flags should see flag names.
  */
 import { GossipError } from '../../../base/errors/index.ts';
+import type { PlanProblem } from '../../../simulation/plan/plan-resources.ts';
 import { flagForField } from './run-flags.ts';
 import { SETTING_FLAGS } from './setting-flags.ts';
 
@@ -23,15 +24,14 @@ const FIELD =
   /"(?:[^"\\]|\\.)*"|(?<![^\s(])(?:faults\.(\w+)(?:\.\w+)*|([a-z]+(?:[A-Z][a-z]*)+))(?![\w./=-]*\w)/g;
 
 /**
- * Rewrites a planner error to use flag names instead of field names. An error about a setting that came from a file is
- * returned unchanged.
+ * Returns the error of a planning problem with flag names instead of field names. An error about a setting that came
+ * from a file is returned unchanged.
  *
- * @param flags the parsed flags. If a setting appears in `flags`, it counts as coming from the command line, because
- * flags override files.
+ * @param flags the parsed flags, which override the settings of a file
  */
-export function withFlagNames(error: GossipError, flags: object): GossipError {
+export function withFlagNames({ error, simulation }: PlanProblem, flags: object): GossipError {
   const [, setting = ''] = /^spec\.(?:faults\.)?(\w+)/.exec(error.field ?? '') ?? [];
-  const isFromFile = error.place !== null && error.place.file !== COMMAND_LINE;
+  const isFromFile = simulation !== null && simulation.place !== COMMAND_LINE;
   if (isFromFile && !Object.hasOwn(flags, setting)) return error;
   // Do not rewrite words that the user typed, because a node, attribute or parameter can have the same name as a field.
   const typed = JSON.stringify(Object.values(flags));
@@ -42,14 +42,17 @@ export function withFlagNames(error: GossipError, flags: object): GossipError {
     .replace(FIELD, (text, fault, field) =>
       typed.includes(text) ? text : (toSettingFlag(fault ?? field) ?? text),
     )
-    .replace(/^\w+(?=[ :])/, (word) => (word === setting && toSettingFlag(word)) || word)
+    .replace(
+      new RegExp(`^(?:${setting}(?=[ :])|\\w+(?= is set to ))`),
+      (word) => toSettingFlag(word) ?? word,
+    )
     .replace(/^(--[a-z-]+)( .* remove it) \(\1\)/, '$1$2');
-  const { code, reason, field, others } = error;
+  const { code, place, reason, field, others } = error;
   return new GossipError(code, words, {
-    place: isFromFile ? error.place : undefined,
+    place: place === null || place.file === COMMAND_LINE ? undefined : place,
     reason: reason ?? undefined,
     field: field ?? undefined,
-    others: others.map((other) => withFlagNames(other, flags)),
+    others: others.map((other) => withFlagNames({ error: other, simulation }, flags)),
     cause: error,
   });
 }

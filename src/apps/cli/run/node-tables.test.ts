@@ -254,7 +254,7 @@ test('names what is wrong with a table or a selection', async () => {
     ['', 'count\n2000000\n', /the limit is 1000000/],
     ['', 'node,class\na,x\n', /at least 2/],
     ['', 'node,class\na,x\na,y\n', /two nodes are called "a"/],
-    ['--nodes 5', 'count\n4\n', /nodes is set to 5, but --node-table has 4/],
+    ['--nodes 5', 'count\n4\n', /--nodes is set to 5, but --node-table has 4/],
     ['path.txt', 'node,class\nz,x\n', /z is not a node of the graph path/],
     ['path.txt', 'count,class\n6,x\n', /each row must describe one node of that graph/],
     [

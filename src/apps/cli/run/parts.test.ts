@@ -72,7 +72,7 @@ withFiles('plays the largest part as a file with only this part, and says so', a
   assert.is((await run('./islands.txt --connect largest --max-rounds 9')).row.nodes, '5');
 });
 
-withFiles('nodes keep their indices', async ({ run }) => {
+withFiles('nodes keep their ids', async ({ run }) => {
   const { row, stderr } = await run('./numbers.txt --start numbers');
   assert.equal([row.nodes, row.left_out_nodes, row.value], ['4', '2', '2']);
   assert.not.match(stderr, 'cover only');

@@ -56,7 +56,7 @@ export async function planFromFlags(
     for (const warning of [...resources.warnings, ...(planning?.warnings ?? [])]) notice(warning);
   }
   if (planning.problems.length > 0)
-    throw joinErrors(planning.problems.map(({ error }) => withFlagNames(error, flags)));
+    throw joinErrors(planning.problems.map((problem) => withFlagNames(problem, flags)));
   checkLivePlans(
     planning.planned.map(({ plan }) => plan),
     flags,

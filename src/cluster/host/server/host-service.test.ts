@@ -83,7 +83,7 @@ for (const protocol of Object.keys(PROTOCOLS) as (keyof typeof PROTOCOLS)[]) {
       assert.equal(rounds[1].participations, participations);
       assert.ok(
         traffic !== undefined && traffic.sentBytes > 0n,
-        'its two ranges communicate over TCP',
+        'its two ranges exchange over TCP',
       );
       const described = await host.describe({});
       assert.equal(

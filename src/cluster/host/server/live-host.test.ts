@@ -258,26 +258,24 @@ timedTest('a probe that cannot reach a peer says what to check', () =>
   }),
 );
 
-timedTest(
-  'a run always ends when its runner leaves, when another begins, and when its host stops',
-  () =>
-    withHosts(1, async (hosts) => {
-      const driver = liveDriverOf(hosts);
-      const [client] = driver.clients;
-      await driver.configure();
-      const left = await driver.start(1);
-      await driver.flooded();
-      left.streams[0].cancel();
-      await until(async () => (await client.inspect({})).live!.isOver);
-      const replaced = await driver.start(2);
-      const stopped = await driver.start(3);
-      assertError((await replaced.ended)[0], Code.Aborted, /another run has replaced this run/);
-      await driver.flooded();
-      // The deadline is far beyond the time limit of the test.
-      await client.stop({ deadlineMilliseconds: 3_600_000 });
-      assertError((await stopped.ended)[0], Code.Aborted, /the host has stopped/);
-      await hosts[0].stopped;
-    }),
+timedTest('a run ends when its runner leaves, when another begins, and when its host stops', () =>
+  withHosts(1, async (hosts) => {
+    const driver = liveDriverOf(hosts);
+    const [client] = driver.clients;
+    await driver.configure();
+    const left = await driver.start(1);
+    await driver.flooded();
+    left.streams[0].cancel();
+    await until(async () => (await client.inspect({})).live!.isOver);
+    const replaced = await driver.start(2);
+    const stopped = await driver.start(3);
+    assertError((await replaced.ended)[0], Code.Aborted, /another run has replaced this run/);
+    await driver.flooded();
+    // The deadline is far beyond the time limit of the test.
+    await client.stop({ deadlineMilliseconds: 3_600_000 });
+    assertError((await stopped.ended)[0], Code.Aborted, /the host has stopped/);
+    await hosts[0].stopped;
+  }),
 );
 
 timedTest('wrong steps are invalid arguments, and leave the host working', () =>

@@ -189,7 +189,7 @@ function users(mock: MockCluster): KubeconfigCase[] {
     },
     { name: 'a missing tokenFile', user: { tokenFile: 'none' }, expected: /ENOENT.*home\/none/ },
     {
-      name: 'a tokenFile mutable data',
+      name: 'a tokenFile that changes',
       user: { tokenFile: 'token' },
       files: { 'home/token': 'busy' },
       expected: 'Bearer busy → Bearer fresh',

@@ -272,7 +272,7 @@ test(
     cluster.setStatus(SIMULATION, 'ring-default', { state: 'Running', accepted });
     assert.match(
       await refused(bring(cluster, folder, ['ring.txt'], { algorithm })),
-      /differs from the requested Simulation \(its graph ring differs\)/,
+      /differs from the requested Simulation \(in the graph ring\)/,
     );
   }),
 );

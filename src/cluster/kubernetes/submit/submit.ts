@@ -285,7 +285,7 @@ function findGraphDifference(accepted: SimulationStatus['accepted'], { graphs }:
     // Also accept the hash without edge attributes, because the operator does not know which edge attributes a custom
     // strategy reads.
     if (sha256 !== undefined && ![local?.sha256, local?.unweightedSha256].includes(sha256))
-      return `its graph ${name} differs`;
+      return `in the graph ${name}`;
   }
   return null;
 }

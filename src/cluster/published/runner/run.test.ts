@@ -180,7 +180,7 @@ for (const call of CALLS) {
   });
 }
 
-onRing('VISUALIZE: each round as GEXF, whatever turn order', [5, 1, 7, 3], async (ring) => {
+onRing('VISUALIZE: each round as GEXF, whatever the turn order', [5, 1, 7, 3], async (ring) => {
   const { error, notices, texts, rows } = await played({
     NODES: [2, 0, 3, 1].map((number) => ring.names[number]).join(','),
     NODE_COMMUNITIES: '{"3": 9, "0": 8, "1": 7, "2": 6}',

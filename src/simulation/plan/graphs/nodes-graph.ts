@@ -104,7 +104,7 @@ function checkTableSize(nodes: number, nodeTable: string | undefined): void {
   throw inputError(
     nodeCount < 2
       ? `nodeTable has ${nodeCount} node${nodeCount === 1 ? '' : 's'}, but a network needs at least 2: add rows, or give a graph`
-      : `nodes is set to ${nodes}, but nodeTable has ${nodeCount} nodes: remove --nodes, or set nodes: ${nodeCount}`,
+      : `nodes is set to ${nodes}, but nodeTable has ${nodeCount} nodes: remove nodes (--nodes), or set nodes: ${nodeCount} (--nodes ${nodeCount})`,
     { field: 'spec.nodeTable' },
   );
 }

@@ -246,7 +246,7 @@ function resolvePartition(
   if (isOneWay && inbound) {
     throw createFieldError(
       `${field}.inbound`,
-      'oneWay (drop only outgoing messages) and "inbound" (drop only incoming messages) cannot be combined: remove one, or remove both to drop all messages',
+      '"oneWay" (drop only outgoing messages) and "inbound" (drop only incoming messages) cannot be combined: remove one, or remove both to drop all messages',
     );
   }
   const span = resolveSpan(partition, field);

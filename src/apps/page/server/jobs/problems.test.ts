@@ -22,12 +22,12 @@ test('keeps the place of an error', () => {
 });
 
 test('assigns fields without a place to the Simulation', () => {
-  const error = inputError('b.txt: source 9 rounds to 0 nodes', {
+  const error = inputError('b.txt: source 9 is not a node', {
     field: 'spec.source',
     others: [inputError('wrong', { place: { file: 'a.yaml', line: 4, field: 'spec.start' } })],
   });
   assert.equal(toProblems(error, { file: 'a.yaml', line: 5 }), [
-    { file: 'a.yaml', line: 5, field: 'spec.source', text: 'b.txt: source 9 rounds to 0 nodes' },
+    { file: 'a.yaml', line: 5, field: 'spec.source', text: 'b.txt: source 9 is not a node' },
     { file: 'a.yaml', line: 4, field: 'spec.start', text: 'wrong' },
   ]);
 });

@@ -64,7 +64,7 @@ test("refuses an invalid spec with the parser's message", () => {
 
 const installed = (seconds: number) => new Date(BEGIN + seconds * 1000).toISOString();
 for (const [what, installedAt, more, isPlayed] of [
-  ['refuses a Simulation that was created before this installation', installed(1), {}, false],
+  ['refuses a Simulation that was created before the installation', installed(1), {}, false],
   ['accepts a Simulation that is newer than the installation', installed(-1), {}, true],
   ['accepts a Simulation created in the second of the installation', installed(0), {}, true],
   [
