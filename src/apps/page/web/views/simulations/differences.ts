@@ -47,7 +47,7 @@ export function differingFields(group: readonly WithFields[]): string[] {
   const names = new Set(group.flatMap(({ fields }) => Object.keys(fields)));
   return [...names].filter((name) => {
     const known = group.filter(({ fields }) => name in fields || !name.startsWith('graph '));
-    return new Set(known.map((one) => formatFieldValue(one, name))).size > 1;
+    return new Set(known.map((entry) => formatFieldValue(entry, name))).size > 1;
   });
 }
 
