@@ -1,4 +1,5 @@
 /** Markdown for the generated reference pages. */
+import { capitalized } from '../../src/analysis/answer/format.ts';
 
 /** Escapes what Markdown would take for markup in a text. Code in backticks stays as it is. */
 export function text(plain: string): string {
@@ -12,7 +13,7 @@ export function code(plain: string): string {
 
 /** Returns a description from the help as a sentence. */
 export function sentence(description: string): string {
-  return `${text(description[0].toUpperCase() + description.slice(1))}.`;
+  return `${text(capitalized(description))}.`;
 }
 
 /** Returns a table whose cells are Markdown; empty if it has no rows. */
