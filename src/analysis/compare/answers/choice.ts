@@ -469,7 +469,7 @@ function choiceNotes(choice: Choice): Note[] {
     ...warnings(
       'assumption',
       assuming.length > 0 &&
-        `Verdicts on ${listText(assuming.map(({ text }) => text))} assume that there are no rare outliers far beyond the observed values.`,
+        `Verdicts on ${listText(assuming.map(({ text }) => text))} assume no rare outliers far beyond the observed values.`,
       assuming.some(({ statistic }) => statistic.outcome === 'delivered') &&
         `Verdicts do not cover rare failures to deliver: if 1 run in ${10 * minRuns} delivered nothing, ${minRuns} run${minRuns === 1 ? '' : 's'} would have a 90 % chance of showing no such failure. To cover such failures, set a limit on the outcome "converged".`,
     ),
