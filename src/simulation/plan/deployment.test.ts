@@ -1,7 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { LABELS } from '../../cluster/kubernetes/operator/names.ts';
-import { simulationResource, splitResourceSpec } from './simulation.ts';
+import { simulationResource, splitResourceSpec } from './simulation-resource.ts';
 
 function parse(spec: object, more: object = {}) {
   return simulationResource.safeParse({

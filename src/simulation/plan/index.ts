@@ -91,6 +91,5 @@ export {
   MAXIMUM_SEED,
   plainSimulation,
   type SimulationSource,
-  simulationResource,
-  splitResourceSpec,
 } from './simulation.ts';
+export { simulationResource, splitResourceSpec } from './simulation-resource.ts';

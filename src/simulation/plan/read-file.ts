@@ -18,7 +18,8 @@ import {
 } from '../../graph/formats/index.ts';
 import { wholeText } from '../../graph/formats/text.ts';
 import type { GraphSource } from '../../graph/index.ts';
-import { type SimulationSource, simulationResource, splitResourceSpec } from './simulation.ts';
+import type { SimulationSource } from './simulation.ts';
+import { simulationResource, splitResourceSpec } from './simulation-resource.ts';
 
 /** The graphs, Simulations and warnings that have been collected from files. */
 export interface FileContents {

@@ -31,6 +31,11 @@ export default defineConfig({
       '^/gossip\\.v1\\.': { target: server, changeOrigin: true, headers: { origin: server } },
     },
   },
+  worker: {
+    // Drop modules whose exports a worker does not use, such as the schemas of Kubernetes resources. No module that a
+    // worker imports may rely on a side effect of another module.
+    rolldownOptions: { treeshake: { moduleSideEffects: false } },
+  },
   build: {
     outDir: 'dist',
     emptyOutDir: true,

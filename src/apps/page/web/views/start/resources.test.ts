@@ -3,7 +3,7 @@ import * as assert from 'uvu/assert';
 import { parse, parseAllDocuments } from 'yaml';
 import * as z from 'zod';
 import { simulationSpec } from '../../../../../model/settings.ts';
-import { simulationResource } from '../../../../../simulation/plan/simulation.ts';
+import { simulationResource } from '../../../../../simulation/plan/simulation-resource.ts';
 import { openStrategies } from '../../../../../simulation/plugins/index.ts';
 import { fileCommand, formatRunCommands, graphFile } from './command.ts';
 import { parseForm } from './form.ts';
