@@ -1,4 +1,5 @@
 /** Formats results as the JSON that commands print. */
+import { isObject } from '../../base/schema/record.ts';
 
 /**
  * Fields that are used only to build answers. They are omitted from the JSON output, so they can change without
@@ -12,7 +13,7 @@ export function formatResultJson(result: object): string {
 }
 
 function omitInternalFields(field: string, value: unknown): unknown {
-  if (typeof value !== 'object' || value === null) return value;
+  if (!isObject(value)) return value;
   // Omit the protocol's description, which every row would otherwise repeat.
   if (field === 'timedKind') return { ...value, description: undefined };
   if (field !== 'rows' || !Array.isArray(value)) return value;

@@ -1,4 +1,5 @@
 import { excerpt, inputError } from '../../base/errors/index.ts';
+import { isObject } from '../../base/schema/record.ts';
 import type { GraphSource } from '../../graph/index.ts';
 import {
   type CompletedGraph,
@@ -67,10 +68,7 @@ export function withNodeData(
 export function nodeTableText(table: SimulateOptions['nodeTable']): string | undefined {
   if (!Array.isArray(table)) return table as string | undefined;
   const names = [...new Set(table.flatMap((row) => Object.keys(row ?? {})))];
-  if (
-    names.length === 0 ||
-    table.some((row) => typeof row !== 'object' || row === null || Array.isArray(row))
-  )
+  if (names.length === 0 || table.some((row) => !isObject(row) || Array.isArray(row)))
     throw inputError(
       'nodeTable: it must have an object for each row, such as { count: 20, upload: "50Mbit" }',
     );

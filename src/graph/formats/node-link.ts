@@ -1,5 +1,5 @@
 import { inputError, type Place, quoted } from '../../base/errors/index.ts';
-import { toRecord, type UnknownRecord } from '../../base/schema/record.ts';
+import { isObject, toRecord, type UnknownRecord } from '../../base/schema/record.ts';
 import type { GraphSource } from '../source.ts';
 import { type Collector, createCollector, type FileMetadata } from './collector.ts';
 import { collectListed, type ListedEdge, type ListedNode } from './listed-graph.ts';
@@ -281,7 +281,7 @@ function readNodes(
     id ?? ['id', 'name'].find((key) => nodes.some((item) => toRecord(item)[key] !== undefined));
   return nodes.map((item, index) => {
     const place = { file, field: `nodes[${index}]` };
-    if (typeof item !== 'object' || item === null)
+    if (!isObject(item))
       throw inputError('a node must be an object, such as {"id": "ann"}', { place });
     const name = label && (item as UnknownRecord)[label];
     return {

@@ -1,5 +1,7 @@
 /** The form in which a protocol's description is stored with results, and its schema. */
+
 import * as z from 'zod';
+import { isObject } from '../../base/schema/record.ts';
 import type { ConfigBlock, ProtocolDescription } from './description.ts';
 import { presetValues, writtenValue } from './timed-parameters.ts';
 import { isMembership, type TimedDefaults, type TimedProtocol } from './timed-protocol.ts';
@@ -105,7 +107,7 @@ export const storedDescriptionSchema: z.ZodType<StoredDescription> = createSchem
  * have a plain string under that name. Such a string is ignored.
  */
 export function findDescription({ description }: TimedProtocol): ProtocolDescription | undefined {
-  return typeof description === 'object' && description !== null ? description : undefined;
+  return isObject(description) ? description : undefined;
 }
 
 /**

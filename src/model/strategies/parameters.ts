@@ -1,5 +1,6 @@
 import * as z from 'zod';
 import { inputError, nearest } from '../../base/errors/index.ts';
+import { isObject } from '../../base/schema/record.ts';
 import { quoted } from './name.ts';
 import type { ParameterSchema, Parameters } from './strategy.ts';
 
@@ -169,5 +170,5 @@ export function unknownParameter(
 function formatValue(value: unknown): string {
   if (typeof value === 'string') return quoted(value);
   if (Array.isArray(value)) return 'a list';
-  return typeof value === 'object' && value !== null ? 'an object' : String(value);
+  return isObject(value) ? 'an object' : String(value);
 }

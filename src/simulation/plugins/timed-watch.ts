@@ -2,7 +2,9 @@
  * Intercepts the calls between the event engine and a timed protocol, and reports the rules that the protocol's
  * handlers break during one run.
  */
+
 import { inspect, isDeepStrictEqual } from 'node:util';
+import { isObject } from '../../base/schema/record.ts';
 import {
   isMembership,
   type MembershipNode,
@@ -264,7 +266,7 @@ function createSharedStateDetector() {
   const serialize = (value: object) => inspect(value, { depth: 8, maxArrayLength: null });
 
   function add(id: number, value: unknown, path = 'node.state'): void {
-    if (typeof value !== 'object' || value === null) return;
+    if (!isObject(value)) return;
     const owner = owners.get(value);
     if (owner === undefined) {
       owners.set(value, id);

@@ -7,6 +7,7 @@ import {
   nearest,
   type Place,
 } from '../../../base/errors/index.ts';
+import { isObject } from '../../../base/schema/record.ts';
 import {
   fieldError,
   type Locate,
@@ -175,7 +176,7 @@ const until = withKnownFields(
   z.object({ ...accuracy.shape, ...untilSpec.shape }),
   z.unknown().transform((value, context) => {
     if (Array.isArray(value)) return { ends: parseAt(ends, value, [], context) };
-    if (typeof value !== 'object' || value === null) {
+    if (!isObject(value)) {
       context.addIssue('it must be a map such as {ratioCI: 2 %} or {coverage: 0.99}');
       return {};
     }

@@ -3,6 +3,7 @@
  * fastest. A value that JSON cannot represent becomes a string that consists of this prefix (U+0000), the type's name,
  * a colon, and the value as text.
  */
+import { isObject } from '../../../base/schema/record.ts';
 
 const MARK = '\0';
 /** The maximum nesting depth that the parser accepts. The engine limits messages to 32 levels. */
@@ -56,7 +57,7 @@ function checkDepth(text: string): void {
 function isJson(value: unknown): boolean {
   if (typeof value === 'number') return Number.isFinite(value) && !Object.is(value, -0);
   if (typeof value === 'string') return value[0] !== MARK;
-  if (typeof value !== 'object' || value === null) return value === null || value === !!value;
+  if (!isObject(value)) return value === null || value === !!value;
   if (ArrayBuffer.isView(value)) return false;
   if (Array.isArray(value)) return value.findIndex((entry) => !isJson(entry)) === -1;
   for (const field in value) if (!isJson(value[field as never])) return false;
@@ -83,7 +84,7 @@ function replace(this: Record<string, unknown>, field: string): unknown {
  * rather than a reviver, because JSON.parse deletes any field for which a reviver returns undefined.
  */
 function revive(value: unknown): unknown {
-  if (typeof value === 'object' && value !== null) {
+  if (isObject(value)) {
     const fields = value as Record<string, unknown>;
     for (const field of Array.isArray(value) ? value.keys() : Object.keys(value)) {
       fields[field] = revive(fields[field]);

@@ -1,4 +1,5 @@
 import { GossipError } from '../../../base/errors/index.ts';
+import { toRecord } from '../../../base/schema/record.ts';
 import { fieldError } from '../../../graph/formats/index.ts';
 import {
   type DeploymentSpec,
@@ -60,7 +61,7 @@ export function parseRawSimulation(resource: RawSimulation): ParsedSimulation {
  * operator version.
  */
 function parseStatus(status: unknown): SimulationStatus {
-  const fields = typeof status === 'object' && status !== null ? status : {};
+  const fields = toRecord(status);
   const known = Object.entries(simulationStatus.shape).flatMap(([name, schema]) => {
     const { success, data } = schema.safeParse((fields as Record<string, unknown>)[name]);
     return success && data !== undefined ? [[name, data]] : [];
