@@ -1,4 +1,5 @@
 /** Presents live measurements next to their predictions, as an `Answer` and as CSV. */
+import { formatCount } from '../../base/errors/index.ts';
 import { MAX_LATENESS } from '../../engine/events/measurements.ts';
 import { OUTCOME, type OutcomeName } from '../../simulation/record/outcomes.ts';
 import type { Cell as CsvCell } from '../../simulation/storage/index.ts';
@@ -43,7 +44,7 @@ export const LATE_DIFFERENCE =
 
 /** Returns the title of a row's table, such as "flood: 4 runs" or "flood: 1 late run". */
 export function rowTitle({ name, runs, isLate }: LiveRow): string {
-  return `${name}: ${runs} ${isLate ? 'late ' : ''}run${runs === 1 ? '' : 's'}`;
+  return `${name}: ${formatCount(runs, isLate ? 'late run' : 'run')}`;
 }
 
 /** Checks whether the runs of a row have predictions. */
@@ -95,7 +96,7 @@ function describeMainOutcome({ row, sample }: LivePart): string | false {
     row.outcomes[statistic.name as OutcomeName]!;
   const beside =
     difference === null ? '' : `, against a prediction of ${formatValue(predicted!, statistic)}`;
-  const runs = `${row.runs} on-time run${row.runs === 1 ? '' : 's'}`;
+  const runs = formatCount(row.runs, 'on-time run');
   return (
     measuredRuns === row.runs &&
     `In ${runs}, ${row.name} has a ${statistic.label} of ${formatValue(measured!, statistic)}${beside}.`

@@ -2,7 +2,7 @@ import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import type { Command } from 'commander';
-import { GossipError, inputError } from '../../base/errors/index.ts';
+import { formatCount, GossipError, inputError } from '../../base/errors/index.ts';
 import { contentHash } from '../../graph/content-hash.ts';
 import { isGraphFile } from '../../graph/formats/index.ts';
 import {
@@ -15,7 +15,6 @@ import {
 } from '../../graph/generators/index.ts';
 import type { GraphSource } from '../../graph/index.ts';
 import { WRITERS } from '../../graph/writers.ts';
-import { formatCountWithNoun } from '../../simulation/estimate/format.ts';
 import {
   drawSeed,
   isYaml,
@@ -150,13 +149,11 @@ function familyCommand(name: string, family: Family): Command {
       const { addedEdges, removedNodes, graphs } = tally;
       if (addedEdges > 0)
         notice(
-          `added ${formatCountWithNoun(addedEdges, 'edge')} to make each graph connected (to add no edges, use --connect none)`,
+          `added ${formatCount(addedEdges, 'edge')} to make each graph connected (to add no edges, use --connect none)`,
         );
       if (removedNodes > 0)
         notice(`removed ${removedNodes} nodes that are not connected to the largest component`);
-      notice(
-        `generated ${graphs} ${graphs === 1 ? 'graph' : 'graphs'}; repeat with --seed ${seed}`,
-      );
+      notice(`generated ${formatCount(graphs, 'graph')}; repeat with --seed ${seed}`);
     });
 }
 

@@ -3,10 +3,9 @@ import { create } from '@bufbuild/protobuf';
 import { Code, ConnectError } from '@connectrpc/connect';
 import type { Command } from 'commander';
 import type { ResultsLocation } from '../../analysis/results/index.ts';
-import { inputError } from '../../base/errors/index.ts';
+import { formatCount, inputError } from '../../base/errors/index.ts';
 import { GetServerResponseSchema } from '../../base/gen/gossip/v1/simulation_pb.ts';
 import { VERSION } from '../../base/runtime/index.ts';
-import { formatCountWithNoun } from '../../simulation/estimate/format.ts';
 import { timedKindOf } from '../../simulation/plan/index.ts';
 import { writeAtomically } from '../../simulation/storage/index.ts';
 import { offlineFolder, playgroundFolder } from '../page/server/index.ts';
@@ -107,8 +106,8 @@ async function exportPage(
   }
   await writeAtomically(output, (temporary) => writeFile(temporary, document));
   const runs = exported.simulations.reduce((sum, simulation) => sum + simulation.runs.length, 0);
-  const count = folders.length === 1 ? '1 simulation' : `${folders.length} simulations`;
-  console.log(`${output}: ${count}, ${formatCountWithNoun(runs, 'run')}, ${megabytes(bytes)}`);
+  const count = formatCount(folders.length, 'simulation');
+  console.log(`${output}: ${count}, ${formatCount(runs, 'run')}, ${megabytes(bytes)}`);
 }
 
 /**

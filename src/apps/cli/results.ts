@@ -7,7 +7,7 @@ import {
   packSimulation,
   unpackSimulation,
 } from '../../analysis/results/archive/index.ts';
-import { inputError, shellWord } from '../../base/errors/index.ts';
+import { formatCount, inputError, shellWord } from '../../base/errors/index.ts';
 import { listCustomCode, type Manifest } from '../../simulation/plan/index.ts';
 import { codeKey, manifestKey, openStorageToWrite } from '../../simulation/storage/index.ts';
 import { createChoiceOption, DEFAULT_RESULTS, listFlag, numberFlag } from './flags/flags.ts';
@@ -129,8 +129,7 @@ export function resultsCommand(done: (code: number) => void): Command {
         const { folder, written, found, manifest } = unpacked;
         const place = `${storage.describe()}/${folder}`;
         const before = found === 0 ? '' : `, ${found} already existed`;
-        const objects = written === 1 ? 'object' : 'objects';
-        console.log(`${place}: ${written} ${objects} written${before}`);
+        console.log(`${place}: ${formatCount(written, 'object')} written${before}`);
         if (manifest !== null) printCodeAdvice(place, manifest);
         return 0;
       }),

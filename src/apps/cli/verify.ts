@@ -8,7 +8,7 @@ import {
   repeatRuns,
   type StoredRun,
 } from '../../analysis/results/index.ts';
-import { inputError, visibleLine } from '../../base/errors/index.ts';
+import { formatCount, inputError, visibleLine } from '../../base/errors/index.ts';
 import { deriveKey, seedWords, sequence } from '../../base/random/index.ts';
 import { pickReading, type Reading } from '../../graph/formats/index.ts';
 import type { GraphSource } from '../../graph/index.ts';
@@ -162,7 +162,7 @@ async function* findRepeatableRuns(
   if (!hasSimulation && failed.count === 0) throw createNotFoundError(place, flags);
   if (withoutManifest > 0) {
     notice(
-      `${withoutManifest} ${withoutManifest === 1 ? 'simulation' : 'simulations'} cannot be repeated: without a manifest, the seed is unknown`,
+      `${formatCount(withoutManifest, 'simulation')} cannot be repeated: without a manifest, the seed is unknown`,
     );
   }
 }

@@ -1,3 +1,4 @@
+export { formatCount } from './count.ts';
 export {
   collectErrors,
   type ErrorCode,

@@ -1,5 +1,5 @@
 /** Reads node tables from the files specified on the command line or in studies. */
-import { inputError, quoted } from '../../base/errors/index.ts';
+import { formatCount, inputError, quoted } from '../../base/errors/index.ts';
 import { quotedList } from '../formats/lists/columns.ts';
 import {
   ambiguousPointWarning,
@@ -48,10 +48,9 @@ export async function readNodeTables(
     const { columns, lines, countColumn, nodeCount } = createNodeTable(
       withDecimalPoints(cells, warn),
     );
-    const groups =
-      countColumn === undefined ? '' : ` in ${lines.length} group${lines.length === 1 ? '' : 's'}`;
+    const groups = countColumn === undefined ? '' : ` in ${formatCount(lines.length, 'group')}`;
     onRead(
-      `${file}: node table; ${nodeCount} node${nodeCount === 1 ? '' : 's'}${groups}; columns ${quotedList([...columns.keys()])}`,
+      `${file}: node table; ${formatCount(nodeCount, 'node')}${groups}; columns ${quotedList([...columns.keys()])}`,
     );
     const text = formatNodeTable(columns);
     if (text.length > MAX_NODE_TABLE_LENGTH) throw inputError(TOO_LONG, { place: file });

@@ -1,7 +1,8 @@
+import { formatCount } from '../../base/errors/index.ts';
 import type { DeploymentSpec } from '../plan/index.ts';
 import { clusterNeeds, findLargestSizes } from './cluster.ts';
 import { type Machine, podsThatFit, usableMachines } from './fit.ts';
-import { countText, formatCountWithNoun } from './format.ts';
+import { countText } from './format.ts';
 import type { SimulationSizes } from './sizes.ts';
 
 /** The capacity that a cluster's machines have for a simulation, assuming that nothing else runs there. */
@@ -31,7 +32,7 @@ export function checkClusterCapacity(
   const machines = usableMachines(all, deployment.pod);
   const room = { machines: machines.length, problems: [], notes: [] };
   if (machines.length === 0) {
-    const why = `the simulation's pods cannot be scheduled on any of the ${formatCountWithNoun(all.length, 'machine')} of the cluster`;
+    const why = `the simulation's pods cannot be scheduled on any of the ${formatCount(all.length, 'machine')} of the cluster`;
     const fix =
       'change spec.pod.nodeSelector or spec.pod.tolerations, or wait until a machine is ready';
     return { ...room, problems: [`${why}: ${fix}`] };
@@ -39,7 +40,7 @@ export function checkClusterCapacity(
   const { holders, runner } = clusterNeeds(sizes, deployment);
   const fitting = podsThatFit(machines, holders, runner);
   const word = runner === null ? 'worker' : 'host';
-  const where = `the ${formatCountWithNoun(machines.length, 'machine')} available to the simulation`;
+  const where = `the ${formatCount(machines.length, 'machine')} available to the simulation`;
   if (fitting === 0) {
     const { cpu, memory } = holders.requests;
     const requestText = `a ${word} requests ${cpu} CPU and ${memory} memory`;
@@ -55,9 +56,7 @@ export function checkClusterCapacity(
   const fix = suggestNodesPerHost(machines, sizes, deployment, fitting);
   return {
     ...room,
-    problems: [
-      `it needs ${formatCountWithNoun(holders.count, 'host')}, but ${held} ${alone}: ${fix}`,
-    ],
+    problems: [`it needs ${formatCount(holders.count, 'host')}, but ${held} ${alone}: ${fix}`],
   };
 }
 

@@ -1,8 +1,9 @@
+import { formatCount } from '../../base/errors/index.ts';
 import { parseQuantity } from '../../base/schema/index.ts';
 import { MAX_LIVE_HOSTS } from '../../model/time/settings.ts';
 import type { DeploymentSpec } from '../plan/index.ts';
 import type { ClusterNeeds, Pods } from './cluster.ts';
-import { bytesText, coresText, formatCountWithNoun } from './format.ts';
+import { bytesText, coresText } from './format.ts';
 
 /** The available capacity. A missing field means no limit. */
 export interface Limits {
@@ -115,7 +116,7 @@ function computeNeed(cluster: ClusterNeeds, resource: string): Need | null {
     amount,
     verb: 'needs',
     instead,
-    text: (count) => formatCountWithNoun(count, noun),
+    text: (count) => formatCount(count, noun),
   });
   const quantityNeed = (amount: number | null, text: Need['text'], verb: string): Need | null =>
     amount === null ? null : { amount, text, verb };

@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { bytesText, coresText, formatCountWithNoun, secondsText } from './format.ts';
+import { bytesText, coresText, secondsText } from './format.ts';
 
 test('formats amounts with about two digits and a suitable unit', () => {
   const texts: [string, string][] = [
@@ -17,8 +17,6 @@ test('formats amounts with about two digits and a suitable unit', () => {
     [secondsText(101), '2 min'],
     [secondsText(9000), '2.5 h'],
     [secondsText(86_400 * 12), '12 days'],
-    [formatCountWithNoun(1, 'host'), '1 host'],
-    [formatCountWithNoun(1200, 'host'), '1,200 hosts'],
   ];
   for (const [text, wanted] of texts) assert.is(text, wanted);
 });

@@ -31,11 +31,6 @@ export function countText(count: number): string {
   return Math.round(count).toLocaleString('en');
 }
 
-/** Formats a count with its noun: "1 host", "20 hosts". */
-export function formatCountWithNoun(count: number, noun: string): string {
-  return `${countText(count)} ${noun}${count === 1 ? '' : 's'}`;
-}
-
 /** Rounds to two significant digits, or to a whole number for amounts of 10 and above. */
 function rounded(amount: number): string {
   if (amount === 0) return '0';

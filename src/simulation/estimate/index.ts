@@ -1,7 +1,7 @@
 export type { Pods } from './cluster.ts';
 export { keepsObjects } from './events.ts';
 export type { Limits } from './fit.ts';
-export { bytesText, coresText, countText, formatCountWithNoun, secondsText } from './format.ts';
+export { bytesText, coresText, countText, secondsText } from './format.ts';
 export { liveTimeText } from './live.ts';
 export { type ExecutionTarget, estimateNeeds, type Needs } from './needs.ts';
 export {

@@ -1,5 +1,5 @@
 /** Estimates the needs of live runs: wall-clock time, and space in the trace. */
-import { inputError } from '../../base/errors/index.ts';
+import { formatCount, inputError } from '../../base/errors/index.ts';
 import { microseconds } from '../../base/schema/units.ts';
 import { MAX_FACTS } from '../../engine/live/trace.ts';
 import { inferMode } from '../../model/settings.ts';
@@ -10,7 +10,7 @@ import {
   type SimulationPlan,
   sizeOfPart,
 } from '../plan/index.ts';
-import { countText, formatCountWithNoun } from './format.ts';
+import { countText } from './format.ts';
 import { declaredCost } from './protocol-cost.ts';
 
 /** The wall-clock time of a live run. */
@@ -74,7 +74,7 @@ export function liveTimeText(
     ? '; a run of an exchange protocol ends as soon as its nodes agree'
     : '';
   const [take, them] = total.runs === 1 ? ['takes', 'it'] : ['take', 'them'];
-  return `${formatCountWithNoun(total.runs, 'live run')} ${take} ${realTimeText(total)}, plus the time to set ${them} up${early}`;
+  return `${formatCount(total.runs, 'live run')} ${take} ${realTimeText(total)}, plus the time to set ${them} up${early}`;
 }
 
 /**

@@ -1,9 +1,10 @@
+import { formatCount } from '../../base/errors/index.ts';
 import { parseQuantity } from '../../base/schema/index.ts';
 import { concurrentRunsFor, type DeploymentSpec, type Sharing } from '../plan/index.ts';
 import { type ClusterNeeds, clusterNeeds, findLargestSizes } from './cluster.ts';
 import { checkClusterCapacity } from './cluster-capacity.ts';
 import { findLimitViolations, type Limits } from './fit.ts';
-import { bytesText, formatCountWithNoun } from './format.ts';
+import { bytesText } from './format.ts';
 import { findHeapProblem, findHeapWarning } from './heap.ts';
 import { hostBytes, memoryBytes, runnerBytes, timedBytes } from './pods.ts';
 import { estimateResults, type ResultsNeeds } from './results.ts';
@@ -268,7 +269,7 @@ function collectClusterNotes(
   }
   if (machines > 1 && given === undefined && cluster === undefined) {
     notes.push(
-      `this assumes ${formatCountWithNoun(machines, 'machine')} with 110 pods each, which is the default limit of Kubernetes`,
+      `this assumes ${formatCount(machines, 'machine')} with 110 pods each, which is the default limit of Kubernetes`,
     );
   }
   for (const { name, hard, scoped = false } of quotas) {

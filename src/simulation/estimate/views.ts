@@ -2,7 +2,7 @@
  * Estimates the needs of runs of a membership protocol, and checks whether they fit. The cost of full views is
  * quadratic in the number of nodes.
  */
-import { inputError } from '../../base/errors/index.ts';
+import { formatCount, inputError } from '../../base/errors/index.ts';
 import { getMemoryLimits, type MemoryLimits } from '../../base/runtime/memory.ts';
 import { parseAmount } from '../../base/schema/units.ts';
 import type { SelectionSpec } from '../../model/faults/fault-spec.ts';
@@ -17,7 +17,7 @@ import type { SimulationSpec } from '../../model/settings.ts';
 import { MAX_FULL_VIEW_NODES, MAX_PENDING_WEIGHT } from '../../model/time/settings.ts';
 import type { SimulationPlan } from '../plan/plan.ts';
 import { EVENT, VIEWS, WORKER } from './costs.ts';
-import { bytesText, countText, formatCountWithNoun } from './format.ts';
+import { bytesText, countText } from './format.ts';
 import { estimateHeap, findHeapProblem, type HeapEstimate, mayExceedHeap } from './heap.ts';
 import { declaredCost, defaultCost } from './protocol-cost.ts';
 
@@ -183,7 +183,7 @@ export function threadsFor(sizes: ViewSizes, nodes: number, jobs: number, memory
 
 /** Explains why fewer threads are used than were requested. */
 export function fewerThreadsText(threads: number, jobs: number): string {
-  return `there is only enough memory for ${formatCountWithNoun(threads, 'thread')} instead of ${jobs}`;
+  return `there is only enough memory for ${formatCount(threads, 'thread')} instead of ${jobs}`;
 }
 
 /** Estimates the work of a run that lasts `duration` seconds after a warm-up of `warmUp` seconds. */

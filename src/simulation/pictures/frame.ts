@@ -1,3 +1,4 @@
+import { formatCount } from '../../base/errors/index.ts';
 import { hex, RING, valueColor } from './colors.ts';
 import { holdingText, shortNumber } from './film.ts';
 import { FONT } from './render.ts';
@@ -115,7 +116,7 @@ export function legend(
           y,
           15,
           SECONDARY_TEXT_COLOR,
-          `outlined: ${communities} ${communities === 1 ? 'community' : 'communities'}`,
+          `outlined: ${formatCount(communities, 'community', 'communities')}`,
         );
   return `<linearGradient id="values">${stops}</linearGradient>
 ${text(x, y, 15, SECONDARY_TEXT_COLOR, `value ${minLabel}`)}

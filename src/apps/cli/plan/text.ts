@@ -1,9 +1,9 @@
+import { formatCount } from '../../../base/errors/index.ts';
 import {
   bytesText,
   coresText,
   countText,
   type ExecutionTarget,
-  formatCountWithNoun,
   type Needs,
   type Pods,
   type RoundsEstimate,
@@ -41,9 +41,9 @@ function heading({ name, graphs }: SimulationSizes, way: ExecutionTarget, { runs
   const nodes = graphs.map((graph) => graph.nodes);
   const [min, max] = [Math.min(...nodes), Math.max(...nodes)];
   const size = min === max ? countText(max) : `${countText(min)} to ${countText(max)}`;
-  const of = graphs.length === 1 ? 'a graph' : formatCountWithNoun(graphs.length, 'graph');
+  const of = graphs.length === 1 ? 'a graph' : formatCount(graphs.length, 'graph');
   const where = { memory: 'in memory', processes: 'on processes', kubernetes: 'on Kubernetes' };
-  return `${name}: ${formatCountWithNoun(runs, 'run')} on ${of} of ${size} nodes, ${where[way.on]}`;
+  return `${name}: ${formatCount(runs, 'run')} on ${of} of ${size} nodes, ${where[way.on]}`;
 }
 
 /** Returns the table rows that describe the threads, processes or pods in which the simulation will run. */
@@ -56,11 +56,7 @@ function holderLines(
     // For timed runs, the memory estimate is not an upper bound, because a protocol may keep any amount of state.
     const how = events === undefined ? 'at most' : 'rough guess';
     return [
-      [
-        'memory',
-        bytesText(memory),
-        `${how}, with ${formatCountWithNoun(threads ?? way.jobs, 'thread')}`,
-      ],
+      ['memory', bytesText(memory), `${how}, with ${formatCount(threads ?? way.jobs, 'thread')}`],
     ];
   }
   if (way.on === 'processes') {
@@ -68,7 +64,7 @@ function holderLines(
       [
         'processes',
         countText(processes),
-        `${live ? 'they share the nodes' : `${formatCountWithNoun(way.nodesPerHost, 'node')} per host`}; plus the runner`,
+        `${live ? 'they share the nodes' : `${formatCount(way.nodesPerHost, 'node')} per host`}; plus the runner`,
       ],
       ['addresses', countText(2 * processes), 'ports on this machine, two per process'],
       ['memory', bytesText(memory), `${live ? 'rough guess' : 'at most'}, for all processes`],
@@ -77,19 +73,15 @@ function holderLines(
   const { holders, runner, pods, machines, requests, limits, objects, bytes, graphBytes } =
     cluster!;
   const each =
-    runner === null
-      ? 'they share the runs'
-      : `${formatCountWithNoun(cluster!.nodesPerHost, 'node')} each`;
+    runner === null ? 'they share the runs' : `${formatCount(cluster!.nodesPerHost, 'node')} each`;
   const limitText = limits.memory === null ? '' : `; limits ${bytesText(limits.memory)}`;
   return [
     [
       runner === null ? 'workers' : 'hosts',
-      formatCountWithNoun(holders.count, 'pod'),
+      formatCount(holders.count, 'pod'),
       `${each}; ${podText(holders)}`,
     ],
-    ...(runner === null
-      ? []
-      : [['runner', formatCountWithNoun(1, 'pod'), podText(runner)] as const]),
+    ...(runner === null ? [] : [['runner', formatCount(1, 'pod'), podText(runner)] as const]),
     ['machines', countText(machines), 'assumed for the time estimate'],
     [
       'addresses',
@@ -121,7 +113,7 @@ function commonLines(
   );
   return [
     ['loop', loops.join(', '), loops.length === 1 ? LOOPS[loops[0]] : 'depends on the graph'],
-    ['results', formatCountWithNoun(results.objects, 'object'), bytesText(results.bytes)],
+    ['results', formatCount(results.objects, 'object'), bytesText(results.bytes)],
     rounds === undefined
       ? ['events', `${countText(mean)} per run`, eventsText(events!)]
       : ['rounds', `${mean} per run`, roundsText(rounds)],
@@ -136,16 +128,16 @@ function commonLines(
 function roundsText({ tried, unfinished }: RoundsEstimate): string {
   if (tried === 0) return 'rough guess from the number of nodes; too many nodes for a pilot run';
   if (unfinished > 0)
-    return `at least; ${unfinished} of ${formatCountWithNoun(tried, 'pilot run')} timed out`;
-  return `estimated from ${formatCountWithNoun(tried, 'pilot run')} in memory`;
+    return `at least; ${unfinished} of ${formatCount(tried, 'pilot run')} timed out`;
+  return `estimated from ${formatCount(tried, 'pilot run')} in memory`;
 }
 
 function eventsText({ tried, unfinished }: RoundsEstimate): string {
   const guess = 'rough guess from the graph and the settings';
   if (tried === 0) return `${guess}; the simulation is too large for a pilot run`;
   if (unfinished > 0)
-    return `${guess}; ${unfinished} of ${formatCountWithNoun(tried, 'pilot run')} timed out`;
-  return `counted in ${formatCountWithNoun(tried, 'pilot run')} in memory`;
+    return `${guess}; ${unfinished} of ${formatCount(tried, 'pilot run')} timed out`;
+  return `counted in ${formatCount(tried, 'pilot run')} in memory`;
 }
 
 function timeText({ starting, measuring, configuring, playing, storing }: Needs['time']): string {
@@ -163,7 +155,7 @@ function podText({ requests, limits }: Pods): string {
 function objectsText(objects: Readonly<Record<string, number>>): string {
   return Object.entries(objects)
     .filter(([, count]) => count > 0)
-    .map(([kind, count]) => formatCountWithNoun(count, kind))
+    .map(([kind, count]) => formatCount(count, kind))
     .join(', ');
 }
 

@@ -5,11 +5,10 @@
 import { closeSync, writeFileSync } from 'node:fs';
 import { extname } from 'node:path';
 import { stringify } from 'yaml';
-import { inputError, quoted } from '../../../base/errors/index.ts';
+import { formatCount, inputError, quoted } from '../../../base/errors/index.ts';
 import type { TimedRun } from '../../../engine/events/measurements.ts';
 import { toGraphResource } from '../../../graph/formats/resource/to-graph-resource.ts';
 import { degreeOf, type Graph, graphFromEdges, labelOf, numberOf } from '../../../graph/index.ts';
-import { formatCountWithNoun } from '../../../simulation/estimate/format.ts';
 import type { SimulationPlan } from '../../../simulation/plan/index.ts';
 import { executeTimedRun } from '../../../simulation/run/executors/execute-run.ts';
 import { createInterruptibleSetup } from '../../../simulation/run/interruptible-setup.ts';
@@ -82,15 +81,15 @@ export async function writeOverlay(
       ],
       [
         graph.nodeCount - overlay.nodeCount,
-        `Omitted because they are down: ${formatCountWithNoun(graph.nodeCount - overlay.nodeCount, 'node')}`,
+        `Omitted because they are down: ${formatCount(graph.nodeCount - overlay.nodeCount, 'node')}`,
       ],
-      [isolated - omitted, `Without a neighbor: ${formatCountWithNoun(isolated, 'node')}`],
+      [isolated - omitted, `Without a neighbor: ${formatCount(isolated, 'node')}`],
       [
         omitted,
-        `Omitted because they have no neighbor: ${formatCountWithNoun(isolated, 'node')} (.adjlist and .yaml files keep such nodes)`,
+        `Omitted because they have no neighbor: ${formatCount(isolated, 'node')} (.adjlist and .yaml files keep such nodes)`,
       ],
     ].flatMap(([count, remark]) => (count === 0 ? [] : [remark]));
-    const size = `${formatCountWithNoun(overlay.nodeCount - omitted, 'node')} and ${formatCountWithNoun(overlay.edgeCount, 'edge')}`;
+    const size = `${formatCount(overlay.nodeCount - omitted, 'node')} and ${formatCount(overlay.edgeCount, 'edge')}`;
     options.notice(
       [`${file} contains the overlay as it was at the end of ${run}: ${size}`, ...remarks].join(
         '. ',

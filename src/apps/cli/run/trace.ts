@@ -4,10 +4,9 @@
  */
 import { closeSync, openSync, readSync, statSync, writeFileSync } from 'node:fs';
 import { parametersText } from '../../../analysis/compare/index.ts';
-import { inputError } from '../../../base/errors/index.ts';
+import { formatCount, inputError } from '../../../base/errors/index.ts';
 import type { TracedMessage } from '../../../engine/events/measurements.ts';
 import { type Graph, numberOf } from '../../../graph/index.ts';
-import { formatCountWithNoun } from '../../../simulation/estimate/format.ts';
 import type { SimulationPlan } from '../../../simulation/plan/index.ts';
 import { executeTimedRun } from '../../../simulation/run/executors/execute-run.ts';
 import { createInterruptibleSetup } from '../../../simulation/run/interruptible-setup.ts';
@@ -72,9 +71,7 @@ export async function traceFirstRun(
     closeSync(descriptor);
   }
   failed.signal.throwIfAborted();
-  options.notice(
-    `${file} contains the ${formatCountWithNoun(count, 'message')} of ${firstRunText(plan)}`,
-  );
+  options.notice(`${file} contains the ${formatCount(count, 'message')} of ${firstRunText(plan)}`);
 }
 
 /** Describes the first run of a simulation, for messages. */

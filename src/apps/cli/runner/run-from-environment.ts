@@ -1,3 +1,4 @@
+import { formatCount } from '../../../base/errors/index.ts';
 import { mean } from '../../../base/statistics/index.ts';
 import { readPublishedEnvironment } from '../../../cluster/published/runner/environment.ts';
 import { runPublishedNodes } from '../../../cluster/published/runner/run.ts';
@@ -64,6 +65,6 @@ function* formatExecutionLines(rows: readonly RunRow[], repetitions: number): Ge
     const rounds = mean(runs.map(({ num_rounds }) => num_rounds!));
     const notConverged = runs.filter(({ converged }) => !converged).length;
     const note = notConverged === 0 ? '' : `, ${notConverged} not converged`;
-    yield `${graph} ${algorithm}${parameters.join('')}: ${Number(rounds.toFixed(2))} rounds (${runs.length} ${runs.length === 1 ? 'run' : 'runs'}${note})`;
+    yield `${graph} ${algorithm}${parameters.join('')}: ${Number(rounds.toFixed(2))} rounds (${formatCount(runs.length, 'run')}${note})`;
   }
 }

@@ -1,7 +1,7 @@
+import { formatCount } from '../../../base/errors/index.ts';
 import {
   bytesText,
   countText,
-  formatCountWithNoun,
   type Needs,
   secondsText,
 } from '../../../simulation/estimate/index.ts';
@@ -50,7 +50,7 @@ export async function estimateStudy(
     const head = ['simulation', 'runs', 'results', 'time'];
     const lines = [...rows, formatRow('all', runs, bytes, seconds)];
     console.log(plainTable(head, lines, ['left', 'right', 'right', 'right']));
-    const graphs = formatCountWithNoun(simulations[0].plan.graphs.length, 'graph');
+    const graphs = formatCount(simulations[0].plan.graphs.length, 'graph');
     const isGuessed = all.some(
       ({ needs: { events } }) => events && (events.tried === 0 || events.unfinished > 0),
     );
@@ -58,7 +58,7 @@ export async function estimateStudy(
       ? ' For timed simulations whose pilot runs would take too long, the estimate is a rough guess.'
       : '';
     console.log(
-      `\n${study.name}: ${formatCountWithNoun(runs, 'run')} on ${graphs}, estimated from a few pilot runs.${guessed} No results were stored.`,
+      `\n${study.name}: ${formatCount(runs, 'run')} on ${graphs}, estimated from a few pilot runs.${guessed} No results were stored.`,
     );
     if (until !== undefined) {
       console.log(

@@ -5,11 +5,6 @@ export function count(value: number | bigint): string {
   return COUNT.format(value);
 }
 
-/** Formats a count with its noun: "1 run", "2 runs". */
-export function counted(value: number, noun: string): string {
-  return `${count(value)} ${noun}${value === 1 ? '' : 's'}`;
-}
-
 /** Formats a number, such as a mean, with a fixed number of decimals. */
 export function decimal(value: number | undefined, digits = 2): string {
   return value === undefined ? '–' : value.toFixed(digits);

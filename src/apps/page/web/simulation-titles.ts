@@ -3,9 +3,10 @@
  * and detail views show the exact values.
  */
 
+import { formatCount } from '../../../base/errors/index.ts';
 import type { Simulation } from '../../../base/gen/gossip/v1/simulation_pb.ts';
 import { SETTING_DEFAULTS } from '../../../model/setting-defaults.gen.ts';
-import { count, counted } from './format.ts';
+import { count } from './format.ts';
 
 /** The fields from which a title is built. A `Simulation` message has all of them. */
 export type Titled = Pick<Simulation, 'algorithm' | 'fields'> &
@@ -262,7 +263,7 @@ const FIELD_FORMATTERS = new Map<string, (value: string) => string>(
     schedule: (value) => `${value} schedule`,
     start: (value) => STARTS.get(value) ?? `start ${value}`,
     source: (value) => (value === 'random' ? 'random source' : `source ${value}`),
-    sources: (value) => counted(Number(value), 'source'),
+    sources: (value) => formatCount(Number(value), 'source'),
     until: (value) =>
       value.replace(/^fixed (\d+)$/, 'for $1 rounds').replace(/^(?!for )/, 'until '),
     redraw: (value) => `start drawn for each ${value}`,
@@ -272,9 +273,9 @@ const FIELD_FORMATTERS = new Map<string, (value: string) => string>(
     factor: (value) => `factor ${value}`,
     latency: (value) => `latency ${spaced(value.replace('..', ' to ').replace(':', ' '))}`,
     item_bytes: (value) => `items of ${count(Number(value))} bytes`,
-    items: (value) => counted(Number(value), 'item'),
-    peers: (value) => counted(Number(value), 'peer'),
-    max_rounds: (value) => `at most ${counted(Number(value), 'round')}`,
+    items: (value) => formatCount(Number(value), 'item'),
+    peers: (value) => formatCount(Number(value), 'peer'),
+    max_rounds: (value) => `at most ${formatCount(Number(value), 'round')}`,
     live: () => 'live',
   } satisfies Record<string, (value: string) => string>),
 );

@@ -1,4 +1,4 @@
-import { quoted } from '../../../base/errors/index.ts';
+import { formatCount, quoted } from '../../../base/errors/index.ts';
 import { isQuoted, type Row, SURE_COMMENT, textAt } from '../tables/rows.ts';
 import type { Sample } from '../tables/sample.ts';
 
@@ -74,9 +74,7 @@ export function createComments(
     },
     finish() {
       if (count === 0 || reading.comments !== undefined) return;
-      warn(
-        `skipped ${count === 1 ? '1 comment' : `${count} comments`} among the edges (${first}).`,
-      );
+      warn(`skipped ${formatCount(count, 'comment')} among the edges (${first}).`);
     },
   };
 }

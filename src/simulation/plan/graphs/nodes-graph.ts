@@ -3,7 +3,7 @@
  * seed.
  */
 
-import { inputError } from '../../../base/errors/index.ts';
+import { formatCount, inputError } from '../../../base/errors/index.ts';
 import { complete, generate, toGraphSource } from '../../../graph/generators/index.ts';
 import type { Graph, GraphSource } from '../../../graph/index.ts';
 import { parseNodeTable, tableLabels } from '../../../graph/node-data/node-table.ts';
@@ -103,7 +103,7 @@ function checkTableSize(nodes: number, nodeTable: string | undefined): void {
   if (nodeCount === nodes && nodes > 1) return;
   throw inputError(
     nodeCount < 2
-      ? `nodeTable has ${nodeCount} node${nodeCount === 1 ? '' : 's'}, but a network needs at least 2: add rows, or give a graph`
+      ? `nodeTable has ${formatCount(nodeCount, 'node')}, but a network needs at least 2: add rows, or give a graph`
       : `nodes is set to ${nodes}, but nodeTable has ${nodeCount} nodes: remove nodes (--nodes), or set nodes: ${nodeCount} (--nodes ${nodeCount})`,
     { field: 'spec.nodeTable' },
   );

@@ -1,7 +1,7 @@
 /** Reads tables of latencies between sites from files that are given on the command line or in a study. */
 
 import { existsSync } from 'node:fs';
-import { inputError, nearest, quoted } from '../../../base/errors/index.ts';
+import { formatCount, inputError, nearest, quoted } from '../../../base/errors/index.ts';
 import { parseDecimal } from '../../../graph/formats/decimal.ts';
 import { LATENCY_UNITS, parseLatency } from '../../../graph/formats/latency-names.ts';
 import { quotedList } from '../../../graph/formats/lists/columns.ts';
@@ -101,10 +101,10 @@ async function readRegions(
   const regions = createRegions(names, delays);
   const range = delayRange(delays, (cell) => names.length === 1 || cell % (names.length + 1) !== 0);
   const clauses = [
-    `latencies between ${names.length} site${names.length === 1 ? '' : 's'}`,
+    `latencies between ${formatCount(names.length, 'site')}`,
     `${describeLayout(layout)}${hasRepeats ? `, medians of ${samples.size()} samples` : ''}`,
     describeMeaning(reader.hasOnlyUnits() ? { ...meaning, latencyUnit: 'ms' } : meaning, range),
-    zeros > 0 && `${zeros} zero${zeros === 1 ? '' : 's'} read as missing`,
+    zeros > 0 && `${formatCount(zeros, 'zero')} read as missing`,
     leftOut.length > 0 && `skipped for lack of data: ${quotedList(leftOut)}`,
     `called ${regionTableName(regions)} in results`,
   ];

@@ -1,14 +1,14 @@
 /** Describes the faults of a simulation in words, for titles in the web UI. */
+import { formatCount } from '../../../../base/errors/index.ts';
 import type { FaultSpec, LengthsSpec } from '../../../../model/faults/fault-spec.ts';
 
 const percent = (share: number) => `${Number((100 * share).toPrecision(10))} %`;
-const counted = (count: number, noun: string) =>
-  `${count.toLocaleString('en-US')} ${noun}${count === 1 ? '' : 's'}`;
 /** Inserts a space between the number and the unit of a duration: "50ms" becomes "50 ms". */
 const duration = (time: string) => time.replace(/(?<=\d)(?=[a-z])/, ' ');
 /** A time in a spec: either a number of rounds, or a duration string such as "50ms". */
 type Time = number | string;
-const length = (time: Time) => (typeof time === 'number' ? counted(time, 'round') : duration(time));
+const length = (time: Time) =>
+  typeof time === 'number' ? formatCount(time, 'round') : duration(time);
 const moment = (word: string) => (time: Time) =>
   typeof time === 'number'
     ? `${word === 'at' ? 'in' : word} round ${time}`
@@ -22,7 +22,7 @@ function lengths({ mean, distribution, shape }: LengthsSpec): string {
 /** The formatter for each field of a fault. A field that is not listed is written as its name and value. */
 const FIELDS: Readonly<Record<string, (value: never) => string>> = {
   share: (share: number) => `of ${percent(share)}`,
-  count: (count: number) => `of ${counted(count, 'node')}`,
+  count: (count: number) => `of ${formatCount(count, 'node')}`,
   nodes: (nodes: string[]) => `of node${nodes.length === 1 ? '' : 's'} ${nodes.join(' ')}`,
   community: (name: string) => `of community ${name}`,
   where: (selection: string) => `with ${selection}`,

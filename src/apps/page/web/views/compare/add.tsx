@@ -1,7 +1,8 @@
 import { useMemo, useState } from 'preact/hooks';
+import { formatCount } from '../../../../../base/errors/index.ts';
 import { useSimulations } from '../../calls/simulations.ts';
 import { useCall } from '../../calls/use-request.ts';
-import { counted, decimal, timestampText } from '../../format.ts';
+import { decimal, timestampText } from '../../format.ts';
 import { Name } from '../../name.tsx';
 import { formatSubject } from '../../simulation-titles.ts';
 import { differences } from '../simulations/differences.ts';
@@ -35,8 +36,8 @@ export function Add({ list, graph, onAdd }: AddProps) {
   const found = !isComplete
     ? 'Loading…'
     : matching.length > MAX_SHOWN
-      ? `${counted(matching.length, 'simulation')}, showing the first ${MAX_SHOWN}`
-      : counted(matching.length, 'simulation');
+      ? `${formatCount(matching.length, 'simulation')}, showing the first ${MAX_SHOWN}`
+      : formatCount(matching.length, 'simulation');
   return (
     <div class="add">
       <search class="row">
@@ -116,7 +117,7 @@ function Executions({ folder, list, graph, onAdd }: AddProps & { folder: string 
               {parameters || 'no parameters'} on <Name text={summary.graph} />
             </span>
             <span class="quiet">
-              {counted(summary.runs, 'run')}, {decimal(summary.mean)} rounds
+              {formatCount(summary.runs, 'run')}, {decimal(summary.mean)} rounds
             </span>
           </li>
         );

@@ -1,7 +1,7 @@
+import { formatCount } from '../../../../../base/errors/index.ts';
 import type { Compared } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import type { HistoryPlace } from '../../calls/history.ts';
 import { seriesStyle } from '../../charts/colors.ts';
-import { counted } from '../../format.ts';
 import { placeLink } from '../../place.ts';
 import { selectedParam } from '../simulations/selection.ts';
 import { createExecutionLabels, findRunResult } from './words.ts';
@@ -78,8 +78,8 @@ export function standingText({ round, last, converged }: Standing): string {
   if (last === null) return `round ${round}`;
   if (round < last) return `round ${round}`;
   return converged
-    ? `converged after ${counted(last, 'round')}`
-    : `not converged after ${counted(last, 'round')}`;
+    ? `converged after ${formatCount(last, 'round')}`
+    : `not converged after ${formatCount(last, 'round')}`;
 }
 
 /** Returns the last round of the longest run, or 0 if no run's length is known. */

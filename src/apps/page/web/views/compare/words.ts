@@ -1,4 +1,5 @@
 import { formatValue, PLAIN, SAME_RUNS, shareText } from '../../../../../analysis/answer/format.ts';
+import { formatCount } from '../../../../../base/errors/index.ts';
 import { Aggregate } from '../../../../../base/gen/gossip/v1/host_pb.ts';
 import type {
   Compared,
@@ -7,7 +8,7 @@ import type {
 import type { RoundFigures } from '../../../replay/history-decoder.ts';
 import { formatNumber } from '../../charts/axis.ts';
 import type { DistributionRow } from '../../charts/distribution.ts';
-import { count, counted } from '../../format.ts';
+import { count } from '../../format.ts';
 import { isRumor } from '../../graph/paint.ts';
 import {
   createContrastingTitles,
@@ -112,11 +113,11 @@ export function holdingText(
     levels,
   }: Pick<HistoryBeginning, 'nodes' | 'final' | 'aggregate' | 'levels'>,
 ): string {
-  const some = `${count(holding)} of ${counted(nodes, 'node')}`;
+  const some = `${count(holding)} of ${formatCount(nodes, 'node')}`;
   if (isRumor({ aggregate, levels })) return `${some} know the rumor`;
   return aggregate === Aggregate.MEAN
     ? `${some} within the tolerance of ${formatNumber(final)}, spread ${formatNumber(spread)}`
-    : `${some} with the final value ${formatNumber(final)}, ${counted(distinct, 'distinct value')}`;
+    : `${some} with the final value ${formatNumber(final)}, ${formatCount(distinct, 'distinct value')}`;
 }
 
 /** Returns an execution's row of the distribution chart. */

@@ -1,3 +1,4 @@
+import { formatCount } from '../../../../../base/errors/index.ts';
 import type {
   GraphPicture,
   WatchHostsResponse,
@@ -38,6 +39,6 @@ export function withMessage(
 
 /** Describes the state of all nodes after a round. */
 export function roundText(run: number, { round, distinct, holding }: RoundFigures, nodes: number) {
-  const values = distinct === 1 ? '1 distinct value' : `${distinct} distinct values`;
+  const values = formatCount(distinct, 'distinct value');
   return `Run ${run}, round ${round}: ${nodes} nodes hold ${values}, and ${holding} of the nodes hold the final value`;
 }

@@ -1,8 +1,9 @@
 import { useMemo } from 'preact/hooks';
+import { formatCount } from '../../../../../base/errors/index.ts';
 import type { Simulation } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { useJobs } from '../../calls/connection.ts';
 import { useSimulations } from '../../calls/simulations.ts';
-import { count, counted } from '../../format.ts';
+import { count } from '../../format.ts';
 import { goTo, linkWith, type PageView, placeLink } from '../../place.ts';
 import { Answers } from './answers/answers.tsx';
 import { groupSimulations, type SimulationGroup } from './answers/groups.ts';
@@ -45,8 +46,8 @@ const Simulations: PageView = ({ params }) => {
 
   const countText =
     filter === ''
-      ? counted(stored.length, 'simulation')
-      : `${count(found.length)} of ${counted(stored.length, 'simulation')}`;
+      ? formatCount(stored.length, 'simulation')
+      : `${count(found.length)} of ${formatCount(stored.length, 'simulation')}`;
   const foldersWithRuns = found
     .flatMap(({ folder, finished }) => (finished > 0 ? folder : []))
     .sort();
@@ -114,7 +115,7 @@ function Problems({ problems }: { problems: readonly string[] }) {
   if (problems.length === 0) return null;
   return (
     <details class="notice">
-      <summary>{counted(problems.length, 'folder')} could not be read</summary>
+      <summary>{formatCount(problems.length, 'folder')} could not be read</summary>
       <ul>
         {problems.slice(0, 100).map((problem) => (
           <li key={problem}>{problem}</li>

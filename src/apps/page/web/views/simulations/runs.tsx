@@ -1,10 +1,11 @@
+import { formatCount } from '../../../../../base/errors/index.ts';
 import type { Run } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { OUTCOMES, type RunOutcome } from '../../../../../simulation/record/outcomes.ts';
 import { outcomeIn } from '../../../run-outcomes.ts';
 import { useClient } from '../../calls/client.ts';
 import { useRequest } from '../../calls/use-request.ts';
 import { CsvButton } from '../../charts/download-button.tsx';
-import { count, counted, decimal } from '../../format.ts';
+import { count, decimal } from '../../format.ts';
 import { placeLink } from '../../place.ts';
 import { Heads, Scroll, VirtualRows } from '../../table.tsx';
 import { fetchAllRuns, type RunsPlace, runsCsv } from './runs-csv.ts';
@@ -44,7 +45,7 @@ export function Runs({ folder, graph, execution }: RunsPlace) {
   return (
     <section aria-label="Runs">
       <p class="row">
-        <span>{counted(runs.length, 'run')}</span>
+        <span>{formatCount(runs.length, 'run')}</span>
         <CsvButton
           label="Download as CSV"
           title={`${folder}-${graph}-${execution}-runs`}

@@ -1,10 +1,10 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { formatCount } from '../../../../../base/errors/index.ts';
 import { useClient } from '../../calls/client.ts';
 import { useServer } from '../../calls/server.ts';
 import { useSimulations } from '../../calls/simulations.ts';
 import { useRequest } from '../../calls/use-request.ts';
 import { openFiles } from '../../files.ts';
-import { counted } from '../../format.ts';
 import { Name } from '../../name.tsx';
 import { type PageView, parsePlace, replaceAfterPause } from '../../place.ts';
 import { type Form, formLink, parseForm } from './form.ts';
@@ -109,10 +109,10 @@ function describeContents(
   simulations: readonly { name: string }[],
 ): string {
   const parts = [
-    graphs.length === 0 ? '' : `${counted(graphs.length, 'graph')}: ${formatNames(graphs)}`,
+    graphs.length === 0 ? '' : `${formatCount(graphs.length, 'graph')}: ${formatNames(graphs)}`,
     simulations.length === 0
       ? ''
-      : `${counted(simulations.length, 'Simulation')}: ${formatNames(simulations.map(({ name }) => name))}`,
+      : `${formatCount(simulations.length, 'Simulation')}: ${formatNames(simulations.map(({ name }) => name))}`,
   ].filter(Boolean);
   return (
     parts.join('; ') || 'Contains no Graph or Simulation resource with apiVersion "gossip.io/v1".'
@@ -125,7 +125,7 @@ function formatNames(names: readonly string[]): string {
 }
 
 function sizeText(bytes: number): string {
-  if (bytes < 1000) return counted(bytes, 'byte');
+  if (bytes < 1000) return formatCount(bytes, 'byte');
   return bytes < 1e6 ? `${(bytes / 1e3).toFixed(1)} kB` : `${(bytes / 1e6).toFixed(1)} MB`;
 }
 

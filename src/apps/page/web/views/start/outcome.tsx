@@ -1,6 +1,6 @@
+import { formatCount } from '../../../../../base/errors/index.ts';
 import type { StartSimulationsResponse } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { storedToken } from '../../calls/token.ts';
-import { counted } from '../../format.ts';
 import { Name } from '../../name.tsx';
 import { nameText } from '../../simulation-titles.ts';
 import type { CheckResult } from './check.ts';
@@ -53,7 +53,7 @@ function PlannedJobs({ answer }: { answer: StartSimulationsResponse }) {
             <Name text={name} />{' '}
             <span class="quiet">
               <Name text={nameText(algorithm)} /> on <Name text={graphs.join(', ')} />,{' '}
-              {counted(runs, 'run')}
+              {formatCount(runs, 'run')}
             </span>
           </li>
         ))}

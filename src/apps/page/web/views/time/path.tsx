@@ -1,5 +1,6 @@
+import { formatCount } from '../../../../../base/errors/index.ts';
 import { StepKind } from '../../../../../base/gen/gossip/v1/recording_pb.ts';
-import { count, counted } from '../../format.ts';
+import { count } from '../../format.ts';
 import { Name } from '../../name.tsx';
 import { pathTo, type Scene } from './scene.ts';
 import { roundPath, SPENT, stepText, timeText } from './words.ts';
@@ -27,8 +28,8 @@ export function Spread({ scene, onSelect }: ExplanationProps) {
       <p class="finding">
         {recording.items.length > 1 ? `Item ${recording.item}` : 'The item'}{' '}
         {reached === 0
-          ? `reached none of ${counted(receivers, 'receiver')}.`
-          : `reached ${reachedText} ${counted(receivers, 'receiver')} in ${timeText(last)}.`}
+          ? `reached none of ${formatCount(receivers, 'receiver')}.`
+          : `reached ${reachedText} ${formatCount(receivers, 'receiver')} in ${timeText(last)}.`}
       </p>
       <p class="row">
         {slowest !== undefined && (
@@ -62,7 +63,7 @@ export function Path({ scene, node, onSelect, onTime }: ExplanationProps & { nod
     <div class="path">
       <p class="finding">
         This node received the item after <span class="total">{text(total)}</span>
-        {path[0].isSource && ` and ${counted(path.length - 1, 'hop')}`}
+        {path[0].isSource && ` and ${formatCount(path.length - 1, 'hop')}`}
         {largest !== undefined &&
           `, ${largestTime === total ? 'all' : text(largestTime!)} of it ${SPENT.get(largest)}`}
         .

@@ -3,7 +3,8 @@
  * item spreads, what the nodes believe about one node, or how many messages are sent. Times are in milliseconds since
  * the start of the recording.
  */
-import { count, counted } from '../../format.ts';
+import { formatCount } from '../../../../../base/errors/index.ts';
+import { count } from '../../format.ts';
 import { ALIVE, computeReputation, DEAD, SUSPECT } from './beliefs.ts';
 import { countUpTo, type Scene } from './scene.ts';
 
@@ -64,8 +65,11 @@ function createItemProgress({ recording, hopOf, deliveries }: Scene): Progress {
         states[node] = since > time ? UNHEARD : since > fresh ? NEWS : HEARD;
       }
       const reached = countUpTo(times, time);
-      const duplicates = counted(countUpTo(recording.duplicates, Math.fround(time)), 'duplicate');
-      const text = `${count(reached)} of ${counted(receivers, 'receiver')}, ${duplicates}`;
+      const duplicates = formatCount(
+        countUpTo(recording.duplicates, Math.fround(time)),
+        'duplicate',
+      );
+      const text = `${count(reached)} of ${formatCount(receivers, 'receiver')}, ${duplicates}`;
       return { figure: percent(reached, receivers), text };
     },
   };
@@ -107,7 +111,7 @@ function createBeliefProgress(scene: Scene, subject: number): Progress {
             figure: percent(counts[DEAD], sum(counts) || 1),
             text: `${dead} consider ${name} dead, ${suspect} suspect it, ${alive} consider it alive`,
           }
-        : { figure: alive, text: `${name} is in ${counted(counts[ALIVE], 'view')}` };
+        : { figure: alive, text: `${name} is in ${formatCount(counts[ALIVE], 'view')}` };
     },
   };
 }
@@ -131,7 +135,7 @@ function createTrafficProgress({ recording }: Scene): Progress {
     at(time, states) {
       states.fill(UNHEARD);
       const all = countUpTo(left, time) - before;
-      return { figure: count(all), text: `${counted(all, 'message')} so far` };
+      return { figure: count(all), text: `${formatCount(all, 'message')} so far` };
     },
   };
 }

@@ -1,10 +1,11 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { formatCount } from '../../../../../../base/errors/index.ts';
 import type { GetNodeResponse } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import type { HistoryPlace, LoadedHistory } from '../../../calls/history.ts';
 import { useCall } from '../../../calls/use-request.ts';
 import { formatNumber } from '../../../charts/axis.ts';
 import { LineChart } from '../../../charts/line-chart.tsx';
-import { count, counted } from '../../../format.ts';
+import { count } from '../../../format.ts';
 import { getRumorValue, valueText } from '../../../graph/paint.ts';
 import { Name } from '../../../name.tsx';
 import { Heads, Scroll } from '../../../table.tsx';
@@ -73,7 +74,7 @@ export function NodePanel(props: NodePanelProps) {
         {rumor === null ? '.' : ' the rumor.'}
         {props.faults !== '' && ` This node is ${props.faults}.`}
         {seen !== undefined &&
-          ` This node took part in ${counted(seen.participations, 'exchange')} up to round ${seen.values.length - 1}.`}
+          ` This node took part in ${formatCount(seen.participations, 'exchange')} up to round ${seen.values.length - 1}.`}
       </p>
       {rumor !== null ? (
         <RumorChanges values={values} rumor={rumor} onRound={onRound} />
@@ -125,7 +126,7 @@ function RumorChanges({
         </span>
       ))}
       {changes.length > INITIAL_ROWS &&
-        `And ${counted(changes.length - INITIAL_ROWS, 'more change')}.`}
+        `And ${formatCount(changes.length - INITIAL_ROWS, 'more change')}.`}
     </p>
   );
 }
@@ -213,7 +214,7 @@ function LastPick({ history, rumor, onSelect }: NodeHistoryProps & { rumor: numb
       ) : (
         <>
           <p>
-            It drew from {counted(rows.length, 'neighbor')} at random, in proportion to their
+            It drew from {formatCount(rows.length, 'neighbor')} at random, in proportion to their
             weights. The selected neighbor had weight {formatNumber(partner.weight)}, a chance of{' '}
             <b>{percent(partner.chance)}</b> in one draw.
           </p>

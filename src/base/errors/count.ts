@@ -1,0 +1,4 @@
+/** Formats a count with its noun for a message: "1 host", "2,000 hosts". */
+export function formatCount(count: number, noun: string, plural = `${noun}s`): string {
+  return `${Math.round(count).toLocaleString('en')} ${count === 1 ? noun : plural}`;
+}
