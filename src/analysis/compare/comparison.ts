@@ -93,17 +93,16 @@ export function compare(samples: readonly Sample[], by: ComparisonRequest = {}):
       throw error;
     }
   });
-  const without = (kind: string, { message }: GossipError) =>
-    `The ${kind === 'time' ? 'timed runs' : 'runs in rounds'} are left out: ${message}.`;
+  const without = ([sample]: readonly Sample[], { message }: GossipError) =>
+    `The ${kindOf(sample).label} are left out: ${message}.`;
   if (inRounds instanceof GossipError) {
-    if (!(inTime instanceof GossipError))
-      return { ...inTime, leftOut: without('rounds', inRounds) };
+    if (!(inTime instanceof GossipError)) return { ...inTime, leftOut: without(rounds, inRounds) };
     if (inRounds.message === inTime.message) throw inRounds;
     throw inputError(`in rounds: ${inRounds.message}\ntimed: ${inTime.message}`);
   }
   return {
     ...inRounds,
-    ...(inTime instanceof GossipError ? { leftOut: without('time', inTime) } : { inTime }),
+    ...(inTime instanceof GossipError ? { leftOut: without(time, inTime) } : { inTime }),
   };
 }
 

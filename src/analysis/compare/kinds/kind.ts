@@ -12,8 +12,11 @@ import type { MainOutcomes } from './main-outcomes.ts';
  * are compared.
  */
 export interface Kind {
-  /** Also used in texts, as in "runs in rounds". */
   readonly name: 'rounds' | 'time';
+  /** What texts call the runs of this kind, such as "timed runs". */
+  readonly label: string;
+  /** What texts call a row of a comparison. */
+  readonly rowNoun: string;
   /** The variable that a row's name starts with. */
   readonly rowSubject: 'algorithm' | 'protocol';
   /** The variables whose levels can be passed to `--baseline` to identify a row. */

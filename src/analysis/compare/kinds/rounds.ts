@@ -9,6 +9,8 @@ const SUMMARIZED = OUTCOMES.filter(({ summary }) => summary !== undefined);
 /** Round-based simulations. */
 export const ROUNDS: Kind = {
   name: 'rounds',
+  label: 'runs in rounds',
+  rowNoun: 'algorithm',
   rowSubject: 'algorithm',
   baselineVariables: ['algorithm'],
   summarized: () => SUMMARIZED,

@@ -17,6 +17,8 @@ import { describeWorkloads } from './workloads.ts';
 /** Timed simulations: exchanges, broadcasts and membership, simulated or live. */
 export const TIMED: Kind = {
   name: 'time',
+  label: 'timed runs',
+  rowNoun: 'combination',
   rowSubject: 'protocol',
   baselineVariables: ['protocol', 'algorithm'],
   summarized: (samples) => [

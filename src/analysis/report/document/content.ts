@@ -1,3 +1,4 @@
+import { formatCount } from '../../../base/errors/index.ts';
 import {
   type Answer,
   buildCaption,
@@ -5,7 +6,7 @@ import {
   listNoteTexts,
   type Table,
 } from '../../answer/answer.ts';
-import { textCell } from '../../answer/format.ts';
+import { capitalized, textCell } from '../../answer/format.ts';
 import { rankingTables } from '../../compare/answers/ranking.ts';
 import { trendTitle } from '../../compare/answers/trend.ts';
 import { createNames } from '../../compare/distinguish/names.ts';
@@ -15,6 +16,7 @@ import {
   type DescribedSample,
 } from '../../compare/index.ts';
 import { kindOf } from '../../compare/kinds/index.ts';
+import type { Kind } from '../../compare/kinds/kind.ts';
 import { isLive } from '../../compare/late-runs.ts';
 import { type LiveSummary, lateSentences, liveAnswer } from '../../live/index.ts';
 import type { Figure } from '../charts/canvas.ts';
@@ -62,15 +64,11 @@ export function renderContent(
   const answers = comparisons.map(createComparisonAnswer);
   const conclusions = comparisons.map(
     (comparison, index) =>
-      html`${isMixed ? html`<h2>${kindName(comparison) === 'time' ? 'Timed runs' : 'Runs in rounds'}</h2>` : null}${conclusionsIn(answers[index])}`,
+      html`${isMixed ? html`<h2>${capitalized(kindOfRows(comparison).label)}</h2>` : null}${conclusionsIn(answers[index])}`,
   );
   const sections = parts.map((part, index) => {
     const { shown, details } = renderSections(part, answers[index], document);
-    const kind = isMixed
-      ? kindName(part.comparison) === 'time'
-        ? ' for timed runs'
-        : ' for runs in rounds'
-      : '';
+    const kind = isMixed ? ` for ${kindOfRows(part.comparison).label}` : '';
     return html`<section>
 ${isMixed || live ? html`<h2>Figures and tables${kind}</h2>` : html`<h2 class="unseen">Figures and tables</h2>`}
 ${shown}
@@ -116,8 +114,8 @@ ${paragraphs(liveMethods(live, isAlone))}
 </section>`;
 }
 
-function kindName({ graphs }: Comparison): string {
-  return kindOf(graphs[0].rows[0]).name;
+function kindOfRows({ graphs }: Comparison): Kind {
+  return kindOf(graphs[0].rows[0]);
 }
 
 function conclusionsIn(answer: Answer): Html {
@@ -215,7 +213,7 @@ ${problems.length === 0 ? null : fold('Limitations', renderList(problems), 'rank
 export function formatReportTitle(...parts: readonly Comparison[]): string {
   const subjects = parts.map(
     (comparison) =>
-      `${parts.length > 1 ? `${kindName(comparison) === 'time' ? 'timed' : 'in rounds'}, ` : ''}${describeSubject(comparison)}`,
+      `${parts.length > 1 ? `${kindOfRows(comparison).label}, ` : ''}${describeSubject(comparison)}`,
   );
   return `Gossip: ${subjects.join('; ') || 'late live runs'}`;
 }
@@ -229,9 +227,7 @@ function describeSubject(comparison: Comparison): string {
     graphs.length === 1
       ? graphName(0)
       : `${names.size} ${graphs.every(({ conditions }) => conditions.isNetwork) ? 'networks' : 'graphs'}`;
-  const what = trend
-    ? trendTitle(trend)
-    : `${algorithms} ${kindName(comparison) === 'time' ? 'combination' : 'algorithm'}${algorithms === 1 ? '' : 's'}`;
+  const what = trend ? trendTitle(trend) : formatCount(algorithms, kindOfRows(comparison).rowNoun);
   return `${what} on ${names.size === 1 ? [...names][0] : where}`;
 }
 
