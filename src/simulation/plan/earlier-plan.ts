@@ -46,8 +46,7 @@ export function findEarlierPlan(
   defaulted: Defaulted,
 ): SimulationPlan | null {
   const rules = rulesOf(manifest);
-  // Include a custom file's imports in the id only if the manifest recorded them. A version that did not record imports
-  // did not include them in the id either.
+  // Versions that did not record a custom file's imports did not include them in the id either.
   const earlier = {
     ...plan,
     rules,
@@ -71,10 +70,9 @@ export function findEarlierPlan(
 }
 
 /**
- * Returns the plan that an older version of Gossip would have made for the same command. This means a version that did
- * not yet model congestion windows. Unlike `findEarlierPlan`, this function needs no manifest. It is used to resume an
- * interrupted command: the simulations that never started have no manifest, but should match the simulations that did
- * start.
+ * Returns the plan that a version of Gossip without congestion windows would have made for the same command. Unlike
+ * `findEarlierPlan`, it needs no manifest. When an interrupted command is resumed, the simulations that never started
+ * can therefore match those that did.
  *
  * @param given the spec before planning
  * @param latestRules the latest revision of the simulation rules that the earlier version supported

@@ -157,9 +157,9 @@ const format2 = z
         /** The edge attributes that the runs use; absent if there are none. */
         edgeAttributes: createListSchema(z.string()).optional(),
         /**
-         * The graph's hash without edge attributes and latency data. Present only if the runs use such data.
-         * Comparisons use this hash to match the graph with the same graph in other simulations that do not use such
-         * data.
+         * The graph's hash without its edge attributes, and without the node attributes that supply latencies, upload
+         * rates and node selections. Present only if the runs use such attributes. Comparisons use this hash to match
+         * the graph across simulations.
          */
         unweightedSha256: sha256.optional(),
         ...measured,

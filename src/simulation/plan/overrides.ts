@@ -8,7 +8,9 @@ import type { SimulationSource } from './simulation.ts';
 /** Values that override the fields of Simulations, such as those from command-line flags. */
 export interface Overrides {
   readonly name?: string;
-  /** Each Simulation runs once with each of these algorithms. The algorithm's name is appended to the Simulation's name. */
+  /**
+   * Each Simulation runs once with each of these algorithms. The algorithm's name is appended to the Simulation's name.
+   */
   readonly algorithms?: readonly string[];
   /** Fields of the spec, not yet validated. */
   readonly fields: Readonly<Record<string, unknown>>;

@@ -73,8 +73,7 @@ export async function planFromManifest(
 
 /**
  * Returns a registry that loads only the version of the code that the manifest recorded. If the manifest has no hashes
- * of imported files, these hashes are also omitted from the loaded code, so that imports do not affect the simulation
- * id.
+ * of imports, they are dropped from the loaded code too, so that they do not affect the simulation id.
  */
 function pinVersion<Loaded extends CodeHashes>(
   registry: Registry<Loaded>,

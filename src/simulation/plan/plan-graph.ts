@@ -48,10 +48,7 @@ export interface PlannedGraph {
    * upload rates and node selections. Absent if the simulation uses no such attributes.
    */
   readonly unweightedSha256?: string;
-  /**
-   * The hash of the graph's edges and labels, split into integers. Together with the seed, these integers determine
-   * every random draw.
-   */
+  /** The hash of the graph's edges and labels, split into integers. They are an input to every random draw. */
   readonly words: readonly number[];
   readonly start: Start;
   /** Each node's mean number of turns per round, for `schedule: asynchronous`. Null if every node has the rate 1. */

@@ -303,7 +303,9 @@ export function withRepetitions(plan: SimulationPlan, repetitions: number): Simu
   return withFields(plan, { repetitions });
 }
 
-/** Returns a live simulation with a different measurement token. A simulation that is not live is returned unchanged. */
+/**
+ * Returns a live simulation with a different measurement token. A simulation that is not live is returned unchanged.
+ */
 export function withMeasurement(plan: SimulationPlan, measurement: string): SimulationPlan {
   return plan.spec.live ? withFields(plan, { measurement }) : plan;
 }

@@ -37,8 +37,8 @@ export function simulationId(
 const REDUNDANT = ['graphSelector', ...namesWhere(({ isInId }) => isInId === false)];
 
 /**
- * Returns the fields of a spec that go into the simulation id. These are the fields that results depend on, except for
- * fields that the graphs and executions already reflect.
+ * Returns the fields of a spec that go into the simulation id: those that results depend on, unless the graphs and
+ * executions already reflect them.
  */
 export function pickIdFields(spec: SimulationSpec): Partial<SimulationSpec> {
   return Object.fromEntries(Object.entries(spec).filter(([field]) => !REDUNDANT.includes(field)));

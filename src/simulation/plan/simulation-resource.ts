@@ -21,7 +21,9 @@ function hasLabels({ graphSelector }: Pick<SimulationSpec, 'graphSelector'>): bo
   return Object.keys(graphSelector.matchLabels).length > 0;
 }
 
-/** The schema of `repetitions`, without a default. The default depends on `live`, so `splitResourceSpec` fills it in. */
+/**
+ * The schema of `repetitions`, without a default. The default depends on `live`, so `splitResourceSpec` fills it in.
+ */
 const repetitions = SETTINGS.repetitions.schema
   .unwrap()
   .optional()

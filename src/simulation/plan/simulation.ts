@@ -27,7 +27,9 @@ export interface SimulationSource {
 
 const DEFAULT_REPETITIONS = 30;
 
-/** Returns a Simulation that selects all graphs and has the command line's defaults. `place` identifies it in messages. */
+/**
+ * Returns a Simulation that selects all graphs and has the command line's defaults. `place` identifies it in messages.
+ */
 export function plainSimulation(name: string, place: string): SimulationSource {
   const spec = simulationSpec.parse(
     { graphSelector: { matchLabels: {} }, repetitions: DEFAULT_REPETITIONS },

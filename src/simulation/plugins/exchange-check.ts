@@ -71,8 +71,7 @@ export async function checkProtocol(protocol: Protocol): Promise<ProtocolFinding
       if (isSynchronous) problems.set('synchronous rounds', ORDER_DEPENDENT_MESSAGE);
       else problems.set('deterministic', NONDETERMINISTIC_MESSAGE);
     }
-    // Check the final values only if no other problem was found, because any other problem would already explain a
-    // wrong result.
+    // Check the final values only if there is no other problem, which would already explain a wrong result.
     if (problems.size === 0) checkValues(protocol, testCase, first.values, problems);
     for (const [check, message] of problems) {
       if (!findings.has(check)) findings.set(check, { check, testCase: testCase.name, message });

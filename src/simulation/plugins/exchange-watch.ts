@@ -10,7 +10,9 @@ interface Watch {
    * violations can be detected.
    */
   readonly filler: number;
-  /** Whether the nodes in a synchronous round send their messages in reverse order, as can happen with several hosts. */
+  /**
+   * Whether the nodes in a synchronous round send their messages in reverse order, as can happen with several hosts.
+   */
   readonly isReversed: boolean;
   /** Whether the next node should skip sending its message, like a node that has lost interest in a rumor. */
   isSilent(): boolean;

@@ -15,8 +15,8 @@ import type { Storage } from '../storage/storage.ts';
 
 const PREFIX = '.live.';
 /**
- * `PIECE_INTERVAL_MS` is the minimum interval between pieces. If a feed's latest piece is older than `STALE_AFTER_MS`, its runner is
- * presumed dead. Both are in milliseconds.
+ * `PIECE_INTERVAL_MS` is the minimum interval between pieces. If a feed's latest piece is older than `STALE_AFTER_MS`,
+ * its runner is presumed dead.
  */
 const PIECE_INTERVAL_MS = 1000;
 const STALE_AFTER_MS = 15_000;
@@ -113,7 +113,9 @@ export function createLiveFeed(storage: Storage): LiveFeed {
 
 /** Reads the feeds in a storage. Feeds that are stale, damaged or being removed are treated as absent. */
 export interface FeedReader {
-  /** Returns the runs in progress, or an empty list if the storage fails. Calls within half a second share one listing. */
+  /**
+   * Returns the runs in progress, or an empty list if the storage fails. Calls within half a second share one listing.
+   */
   list(): Promise<RunInProgress[]>;
   /** Returns a run's trace so far, or null if the run is not in progress. */
   read(run: RunInProgress): Promise<TraceSoFar | null>;

@@ -36,8 +36,8 @@ export interface Measurements {
    */
   readonly times: readonly (number | null)[] | null;
   /**
-   * How the sum of all values is distributed at the end: on running nodes, on crashed nodes, or lost. Null without
-   * faults, or if the protocol does not conserve the sum.
+   * How the sum of all values is distributed at the end: on nodes that are up, on nodes that are down, or lost. Null
+   * without faults, or if the protocol does not conserve the sum.
    */
   readonly sums: { readonly up: number; readonly down: number; readonly missing: number } | null;
 }
@@ -142,8 +142,8 @@ const timeUntil = (percent: number, index: number) =>
   }) as const;
 
 /**
- * Declares an outcome for one part of the sum of all node values: held by running nodes, held by crashed nodes, or
- * lost. The three parts add up to the initial sum, apart from rounding.
+ * Declares an outcome for one part of the sum of all node values: held by nodes that are up, held by nodes that are
+ * down, or lost. The three parts add up to the initial sum, apart from rounding.
  */
 const partOfSum = (part: 'up' | 'down' | 'missing', definition: string) =>
   ({

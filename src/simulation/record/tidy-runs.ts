@@ -29,7 +29,9 @@ export interface TidyRuns {
   readonly described: readonly Column[];
   /** The columns that only exports have. They come last, so that all other columns keep their positions. */
   readonly appended: readonly Column[];
-  /** Returns the cells that all runs of an execution (1-based) share, given the simulation's index and the graph's name. */
+  /**
+   * Returns the cells that all runs of an execution (1-based) share, given the simulation's index and the graph's name.
+   */
   cellsOf(simulation: number, graph: string, execution: number): Cells;
   /**
    * Completes a row as `tidyRow` does. Settings that do not apply get the same representation as in `cellsOf`: null if

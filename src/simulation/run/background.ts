@@ -16,8 +16,8 @@ export interface Background {
 }
 
 /**
- * Creates a background queue that runs at most `maxConcurrent` tasks at a time. Together the tasks hold at most `maxBytes`
- * bytes, unless a single task holds more.
+ * Creates a background queue that runs at most `maxConcurrent` tasks at a time. Together the tasks hold at most
+ * `maxBytes` bytes, unless a single task holds more.
  */
 export function createBackground(maxConcurrent: number, maxBytes: number): Background {
   let running = 0;

@@ -15,7 +15,7 @@ import { executeRun, startTimedRun } from './executors/execute-run.ts';
 import { createInterruptibleSetup } from './interruptible-setup.ts';
 import type { Measurer } from './measures.ts';
 
-/** Maximum total number of exchanges in all pilot runs. With this limit, the pilot runs take about a second or less. */
+/** Maximum total number of exchanges in all pilot runs, which then take about a second or less. */
 const MAX_EXCHANGES = 20_000_000;
 /**
  * Limits on the pilot runs: how many runs per execution, how many executions per graph, and how many graphs are
@@ -102,7 +102,7 @@ async function executePilotRuns(
   return { rounds, unfinished };
 }
 
-/** Maximum total number of events in all timed pilot runs. With this limit, the pilot runs take a few seconds or less. */
+/** Maximum total number of events in all timed pilot runs, which then take a few seconds or less. */
 const MAX_EVENTS = 2_000_000;
 /**
  * Memory and time limits for the pilot runs of a membership protocol, whose events can be slow to process. The elapsed

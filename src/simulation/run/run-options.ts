@@ -7,7 +7,9 @@ import type { Measurer } from './measures.ts';
 
 /** Hosts in other processes that execute the runs instead of this process. */
 export interface RemoteExecutors {
-  /** Throws GossipError `input` for plans that these hosts cannot execute. Called before anything is started or written. */
+  /**
+   * Throws GossipError `input` for plans that these hosts cannot execute. Called before anything is started or written.
+   */
   refuse(plans: readonly SimulationPlan[]): void;
   createExecutor(): Promise<Executor>;
 }

@@ -40,10 +40,7 @@ type Send = (isConditional: boolean) => Promise<boolean>;
  * measured with the server's clock.
  */
 const STALE_CLAIM_MS = 60_000;
-/**
- * The delay between polls of other writers' claims, in milliseconds. It starts at `INITIAL_BACKOFF_MS` and doubles up to
- * `MAX_BACKOFF_MS`.
- */
+/** The delay between polls of other writers' claims, in milliseconds. It doubles up to `MAX_BACKOFF_MS`. */
 const INITIAL_BACKOFF_MS = 20;
 const MAX_BACKOFF_MS = 1000;
 

@@ -145,7 +145,9 @@ interface ErrorSource {
 const RENEW =
   'get new credentials, then run the command again: results that were already stored are kept';
 
-/** Converts an error from the `minio` client to a GossipError that states the problem, the server's message and the fix. */
+/**
+ * Converts an error from the `minio` client to a GossipError that states the problem, the server's message and the fix.
+ */
 export function minioError(
   error: unknown,
   action: MinioAction,

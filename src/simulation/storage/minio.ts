@@ -17,7 +17,7 @@ import {
 
 /** Maximum size of one PUT in S3, in bytes. */
 const MAX_PUT_BYTES = 5 * 2 ** 30;
-/** Maximum size of an object that can be read, in bytes. The limit exists because the whole object is kept in memory. */
+/** Maximum size of an object that can be read, in bytes, because the whole object is kept in memory. */
 const MAX_GET_BYTES = 2 * 2 ** 30;
 /** Maximum number of keys per response in S3. */
 const PAGE = 1000;

@@ -88,8 +88,7 @@ export function pythonFloat(value: number): string {
     const exponentSign = exponent < 0 ? '-' : '+';
     return `${sign}${digits}e${exponentSign}${String(Math.abs(exponent)).padStart(2, '0')}`;
   }
-  // The remaining numbers are 0 and those from 1e-4 to 1e16. JavaScript writes them without an exponent, because it
-  // uses no exponent for any number from 1e-6 to 1e21.
+  // Only 0 and numbers from 1e-4 to 1e16 remain. JavaScript uses no exponent for 0 or from 1e-6 to 1e21.
   const plain = String(Math.abs(value));
   return sign + (plain.includes('.') ? plain : `${plain}.0`);
 }

@@ -18,7 +18,9 @@ function curveSchema(message: string, isValue: (value: unknown) => boolean) {
  * until the end of the run.
  */
 const roundCurves = {
-  /** The number of nodes that hold the final value after each round. Present if the aggregate is `minimum` or `maximum`. */
+  /**
+   * The number of nodes that hold the final value after each round. Present if the aggregate is `minimum` or `maximum`.
+   */
   holding: curveSchema('it must be a list of node counts', Number.isSafeInteger).optional(),
   /**
    * The largest node value minus the smallest after each round, to 4 significant digits. Present if the aggregate is

@@ -34,7 +34,9 @@ export interface GraphMetadata {
   /** `graphProperties` as written in the resource. */
   readonly properties: Readonly<Record<string, PythonValue>>;
   readonly graphType: string | null;
-  /** [node id, community] pairs in order of first occurrence in the adjacency list; null if communities are not used. */
+  /**
+   * [node id, community] pairs in order of first occurrence in the adjacency list; null if communities are not used.
+   */
   readonly nodeCommunities: Iterable<readonly [number, number]> | null;
 }
 

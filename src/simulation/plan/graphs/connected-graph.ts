@@ -39,8 +39,7 @@ export function getComponents(graph: Graph): Components {
   return knownComponents.get(graph)!;
 }
 
-// The reordered graph is cached so that all simulations get the same graph object. That object is the key under which
-// the graph's measures are cached.
+// Cached so that all simulations get the same graph object, which is the key under which its measures are cached.
 const orderByName = oncePerSource((source) => orderNodes(source, 'name'));
 const getSourceComponents = oncePerSource((source) => ({
   ...getComponents(source.graph),
@@ -144,9 +143,8 @@ export function listComponentWarnings(
 }
 
 /**
- * Calls `make`, and adds a hint to errors that may be caused by simulating only one connected component. These are
- * errors in settings that select nodes by name or by count. The hint explains that other nodes of the graph were left
- * out.
+ * Calls `make`. If a setting that selects nodes by name or by count causes an error, and only one connected component
+ * is simulated, adds a hint that other nodes were left out.
  */
 export function withComponentHint<T>({ source, connection }: SimulatedGraph, make: () => T): T {
   try {

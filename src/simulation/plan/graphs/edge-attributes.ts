@@ -84,9 +84,8 @@ function takesFlags({ read }: GraphSource): boolean {
 }
 
 /**
- * Validates the edge weights. Throws if a weight is negative. Also throws if the graph is disconnected without its
- * edges of weight 0, because a run may then never end. If runs have a round or time limit, such a disconnected graph
- * only produces a warning.
+ * Throws if a weight is negative, or if the graph is disconnected without its edges of weight 0, because a run may then
+ * never end. If runs have a round or time limit, the second case only produces a warning.
  */
 function checkWeights(source: GraphSource, weights: Float64Array, spec: SimulationSpec): string[] {
   const { name, file, graph } = source;

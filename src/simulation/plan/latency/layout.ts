@@ -43,7 +43,9 @@ const isValue = (cell: string): boolean =>
   isNumber(cell) || parseLatency(cell.replace(',', '.')) >= 0;
 const isEntry = (cell: string): boolean => isValue(cell) || NO_LATENCY.test(cell);
 
-/** Tells the generic table reader how to recognize the header of a latency table, and which format to suggest in errors. */
+/**
+ * Tells the generic table reader how to recognize the header of a latency table, and which format to suggest in errors.
+ */
 export const LATENCY_TABLE: TableKind = {
   form: 'write rows in the form "from,to,ms", or a matrix with the names of the sites in its first row and its first column',
   isHeader: (rows) => findEndpointColumns(rows) !== null || namesRowsBelow(rows),
@@ -200,8 +202,7 @@ function findMatrixBelowWords(
   // If the second column also holds site names, the table is a list of pairs.
   if (hasOnlyTexts(below, others[0])) return null;
   const hasEmptyCorner = top[first] === '';
-  // A matrix of two sites has three columns, just like a list of pairs. A table with three columns therefore needs a
-  // stricter check.
+  // A matrix of two sites has three columns, just like a list of pairs, so that case needs a stricter check.
   const isMatrix =
     others.length === 2
       ? sending.length === 2 || hasEmptyCorner

@@ -84,7 +84,9 @@ export interface CompleteTable {
   readonly warnings: readonly string[];
 }
 
-/** Maximum fraction of pairs whose latency may be estimated. Above it, the estimates would outweigh the measurements. */
+/**
+ * Maximum fraction of pairs whose latency may be estimated. Above it, the estimates would outweigh the measurements.
+ */
 const MAX_ESTIMATED_SHARE = 0.25;
 
 /**

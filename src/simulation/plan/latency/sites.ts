@@ -20,13 +20,15 @@ export interface Sites {
   addRow(spelling: number, name: string | null, line: number): number;
   /** Records that the table has a latency between two site names, given by the indices of their spellings. */
   connect(from: number, to: number): void;
-  /** Returns the site names and the site index of each spelling. Throws GossipError `input` if there are too many sites. */
+  /**
+   * Returns the site names and the site index of each spelling. Throws GossipError `input` if there are too many sites.
+   */
   resolve(): { readonly names: readonly string[]; readonly siteOf: readonly number[] };
 }
 
 interface Spelling {
   name: string;
-  /** All spellings that have the same letters and digits as this spelling. The list includes this spelling itself. */
+  /** All spellings that have the same letters and digits, including this one. */
   readonly alike: Spelling[];
   isSender: boolean;
   isReceiver: boolean;

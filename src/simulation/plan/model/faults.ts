@@ -313,7 +313,9 @@ function selectCommunityMembers(
   );
 }
 
-/** Returns when a fault begins and ends. By default, it lasts for the whole run. Throws unless `until` is after `from`. */
+/**
+ * Returns when a fault begins and ends. By default, it lasts for the whole run. Throws unless `until` is after `from`.
+ */
 function resolveSpan({ from = '0ms', until }: { from?: Time; until?: Time }, field: string) {
   const span = { from: parseTime(from), until: parseTime(until ?? Infinity) };
   if (span.until > span.from) return span;

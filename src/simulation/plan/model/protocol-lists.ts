@@ -98,7 +98,9 @@ export async function divideAmongProtocols(
   return shares.map((share) => ({ ...share, defaults }));
 }
 
-/** Returns a protocol's defaults for each of its presets and parameter sets. Exchange protocols use the global defaults. */
+/**
+ * Returns a protocol's defaults for each of its presets and parameter sets. Exchange protocols use the global defaults.
+ */
 function defaultsIn(
   share: ProtocolShare,
   loaded: LoadedProtocol,

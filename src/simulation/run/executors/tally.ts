@@ -5,7 +5,9 @@ import type { Measurements } from '../../record/outcomes.ts';
 /** The result of a round-based run. */
 export interface RunResult extends Measurements {
   readonly converged: boolean;
-  /** The value that all running nodes hold at the end (for `mean`, the mean of their values); null if they do not agree. */
+  /**
+   * The value that all running nodes hold at the end (for `mean`, the mean of their values); null if they do not agree.
+   */
   readonly value: number | null;
   /**
    * The progress of the run, with one entry per round (see `Curve`). Each entry is the number of nodes that hold the
@@ -133,9 +135,8 @@ export function createTally(nodes: number, holding: number, height: number): Run
 }
 
 /**
- * Adds up how much of the sum of all values is held by running nodes, held by crashed nodes, or lost. The values are
- * added in node index order, so that floating-point rounding does not depend on how the nodes are distributed over
- * hosts.
+ * Adds up how much of the sum of all values is held by nodes that are up, held by nodes that are down, or lost. The
+ * values are added in node index order, so that rounding does not depend on how the nodes are distributed over hosts.
  */
 function computeSums({ isDown, sums }: Damage): Measurements['sums'] {
   if (sums === null) return null;
