@@ -6,10 +6,7 @@ import { createFast } from './rounds/fast.ts';
 import { createGeneral } from './rounds/general.ts';
 import { chooseLoop } from './rounds/loops.ts';
 
-/**
- * Holds the nodes of a graph and executes their rounds. All round-based runs use this interface, whether the nodes are
- * in this process or elsewhere.
- */
+/** Holds the nodes of a graph and executes their rounds. The nodes may be in this process or elsewhere. */
 export interface Host {
   configure(configuration: HostConfiguration): Promise<void>;
   /**

@@ -55,7 +55,9 @@ const START_LEAD_US = 50_000;
 /** How long the hosts execute throwaway runs to warm up the JIT compiler, in milliseconds. */
 const REHEARSAL_MS = 1000;
 
-/** Creates a `LiveRun` for hosts that are already configured. `epoch` is the number that identifies their configuration. */
+/**
+ * Creates a `LiveRun` for hosts that are already configured. `epoch` is the number that identifies their configuration.
+ */
 export function createLiveRun(
   configuration: HostConfiguration,
   hosts: readonly Host[],

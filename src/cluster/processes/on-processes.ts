@@ -68,7 +68,9 @@ function validateLiveSharing({ name, graphs }: SimulationPlan, settings: Process
   }
 }
 
-/** Number of file descriptors that the parent needs for each child process: three standard streams and one connection. */
+/**
+ * Number of file descriptors that the parent needs for each child process: three standard streams and one connection.
+ */
 const FILES_PER_CHILD = 4;
 /** File descriptors reserved for files that are open briefly, such as results that are being written. */
 const RESERVED_FILES = 20;

@@ -227,7 +227,6 @@ const STDERR_HINTS: readonly [RegExp, string][] = [
   [/EMFILE|too many open files/i, ERRNO_HINTS.EMFILE],
 ];
 
-/** Explains why a process did not start. */
 function describeSpawnError({ code = '', message }: NodeJS.ErrnoException): string {
   return `did not start: ${ERRNO_HINTS[code] ?? message}`;
 }
@@ -240,7 +239,6 @@ function describeTermination(code: number | null, signal: string | null, stderr:
   return words === '' ? ended : `${ended}: ${words}`;
 }
 
-/** Explanation for a process that hangs while it starts. */
 const HUNG = `hung during startup: ${EXHAUSTION_HINT}`;
 
 /** Returns a process's stderr without log entries and stack traces. */

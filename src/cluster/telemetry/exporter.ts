@@ -174,7 +174,9 @@ function createReportingAgent(
   return agent;
 }
 
-/** Extracts the message from a google.rpc.Status, which is how collectors report errors. Falls back to the whole body. */
+/**
+ * Extracts the message from a google.rpc.Status, which is how collectors report errors. Falls back to the whole body.
+ */
 function extractErrorMessage(body: Buffer, type: string): string {
   try {
     if (!type.includes('protobuf')) return `${JSON.parse(`${body}`).message ?? body}`;

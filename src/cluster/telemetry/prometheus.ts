@@ -9,7 +9,9 @@ export interface Metric {
   readonly name: string;
   readonly type: 'gauge' | 'counter';
   readonly help: string;
-  /** The label names. No label identifies a node, graph or Simulation, because that would create too many time series. */
+  /**
+   * The label names. No label identifies a node, graph or Simulation, because that would create too many time series.
+   */
   readonly labels?: readonly string[];
   /** Returns the value or, for a metric with labels, a value for each existing combination of labels. */
   readonly read: () => number | Iterable<readonly [Labels, number]>;

@@ -163,7 +163,6 @@ export function createIncoming(
   };
 }
 
-/** Refuses a whole connection, and closes it. */
 function refuseConnection(connection: FrameConnection, refusal: TransportError): void {
   writeRefusal(connection.frames, 0, refusal);
   connection.end();
@@ -183,12 +182,7 @@ export interface Responder {
   stop(): void;
 }
 
-/**
- * Creates the responder for a connection.
- *
- * @param maxPending maximum number of pending requests. Above this limit, reading from the connection pauses until the number
- * has dropped to half the limit.
- */
+/** Creates the responder for a connection. `maxPending` is the limit described at `IncomingLimits.pending`. */
 function createResponder(
   connection: FrameConnection,
   handler: ExchangeHandler,

@@ -15,7 +15,8 @@ export function listenForPeers({ host, port }: Address): Promise<Server> {
       reject(bindError(formatAddress({ host, port }), error)),
     );
     server.listen({ host, port, backlog: 1024 }, () => {
-      server.removeAllListeners('error').on('error', () => {}); // ignore errors of individual connections, because their peers retry
+      // Ignore errors of individual connections, because their peers retry.
+      server.removeAllListeners('error').on('error', () => {});
       resolve(server);
     });
   });

@@ -16,10 +16,7 @@ import {
   TransportError,
 } from './transport.ts';
 
-/**
- * The interval between ticks of the timer that checks deadlines, in milliseconds. It determines how precise deadlines
- * are.
- */
+/** The interval at which deadlines are checked (one tick), in milliseconds. */
 const TICK = 20;
 
 /** Settings of a TCP transport. */
@@ -90,7 +87,9 @@ export function createTcp(settings: TcpSettings = {}): TcpTransport {
   let tick = 0;
   let ticking: ReturnType<typeof setInterval> | undefined;
 
-  /** An upper bound on the number of queued bytes. The exact number is computed only when this bound exceeds the limit. */
+  /**
+   * An upper bound on the number of queued bytes. The exact number is computed only when this bound exceeds the limit.
+   */
   let queuedUpperBound = 0;
 
   function queued(): number {

@@ -13,7 +13,9 @@ export interface ExchangeRequest {
   readonly repetition: number;
   /** Counted from 1 in each repetition. */
   readonly round: number;
-  /** Distinguishes the exchanges that one node initiates in a round. Later exchanges have higher values. Less than 2^32. */
+  /**
+   * Distinguishes the exchanges that one node initiates in a round. Later exchanges have higher values. Less than 2^32.
+   */
   readonly turn: number;
   /** The index of the initiating node in the graph. */
   readonly initiator: number;
@@ -37,7 +39,9 @@ export interface ExchangeRequest {
 
 /** The reply that the partner sends in an exchange, after it has applied the request. */
 export interface ExchangeReply {
-  /** The first number that the partner sends. This field, `further` and `flags` mean the same as in `ExchangeRequest`. */
+  /**
+   * The first number that the partner sends. This field, `further` and `flags` mean the same as in `ExchangeRequest`.
+   */
   readonly value: number;
   readonly further?: readonly number[];
   readonly flags?: number;
@@ -111,7 +115,9 @@ export interface Transport {
     deadline?: number,
     cost?: ExchangeCost,
   ): void;
-  /** Closes the connection to a peer, if any. Pending exchanges fail with `closed`, and the next exchange reconnects. */
+  /**
+   * Closes the connection to a peer, if any. Pending exchanges fail with `closed`, and the next exchange reconnects.
+   */
   disconnect(peer: string): void;
   /**
    * Closes the transport. Pending outgoing exchanges fail with `closed`. New requests from peers are refused with

@@ -34,7 +34,8 @@ export interface Agreement {
   restart(node: number): void;
   /**
    * Records that a message with the final value (the correct result) is in transit and will arrive at `time`. Until it
-   * arrives, the run continues even if the running nodes agree on a different value.
+   * arrives, agreement on a different value does not end the run, even if every node that holds the final value is
+   * down.
    */
   expect(time: number): void;
   end(): Pick<TimedMeasurements, 'spread' | 'value' | 'meanError'>;

@@ -37,10 +37,7 @@ export interface Connections {
    */
   isBusy(from: number, to: number): boolean;
   write(outgoing: Outgoing): void;
-  /**
-   * Returns the number of messages on the persistent stream to a peer, counting only messages whose last segment has
-   * not been sent yet.
-   */
+  /** Returns the number of messages on the persistent stream to a peer whose last segment has not been sent yet. */
   backlog(from: number, to: number): number;
   /**
    * Returns the total size of the incomplete messages that are delayed by congestion rather than by a fault. These are
@@ -59,7 +56,9 @@ export interface ConnectionContext {
   readonly network: Network;
   /** Null if upload bandwidth is unlimited. */
   readonly uplinks: Uplinks | null;
-  /** Called when a message has left its node. `arrival` is the arrival time, or negative if the message never arrives. */
+  /**
+   * Called when a message has left its node. `arrival` is the arrival time, or negative if the message never arrives.
+   */
   onSent(outgoing: Outgoing, arrival: number): void;
   /** Reports that a message times out at `time`. */
   onTimeout(from: number, to: number, time: number): void;

@@ -160,7 +160,9 @@ export function createDriver(
   };
 }
 
-/** Creates the functions that call the nodes' handlers, deferring or dropping calls while a node is paused or crashed. */
+/**
+ * Creates the functions that call the nodes' handlers, deferring or dropping calls while a node is paused or crashed.
+ */
 function createNodes(run: RunContext, program: Program, scheduler: Scheduler) {
   const { time, faults } = run;
   const { protocol } = program;
@@ -170,8 +172,8 @@ function createNodes(run: RunContext, program: Program, scheduler: Scheduler) {
   const states: unknown[] = Array.from({ length: protocol.start ? nodeCount : 0 });
   const statuses = new Uint8Array(nodeCount);
   /**
-   * The incarnation number of each node, which counts how many times the node has lost its state. Timers that an
-   * earlier incarnation set are ignored. Delivery reports for the messages of an earlier incarnation are also ignored.
+   * The incarnation number of each node: how many times it has lost its state. Timers and `unreachable` and `reachable`
+   * events of an earlier incarnation are ignored.
    */
   const incarnations = new Uint32Array(nodeCount);
   /** The deferred calls of each paused or crashed node. */

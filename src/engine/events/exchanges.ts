@@ -17,7 +17,9 @@ import { createAgreement } from './agreement.ts';
 import { createDriver, type Workload } from './driver.ts';
 import type { RunContext } from './post.ts';
 
-/** A request or a reply. Its simulated size is always the configured item size (`itemBytes`), regardless of its content. */
+/**
+ * A request or a reply. Its simulated size is always the configured item size (`itemBytes`), regardless of its content.
+ */
 export interface Datagram {
   readonly kind: 'request' | 'reply';
   /**
@@ -25,7 +27,9 @@ export interface Datagram {
    * message.
    */
   readonly numbers: readonly number[];
-  /** If the datagram carries the true minimum or maximum, the number of hops that this value has traveled. Otherwise 0. */
+  /**
+   * If the datagram carries the true minimum or maximum, the number of hops that this value has traveled. Otherwise 0.
+   */
   readonly hops: number;
   /**
    * The time at which the initiator last started or restarted. An initiator that has restarted and lost its state uses
@@ -169,8 +173,8 @@ export function createExchanges(
 /**
  * Replaces randomly drawn sources of a rumor that cannot spread the rumor. This applies only if the sources are drawn
  * anew for each run. A source is replaced if it is down at the start or crashes permanently. Its replacement is a
- * random node that is running and never crashes permanently, if such a node is left. The sources of broadcast items are
- * chosen by the same rule.
+ * random node that is running and never crashes permanently, if such a node is left. Broadcast items avoid crashed
+ * sources in a similar way.
  */
 export function moveToSurvivingSources(run: RunContext, values: Float64Array): void {
   const { configuration, time, repetition, faults } = run;

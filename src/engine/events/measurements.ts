@@ -9,7 +9,9 @@
  */
 export interface TimedMeasurements {
   readonly liveNodes: number;
-  /** The length of the run after the warm-up. It can be 0 for an exchange protocol, whose run ends when the nodes agree. */
+  /**
+   * The length of the run after the warm-up. It can be 0 for an exchange protocol, whose run ends when the nodes agree.
+   */
   readonly duration: number;
   readonly spread: Spread;
   readonly traffic: Traffic;
@@ -42,7 +44,9 @@ export interface Timekeeping {
    */
   readonly latenessP99: number;
   readonly latenessMax: number;
-  /** Whether either lateness exceeds its limit in `MAX_LATENESS`, in which case the outcomes reflect overloaded hosts. */
+  /**
+   * Whether either lateness exceeds its limit in `MAX_LATENESS`, in which case the outcomes reflect overloaded hosts.
+   */
   readonly isLate: boolean;
   /**
    * An upper bound on the difference between the clocks of any two hosts, after their measured offsets have been
@@ -65,8 +69,8 @@ export interface Spread {
   readonly items: number;
   /**
    * `pairs` is the number of expected deliveries, counted as (item, node) pairs. A node is expected to receive an item
-   * if the node survives the run and was running when another node published the item. `delivered` is how many of the
-   * expected deliveries happened.
+   * if the node survives the run and was not crashed when another node published the item. `delivered` is how many of
+   * the expected deliveries happened.
    */
   readonly pairs: number;
   readonly delivered: number;
@@ -102,7 +106,9 @@ export interface Spread {
  * source. As in `Spread`, an expected delivery is counted as an (item, node) pair.
  */
 export interface Updates {
-  /** Number of expected deliveries in which the node never received the item, but has a newer item from the same source. */
+  /**
+   * Number of expected deliveries in which the node never received the item, but has a newer item from the same source.
+   */
   readonly superseded: number;
   /**
    * The expected deliveries (`newestPairs`) and the actual deliveries (`newestDelivered`), counting only the newest

@@ -59,10 +59,7 @@ export interface Post {
     bytes: number,
     isUrgent: boolean,
   ): void;
-  /**
-   * Returns the number of messages on the persistent stream to a peer, counting only messages that have not been
-   * completely sent.
-   */
+  /** Returns the number of messages on the persistent stream to a peer that have not been completely sent. */
   backlog(from: number, to: number): number;
   /** Drops the messages that a node has queued but not sent yet. */
   discard(node: number): void;
@@ -70,10 +67,7 @@ export interface Post {
   end(time: number): Traffic;
 }
 
-/**
- * Maximum size of a message, in bytes. This limit keeps sums of message sizes small enough for floating-point numbers
- * to represent them exactly.
- */
+/** Maximum size of a message, in bytes. The limit keeps floating-point sums of message sizes exact. */
 const MAX_MESSAGE_BYTES = 2 ** 40;
 
 /**

@@ -30,7 +30,9 @@ export interface Queue {
    * adds `OBJECT_WEIGHT`. The caller may add to this number for objects that it holds outside the queue.
    */
   weight: number;
-  /** The current time, split into four digits of 10 bits. `high` is the highest digit, and `low` holds the other three. */
+  /**
+   * The current time, split into four digits of 10 bits. `high` is the highest digit, and `low` holds the other three.
+   */
   high: number;
   low: number;
   /**
@@ -72,10 +74,7 @@ interface Pool {
   free: number;
 }
 
-/**
- * How much an event with an object payload adds to `Queue.weight`. A plain event adds 1 and takes 16 bytes. An event
- * with an object takes about `OBJECT_WEIGHT` times 16 bytes.
- */
+/** The `Queue.weight` of an event with an object payload: roughly its memory use relative to a plain 16-byte event. */
 export const OBJECT_WEIGHT = 8;
 
 const BUCKETS = 1024;
@@ -191,7 +190,9 @@ function lowestBit(bits: number): number {
   return 31 - Math.clz32(bits & -bits);
 }
 
-/** Advances the current time to the start of a bucket in a higher wheel, and moves the bucket's events to lower wheels. */
+/**
+ * Advances the current time to the start of a bucket in a higher wheel, and moves the bucket's events to lower wheels.
+ */
 function cascade(queue: Queue, bucket: number): void {
   const { far, near } = queue;
   const end = queue.tails[bucket];

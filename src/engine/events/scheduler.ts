@@ -38,9 +38,8 @@ export interface Scheduler {
 }
 
 /**
- * A limit that stops protocols that loop without advancing time. It is the maximum number of events that may be added
- * at a single instant of simulated time. Only events that are due immediately or after the end of the run count toward
- * it.
+ * Maximum number of events that may be added at one instant of simulated time, counting only those due immediately or
+ * after the end of the run. This stops protocols that loop without advancing time.
  */
 const MAX_EVENTS_PER_INSTANT = 2 ** 25;
 

@@ -33,10 +33,7 @@ export interface Uplinks {
    * and must not add anything to an uplink.
    */
   addFlight(from: number, to: number, bytes: number, onLeave: () => void): void;
-  /**
-   * Returns the number of whole messages on the persistent stream to a peer, counting only messages that have not left
-   * the uplink.
-   */
+  /** Returns the number of whole messages on the persistent stream to a peer that have not left the uplink. */
   backlog(from: number, to: number): number;
   /** Returns the total size of all whole messages that have not left their uplinks. */
   backlogBytes(): number;

@@ -98,9 +98,8 @@ export function createHostedRun(
   const last = warmUp + time.duration - 1;
   const real = createDelay(configuration, time.network.measured!, repetition);
   const facts = createFactList();
-  // Measure lateness separately for the nodes' timers and for the host's periodic clock checks (ticks). The timers are
-  // what affects the results, but a long run has many more ticks than timers. In a single histogram, the ticks would
-  // hide late timers.
+  // Measure lateness separately for the nodes' timers and for the host's periodic clock checks (ticks). In a long run,
+  // the many ticks would otherwise hide the few timers that affect the results.
   const [timers, ticks] = [createLatenessMeter(), createLatenessMeter()];
   const counts = { sent: 0, sentBytes: 0, received: 0, delivered: 0 };
   const record: Recorder['record'] = (type, node, peer, detail, amount) =>

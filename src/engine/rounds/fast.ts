@@ -1,7 +1,6 @@
 /**
- * The fast simulation loop. The WebAssembly kernel in kernel/fast lists the exchanges of a round. For built-in
- * protocols, the kernel also performs the exchanges. The kernel works directly on the arrays that hold the nodes'
- * state.
+ * The fast simulation loop. The WebAssembly kernel in kernel/fast lists the exchanges of a round and, for built-in
+ * protocols, also performs them. It works directly on the arrays that hold the nodes' state.
  */
 import { FAST } from '../../base/gen/kernel.ts';
 import { loadKernel } from '../../base/runtime/kernel.ts';
@@ -30,7 +29,9 @@ interface KernelFunctions {
   end(): void;
 }
 
-/** Number of exchanges that the kernel lists and processes as one block. A block fills less than half of an L1 cache. */
+/**
+ * Number of exchanges that the kernel lists and processes as one block. A block fills less than half of an L1 cache.
+ */
 const BLOCK = 512;
 const NO_KEY = { k0: 0, k1: 0 };
 
@@ -113,8 +114,7 @@ function listSettings(configuration: HostConfiguration): number[] {
   const rules = ['minimum', 'maximum', 'mean', 'push-sum', 'flow-updating', 'custom'];
   const name = isBuiltIn(behavior) ? origin.protocol.name : 'custom';
   return [
-    // Choose the kernel's update rule. A protocol that is listed in `rules` has its own rule. Any other protocol uses
-    // the rule for the aggregate.
+    // The kernel's update rule: the protocol's own if `rules` lists it, and otherwise the rule for the aggregate.
     Math.max(rules.indexOf(aggregate), rules.indexOf(name)),
     SCHEDULES.indexOf(schedule),
     ['none', 'plain', 'complex'].indexOf(memory),

@@ -25,7 +25,9 @@ export interface EventRecorder {
 
 export interface EventRecorderOptions {
   readonly cluster: Cluster;
-  /** `component` names the program, such as gossip-operator. `instance` names the process, for example by its pod name. */
+  /**
+   * `component` names the program, such as gossip-operator. `instance` names the process, for example by its pod name.
+   */
   readonly component: string;
   readonly instance: string;
   /** Logs why an Event could not be written. */

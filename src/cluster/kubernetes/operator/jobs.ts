@@ -115,7 +115,9 @@ export function findOwnerKey({ metadata = {} }: Job): string | undefined {
   return owner && getObjectKey({ metadata: { namespace: metadata.namespace, name: owner.name } });
 }
 
-/** Whether the given Simulation owns the Job. Returns false if the owner is an earlier Simulation with the same name. */
+/**
+ * Whether the given Simulation owns the Job. Returns false if the owner is an earlier Simulation with the same name.
+ */
 export function isOwner({ uid, namespace }: ParsedSimulation, { metadata = {} }: Job): boolean {
   const { ownerReferences = [] } = metadata;
   return metadata.namespace === namespace && ownerReferences.some((owner) => owner.uid === uid);

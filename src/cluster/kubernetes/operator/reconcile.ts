@@ -73,7 +73,9 @@ export async function reconcile(
   return { written: last.written ?? written, decision: last.decision };
 }
 
-/** Creates the objects that run a graph. Returns the API server's message if it rejects an object, and null otherwise. */
+/**
+ * Creates the objects that run a graph. Returns the API server's message if it rejects an object, and null otherwise.
+ */
 async function tryToCreate(
   { simulation, jobs }: Observation,
   graph: number,

@@ -23,7 +23,9 @@ export interface ParsedSimulation {
   readonly created: string;
   /** Whether the Simulation is being deleted. */
   readonly deleting: boolean;
-  /** Whether an annotation allows the Simulation to run even though it was created before the operator was installed. */
+  /**
+   * Whether an annotation allows the Simulation to run even though it was created before the operator was installed.
+   */
   readonly mayRun: boolean;
   /** The Simulation's Kueue labels, which are copied to its Jobs. */
   readonly kueue: Readonly<Record<string, string>>;
@@ -56,10 +58,7 @@ export function parseRawSimulation(resource: RawSimulation): ParsedSimulation {
   };
 }
 
-/**
- * Returns the valid fields of a status. Invalid fields are dropped. They can result from manual edits or from another
- * operator version.
- */
+/** Returns the valid fields of a status, and drops the others. */
 function parseStatus(status: unknown): SimulationStatus {
   const fields = toRecord(status);
   const known = Object.entries(simulationStatus.shape).flatMap(([name, schema]) => {

@@ -227,8 +227,8 @@ function pickTemplateFields(
 }
 
 /**
- * Returns the spec of the download pod. The pod stays idle, and results are packed by commands that are run in it
- * through the Kubernetes exec API. The Simulations own the pod, so it is deleted with them.
+ * Returns the download pod. The pod stays idle, and results are packed by commands that are run in it through the
+ * Kubernetes exec API. The Simulations own the pod, so it is deleted with them.
  */
 export function fetchPod(
   name: string,

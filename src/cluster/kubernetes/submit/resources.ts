@@ -19,7 +19,9 @@ import {
 import type { Metadata, RawSimulation } from '../api/index.ts';
 
 const API_VERSION = 'gossip.io/v1';
-/** Maximum size of a Graph, in bytes. etcd accepts 1.5 MiB, and the API server needs some of that for its own fields. */
+/**
+ * Maximum size of a Graph, in bytes. etcd accepts 1.5 MiB, and the API server needs some of that for its own fields.
+ */
 const MAX_GRAPH_BYTES = 1.4 * 2 ** 20;
 /** Maximum length of a Simulation's name that the API server accepts. */
 const MAX_NAME_LENGTH = 63;

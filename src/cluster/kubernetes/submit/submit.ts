@@ -69,8 +69,8 @@ export interface Submitted {
 const FIRST_REQUEST_TIMEOUT_MS = 5000;
 
 /**
- * Creates simulations and their graphs in the cluster, and appends each simulation to `submitted`. An existing Simulation
- * or Graph with the same name is reused if it is identical. No other objects are modified.
+ * Creates simulations and their graphs in the cluster, and appends each simulation to `submitted`. An existing
+ * Simulation or Graph with the same name is reused if it is identical. No other objects are modified.
  *
  * @throws GossipError if an existing object conflicts; nothing has been created at that point
  */
@@ -129,9 +129,8 @@ export async function submit(
 }
 
 /**
- * Rejects simulations with the same name. Names can repeat if a study lists the same algorithm twice with different
- * parameters. The results folders of such simulations would still differ, because folder names include an id. In a
- * cluster, however, Simulation resources need unique names.
+ * Rejects simulations with the same name, which occur if a study lists one algorithm twice with different parameters.
+ * Their results folders would differ by id, but Simulation resources need unique names.
  */
 function rejectDuplicateNames(all: readonly PlannedSimulation[]): void {
   const names = all.map(({ plan }) => plan.name);
@@ -242,10 +241,7 @@ function resolveSubmittedDeployment(
   });
 }
 
-/**
- * Returns the kinds of custom code (strategies, protocols) that must be uploaded for a simulation. Code must be
- * uploaded if the simulation uses it and does not refer to an existing ConfigMap that contains it.
- */
+/** Returns the kinds of custom code to upload: those that a simulation uses without naming an existing ConfigMap. */
 function neededCode({ simulation, plan }: PlannedSimulation): CodeField[] {
   const used = { strategies: plan.algorithm, protocols: plan.protocol };
   return (['strategies', 'protocols'] as const).filter(

@@ -1,7 +1,7 @@
 /*
- * Exposes a node as a fetch handler for Deno. The node is configured through environment variables. Start it with `deno
- * serve --port 50051 src/cluster/published/node/deno-serve.ts`. As with `gossip node`, the StopApplication RPC exits
- * the process.
+ * Exposes a node as a fetch handler for Deno. The node is configured through environment variables. Start it with
+ * `deno serve --port 50051 src/cluster/published/node/deno-serve.ts`. As with `gossip node`, the StopApplication RPC
+ * exits the process.
  */
 import process from 'node:process';
 import { fetchHandler } from '../../http/connect/index.ts';

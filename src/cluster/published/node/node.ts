@@ -30,8 +30,7 @@ export interface PublishedNode {
   pick(): string;
   /**
    * Applies an exchange with a partner that has the given value, and returns this node's new value. A partner that is
-   * not a neighbor can also change the value. An algorithm with memory normally lowers the partner's selection weight.
-   * That step is skipped for a partner that is not a neighbor, because only neighbors have weights.
+   * not a neighbor can also change the value, but has no selection weight for an algorithm with memory to lower.
    */
   meet(partner: string, value: number): number;
   /**

@@ -151,7 +151,9 @@ function nodeName(text: string): PublishedNodeName | null {
   }
 }
 
-/** Parses `[node id, community]` pairs, preserving their order in the text. `JSON.parse` would sort the numeric keys. */
+/**
+ * Parses `[node id, community]` pairs, preserving their order in the text. `JSON.parse` would sort the numeric keys.
+ */
 function communities(
   text: string | undefined,
   context: z.RefinementCtx,

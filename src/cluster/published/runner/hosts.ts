@@ -120,7 +120,9 @@ export function createPublishedHosts(nodes: readonly PublishedClient[]): Publish
 
 type Methods = typeof Gossip.method;
 
-/** A client for a node's gossip.Gossip service. Calls throw a GossipError `failed` that names the node and its address. */
+/**
+ * A client for a node's gossip.Gossip service. Calls throw a GossipError `failed` that names the node and its address.
+ */
 export interface PublishedClient {
   readonly name: string;
   readonly number: number;

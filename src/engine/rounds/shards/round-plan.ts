@@ -33,7 +33,9 @@ export interface RoundPlan {
   readonly faults: RoundFaults | null;
 }
 
-/** Creates the plan of a round with up to `fanOut` partners per turn. `isFixed` is true if picks are known in advance. */
+/**
+ * Creates the plan of a round with up to `fanOut` partners per turn. `isFixed` is true if picks are known in advance.
+ */
 export function planRound(
   choice: Choice,
   order: Order,
@@ -47,10 +49,7 @@ export function planRound(
   const nodeCount = offsets.length - 1;
   const { key } = order.turnsOf(round);
   const nodes = order.draw(round);
-  /**
-   * The number of exchanges in each turn: one per partner, or 0 if the node is down. It is computed in a single pass,
-   * so that the fault model is queried exactly once per turn.
-   */
+  /** The number of exchanges in each turn: one per partner, or 0 if the node is down. */
   const sizes = nodes.map((node) => {
     if (faults?.isDown(node)) return 0;
     return Math.min(fanOut, offsets[node + 1] - offsets[node]);

@@ -73,7 +73,9 @@ export interface ShardNodes extends ShardSettings {
   drawFate(round: number, turn: number): DeliveryResult;
   /** Returns the partner for an exchange that a local node initiates, even if the pick has not been announced yet. */
   partnerOf(node: number, round: number, turn: number): number;
-  /** Tells the hosts of a node's neighbors which partner the node picked. This happens even if the request will be lost. */
+  /**
+   * Tells the hosts of a node's neighbors which partner the node picked. This happens even if the request will be lost.
+   */
   announce(node: number, round: number, turn: number): void;
   /**
    * Sends the initiator's request to another host. When the reply arrives, calls `onReply` and then wakes the

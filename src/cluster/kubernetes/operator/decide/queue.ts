@@ -94,7 +94,7 @@ function isQueued({ status, deleting, requested, kueue }: ParsedSimulation): boo
   return !deleting && !suspended && status.state === 'Queued' && isAccepted(status);
 }
 
-/** Whether the first Simulation precedes the second in the queue, which is ordered by acceptance time and then by name. */
+/** Whether `simulation` precedes `other` in the queue, which is ordered by acceptance time and then by name. */
 function isBefore(simulation: ParsedSimulation, other: ParsedSimulation): boolean {
   return toSortKey(simulation) < toSortKey(other);
 }

@@ -200,9 +200,8 @@ export function nextCheck(context: DecisionContext, defaultDelayMs: number): num
 }
 
 /**
- * Whether the hosts' Job or the runner's Job has no ready pod yet. Such a Job may be blocked by something other than
- * insufficient capacity. All pods of a Job are identical, so once one pod is ready, only insufficient capacity can
- * block the rest.
+ * Whether the hosts' Job or the runner's Job has no ready pod yet. All pods of a Job are identical, so once one pod is
+ * ready, only insufficient capacity can block the rest.
  */
 function mayHaveObstacle({ hosts, player }: DecisionContext): boolean {
   return [hosts, player].some((job) => job !== undefined && readyPodCount(job) === 0);

@@ -53,8 +53,8 @@ export function explain(job: Job, pods: readonly PodState[], events: readonly Ev
 }
 
 /**
- * Removes the prefix of an Event's message: '(combined from similar events): Error creating: pods "x-0-abcde" is forbidden:
- * exceeded quota …' becomes 'exceeded quota …'.
+ * Removes the prefix of an Event's message: '(combined from similar events): Error creating: pods "x-0-abcde" is
+ * forbidden: exceeded quota …' becomes 'exceeded quota …'.
  */
 function stripEventPrefix(message: string): string {
   return message

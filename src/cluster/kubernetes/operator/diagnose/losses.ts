@@ -8,8 +8,8 @@ import { mapJobPods } from './read.ts';
 /** Watches changes in Job status to detect pods that fail or disappear while they are still needed. */
 export interface PodLosses {
   /**
-   * Number of pods that have failed since the first check, by component: host, runner, worker. Disruptions such as a drained
-   * machine do not count.
+   * Number of pods that have failed since the first check, by component: host, runner, worker. Disruptions such as a
+   * drained machine do not count.
    */
   readonly failures: Readonly<Record<string, number>>;
   /** Checks a Job that has changed, or was deleted (null). Returns an Event if the Job has lost a ready pod. */

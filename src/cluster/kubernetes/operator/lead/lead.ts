@@ -77,8 +77,7 @@ export function lead(dependencies: LeaderDependencies, signal: AbortSignal): Lea
     if (job === null) owners.delete(key);
     else owners.set(key, owner);
     queue.add(owner);
-    // Ignore a failure to read the pods. It only means that no Event is recorded for a lost pod, and nothing depends on
-    // that Event.
+    // Ignore a failure to read the pods, because nothing depends on the Event for a lost pod.
     losses.check(key, job).then(
       (loss) => loss && recordEvent(owner, loss),
       () => {},

@@ -19,9 +19,8 @@ interface WatchSettings {
   readonly notice: (text: string) => void;
   readonly signal: AbortSignal;
   /**
-   * How long to wait before retrying a read that the API server forbade, in milliseconds. The operator also waits this
-   * long before it stops watching a namespace. It stops watching if it no longer manages the namespace and no
-   * Simulation is running there.
+   * How long to wait, in milliseconds, before retrying a forbidden read, and before ending the watch of an idle
+   * namespace that the operator no longer manages.
    */
   readonly pause?: number;
 }

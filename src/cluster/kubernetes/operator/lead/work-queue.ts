@@ -18,7 +18,9 @@ export interface QueueOptions {
   readonly work: (key: string, signal: AbortSignal) => Promise<number | undefined>;
   /** Maximum number of keys to process concurrently. */
   readonly workers: number;
-  /** The backoff after the first failure of a key, in milliseconds. It doubles with each failure, up to `maxBackoffMs`. */
+  /**
+   * The backoff after the first failure of a key, in milliseconds. It doubles with each failure, up to `maxBackoffMs`.
+   */
   readonly initialBackoffMs?: number;
   readonly maxBackoffMs?: number;
   /** Called for each failure, with the milliseconds until the retry. */

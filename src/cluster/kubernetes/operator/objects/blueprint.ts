@@ -55,7 +55,6 @@ export interface Blueprint
   readonly runnerResources: PodResources;
 }
 
-/** The default for `startDeadlineSeconds`. */
 const DEFAULT_START_DEADLINE_SECONDS = 600;
 
 /** Returns the names of a blueprint's objects. */

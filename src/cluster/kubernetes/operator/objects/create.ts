@@ -141,9 +141,8 @@ export async function removeObjects(
 }
 
 /**
- * How long certificates are valid, in milliseconds. The lifetime is long because a Simulation may be suspended for
- * months. Only the Simulation's own pods trust the certificates, and the certificates are deleted when the Simulation
- * ends.
+ * How long certificates are valid, in milliseconds. A Simulation may be suspended for months. Only its own pods trust
+ * the certificates, which are deleted when it ends.
  */
 const CERTIFICATE_LIFETIME_MS = 365 * 86_400_000;
 

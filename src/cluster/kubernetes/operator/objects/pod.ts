@@ -124,7 +124,6 @@ export function mergeResources(
   };
 }
 
-/** Returns a copy of an object without its undefined fields. */
 function omitUndefined<T extends object>(fields: T): Partial<T> {
   return Object.fromEntries(
     Object.entries(fields).filter(([, value]) => value !== undefined),
@@ -145,7 +144,9 @@ export interface CustomCodeParts {
   readonly volumes: Json<V1Volume>[];
 }
 
-/** Returns the flags, volumes and mounts for a Simulation's custom code. The lists are empty if it has no custom code. */
+/**
+ * Returns the flags, volumes and mounts for a Simulation's custom code. The lists are empty if it has no custom code.
+ */
 export function customCodeParts(deployment: DeploymentSpec): CustomCodeParts {
   const named = FIELDS.filter((field) => deployment[field] !== undefined);
   const mountPathOf = (field: string) => `/etc/gossip-${field}`;
