@@ -19,7 +19,7 @@ export interface GraphBuilder {
   addEdge(a: Label, b: Label): void;
   /** Builds the graph. The builder is empty afterwards. */
   build(): BuiltGraph;
-  /** Assigns node indices, and returns the edges in the order in which they were added. The builder is empty afterwards. */
+  /** Assigns node indices, and returns the edges in insertion order. The builder is empty afterwards. */
   list(): NumberedEdges;
 }
 

@@ -40,7 +40,7 @@ export function findEdgeEntry({ offsets, neighbors }: Graph, from: number, to: n
 
 /** A numeric attribute of the edges of a graph. */
 export interface EdgeValues {
-  /** One value per entry of `graph.neighbors`, the same for both directions of an edge; NaN if the edge has no value. */
+  /** One value per entry of `graph.neighbors`, the same for both directions of an edge; NaN if it is missing. */
   readonly values: Float64Array;
   /** Number of edges whose value is the sum of several listed values. */
   readonly summed: number;
@@ -85,10 +85,7 @@ function sumByDirection(graph: Graph, { sources, targets, attributes }: ListedEd
   return { sums, counts, reverse, isMirrored };
 }
 
-/**
- * A prefix for names of edge attributes. The attribute "latency:x" holds the latencies that were derived from attribute
- * x.
- */
+/** The edge attribute "latency:x" holds the latencies that were derived from the attribute x. */
 export const LATENCY_PREFIX = 'latency:';
 
 /**

@@ -170,8 +170,8 @@ function exactNumber(text: string): number | undefined {
 }
 
 /**
- * Creates a function that returns the nodes with a given key, in ascending order. Each function in `keyGetters` returns one
- * key of a node.
+ * Creates a function that returns the nodes with a given key, in ascending order. Each function in `keyGetters` returns
+ * one key of a node.
  */
 function createSearch<Key>(
   nodeCount: number,

@@ -102,10 +102,7 @@ export interface GraphSource {
   readonly reading?: Reading;
   /** A summary of how the file was read: the format and its columns, and phrases such as "dropped 2 self-loops". */
   readonly read?: { readonly format: string; readonly details: readonly string[] };
-  /**
-   * The titles and comments at the top of an edge list that has numeric attributes. This text may describe what the
-   * attribute values mean.
-   */
+  /** The titles and comments above an edge list with numeric attributes, which may explain those attributes. */
   readonly title?: string;
   /** The units of the edge attributes that the file writes as durations, such as "30 ms". */
   readonly cellUnits?: ReadonlyMap<string, CellUnit>;

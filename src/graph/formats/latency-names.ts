@@ -43,7 +43,7 @@ const UNIT_MENTIONS = [
   /(?<=(^|\s|[Ll]atency|[Dd]elay|RTT|rtt)[([])\p{L}+(?=[)\],])/gu,
   /(?<!\d ?)\b(ms|[Mm]illiseconds|[Mm]icroseconds)\b/gu,
 ];
-/** Matches clauses about other time values, such as timestamps or timeouts, whose units do not apply to the latencies. */
+/** Matches clauses about other times, such as timestamps or timeouts, whose units do not apply to latencies. */
 const OTHER_TIME = /time ?stamp|epoch|interval|timeout|duration/i;
 
 /** Returns the distinct latency units mentioned in prose: "in seconds" or "(ms)", but not "every 10 seconds". */

@@ -34,8 +34,7 @@ const IDS = /^(id|key|suid|channel_id)$/i;
  * Passes nodes and edges to a collector. Nodes are named by their labels if the labels are unique, otherwise by their
  * ids.
  *
- * @returns the name of the format. If the nodes have labels but could not be named by them, the reason is appended to
- * the format's name.
+ * @returns the name of the format, followed by the reason if the nodes' labels could not be used as names
  * @throws GossipError `input` if two nodes have the same id, or an edge ends at a node that is not listed
  */
 export function collectListed(

@@ -21,8 +21,7 @@ export function findNumericAttributes(graph: Graph, attributes: NodeAttributes):
   const found = new Map<string, Float64Array | string>();
   for (const [name, texts] of attributes) {
     if (!texts.values().some(isNumeric)) continue;
-    // Allocate only as many entries as the attribute has values. This saves memory if only a few nodes have the
-    // attribute.
+    // Allocate only as many entries as the attribute has values, to save memory if few nodes have it.
     const values = new Float64Array(Math.min(texts.size, graph.nodeCount));
     let node = 0;
     for (; node < graph.nodeCount; node++) {

@@ -14,10 +14,7 @@ const NETWORK_SECTIONS = [
   'arcslist',
   'matrix',
 ];
-/**
- * The sections of a Pajek project file (.paj) that have one value per vertex. The sections in `SKIPPED_SECTIONS` are
- * ignored.
- */
+/** The sections of a Pajek project file (.paj) that have one value per vertex. */
 const VERTEX_VALUE_SECTIONS = ['partition', 'vector'];
 const SKIPPED_SECTIONS = ['permutation', 'cluster', 'hierarchy'];
 

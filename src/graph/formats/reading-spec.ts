@@ -10,7 +10,7 @@ const MAX_STRING_LENGTH = 1000;
 
 const cell = z.union([z.int(), z.string().max(MAX_STRING_LENGTH)], 'it must be a name or a number');
 
-/** The schema of a list. The list may also be written as a comma-separated string such as "2,3", as it is in a CLI flag. */
+/** The schema of a list, which may also be a comma-separated string such as "2,3", as in a CLI flag. */
 const items = z
   .union(
     [z.int(), z.string().max(MAX_STRING_LENGTH), z.array(cell).max(MAX_ITEMS)],
@@ -128,8 +128,8 @@ export function isSwitch(field: string): boolean {
 }
 
 /**
- * Appends a hint to a message that mentions CLI flags of `Reading`. An example of a hint is "--skip-lines is the field
- * skipLines". The hint is for users who set these options as fields instead of flags.
+ * Appends a hint such as "--skip-lines is the field skipLines" to a message that mentions CLI flags of `Reading`. The
+ * hint is for users who set these options as fields.
  */
 function withFieldNames(message: string): string {
   const words = new Set(message.match(/(?<![\w-])--[a-z-]+/g));

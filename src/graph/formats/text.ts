@@ -39,7 +39,7 @@ export function isZip(start: Uint8Array): boolean {
   return /^PK[^\w\s,;]{2}/.test(String.fromCharCode(...start.subarray(0, 4)));
 }
 
-/** Returns the encoding indicated by a byte order mark, or UTF-8 by default. Excel's "Unicode text" format is UTF-16. */
+/** Returns the encoding that a byte order mark indicates, or else UTF-8. Excel's "Unicode text" is UTF-16. */
 export function encodingFromBom([first, second]: Uint8Array): string {
   if (first === 0xff && second === 0xfe) return 'utf-16le';
   return first === 0xfe && second === 0xff ? 'utf-16be' : 'utf-8';

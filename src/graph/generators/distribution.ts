@@ -77,7 +77,6 @@ export function powerLawOfMean(mean: number, max: number, exponent: number): Dis
 
 /** The distributions of positive integers that a parameter can select. With `regular`, all values equal the mean. */
 export const DISTRIBUTIONS = ['regular', 'poisson', 'geometric', 'scale-free'] as const;
-/** One of the names in `DISTRIBUTIONS`. */
 type DistributionName = (typeof DISTRIBUTIONS)[number];
 
 const SCALE_FREE_EXPONENT = 2.5;

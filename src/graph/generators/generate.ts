@@ -153,8 +153,8 @@ export function toGraphSource(
 
 /**
  * Regenerates the graph that an `Origin` describes. Returns null, without generating anything, if the result would have
- * a different node count than the given graph. This check is needed because the origin in an untrusted file may
- * describe a huge graph.
+ * a different node count than the given graph: the origin in an untrusted file may describe a huge graph. This check is
+ * skipped for `connect: 'largest'`, where the node count is not known in advance.
  *
  * @throws GossipError `input` if a different generator version produced the graph, or if its parameters are invalid
  */

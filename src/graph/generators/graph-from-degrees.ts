@@ -10,10 +10,7 @@ import { MAX_EDGES } from './parameters.ts';
  * graphs, and for degree sequences that only a few simple graphs satisfy.
  */
 const MAX_TRIES = 100;
-/**
- * Limits the work spent on retries: the maximum total number of stubs (edge endpoints) that are matched after the first
- * attempt.
- */
+/** Limits the work spent on retries: the total number of stubs matched after the first attempt. */
 const MAX_STUBS = 1e6;
 /**
  * If random stub matching fails, the graph is built deterministically and then randomized with this many edge switches

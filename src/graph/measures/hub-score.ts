@@ -36,7 +36,6 @@ function indexOfLargest(scores: Float64Array): number {
   return largest;
 }
 
-/** Checks whether the connected component that contains `root` is bipartite. */
 function isComponentBipartite(graph: Graph, root: number): boolean {
   const { nodeCount, offsets, neighbors } = graph;
   const side = new Int8Array(nodeCount);

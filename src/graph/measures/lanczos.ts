@@ -14,7 +14,6 @@ interface LanczosOptions {
   readonly maximumSteps: number;
 }
 
-/** The result of a Lanczos search. */
 interface LanczosResult {
   /** The largest eigenvalue found. It approaches the true eigenvalue from below. */
   readonly value: number;
@@ -135,8 +134,7 @@ interface LargestEigenpair {
 /**
  * Finds the largest eigenpair of a symmetric tridiagonal matrix by bisection, then inverse iteration.
  *
- * @param offDiagonal the positive off-diagonal entries: entry i is between rows i and i + 1. An extra entry at the end is
- * ignored
+ * @param offDiagonal positive entries; entry i is between rows i and i + 1. An extra entry at the end is ignored
  */
 function largestEigenpair(
   diagonal: readonly number[],

@@ -1,6 +1,6 @@
 /**
- * Reads the communities and start values that users specify along with a graph. For each of the two, the user gives a
- * name. The name refers to a file if that file exists, and otherwise to a node attribute.
+ * Reads the communities and start values that users name along with a graph. Each name refers to a file if that file
+ * exists, and otherwise to a node attribute.
  */
 
 import { statSync } from 'node:fs';
@@ -59,7 +59,7 @@ const KINDS = {
   values: { read: readValues, ofAttribute: withValueAttribute, isNumeric: true },
 };
 
-/** The callbacks for `readNodeData`. They depend on whether the user specified the data in CLI flags or in a study file. */
+/** The callbacks for `readNodeData`, which differ between CLI flags and study files. */
 interface NodeDataOptions {
   /** Resolves a file name given by the user to a path. */
   pathOf(text: string): string;

@@ -7,7 +7,7 @@ import { PLAIN } from './settings.ts';
  */
 export type NodeArrays = ReturnType<typeof createArrays>;
 
-/** Whether a simulation needs a `Balance`: it has faults, computes the mean, and uses a protocol that conserves the sum. */
+/** Whether a simulation needs a `Balance`: it has faults, and computes the mean with a sum-conserving protocol. */
 export function hasBalance({
   faults,
   aggregate,

@@ -47,8 +47,8 @@ export interface Behavior {
   /** Whether a node still spreads the rumor. Always false if nodes cannot lose interest. */
   isSpreading(node: number): boolean;
   /**
-   * Whether a node will never pass the rumor on. This is the case if the node is permanently down, or is not spreading
-   * the rumor. It is also the case if all of the node's neighbors are permanently down, unless its unanswered requests
+   * Whether the rumor is stuck at a node. This is the case if the node is permanently down, or is not spreading the
+   * rumor. It is also the case if all of the node's neighbors are permanently down, unless its unanswered requests
    * still count toward losing interest.
    */
   isStuck(node: number, faults: RoundFaults | null): boolean;
@@ -63,8 +63,8 @@ export interface Behavior {
    */
   answer(node: number, slot: number, round: number, request: Message, reply: Message): void;
   /**
-   * Whether an exchange gives either node new information. Call this before the initiator applies the reply. `isDelivered`
-   * is whether the reply reaches the initiator.
+   * Whether an exchange gives either node new information. Call this before the initiator applies the reply.
+   * `isDelivered` is whether the reply reaches the initiator.
    */
   isUseful(initiator: number, slot: number, reply: Message, isDelivered: boolean): boolean;
   /**

@@ -48,7 +48,7 @@ export function createCutOff(configuration: HostConfiguration): CutOff {
   const hasInterest = (behavior?.interest ?? null) !== null;
   // A custom protocol may keep state that changes a value in any later exchange, even between nodes that agree.
   const isCustom = (behavior?.origin.protocol.sha256 ?? null) !== null;
-  /** `members` lists the surviving nodes, grouped by component. `ends` holds each component's end offset in that list. */
+  /** `members` lists the surviving nodes, grouped by component. `ends` holds each component's end offset in it. */
   const members = new Uint32Array(nodeCount);
   const ends = new Uint32Array(nodeCount);
   const isFound = new Uint8Array(nodeCount);
@@ -108,9 +108,8 @@ export function createCutOff(configuration: HostConfiguration): CutOff {
   }
 
   /**
-   * Whether the run has settled without converging. Two conditions must hold. First, the nodes of each component agree
-   * within `tolerance`. Second, the stopping rule cannot be met by any values that lie between the minimum and maximum
-   * of their component.
+   * Whether the run has settled without converging: the nodes of each component agree within `tolerance`, and no values
+   * between each component's minimum and maximum could meet the stopping rule.
    */
   function isSettledApart({ values, faults, beginning: { final } }: RunState, tolerance: number) {
     let maxLow = -Infinity;

@@ -55,7 +55,7 @@ export interface NodeState {
 
 /** A range of a graph's nodes. In each round, they perform their exchanges in the order given by the `RoundPlan`. */
 export interface Shard {
-  /** Simulates rounds `from` to `to`, and resolves when this shard's nodes have finished them. Calls must not overlap. */
+  /** Simulates rounds `from` to `to`, and resolves when this shard has finished them. Calls must not overlap. */
   play(from: number, to: number): Promise<ShardRound[]>;
   /**
    * Receives a request from a node on another host. `reply` is called once the local partner is ready for this

@@ -89,9 +89,8 @@ export async function readAdjacencyList(sample: Sample, into: Collector): Promis
 }
 
 /**
- * Guesses the separator. A separator is preferred if splitting on it gives only neighbors that also have their own
- * line. If several separators qualify, a tab wins. If a tab is not among them, the separator that yields the most cells
- * wins.
+ * Guesses the separator, preferring those with which every neighbor also has its own line. Among these, a tab wins, and
+ * otherwise the separator that yields the most cells.
  */
 function findSeparator(sample: Sample, hasQuotes: boolean): string {
   const present = ['\t', ';', ',', ' ', '|', ':']

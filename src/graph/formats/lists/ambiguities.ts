@@ -37,7 +37,7 @@ function declaresEdgeCount(cells: readonly string[], count: number): boolean {
   return [count, count / 2, count * 2].includes(Number(cells.at(-1)));
 }
 
-/** Checks whether the first row looks like an edge but could instead be the node and edge counts of the remaining rows. */
+/** Checks whether the first row looks like an edge but could be the node and edge counts of the other rows. */
 export function mayBeCounts({ rows, above, ends, reading }: Layout): boolean {
   const [first, ...others] = rows.map(({ cells }) => cells);
   const isNode = (cell: string) => /^(0|[1-9]\d{0,9})$/.test(cell) && +cell <= +first[0];

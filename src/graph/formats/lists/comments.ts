@@ -17,8 +17,8 @@ const MARK = /(?<=^|\s)[#%]/;
 
 /**
  * Creates the comment handler for a file. A comment begins with # or %, either at the start of a line or after an edge.
- * If nodes have text labels, however, a line such as "#ann,bob" could also be an edge. Such a line is read as an edge
- * if both endpoints have a # or %, and is otherwise rejected as ambiguous.
+ * If nodes have text labels, however, a line such as "#ann,bob" could also be an edge. Unless `reading.comments`
+ * decides, such a line is read as an edge if both endpoints have a # or %, and is otherwise rejected as ambiguous.
  *
  * @returns two functions. `strip` removes the comment from a row, after which the row may have no cells left. `finish`
  * warns if any comments were skipped.

@@ -17,7 +17,7 @@ import { areCounts, checkAbove, mayBeCounts, reviewEdges } from './ambiguities.t
 import { columnFlags, findLayout, type Layout, resolveColumn } from './columns.ts';
 import { createComments } from './comments.ts';
 
-/** Matches one key of a networkx edge data dictionary such as {'weight': 3}. Also captures the value if it is a number. */
+/** Matches one key of networkx edge data such as {'weight': 3}, and captures its value if that is a number. */
 const DATA_ENTRY = /['"]([^'"]*)['"]\s*:\s*(?:np\.\w+\()?(-?[\d.]+(?:e[-+]?\d+)?)?/g;
 
 /**

@@ -54,9 +54,11 @@ export function findNamedEndpoints([{ cells: names }, ...rows]: Rows): number[] 
 
 /**
  * Checks whether the first row is a header. The row is a header in any of these cases:
- * - Its cells are known names for edge endpoints.
- * - It has a word above a column of numbers.
- * - It has a known attribute name, and that name does not occur again in the same column.
+ * - It names the two endpoint columns (see `findNamedEndpoints`).
+ * - It begins with an empty cell above a column of integers, and its other cells are words or 0, 1, 2 …
+ * - It has two words, and both columns contain only numbers.
+ * - It has only words, and more than two. One of them is above a column of numbers, or is a known attribute name that
+ *   does not occur again in its column.
  */
 export function isHeader(all: Rows): boolean {
   if (findNamedEndpoints(all) !== null) return true;

@@ -8,9 +8,8 @@ const BANNER =
   /^%+\s*matrixmarket\s+matrix\s+coordinate\s+(?:pattern|real|double|integer)\s+(general|symmetric)\b/i;
 
 /**
- * Reads a Matrix Market file in coordinate format. If the header declares the matrix as "general" instead of
- * "symmetric", its entries are directed arcs. A non-square matrix is read as a bipartite graph, with the labels a1, a2
- * … for rows and b1, b2 … for columns.
+ * Reads a Matrix Market file in coordinate format. The entries of a "general" (not "symmetric") matrix are directed
+ * arcs. A non-square matrix is read as a bipartite graph, with the labels a1, a2 … for rows and b1, b2 … for columns.
  */
 export async function readMatrixMarket(
   chunks: AsyncGenerator<Uint8Array>,

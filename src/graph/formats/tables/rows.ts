@@ -124,7 +124,7 @@ function toCharCodes(text: string, used: Uint8Array): Uint8Array {
   return codes.fill(0, text.length, text.length + 1);
 }
 
-/** Splits the row that begins at `at`. Returns the position of its end, or -1 if a quote is not closed in this block. */
+/** Splits the row that begins at `at`. Returns its end position, or -1 if a quote is not closed in this block. */
 function scanRow(row: Row, at: number, separatorCode: number, hasQuotes: boolean): number {
   const { codes } = row;
   for (; ; at++) {
@@ -246,7 +246,7 @@ export function isEmpty({ cells, count }: Row, cell: number): boolean {
   return cell >= count || cells[3 * cell] === cells[3 * cell + 1];
 }
 
-/** Returns the number of cells in a row. Trailing empty cells are not counted, because spreadsheets add them as padding. */
+/** Returns the number of cells in a row, without the trailing empty cells that spreadsheets add as padding. */
 export function filledCount(row: Row): number {
   let { count } = row;
   while (count > 0 && isEmpty(row, count - 1)) count--;

@@ -20,7 +20,6 @@ export interface XmlFormat {
   readonly directed: ReadonlyMap<string, boolean>;
 }
 
-/** Receives the elements of an XML graph file. */
 interface GraphElementListener {
   /** Called for each element in a position that the format allows, with the name of its parent. */
   open(element: XmlElement, parent: string): void;

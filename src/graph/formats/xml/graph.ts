@@ -4,7 +4,6 @@ import { addValue, collectListed, type ListedEdge, type ListedNode } from '../li
 import { readGraphElements, type XmlFormat } from './format.ts';
 import type { XmlElement } from './xml.ts';
 
-/** A <node> or an <edge> whose attribute values are collected in a map. */
 interface WithValues {
   readonly values: Map<string, unknown>;
 }
@@ -32,8 +31,7 @@ export async function readXmlGraph(
   const { file } = into;
   const nodes: (ListedNode & WithValues)[] = [];
   const edges: (ListedEdge & WithValues)[] = [];
-  // The attribute declarations. Each key consists of the kind of element that the declaration applies to, and the
-  // declaration's id.
+  // The attribute declarations, keyed by `of` and the declaration's id.
   const columns = new Map<string, Column>();
   let column: Column | undefined;
   let attributeClass = 'all';

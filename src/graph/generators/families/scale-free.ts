@@ -4,7 +4,7 @@ import { createEdgeList, type EdgeList } from '../../edge-list.ts';
 import { createFamily, expectEdges } from '../family.ts';
 import { formatReal, nodeCount, probability, real } from '../parameters.ts';
 
-/** Added to each node's in-degree when the target of an edge is drawn, so that nodes without incoming edges can be drawn. */
+/** Added to each node's in-degree when an edge's target is drawn, so that nodes of in-degree 0 can be drawn. */
 const DELTA_IN = 0.2;
 
 /**

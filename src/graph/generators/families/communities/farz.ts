@@ -66,7 +66,6 @@ export default createFamily({
   },
 });
 
-/** The parameters of the FARZ family, as described in the schema above. */
 interface FarzParameters {
   readonly nodeCount: number;
   readonly m: number;
@@ -175,10 +174,7 @@ function createProgramChooser(
   };
 }
 
-/**
- * Creates a function that chooses a candidate at random, weighted by its number of common neighbors (`commonNeighborWeights`) and by
- * the difference in degree (`degreeDifferenceWeights`).
- */
+/** Creates a function that draws a candidate, weighted by its number of common neighbors and its degree difference. */
 function createWeightedChooser(
   neighbors: readonly (readonly number[])[],
   draw: () => number,

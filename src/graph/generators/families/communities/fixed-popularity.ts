@@ -11,8 +11,8 @@ const BETWEEN = 1;
 const INSIDE = 2;
 
 /**
- * Maximum number of attempts to add an edge. Each attempt uses up to 4 random draws, and a random stream has only 2^32
- * draws.
+ * Maximum total number of attempts in one call of `addEdges`. Each attempt uses up to 4 random draws, and a random
+ * stream has only 2^32 draws.
  */
 const MAX_TRIES = 2 ** 30;
 
