@@ -44,7 +44,7 @@ import type { Spread } from './spread.ts';
 export interface FigureData {
   readonly spreads: readonly Spread[];
   readonly measures: readonly ComparedMeasure[];
-  /** The figure data for the timed runs (`Comparison.inTime`), if the comparison has both round-based and timed runs. */
+  /** The data for the timed runs (`Comparison.inTime`), if the comparison has both round-based and timed runs. */
   readonly inTime?: FigureData;
   /** Live runs with their predictions. Absent if there are no live runs. */
   readonly live?: LiveSummary;
@@ -55,7 +55,7 @@ export interface FigureData {
  * important figure comes first.
  */
 export interface Figures {
-  /** The figures that answer the user's question: which combination to choose, and how an outcome depends on a variable. */
+  /** The figures for the choice of a combination, and for the trend of an outcome over a variable. */
   readonly answers: readonly Figure[];
   /**
    * For timed runs: the figures with one panel per table. Empty if there are too many tables or combinations for one
@@ -101,7 +101,7 @@ export function partsWithFigures(comparison: Comparison | null, figureData: Figu
   });
 }
 
-/** Checks whether a comparison has overview figures (one panel per table). These figures need the curves of the runs. */
+/** Checks whether a comparison has overview figures (one panel per table), which need the curves of the runs. */
 export function hasOverviews({ graphs }: Comparison): boolean {
   return kindOf(graphs[0].rows[0]).name === 'time';
 }
@@ -215,7 +215,6 @@ function withShare(tables: readonly ComparedGraph[], { rowName }: Names): Names[
   };
 }
 
-/** Returns the file name for a figure of one table. */
 function formatFigureName(index: number, place: string, what: string): string {
   return [index + 1, fileName(visibleLine(place)), what].filter(Boolean).join('-');
 }

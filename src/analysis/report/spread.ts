@@ -1,7 +1,7 @@
 import { mean, quantile } from '../../base/statistics/index.ts';
 import type { PartialRunRow, RunCurve } from '../../simulation/storage/index.ts';
 
-/** The progress curves of a sample's runs, summarized as a center line and a percentile band. All arrays are parallel. */
+/** The progress curves of a sample's runs, as a center line and a percentile band. All arrays are parallel. */
 type Band = {
   /** 10th percentile of the runs. */
   readonly low: readonly number[];
@@ -35,7 +35,7 @@ export function findSpread(row: SampleKey, spreads: readonly Spread[]): Spread |
   );
 }
 
-/** Collects the progress curves of one sample's runs. To save memory, it keeps only some of the rounds of a long run. */
+/** Collects the progress curves of one sample's runs. To save memory, it keeps only some rounds of a long run. */
 export interface SpreadCollector {
   /**
    * Adds the curve of a run. Late runs (live runs in which a host fell behind its clock) are ignored, as they are in
@@ -49,7 +49,7 @@ export interface SpreadCollector {
   spread(): Band | null;
 }
 
-/** Every round up to `LAST_DENSE_ROUND` is sampled. After that, each sampled round number is `ROUND_GROWTH_FACTOR` times the previous one. */
+/** Every round up to `LAST_DENSE_ROUND` is sampled. After that, the sampled round numbers grow geometrically. */
 const LAST_DENSE_ROUND = 50;
 const ROUND_GROWTH_FACTOR = 1.04;
 

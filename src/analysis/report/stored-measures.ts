@@ -63,7 +63,7 @@ export async function measureStored(
   }
 }
 
-/** Returns the measure that a flag value refers to, in any accepted spelling, or undefined if there is no such measure. */
+/** Returns the measure that a flag value names, in any accepted spelling, or undefined if there is none. */
 export function findMeasureByName(name: string): MeasureName | undefined {
   // Run tables use different column names for these two measures.
   if (name === 'nodes' || name === 'edges') return name === 'nodes' ? 'nodeCount' : 'numEdges';
@@ -72,7 +72,7 @@ export function findMeasureByName(name: string): MeasureName | undefined {
   );
 }
 
-/** Computes a measure for the graphs of the samples, keyed by graph hash. Returns undefined if no measure has this name. */
+/** Computes a measure for the samples' graphs, keyed by graph hash. Returns undefined if no measure has this name. */
 export async function computeStoredMeasure(
   samples: readonly Sample[],
   name: string,

@@ -1,4 +1,4 @@
-/** The first difference between two versions of an object: the stored version, and the version from the repeated run. */
+/** The first difference between a stored object and the same object from the repeated run. */
 export interface Difference {
   readonly key: string;
   /** A human-readable position, such as "round 3, node 17". Empty if the difference concerns the whole object. */

@@ -40,7 +40,7 @@ export interface RebuiltSimulation {
   executionOf(graph: number, execution: number): Promise<RebuiltExecution>;
 }
 
-/** An execution on one graph. `setup` is needed to execute its runs, and `recorded` to convert their results to rows. */
+/** An execution on one graph. `setup` is needed to execute its runs, and `recorded` to convert the results to rows. */
 export interface RebuiltExecution {
   readonly setup: RecordingSetup;
   readonly recorded: RecordedExecution;

@@ -60,8 +60,8 @@ const SEARCH_CONCURRENCY = 8;
 
 /**
  * Yields the simulations in a storage, in the order of their folders. For a finished simulation, only the manifest is
- * read. For an unfinished simulation, its storage keys are also listed, to count the finished runs. Invalid simulations
- * are reported to `onProblem` and skipped.
+ * read. If a simulation is unfinished or has no manifest, its storage keys are listed to count the finished runs.
+ * Invalid simulations are reported to `onProblem` and skipped.
  */
 export async function* findSimulations(
   storage: Storage,
@@ -204,7 +204,7 @@ function isWanted(
   );
 }
 
-/** Yields the finished runs of a simulation, in the order of their storage keys. The simulation must have a manifest. */
+/** Yields the finished runs of a simulation that has a manifest, in the order of their storage keys. */
 export async function* finishedRuns(
   storage: Storage,
   { folder, name, manifest }: StoredSimulation,

@@ -59,9 +59,8 @@ export function publishedFolder({ folder, key, kind }: StoredRun): string {
 }
 
 /**
- * Checks whether the key of a run record or block fits the storage layout that the manifest defines. A block does not
- * fit if its size differs from the manifest's block size. A single-run object does not fit if the manifest uses blocks.
- * Such objects are left over from an earlier manifest, and contain duplicate runs.
+ * Checks whether the key of a run record or block fits the storage layout that the manifest defines. Blocks of another
+ * size, and single-run objects where the manifest uses blocks, are duplicates left over from an earlier manifest.
  */
 export function isInLayout(manifest: Manifest | null, key: string): boolean {
   if (manifest === null) return true;

@@ -69,8 +69,7 @@ export function generateCommand(done: (code: number) => void): Command {
       'gossip generate erdos-renyi --node-count 100 --probability 0.1..0.3 --count 5 --output graphs',
     )
     .action(async (family: string | undefined, { check }: { check?: string }) => {
-      // Each known family is a subcommand. If this action receives a family name, that name is therefore unknown, and
-      // `getFamily` throws.
+      // Each known family is a subcommand, so a name that arrives here is unknown, and `getFamily` throws.
       if (family !== undefined) getFamily(family);
       else if (check === undefined) command.help();
       else done(await checkOrigins(check));

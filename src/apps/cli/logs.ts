@@ -145,7 +145,6 @@ interface ReadOptions {
   readonly follow?: boolean;
 }
 
-/** Prints logs of pods. */
 interface LogReader {
   /** Prints the new lines of a pod's log, or a notice if the log cannot be read. */
   read(pod: LoggedPod, options: ReadOptions): Promise<void>;

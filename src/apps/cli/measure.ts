@@ -35,7 +35,6 @@ import { notice, printRead } from './terminal/print.ts';
 import { plainTable } from './terminal/table.ts';
 import { OUTPUT_FLAG, writeTexts } from './terminal/write-texts.ts';
 
-/** The flags of `gossip measure`. */
 interface MeasureFlags extends Reading {
   readonly only?: readonly string[];
   /** The folder with custom measures. */
@@ -150,7 +149,6 @@ function chosenMeasures<Name extends string>(
   return known.filter((name) => chosen.includes(name));
 }
 
-/** Writes the measures of graphs. */
 async function writeMeasures(graphs: readonly GraphSource[], flags: MeasureFlags): Promise<void> {
   const { output } = flags;
   const defaultFormat = process.stdout.isTTY && output === undefined ? 'table' : 'json';
@@ -164,7 +162,6 @@ async function writeMeasures(graphs: readonly GraphSource[], flags: MeasureFlags
   await writeTexts(output, texts(measured(), measures));
 }
 
-/** A graph's name and its measures. */
 interface MeasuredGraph {
   readonly name: string;
   readonly measures: GraphMeasures<string>;

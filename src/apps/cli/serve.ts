@@ -36,8 +36,8 @@ interface ServeFlags extends TlsFlags, CodeFlags {
 }
 
 /**
- * Default limits on the simulations that users start from the web UI. They apply only if other machines can reach the
- * server. A local-only server has no limits.
+ * Default limits on the simulations that users start from the web UI, if other machines can reach the server. A
+ * local-only server has no limits by default.
  */
 const LIMITS = { nodes: 10_000, runs: 1000, waiting: 20 } as const;
 const NO_LIMITS = { nodes: 0, runs: 0, waiting: 0 } as const;

@@ -3,7 +3,7 @@ import { readGraphChunks } from '../../graph/formats/graph-chunks.ts';
 import { readChunks, readChunksFromBytes } from '../../graph/formats/read-chunks.ts';
 import type { GraphSource } from '../../graph/index.ts';
 
-/** The file name to pass to `readChunksFromBytes`. It has no .gz extension, because the bytes are already uncompressed. */
+/** The file name to pass to `readChunksFromBytes`. It lacks .gz, because the bytes are already uncompressed. */
 const UNPACKED = '';
 
 /**
@@ -37,14 +37,13 @@ export async function readGraphFile(
         readChunksFromBytes(UNPACKED, Buffer.from(lines.join('\n'))),
       );
     } catch {
-      // Rethrow the error of the first attempt. It refers to the original file, whereas the error of the second attempt
-      // refers to the normalized copy.
+      // Rethrow the first error, because it refers to the original file and not to the normalized copy.
       throw error;
     }
   }
 }
 
-/** Returns the first two cells of a line, ignoring any comment. Cells may contain spaces only in .csv and .tsv files. */
+/** Returns the first two cells of a line, ignoring any comment. Only .csv and .tsv cells may contain spaces. */
 function parseEndpoints(line: string, ending: string): string[] {
   const only = { csv: ',', tsv: '\t' }[ending];
   const separator = only === undefined ? /[\t-\r ,]/ : line.includes(only) ? only : /[\t-\r ]/;

@@ -75,7 +75,7 @@ type Wanted = string | number | null;
  * @deprecated Pass a name or a strategy to `simulate` from `gossip`.
  */
 export interface Strategies {
-  /** Returns the names of the 28 algorithms of the original Python implementation, followed by the custom algorithms. */
+  /** Returns the names of the 28 algorithms of the original Python implementation, then the custom algorithms. */
   names(): string[];
   /** Loads an algorithm. */
   load(name: string, sha256?: Wanted): Promise<LoadedStrategy>;

@@ -20,13 +20,10 @@ export interface ArchivedObject {
 
 /** Maximum size of an object in bytes. Storing an object requires holding all of it in memory. */
 const MAX_OBJECT_BYTES = 2 ** 30;
-/**
- * Limits on the overhead of the tar format, in bytes. The first constant limits the header of each entry. The second
- * limits the zero padding at the end of the archive.
- */
+/** Limits on the overhead of the tar format, in bytes: the header of each entry, and the zero padding at the end. */
 const MAX_ENTRY_OVERHEAD_BYTES = 4096;
 const MAX_END_PADDING_BYTES = 2 ** 20;
-/** Attributes of every file in an archive. They are constant, so that the same objects always produce the same archive. */
+/** Attributes of every file in an archive. They are constant, so that the same objects produce the same archive. */
 const FILE = { mode: 0o644, mtime: new Date(0) };
 
 /** Writes objects to a .tar.gz, one at a time. */

@@ -13,7 +13,6 @@ import type { PackedObject } from './pack.ts';
 const IMPORT =
   /\b(?:import|export)\b(?!\s*type\b)(?:[\w\s{},*$]{0,1000}\bfrom)?[\s(]{0,9}['"]\.\.?\//;
 
-/** Options for adding missing source files to an archive. */
 interface MissingSourcesOptions {
   /** Whether to omit graphs that are not stored with the results. */
   readonly withoutGraphs: boolean;

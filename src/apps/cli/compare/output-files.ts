@@ -90,8 +90,7 @@ export async function writeOutputFiles(
   const { hasOverviews, readFigureData, writeFigures, writeReport } = await import(
     '../../../analysis/report/index.ts'
   );
-  // Read the progress curves and graph measures only if needed. Only the figures of rankings and of timed runs use
-  // them.
+  // Only the figures of rankings and of timed runs need the progress curves and graph measures.
   const isNeeded = splitByKind(comparison).some((part) => part.isRanked || hasOverviews(part));
   const read =
     comparison !== null && (report !== undefined || allFigures || isNeeded)

@@ -62,7 +62,7 @@ export function numberFlag(text: string): number {
   throw new InvalidArgumentError('It must be one number.');
 }
 
-/** Matches a range such as 1..10. Captures both ends, and a trailing "?" that requests a random value from the range. */
+/** Matches a range such as 1..10. Captures both ends, and a trailing "?" that requests a random value. */
 export const RANGE = /^([^.?]+(?:\.\d+)?)\.\.([^?]+)(\?)?$/;
 
 /** Maximum number of values of one setting. */

@@ -18,10 +18,7 @@ export interface KubernetesFlags {
 /** Flags that require --on kubernetes. */
 const KUBERNETES_ONLY = ['namespace', 'context', 'deployment', 'parallelism'] as const;
 
-/**
- * Flags that cannot be used with --on kubernetes. Each maps to a text for the error message, which gives the reason or
- * an alternative.
- */
+/** Flags that cannot be used with --on kubernetes, each with the reason or an alternative for the error message. */
 const UNSUPPORTED_FLAGS: Readonly<Record<string, string>> = {
   jobs: 'use --deployment memory with --parallelism to set the number of workers',
   processes: 'use --nodes-per-host to set the number of nodes per pod',

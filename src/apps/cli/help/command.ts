@@ -98,7 +98,7 @@ export function formatCommandPath(command: Command): string {
     : `${formatCommandPath(command.parent)} ${command.name()}`;
 }
 
-/** Truncates each description at a word boundary, so that the term and its description fit on one line of 80 columns. */
+/** Truncates each description at a word boundary, so that it fits on one line of 80 columns with its term. */
 function truncate(items: readonly Item[]): Item[] {
   const room = 76 - Math.max(...items.map(([term]) => term.length));
   return items.map(([term, text]) => [

@@ -200,10 +200,7 @@ async function* runTables({ first, telling, rows }: RunsTable): AsyncGenerator<s
   if (batch.length > 0) yield `${formatRunTable(batch, columns)}\n`;
 }
 
-/**
- * Formats a table in the same way as `plainTable`, but is about a hundred times faster. Speed matters here, because
- * there can be many rows.
- */
+/** Formats a table like `plainTable`, but about a hundred times faster, because there can be many rows. */
 function formatRunTable(rows: readonly DescribedRow[], columns: readonly string[]): string {
   const cells = rows.map((row) => columns.map((column) => visibleLine(cell(row, column))));
   const words = columns.map((column) => column.split('_'));

@@ -68,8 +68,8 @@ export function answerSettings(
 }
 
 /**
- * Rejects simulations that run on different connected components of the same graph. Measures are printed once per graph
- * name, so it would be unclear which component the measures describe.
+ * Rejects simulations that use a disconnected graph in different ways: different components of it, the whole graph, or
+ * the graph with added edges. Measures are printed once per graph name, so they would be ambiguous.
  */
 function rejectDifferingComponents(plans: readonly SimulationPlan[]): void {
   const graphs = plans.flatMap((plan) => plan.graphs);

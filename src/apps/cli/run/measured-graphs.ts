@@ -62,7 +62,7 @@ function computeGraphIdentity({ graphType, properties, origin }: GraphSource): s
 
 /**
  * Returns the measured values of a graph, keyed by measure name. A value is null if the measure is undefined for the
- * graph, or if the name refers to several graphs.
+ * graph, or if `graph` stands for several graphs, as in the summary row "all 3 graphs".
  */
 export function getMeasureValues(
   { measures, findings }: MeasuredGraphs,

@@ -59,9 +59,8 @@ export async function resumePlans(
   const stored = await Promise.all(
     requests.map((simulation) => findStarts(simulation, storage, hasMembership)),
   );
-  // Look for the latest measurement id only among the stored results of the first live simulation. Simulations start in
-  // order, so every measurement of this command includes the first live simulation. Any other measurement must come
-  // from a different command.
+  // Look for the latest measurement id only in the results of the first live simulation. Simulations start in order, so
+  // a measurement without that simulation comes from a different command.
   const latest = stored[requests.findIndex(isNewMeasurement)]?.starts
     .map(({ measurement }) => measurement)
     .sort()

@@ -75,7 +75,6 @@ interface PodContext {
   readonly open: Cleanups;
 }
 
-/** Opens the resources that an assignment needs, and runs it. */
 async function openAndRun(
   assignment: Assignment,
   flags: AssignmentFlags,

@@ -221,7 +221,6 @@ function sharedRequestFields(
   };
 }
 
-/** The settings for printing the results of a study. */
 interface StudyOutputSettings {
   /** The algorithm that the others are compared with. */
   readonly baseline: string;
