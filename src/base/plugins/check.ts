@@ -89,8 +89,8 @@ export async function checkPluginFile<Finding>(
 
 interface Watchdog {
   /**
-   * Reports that the thread's event loop is responsive. A responsive event loop means that the custom code is waiting,
-   * not starved of CPU. The watchdog therefore deducts the full duration of the current tick from the time limit.
+   * Reports that the thread's event loop is responsive, so the custom code is waiting rather than starved of CPU. The
+   * current tick then counts in full toward the time limit.
    */
   heartbeat(): void;
   stop(): void;

@@ -16,8 +16,8 @@ export interface PluginKind<Code, Builtin = Code> {
   /** The built-in plugins by name, in display order. */
   readonly builtin: Readonly<Record<string, Builtin>>;
   /**
-   * The names of built-in plugins that custom code may override. Users may have had custom plugins with these names
-   * before the built-in plugins were added. A custom plugin with such a name replaces the built-in plugin.
+   * The built-in names that a custom plugin may take over, because users may have had plugins with these names before
+   * the built-in plugins were added.
    */
   readonly replaceable?: readonly string[];
   /**

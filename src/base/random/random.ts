@@ -90,8 +90,8 @@ export function word(k0: number, k1: number, counter: number, attempt: number): 
 }
 
 /**
- * Returns 32 random bits for an unordered pair of integers below 2^31. The bits equal those of `word(k0, k1, min,
- * max)`.
+ * Returns 32 random bits for an unordered pair of integers below 2^31. The bits equal those of
+ * `word(k0, k1, min, max)`.
  *
  * Two choices make this function fast. The result is signed, because about half of all unsigned results would be
  * allocated on the heap. The pair is sorted without a branch, because a branch would be mispredicted about half the
@@ -104,8 +104,8 @@ export function pairWord(k0: number, k1: number, value: number, other: number): 
 }
 
 /**
- * Returns a number in [0, 1) with 53 random bits. The bits come from two calls to `word`, with the attempt numbers `2 *
- * attempt` and `2 * attempt + 1`.
+ * Returns a number in [0, 1) with 53 random bits. The bits come from two calls to `word`, with the attempt numbers
+ * `2 * attempt` and `2 * attempt + 1`.
  */
 export function unit(k0: number, k1: number, counter: number, attempt: number): number {
   const high = word(k0, k1, counter, 2 * attempt);

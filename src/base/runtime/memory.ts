@@ -52,8 +52,7 @@ export function getMemoryLimits(): MemoryLimits {
     memory = process.getBuiltinModule('node:os').totalmem();
     memory = Math.min(memory, process.constrainedMemory() || Infinity);
   } catch {
-    // The runtime did not report a limit. Keep the current value of `memory`: the machine's total memory if reading it
-    // succeeded, and otherwise `UNKNOWN_MEMORY`.
+    // The runtime did not report a limit, so keep the value found so far.
   }
   return { memory, heap: heapLimit(), oldSpace: oldSpaceLimit() };
 }

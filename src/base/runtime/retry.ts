@@ -11,7 +11,7 @@ export interface RetryOptions {
   readonly delayOf: (error: unknown) => number | null;
   /** How long to keep retrying after the first error, in milliseconds. */
   readonly patience: number;
-  /** The backoff starts at `initialBackoffMs` and doubles after each error, up to `maxBackoffMs`. Both are in milliseconds. */
+  /** The backoff starts at `initialBackoffMs` and doubles after each error, up to `maxBackoffMs`. */
   readonly initialBackoffMs: number;
   readonly maxBackoffMs: number;
   /** Called with each error before a retry. */

@@ -13,7 +13,7 @@ const UNITS = {
 /** The kind of quantity that a unit measures: a duration, a size or a rate. */
 export type Dimension = keyof typeof UNITS;
 
-/** Alternative spellings of units. Spellings that could mean bits or bytes, such as Mb, are deliberately not accepted. */
+/** Alternative spellings of units. Those that could mean bits or bytes, such as Mb, are deliberately left out. */
 const SPELLINGS: ReadonlyMap<string, string> = new Map([
   ...Object.entries({ µs: 'us', μs: 'us', m: 'min', KB: 'kB', Kbit: 'kbit' }),
   ...Object.entries({ bps: 'bit', kbps: 'kbit', Kbps: 'kbit', Mbps: 'Mbit', Gbps: 'Gbit' }),

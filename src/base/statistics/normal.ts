@@ -19,7 +19,7 @@ export function normalQuantile(probability: number): number {
   return Math.sign(q) * (r <= 5 ? ratio(MIDDLE, r - 1.6) : ratio(FAR, r - 5));
 }
 
-/** A rational function, given as the polynomial coefficients of its numerator and its denominator, highest power first. */
+/** A rational function: the coefficients of its numerator and of its denominator, highest power first. */
 type Rational = readonly [readonly number[], readonly number[]];
 
 function ratio([numerator, denominator]: Rational, r: number): number {

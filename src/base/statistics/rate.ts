@@ -44,14 +44,13 @@ export function rateInterval(
 /**
  * Estimates the cluster size, which is how many observed events count as one independent event.
  *
- * The basic estimate is the dispersion: the variance between runs, divided by the variance that Poisson counts would
- * have. With few runs, the dispersion is imprecise, so it is inflated by the safety factor (t / z)². Here, t is the
- * quantile of Student's t distribution and z is the normal quantile. The result is the larger of two values:
+ * The basic estimate is the dispersion: the variance between runs, divided by the variance of Poisson counts. Few runs
+ * estimate it poorly, so it is inflated by (t / z)², where t and z are the Student and normal quantiles. The result is
+ * the largest of 1 and these two values:
  * - dispersion × (t / z)², where the degrees of freedom of t are the number of runs minus 1.
  * - 1 + (dispersion - 1) × (t / z)², where the degrees of freedom of t are the number of runs with events.
  *
- * The result is capped at the total number of events, which amounts to treating all events as one cluster. If there is
- * only one run, its events are always treated as one cluster.
+ * The result is at most the total number of events. The events of a single run always count as one cluster.
  */
 function clusterSize(
   runs: readonly EventCount[],

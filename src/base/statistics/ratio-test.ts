@@ -149,8 +149,8 @@ const MIN_VARIANCE = 1e-12;
  *
  * Welch's test is analogous to Cochran's Q test. Cochran's test gives too many false positives if variances are
  * estimated from few values. Welch's test is designed for that case, but it too gives excess false positives if the
- * groups are very small. With 20 groups of 5 pairs each, its false positive rate is 20 % at a significance level of 10
- * %.
+ * groups are very small. With 20 groups of 5 pairs each, its false positive rate is 20 % at a significance level of
+ * 10 %.
  */
 export function sameRatioProbability(groups: readonly TwoMeans[]): number | null {
   const logs = groups.map(({ numerator, denominator }) => Math.log(numerator / denominator));
@@ -227,8 +227,8 @@ export function runsNeeded(
   const effect = perRun / varianceShare / (difference * denominator) ** 2;
   if (!(effect > 1e-12)) return null;
   let runs = 2;
-  // Increase `runs` until it is at least the required sample size (`next`). The required size decreases as `runs`
-  // grows, so the loop stops at the smallest sufficient number.
+  // Increase `runs` until it is at least the required sample size (`next`), which decreases as `runs` grows. The last
+  // step can overshoot the smallest sufficient number.
   for (let tries = 0; tries < 100; tries++) {
     const freedom = isPaired ? runs - 1 : 2 * (runs - 1);
     const t = studentQuantile(1 - level / 2, freedom) + studentQuantile(power, freedom);

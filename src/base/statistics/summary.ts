@@ -72,9 +72,9 @@ export function meanInterval(
 }
 
 /**
- * Computes Welch's 95 % confidence interval of the difference between the means of two independent samples, `sample` minus
- * `other`. Returns null if either sample has fewer than `minValues` values (which must be at least 2), or if neither
- * sample varies by more than rounding error.
+ * Computes Welch's 95 % confidence interval of the difference between the means of two independent samples, `sample`
+ * minus `other`. Returns null if either sample has fewer than `minValues` values (which must be at least 2), or if
+ * neither sample varies by more than rounding error.
  */
 export function differenceInterval(
   sample: ArrayLike<number>,

@@ -35,7 +35,7 @@ export function withEarlyHealthCheck(
   };
 }
 
-/** Returns whether this is a /healthz request from a non-browser client. Requests from web pages need further checks. */
+/** Whether this is a /healthz request from a non-browser client. Requests from web pages need further checks. */
 function isProbe({ method, url, headers }: HttpRequest): boolean {
   return method === 'GET' && url === '/healthz' && headers.origin === undefined;
 }

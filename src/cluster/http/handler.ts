@@ -29,7 +29,7 @@ export function handleRequestError(url: string | undefined, error: unknown): Pag
   return textPage('the request failed; see the log of this process\n', 500);
 }
 
-/** Wraps a handler so that it never throws. An uncaught error in a server's handler would otherwise crash the process. */
+/** Wraps a handler so that it never throws. An uncaught error in a server's handler would crash the process. */
 export function catchingErrors(
   handler: (...call: Parameters<HttpHandler>) => unknown,
 ): HttpHandler {

@@ -18,8 +18,8 @@ export interface SilentConnections {
 const DEFAULT_MAX_CONNECTIONS = 256;
 
 /**
- * Waits for the first bytes of each connection. A connection that sends data before the timeout is passed to `onFirstBytes`
- * with those bytes. Other connections are closed, so that silent connections cannot block active ones.
+ * Waits for the first bytes of each connection. A connection that sends data before the timeout is passed to
+ * `onFirstBytes` with those bytes. Other connections are closed, so that silent connections cannot block active ones.
  *
  * @param timeoutMs how long a connection may be silent, in milliseconds
  * @param maxConnections the maximum number of silent connections

@@ -25,7 +25,7 @@ export interface HostOwner extends NameSettings {
   readonly certified: boolean;
 }
 
-/** Returns the access rules of a host. Only the host's owner may control it. Other callers may only check its health. */
+/** Returns the access rules of a host. Only its owner may control it. Other callers may only check its health. */
 export function hostRules(owner: HostOwner): GateRules {
   const { token, certified } = owner;
   const findNameProblem = createNameCheck(owner);

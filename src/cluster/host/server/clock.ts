@@ -5,7 +5,7 @@ import { exchange, type Transport } from '../../transport/index.ts';
 
 const ORIGIN = performance.timeOrigin;
 
-/** Returns the time since the Unix epoch, in microseconds. The clock is monotonic, even if the system time is changed. */
+/** Returns the microseconds since the Unix epoch. The clock is monotonic, even if the system time is changed. */
 export function clock(): number {
   return (ORIGIN + performance.now()) * 1000;
 }
@@ -16,11 +16,11 @@ export function clock(): number {
  */
 const TRIPS = 11;
 /**
- * The pause between round trips, in milliseconds. The pause lets both hosts go idle. This makes the measurement
- * realistic, because a host is usually idle when a message arrives.
+ * The pause between round trips, in milliseconds. It lets both hosts go idle, as they usually are when a message
+ * arrives.
  */
 const PAUSE_MS = 3;
-/** The timeout of a probe, in milliseconds. It is long because a probe may be queued behind the last messages of a run. */
+/** The timeout of a probe, in milliseconds. It is long because a probe may wait behind the last messages of a run. */
 const TIMEOUT_MS = 20_000;
 
 /**

@@ -15,7 +15,7 @@ import { decodeEnvelope, encodeEnvelope } from '../converters/envelope.ts';
 import { clock } from './clock.ts';
 import type { Configured } from './configuration.ts';
 
-/** The progress and message counts of a live run on this host. The fields are documented at `LiveStatus` in host.proto. */
+/** The progress and message counts of a live run on this host. See `LiveStatus` in host.proto for the fields. */
 export interface LiveStatus
   extends Readonly<HostedCounts>,
     Omit<proto.LiveStatus, '$typeName' | '$unknown' | 'lateness' | keyof HostedCounts> {

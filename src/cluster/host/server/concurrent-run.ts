@@ -38,11 +38,11 @@ export interface ConcurrentRun {
   begin(request: Pick<ResetRequest, 'repetition' | 'start'>): void;
   /** Runs the requested rounds. If the request has start values, begins the run first. Rejects if an exchange fails. */
   play(request: PlayRequest): Promise<RoundsWithTraffic>;
-  /** Returns the values of a node after each round. The node must belong to this process. See `SimulationHost.history`. */
+  /** Returns the values of a node of this process after each round. See `SimulationHost.history`. */
   history(node: number): Float64Array;
   /** Answers an exchange request from a peer. */
   answer(request: ExchangeRequest): ExchangeResult | Promise<ExchangeResult>;
-  /** Fails the rounds in progress, and rejects the exchange requests from peers that are still waiting for their turn. */
+  /** Fails the rounds in progress, and rejects the peers' exchange requests that are waiting for their turn. */
   abandon(reason: RefusalReason, message: string): void;
 }
 
@@ -75,10 +75,7 @@ export function createConcurrentRun(index: number, settings: ConcurrentRunSettin
   /** The first round of the batch that is in progress or has failed. It is 0 if there is no such batch. */
   let unfinished = 0;
   let fail: (error: unknown) => void = () => {};
-  /**
-   * Callbacks for exchange requests that arrived early. A request is early if its run has begun on the sending host,
-   * but not yet on this host.
-   */
+  /** Callbacks for exchange requests whose run has begun on the sending host, but not yet on this host. */
   let early: ((refusal?: TransportError) => void)[] = [];
   /** Exchanges that are waiting for their turn. */
   const waiting = new Set<(result: ExchangeResult) => void>();

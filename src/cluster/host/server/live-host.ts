@@ -46,7 +46,7 @@ export interface LiveHost {
    * deliveries.
    */
   totals(): Readonly<HostedCounts & { runs: number }>;
-  /** Calls `onStatus` about ten times a second during a run, and when a run ends. Returns a function that unsubscribes. */
+  /** Calls `onStatus` about ten times a second during a run, and when it ends. Returns a function that unsubscribes. */
   watch(onStatus: () => void): () => void;
   /** Fails the run in progress with this reason, and clears the last status. */
   reset(reason: string): void;

@@ -30,7 +30,7 @@ export interface CurrentRun {
   fail(error: GossipError): void;
 }
 
-/** The timeout of one attempt, in milliseconds. It is long because an exchange may have to wait for the partner's turn. */
+/** The timeout of one attempt, in milliseconds. It is long because an exchange may wait for the partner's turn. */
 const EXCHANGE_TIMEOUT_MS = 20_000;
 
 /** Creates a link that sends each exchange to the host of the partner node. */
@@ -112,11 +112,9 @@ function createAddressLookup({ peers, graph }: Configured): (node: number) => st
 }
 
 /**
- * Returns the addresses of the hosts that must be told which partner an initiator has picked. These are the hosts of
- * all the initiator's neighbors.
- *
- * The partner's host is normally left out, because it learns of the pick from the exchange request. The partner's host
- * is included only if the request is lost, or if the initiator and the partner are on the same host.
+ * Returns the addresses of the hosts that must be told which partner an initiator has picked: the hosts of all its
+ * neighbors. The partner's host is left out because the exchange request informs it, unless the request is lost or both
+ * nodes are on the same host.
  */
 function findPeersToNotify(
   { peers, graph }: Configured,

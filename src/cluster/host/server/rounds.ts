@@ -65,7 +65,6 @@ const MAX_HISTORY_ROUNDS = 10_000;
 /** The maximum total number of values to keep, across all nodes and concurrent runs. */
 const MAX_VALUES = 200 * MAX_HISTORY_ROUNDS;
 
-/** The most recent rounds of a run. */
 interface RoundHistory {
   /** The last round; null before the first. */
   readonly last: HostRound | null;

@@ -69,10 +69,7 @@ export async function serveHost(options: HostOptions): Promise<ServedHost> {
     return openHost(peers, process, code, credentials);
   }
 
-  /**
-   * Holds a connection from a peer if it arrives before the request handlers are loaded, and passes it to the handlers
-   * once they are loaded.
-   */
+  /** Holds a peer's connection until the request handlers are loaded, and then passes it to them. */
   async function wait(socket: Socket): Promise<void> {
     socket.on('error', () => {}); // ignore errors, which only mean that the peer has disconnected
     opened ??= open();

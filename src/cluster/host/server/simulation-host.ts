@@ -65,7 +65,7 @@ export interface SimulationHost {
   watch(onRound: (round: HostRound) => void): () => void;
   /** Answers an exchange request from a peer. */
   answer(request: ExchangeRequest): ExchangeResult | Promise<ExchangeResult>;
-  /** Fails the rounds in progress, and rejects the exchange requests from peers that are still waiting for their turn. */
+  /** Fails the rounds in progress, and rejects the peers' exchange requests that are waiting for their turn. */
   stop(): void;
 }
 

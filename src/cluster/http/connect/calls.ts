@@ -7,8 +7,8 @@ import { MAX_SMALL_MESSAGE_BYTES } from '../gate/message.ts';
 import type { Site } from '../pages.ts';
 
 /**
- * Returns the handlers of a site's RPC methods, by path. Requests are limited to `MAX_SMALL_MESSAGE_BYTES` bytes, unless a method sets
- * its own limit.
+ * Returns the handlers of a site's RPC methods, by path. Requests are limited to `MAX_SMALL_MESSAGE_BYTES`, unless a
+ * method sets its own limit.
  */
 export function createRpcHandlers(
   routes: Site['routes'],

@@ -28,7 +28,7 @@ const MAX_BYTES_AT_ANY_RATIO = 16 * 2 ** 20;
  */
 const EXCESS_INTERVAL_MS = 10_000;
 
-/** Creates the gzip and Brotli codecs for a server. Messages that expand beyond 64 KiB are decompressed one at a time. */
+/** Creates a server's gzip and Brotli codecs. Messages that expand beyond 64 KiB are decompressed one at a time. */
 export function createCompressions(): Compression[] {
   let queue: Promise<void> = Promise.resolve();
   let queuedBytes = 0;

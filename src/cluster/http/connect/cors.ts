@@ -14,7 +14,7 @@ const PREFLIGHT_HEADERS = {
   'Access-Control-Max-Age': String(MAX_AGE_SECONDS),
 };
 
-/** Returns CORS rules that allow web pages from these origins, and no others, to call a server and read its responses. */
+/** Returns CORS rules that allow only web pages from these origins to call a server and read its responses. */
 export function createCors(allowOrigins: readonly string[]): Cors {
   return (method, header) => {
     const origin = header('origin');

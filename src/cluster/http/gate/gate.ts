@@ -185,12 +185,9 @@ interface Call {
 }
 
 /**
- * Limits the number of open calls to `maxCalls`. When the limit is reached, each new call evicts an existing call.
- *
- * To choose the call to evict, it first picks a remote address that has at least the average number of open calls. It
- * then evicts that address's oldest call that is still waiting for its message. If none of the address's calls is
- * waiting, it evicts the address's oldest call. A call that sends its message promptly is therefore answered, no matter
- * how many other calls send nothing.
+ * Limits the number of open calls to `maxCalls`. At the limit, each new call evicts a call from an address that has at
+ * least the average number of open calls: its oldest call that is still waiting for its message, or else its oldest
+ * call. A call that sends its message promptly is therefore answered, no matter how many other calls send nothing.
  */
 function limitUnauthenticatedCalls(maxCalls: number): UnauthenticatedCalls {
   const byAddress = new Map<string, Set<Call>>();

@@ -20,9 +20,8 @@ export async function listQuotas(cluster: Cluster, namespace: string, options?: 
 /**
  * Lists the machines (Kubernetes nodes) of a cluster, with the fields that the scheduler uses.
  *
- * Returns null if the cluster's capacity is unknown. The capacity is unknown if the user is not allowed to list
- * machines. It is also unknown if the cluster has no machines yet, because an autoscaler will then add machines for the
- * pods.
+ * Returns null if the capacity is unknown: either the user may not list machines, or there are none yet, in which case
+ * an autoscaler will add machines for the pods.
  */
 export async function listMachines(cluster: Cluster, options?: RequestOptions) {
   try {

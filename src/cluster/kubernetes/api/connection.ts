@@ -49,9 +49,8 @@ export interface ApiConnection {
 }
 
 /**
- * Creates a connection to a cluster, without sending any request yet. The cluster is taken from the first of these
- * sources that exists: the files listed in KUBECONFIG (as for kubectl), ~/.kube/config, or the cluster that this pod
- * runs in.
+ * Creates a connection to a cluster, without sending any request yet. The cluster is taken from the files listed in
+ * KUBECONFIG, as for kubectl. If KUBECONFIG is not set, it is taken from ~/.kube/config, or else from this pod.
  *
  * @param context the kubeconfig context to use. Defaults to the current context
  * @throws GossipError `input` if no cluster is configured, or its configuration is invalid

@@ -115,7 +115,7 @@ export interface Sender {
 /**
  * Creates a Sender.
  *
- * @param retryTimeoutMs how long to keep retrying after the first failure, in milliseconds, unless a request overrides it
+ * @param retryTimeoutMs the default for how long to keep retrying after the first failure, in milliseconds
  */
 export function createSender(connection: ApiConnection, retryTimeoutMs: number): Sender {
   const { server, proxy } = connection;

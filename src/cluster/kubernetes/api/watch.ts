@@ -46,7 +46,7 @@ const TIMING: WatchTiming = {
 interface WatchedObjects<T> {
   /** The objects by `namespace/name`, without `metadata.managedFields`. */
   readonly objects: ReadonlyMap<string, T>;
-  /** Resolves when all objects have been listed once. Rejects with the signal's reason if the signal is aborted first. */
+  /** Resolves when all objects have been listed once. Rejects with the signal's reason if it is aborted first. */
   readonly synced: Promise<void>;
   /** Resolves after the signal has aborted and all work has finished. */
   readonly ended: Promise<void>;
@@ -157,7 +157,7 @@ export function watchAll<T extends KubernetesObject>(
   return { objects, synced, ended: Promise.all(first.map(({ ended }) => ended)).then(() => {}) };
 }
 
-/** Scales a duration by a random factor from 0.75 to 1.25, so that clients that start together do not retry together. */
+/** Scales a duration by a random factor from 0.75 to 1.25, so that clients do not all retry at the same moment. */
 function jittered(milliseconds: number): number {
   return milliseconds * (0.75 + Math.random() / 2);
 }

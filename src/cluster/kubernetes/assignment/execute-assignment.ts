@@ -35,7 +35,7 @@ import { createFinishedRunCounter } from './progress.ts';
 export interface AssignmentResult {
   /** The simulation's folder in the results storage. */
   readonly folder: string;
-  /** Number of finished runs among those assigned to this runner or worker, including any that other workers took over. */
+  /** Number of finished runs in the share of this runner or worker, including any that other workers took over. */
   readonly runs: number;
   /**
    * Number of runs in the whole simulation that were cut off, meaning that permanently unreachable nodes kept them from

@@ -21,7 +21,6 @@ import type { Storage } from '../../../simulation/storage/index.ts';
 /** Reads a Graph resource from the API server. */
 export type ReadGraph = (namespace: string, name: string) => Promise<unknown>;
 
-/** Maximum number of graphs to read concurrently. */
 const READ_CONCURRENCY = 8;
 
 /**

@@ -72,8 +72,8 @@ export interface Leases {
 }
 
 /**
- * A stretch is a contiguous range of runs. There are at least `MIN_STRETCHES` in total, and at least
- * `MIN_STRETCHES_PER_WORKER` per worker. With many short stretches, all workers finish at about the same time.
+ * The minimum number of stretches, in total and per worker. With many short stretches, all workers finish at about the
+ * same time.
  */
 const MIN_STRETCHES = 128;
 const MIN_STRETCHES_PER_WORKER = 8;
@@ -82,7 +82,7 @@ const MIN_STRETCHES_PER_WORKER = 8;
  * leased runs normally takes far less time than this timeout.
  */
 const LEASE_TIMEOUT_FRACTION = 1 / 8;
-/** How long to wait between checks for runs that other workers have finished, as a fraction of the `patience` option. */
+/** How long to wait between checks for runs that other workers have finished, as a fraction of `patience`. */
 const CHECK_INTERVAL_FRACTION = 1 / 20;
 const STORAGE_CONCURRENCY = 16;
 
@@ -206,8 +206,8 @@ export function createLeases(options: LeaseOptions): Leases {
           if (!mine.has(key)) others.push(key);
         }
       }
-      // Delete this worker's own leases last. As long as these leases exist, no other worker starts the final step,
-      // which reads the results of all stretches.
+      // Delete this worker's own leases last. Until they are deleted or expire, they keep other workers from starting
+      // the final step, which reads the results of all stretches.
       for (const keys of [others, mine]) {
         await pMap(keys, (key) => storage.remove(key), { concurrency: STORAGE_CONCURRENCY });
       }

@@ -81,7 +81,7 @@ export function createProgressTracker(): ProgressTracker {
 /** Counts finished runs. A run that is reported repeatedly counts only once. */
 export interface FinishedRuns {
   add(part: Part): void;
-  /** Returns the number of finished runs, both in total (`all`) and among the runs assigned to this worker (`ofShare`). */
+  /** Returns the number of finished runs in total (`all`) and among those assigned to this worker (`ofShare`). */
   now(): { readonly all: number; readonly ofShare: number };
 }
 

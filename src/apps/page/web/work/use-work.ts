@@ -1,10 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { Progress } from './answer-requests.ts';
 
-/**
- * The debounce delay before work starts, in milliseconds. The delay is needed because moving a slider changes the
- * requests rapidly.
- */
+/** The debounce delay before work starts, in milliseconds. Moving a slider changes the requests rapidly. */
 const DEBOUNCE_MS = 150;
 
 const NO_WORKER =

@@ -6,7 +6,7 @@ export type Structural = { [keyword: string]: unknown };
 
 /** Keywords that zod writes but structural schemas do not allow. */
 const DROPPED = ['$schema', 'default', 'anyOf', 'additionalProperties', 'properties', 'items'];
-/** No map can satisfy `NO_MAP`, and no list can satisfy `NO_LIST`. These constraints are used to forbid maps and lists. */
+/** Contradictory constraints that forbid maps (`NO_MAP`) and lists (`NO_LIST`). */
 const NO_MAP = { minProperties: 1, maxProperties: 0 };
 const NO_LIST = { minItems: 1, maxItems: 0 };
 
@@ -40,7 +40,7 @@ function convert(schema: Structural): Structural {
       fields.map(([name, field]) => [name, convert(field)]),
     );
   }
-  // Omit `additionalProperties: false`, because the API server does not accept unknown fields anyway.
+  // Omit `additionalProperties: false`, because the API server drops or rejects unknown fields anyway.
   if (typeof additionalProperties === 'object') {
     const values = convert(additionalProperties);
     converted.additionalProperties = values;
@@ -76,7 +76,7 @@ function union(members: readonly Structural[]): Structural {
   };
 }
 
-/** Whether the schema has no type, or is a map or list whose elements have no type. CEL rules cannot read such values. */
+/** Whether the schema has no type, or is a map or list of untyped elements. CEL rules cannot read such values. */
 export function isUntyped(schema: Structural): boolean {
   const inner = (schema.additionalProperties ?? schema.items) as Structural | undefined;
   if (inner !== undefined) return isUntyped(inner);

@@ -77,7 +77,6 @@ export function decide(observed: Observation): Decision {
   return holdsPods(status) || isAdmitted(context) ? decideActive(context) : decideQueued(context);
 }
 
-/** Decides what to do for a queued Simulation. */
 function decideQueued(context: DecisionContext): Decision {
   const { observed, hosts, player, graph, pods } = context;
   // A queued Simulation has Jobs only if somebody has edited its `status.state` by hand.

@@ -103,8 +103,8 @@ export function removalExceptLogs(graph: number, onHosts: boolean, hasEnded: boo
 }
 
 /**
- * Returns a request to remove only the pods that were created for a graph. The NetworkPolicy and its Secret are kept
- * for the next attempt.
+ * Returns a request to remove a graph's Jobs with their pods, and the hosts' Service. The NetworkPolicy and its Secret
+ * are kept for the next attempt.
  */
 export function removalOfPods(graph: number): Removal {
   return { graph, hosts: true, runner: true, policy: false };

@@ -58,8 +58,8 @@ export function ending(context: DecisionContext): Decision | null {
 }
 
 /**
- * Whether runs may be cut off, that is, end without converging. This can happen if the spec has crash faults, sets
- * `maxRounds`, or sets `connect: none`, which allows a disconnected graph.
+ * Whether runs may be cut off, that is, end because some nodes are permanently unreachable. The check is conservative:
+ * it covers all crash faults, and both ways to keep a graph disconnected (`connect: none`, or setting `maxRounds`).
  */
 function mayBeCutOff({ simulation: { requested } }: Observation): boolean {
   if (typeof requested === 'string') return false;

@@ -105,7 +105,6 @@ export function SimulationTable({
   );
 }
 
-/** The header cell of a sortable column. */
 function Head({
   column,
   title,

@@ -69,7 +69,7 @@ function ExampleCard({ example, isLocked }: { example: Example; isLocked: boolea
   const [problem, setProblem] = useState('');
   const [isStarting, setStarting] = useState(false);
   const { name, title, summary, nodes, edges, simulations } = example;
-  // The graph preview requires the server's access token. Without the token, only the example's description is shown.
+  // The graph preview requires the access token. Without it, only the example's description is shown.
   const { value: preview } = useRequest(
     (signal) =>
       isLocked

@@ -73,7 +73,6 @@ export function useCheck(startRequest: StartRequest | null, token: string): Chec
   return checked;
 }
 
-/** Converts an error from `StartSimulations` to a check result. */
 function toRejectedResult(error: unknown): CheckResult {
   const needsToken = error instanceof ConnectError && error.code === Code.Unauthenticated;
   return { ...NOT_CHECKED, problems: needsToken ? [] : extractServerProblems(error), needsToken };

@@ -18,9 +18,8 @@ export function formatRunCommands(
   name: string,
   file: string,
 ): string[] {
-  // If flags cannot express the form's settings, the command runs the form's YAML file instead. This happens in two
-  // cases: a field's value is an object, for which there is no flag; or the graph is generated, and so is defined only
-  // in that file.
+  // Run the form's YAML file if flags cannot express the form: there are no flags for object values, and a generated
+  // graph is defined only in that file.
   const hasObjects = resources.some(({ spec }) =>
     Object.entries(spec).some(([field, value]) => !NO_FLAGS.includes(field) && isNested(value)),
   );

@@ -16,10 +16,7 @@ export interface Contents {
 /** A Simulation in a file. */
 export interface FoundSimulation {
   readonly name: string;
-  /**
-   * The name of the graph that the Simulation selects. Empty if the Simulation selects its graphs by labels other than
-   * `name`.
-   */
+  /** The name of the graph that the Simulation selects. Empty if it selects graphs by other labels. */
   readonly graph: string;
 }
 

@@ -29,7 +29,7 @@ import {
 import { formFields, parseSchemaProperties } from './schema.ts';
 import type { OpenedFile } from './use-contents.ts';
 
-/** Shows the form for new simulations, a summary of what it would start, and the equivalent command line and YAML file. */
+/** Shows the form for new simulations, a summary of what it would start, and the equivalent command and YAML file. */
 export function FormView({
   form,
   onChange,
@@ -190,7 +190,7 @@ export function FormView({
           </p>
         )}
         <TokenField onChange={setToken} />
-        {/* Keep the button above the summary, whose height changes while the user types. Otherwise, the button could move just as the user clicks it. */}
+        {/* Keep the button above the summary, which changes height during typing and would move the button. */}
         {mayStart && (
           <p>
             <button type="submit" class="main" disabled={!isFilledIn || isStarting}>

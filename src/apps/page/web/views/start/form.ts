@@ -19,10 +19,7 @@ export interface Form {
   readonly algorithms: readonly string[];
   /** The values of the spec's fields, by field name. */
   readonly fields: Readonly<Record<string, string>>;
-  /**
-   * The text entered for each strategy parameter, keyed by parameter name. The text is either a single value or a list
-   * of values to sweep.
-   */
+  /** The text entered for each strategy parameter, by name: a single value, or a list of values to sweep. */
   readonly parameters: Readonly<Record<string, string>>;
 }
 
@@ -64,7 +61,9 @@ export function formLink({ graph, name, algorithms, fields, parameters }: Form):
   });
 }
 
-/** Formats a graph for the URL: "example/karate", "stored/<folder>/karate", "file/karate" or "generated/grid/rows=3". */
+/**
+ * Formats a graph for the URL: "example/karate", "stored/<folder>/karate", "file/karate" or "generated/grid/rows=3".
+ */
 export function graphParam(graph: GraphChoice): string {
   if (graph.kind === 'generated') return `generated/${generatedParam(graph)}`;
   return graph.kind === 'stored'

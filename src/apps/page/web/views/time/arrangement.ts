@@ -61,8 +61,8 @@ export function listArrangements(scenes: readonly Scene[]): ArrangementName[] {
  * Computes the node positions of a scene. The `links` layout is computed in a worker, so for `links` this function
  * returns evenly spread positions as a placeholder.
  *
- * @param latest the arrival time that maps to the outermost circle. Scenes that are shown side by side use the same
- * value, so that they have the same scale
+ * @param latest the latest arrival time, which the `arrival` layout draws at radius 1. Scenes that are shown side by
+ * side use the same value, so that they have the same scale
  */
 export function arrange(name: ArrangementName, scene: Scene, latest: number): Arrangement {
   const network = scene.recording.network!;

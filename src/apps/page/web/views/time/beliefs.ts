@@ -9,8 +9,8 @@ export const [ALIVE, SUSPECT, DEAD] = [0, 1, 2];
 const UNKNOWN = 3;
 
 /**
- * An event that changes the number of nodes that hold each belief about the subject node. Either a node changes its
- * belief, or a node goes up or down. Going up or down changes the numbers because only nodes that are up are counted.
+ * An event that changes how many nodes hold each belief about the subject: a node changes its belief, crashes or
+ * recovers. Crashed nodes are not counted.
  */
 interface BeliefEvent {
   readonly time: number;
@@ -18,7 +18,7 @@ interface BeliefEvent {
   readonly belief: number;
   /** Whether the node's belief changed in this event. */
   readonly isNew: boolean;
-  /** For each belief, the number of running nodes that hold it after this event. */
+  /** For each belief, the number of nodes that hold it after this event, including paused nodes. */
   readonly counts: readonly number[];
 }
 

@@ -94,7 +94,7 @@ function addCross(context: Context, x: number, y: number, size: number): void {
 /** Returns the opacity for a set of lines: the more lines, the fainter they are. */
 const computeLineAlpha = (lines: number) => Math.min(0.7, Math.max(0.04, 7 / Math.sqrt(lines)));
 
-/** Draws the lower canvas: the guide circles, the edges of the graph, and the overlay edges that the protocol reports. */
+/** Draws the lower canvas: the guide circles, the graph's edges, and the overlay edges that the protocol reports. */
 export function drawBelow(
   context: Context,
   at: Projection,

@@ -25,10 +25,7 @@ import { type Choices, TimedFigure } from './figure.tsx';
  * shows no second run. `PREDICTION` shows a simulation of the current live run, and is the default for live runs.
  */
 const [NOTHING, PREDICTION] = ['nothing', 'prediction'];
-/**
- * The maximum number of other simulations offered for a side-by-side view. If there are more, only the newest
- * simulations are offered.
- */
+/** The maximum number of simulations offered for a side-by-side view. The newest are offered. */
 const MAX_BESIDE = 24;
 
 const toExecutionKey = ({ folder, summary }: TimedExecution) => `${folder}:${summary.execution}`;

@@ -116,7 +116,6 @@ function createBeliefProgress(scene: Scene, subject: number): Progress {
   };
 }
 
-/** The number of points in the traffic curve. */
 const POINTS = 400;
 
 function createTrafficProgress({ recording }: Scene): Progress {

@@ -5,7 +5,7 @@ import { computeReputation, findMilestones, type Milestone, notableNodes } from 
 import type { ExplanationProps } from './path.tsx';
 import { timeText } from './words.ts';
 
-/** A list with at most `MAX_EXPANDED_ENTRIES` entries is expanded initially. No list shows more than `MAX_ENTRIES` entries. */
+/** A list of at most `MAX_EXPANDED_ENTRIES` entries starts expanded. No list shows more than `MAX_ENTRIES`. */
 const [MAX_EXPANDED_ENTRIES, MAX_ENTRIES] = [8, 40];
 const MAX_NOTABLE = 12;
 

@@ -28,7 +28,7 @@ export interface Scene {
   /** Writes the indices of the messages that are in flight at `time` into `flying`, and returns their count. */
   findFlying(time: number): number;
   readonly flying: Uint32Array;
-  /** Returns the status of each node at `time`: up (0), paused (1) or crashed (2). The array is reused between calls. */
+  /** Returns each node's status at `time`: up (0), paused (1) or crashed (2). The array is reused between calls. */
   outagesAt(time: number): Uint8Array;
 }
 

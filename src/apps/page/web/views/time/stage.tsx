@@ -18,7 +18,7 @@ interface StageProps
   readonly time: number;
   readonly selected: number | null;
   readonly arrangement: ArrangementName;
-  /** The arrival time that maps to the outermost circle when nodes are arranged by arrival time. See `arrange`. */
+  /** The latest arrival time in any scene, which sets the scale of the `arrival` layout. See `arrange`. */
   readonly latest: number;
   /** The heading. */
   readonly children: ComponentChildren;
@@ -80,11 +80,11 @@ export function Stage(props: StageProps) {
   );
 }
 
-/** Lays out the graph of a scene in a worker. Returns the latest node positions, or null until the worker has sent any. */
+/** Lays out the graph of a scene in a worker. Returns the latest node positions, or null until the first arrive. */
 function useLinks(scene: Scene | null): NodePositions | null {
   const network = scene?.recording.network;
-  // Key the layout by the graph's edges rather than by the recording, so that the layout is reused when the user
-  // switches items. Each item has its own recording, but all of these recordings have the same graph.
+  // Key the layout by the graph's edges, so that it is reused when the user switches items. Each item has its own
+  // recording of the same graph.
   const key = useMemo(() => `${network?.sources} ${network?.targets}`, [network]);
   const [layout, setLayout] = useState<{ key: string; places: NodePositions }>();
   useEffect(() => network && layOut(network, null, (places) => setLayout({ key, places })), [key]);

@@ -17,7 +17,7 @@ export function kindText(kind: string): string {
   return kind.replaceAll('_', ' ');
 }
 
-/** A label for each kind of step in a delivery path, which says how the time was spent. The entries are in legend order. */
+/** For each kind of step in a delivery path, a label that says how the time was spent. In legend order. */
 export const SPENT = new Map<StepKind, string>([
   [StepKind.LINK, 'on links'],
   [StepKind.UPLINK, 'queued or being sent'],
@@ -50,7 +50,7 @@ export function stepText(
 
 /**
  * A delivery path whose times are rounded for display, in such a way that the steps still add up to the total. All
- * times are integer multiples of the display precision, which is 0.1 ms or 0.001 ms.
+ * times are integers, in units of the last displayed digit (0.1 ms or 0.001 ms).
  */
 export interface RoundedPath {
   /** Formats one of this path's integer times in milliseconds, such as "12.5 ms". */

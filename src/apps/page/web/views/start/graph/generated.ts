@@ -97,7 +97,7 @@ export const PAGE_FAMILIES: readonly PageFamily[] = [
 /** A generated graph, identified by its family and the values of all its parameters. */
 export interface GeneratedGraph {
   readonly kind: 'generated';
-  /** The graph's name. It includes the parameter values, so that the results for different graphs get different names. */
+  /** The graph's name. It includes the parameter values, so that results for different graphs get different names. */
   readonly name: string;
   readonly family: string;
   /** The parameters of the family, and the seed. */

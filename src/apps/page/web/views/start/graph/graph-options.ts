@@ -47,9 +47,8 @@ export function graphOrFirst(
 }
 
 /**
- * Returns the graphs that must be supplied in addition to the opened files. A graph must be supplied if a Simulation in
- * the files selects it by name, but none of the files defines it. Each such name is looked up among the examples and
- * the stored graphs. Names that are not found are skipped.
+ * Returns the examples and stored graphs that a Simulation in the opened files selects by name, but that none of the
+ * files defines. Names that match no example or stored graph are skipped.
  */
 export function missingGraphs(
   contents: readonly Contents[],

@@ -10,10 +10,7 @@ import type { RequestFile } from '../check.ts';
 import { type GraphChoice, graphParam } from '../form.ts';
 import { generatedResource } from './generated.ts';
 
-/**
- * The graph measures that the preview shows. They are the most useful measures for judging a graph before simulating on
- * it.
- */
+/** The measures that are most useful for judging a graph before simulating on it. */
 const PREVIEW_MEASURES = [
   'nodeCount',
   'numEdges',
@@ -72,7 +69,6 @@ export function GraphPreview({
   );
 }
 
-/** The data of a graph preview. */
 type Preview = Pick<PreviewGraphResponse, 'graph' | 'measures' | 'remarks'>;
 
 /** The debounce delay after a slider move or keystroke, in milliseconds. */

@@ -19,7 +19,7 @@ export interface FileReading {
   readonly texts: Texts;
   /** The parsing options, formatted as command-line flags. */
   readonly flags: string;
-  /** The graph's file with its parsing options. Other opened files are omitted, because they may need different options. */
+  /** The graph's file with its parsing options. Other opened files are omitted, since they may need other options. */
   readonly files: readonly RequestFile[];
   readonly onChange: (texts: Texts) => void;
 }
