@@ -36,7 +36,7 @@ import {
  */
 export type Mode = 'rounds' | 'exchanges' | 'broadcasts';
 
-/** The declaration of a setting. Only `schema`, `help` and `role` are required for a setting to work in every interface. */
+/** The declaration of a setting. Only `schema`, `help` and `role` are required for it to work in every interface. */
 export interface Setting {
   /**
    * The zod schema of the setting's values. Do not add `.optional()`, because every setting is optional anyway. New
@@ -642,7 +642,7 @@ export function namesWhere(test: (setting: Setting) => unknown): SettingName[] {
   return settingsWhere(test).map(([name]) => name);
 }
 
-/** The names of the strategy parameters that accept a list of values to sweep. Each value in such a list is simulated. */
+/** The names of the strategy parameters that accept a list of values to sweep. */
 export const SWEEPS = namesWhere(({ role, schema }) => role === 'parameter' && isList(schema));
 
 /**

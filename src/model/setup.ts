@@ -23,9 +23,9 @@ import { createLearnerFactory } from './strategies/learner.ts';
 import { MAX_ITEMS, MAX_TIME_MICROS, STREAMS, UPLINKS } from './time/settings.ts';
 
 /**
- * Loads the protocol and strategy code that nodes run. Each environment has its own implementation: `createCodeFromPlan`
- * for the thread that planned the simulation, `codeFromFiles` for the other threads of that process, and `openCode` for
- * other processes.
+ * Loads the protocol and strategy code that nodes run. Each environment has its own implementation:
+ * `createCodeFromPlan` for the thread that planned the simulation, `codeFromFiles` for the other threads of that
+ * process, and `openCode` for other processes.
  */
 export interface NodeCode {
   /** Throws GossipError `input` if the protocol is missing or the SHA-256 of its file does not match. */

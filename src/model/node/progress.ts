@@ -86,7 +86,7 @@ const ROUNDING = 1e-9;
 /**
  * Computes the progress of a run from the current values of its nodes.
  *
- * @param spreading the number of nodes that still spread the rumor; null if nodes cannot lose interest
+ * @param spreading 0 if no node spreads the rumor anymore, otherwise positive; null if nodes cannot lose interest
  * @param faults the faults of the latest round, or null. Nodes that are down are ignored when checking for agreement.
  * @param counted the number of nodes that hold the final value, if the caller already knows it. Only used for a minimum
  * or maximum.

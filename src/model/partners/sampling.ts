@@ -74,9 +74,8 @@ export function pickByAlias(
 }
 
 /**
- * Picks a slot with probability proportional to its weight, by a linear scan. Used for weights that change during a
- * run. The first pass sums the weights, and the second finds the slot at which the cumulative weight exceeds `draw *
- * sum`. Picks uniformly if the sum is 0.
+ * Picks a slot with probability proportional to its weight, or uniformly if all weights are 0. It scans the weights
+ * twice (to sum them, then to find the slot), so it suits weights that change during a run.
  */
 export function pickByScan(
   weights: Float64Array,
@@ -103,7 +102,7 @@ export function pickByScan(
   return slot;
 }
 
-/** When weights change during a run, nodes of at least this degree try rejection sampling before falling back to a scan. */
+/** When weights change during a run, nodes of at least this degree try rejection sampling before a scan. */
 export const LARGE_DEGREE = 64;
 /** The number of attempts at rejection sampling that `pickByRejection` makes before it falls back to a linear scan. */
 export const REJECTIONS = 4;

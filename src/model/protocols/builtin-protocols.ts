@@ -17,10 +17,7 @@ export const BUILTIN_PROTOCOLS = {
 /** The default protocol. */
 export const PUSH_PULL: Protocol = pushPull;
 
-/**
- * Whether nodes converge to the exact mean with this protocol, rather than to a nearby value. Returns true for all
- * custom protocols, which are assumed to reach the exact mean.
- */
+/** Whether nodes converge to the exact mean with this protocol. Custom protocols are assumed to do so. */
 export function findsMean(protocol = 'push-pull'): boolean {
   const builtIn: Readonly<Record<string, Protocol>> = BUILTIN_PROTOCOLS;
   return !Object.hasOwn(builtIn, protocol) || builtIn[protocol].keepsMean === true;

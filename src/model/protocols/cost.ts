@@ -32,7 +32,7 @@ export interface ProtocolCost {
   readonly heap?: HeapCost;
   /** How long a node caches an item. Default: 0. */
   readonly cacheTime?: number;
-  /** Whether node state consists of JavaScript objects, as opposed to typed arrays or no state at all. Default: true. */
+  /** Whether node state consists of JavaScript objects, rather than typed arrays or no state at all. Default: true. */
   readonly keepsObjects?: boolean;
   /**
    * A lower bound on the mean number of copies of an item that a node sends. Infinity means one copy to each neighbor.

@@ -85,8 +85,8 @@ export function onMembership(
 
   /**
    * Calls a handler of the lower protocol. The upper protocol is only told about added and removed peers after the
-   * handler has returned. This way, a new neighbor receives the lower protocol's messages before any message of the
-   * upper protocol.
+   * handler has returned. This way, the lower protocol's messages to a new neighbor are sent before those of the upper
+   * protocol.
    */
   function callLower(node: Node, handler: (layer: Layer) => void): void {
     changes.length = 0;
@@ -172,7 +172,7 @@ export function onMembership(
   return protocol as TimedProtocol & MembershipProtocol;
 }
 
-/** Combines the `drawing` fields of both protocols. If both define edges to draw, the upper protocol's edges are used. */
+/** Combines the `drawing` fields of both protocols. If both define edges, the upper protocol's edges are used. */
 function mergeDrawings(upper: TimedProtocol, lower: MembershipProtocol): Drawing<State, Wrapped> {
   const layer = upper.drawing?.edges ? 'upper' : 'lower';
   const edges = { upper, lower }[layer].drawing?.edges;

@@ -33,9 +33,8 @@ export interface Participant {
    */
   readonly said: Float64Array;
   /**
-   * With the `synchronous` schedule, take the number of exchanges that each of the two nodes has in this round. This
-   * field is the larger of the two numbers. It is always 0 with the other schedules, where exchanges take effect one at
-   * a time.
+   * With the `synchronous` schedule, the larger of the two nodes' exchange counts in this round. Always 0 with the
+   * other schedules, where exchanges take effect one at a time.
    */
   readonly exchanges: number;
 }

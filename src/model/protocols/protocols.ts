@@ -28,7 +28,7 @@ type Code = LoadedProtocol['protocol'];
 /** The available protocols: the built-in protocols (the default first) and the user's custom protocols. */
 export type Protocols = Registry<LoadedProtocol>;
 
-/** The maximum length of each of a protocol's three arrays: the message, the state per node, and the state per neighbor. */
+/** The maximum length of a protocol's arrays: the message, the state per node, and the state per neighbor. */
 const MAX_ARRAY_LENGTH = 64;
 
 const aggregate = z.enum(

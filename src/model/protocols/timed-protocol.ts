@@ -39,7 +39,7 @@ export interface TimedNode<State = unknown, Message = unknown, Timer = unknown, 
   hasDialed(peer: number): boolean;
   /** Returns a seeded random number in [0, 1). */
   random(): number;
-  /** Returns a new array with `count` randomly chosen entries in random order, or with all entries if there are fewer. */
+  /** Returns a new array with `count` random entries in random order, or with all entries if there are fewer. */
   sample<Entry>(entries: Iterable<Entry>, count: number): Entry[];
   /**
    * Picks a neighbor using the simulation's strategy. Returns undefined if the node has no neighbors. A protocol that
@@ -111,7 +111,7 @@ export interface MembershipPart {
   /**
    * Returns a node through which this node can join the cluster, like an entry of a seed list. The result is the first
    * of these that is available:
-   * - the contact node that the simulation's `join` fault specifies
+   * - the contact node that the simulation's `join` fault specifies, even if that node is down
    * - a random running node that has been present from the start
    * - the node that has been running longest
    *
@@ -227,7 +227,7 @@ export interface TimedProtocol<
   /** A one-line description. */
   readonly summary: string;
   readonly parameters?: { readonly [Name in keyof Values]: TimedParameter };
-  /** Named sets of values that override the parameter defaults. A preset only applies if it is selected with `--preset`. */
+  /** Named sets of values that override the parameter defaults. A preset only applies if selected with `--preset`. */
   readonly presets?: Readonly<Record<string, Partial<Values>>>;
   /**
    * The default length of the warm-up, in milliseconds: the time that nodes need to get ready before the first item is

@@ -16,8 +16,7 @@ export interface Learned {
 }
 
 /**
- * The node values used in the simulated exchanges. Both nodes take the next value from this list in each exchange,
- * wrapping around at the end.
+ * The node values in the simulated exchanges. In exchange i, the two nodes hold entries i and i + 1, wrapping around.
  */
 const VALUES = [3, -2.5, 0, 1e6, 7, 7];
 

@@ -25,7 +25,7 @@ export interface NodeData extends NodeMeasures {
   readonly edgeAttributes?: Readonly<Record<string, Float64Array>>;
 }
 
-/** A `View` that shows one node at a time. Calling `look(node)` overwrites the view's arrays with the data of that node. */
+/** A `View` that shows one node at a time. `look(node)` overwrites the view's arrays with that node's data. */
 export interface MovingView {
   readonly view: View;
   look(node: number): void;

@@ -61,8 +61,7 @@ export function weigh(
     }
     if (!(sum > 0)) fallbacks++;
   }
-  // If every node weights its neighbors equally, the array is normally replaced with null, which means that all weights
-  // are 1. But keep the array if some node has only weights of 0. With memory, such a node must keep picking uniformly.
-  // Its weights of 0 stay 0, whereas weights of 1 would be lowered for earlier partners.
+  // null stands for weights of 1, so it cannot replace weights that are all 0. Memory would lower weights of 1 for
+  // earlier partners, whereas weights of 0 stay 0 and keep the pick uniform.
   return { slots: isUniform && fallbacks === 0 ? null : slots, fallbacks };
 }

@@ -58,9 +58,8 @@ export interface TimedFaults {
 }
 
 /**
- * The times at which the nodes of an outage go down and come back. The entries of node i in `times` run from index
- * `offsets[i]` up to, but excluding, `offsets[i+1]`. They alternate between going down and coming back, starting with
- * going down.
+ * The times at which the nodes of an outage go down and come back. The entries of node i are
+ * times[offsets[i]..offsets[i + 1]). They alternate between going down and coming back, starting with going down.
  */
 interface Changes extends Pick<Outage, 'forgets' | 'isPause'> {
   readonly offsets: Uint32Array;
@@ -199,7 +198,7 @@ function createNodeMask(nodes: Selection, nodeCount: number, key: Key): Uint8Arr
   return marks;
 }
 
-/** Draws every time before `end` at which a node goes down, together with its recovery time, which may be after `end`. */
+/** Draws every time before `end` at which a node goes down, with its recovery time, which may be after `end`. */
 function drawChanges(
   outage: Outage,
   nodeCount: number,

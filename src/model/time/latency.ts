@@ -3,7 +3,7 @@ import { slotOf } from '../../graph/index.ts';
 import type { HostConfiguration } from '../configuration.ts';
 import type { Latency } from './settings.ts';
 
-/** Returns the one-way delay from one node to another, in whole microseconds. Throws if there is no link between them. */
+/** Returns the one-way delay from one node to another, in whole microseconds. Throws if they have no link. */
 export type Delay = (from: number, to: number) => number;
 
 /** Creates the delay function for a repetition (counted from 1). */
@@ -38,7 +38,7 @@ export function createDelay(
   }
 }
 
-/** The time in microseconds that a signal needs to travel the Earth's mean radius (6,371 km), at 200 km per millisecond. */
+/** The microseconds that a signal needs to travel the Earth's mean radius (6,371 km), at 200 km per millisecond. */
 const RADIUS = 6371 * 5;
 
 function createDistanceDelay(latitudes: Float64Array, longitudes: Float64Array): Delay {

@@ -192,7 +192,7 @@ function createLinks(
   };
 }
 
-/** Creates links without loss, jitter or faults. Their streams are inherently in order, so they need no per-link state. */
+/** Creates links without loss, jitter or faults. Their streams stay in order, so they need no per-link state. */
 function createIdealLinks(delay: Delay, roundTrip: Delay): Network {
   const handshake: Network['handshake'] = (from, to, time) =>
     time + delay(from, to) + delay(to, from);

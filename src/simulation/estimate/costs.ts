@@ -9,12 +9,9 @@
 /** Seconds to start and stop the program. */
 export const START_PROGRAM = 0.4;
 
-/**
- * Seconds per slot (a graph has nodes + 2 * edges slots) to read a graph file, including finding its connected
- * components and hashing it.
- */
+/** Seconds per slot to read a graph file, including finding its connected components and hashing it. */
 export const READ_SLOT = 2e-7;
-/** Seconds per slot (a graph has nodes + 2 * edges slots) to compute each graph measure. */
+/** Seconds per slot to compute each graph measure. */
 export const MEASURE_SLOT = { communities: 4e-6, eigenvector: 4e-7, hubScore: 2e-7 } as const;
 /** Multiply this by the number of nodes and by the number of slots to get the seconds needed to compute betweenness. */
 export const BETWEENNESS_NODE_SLOT = 1.2e-8;
@@ -38,14 +35,11 @@ export const EXCHANGE = {
 export const CACHED_SLOTS = 2_000_000;
 /**
  * The time per exchange in the `lanes` loop, as a fraction of the `EXCHANGE` time. That loop simulates several runs at
- * once with vector instructions. bench/rounds.ts measures this fraction separately for algorithms with and without
- * memory, and this value lies between the two results.
+ * once with vector instructions. The value lies between the fractions for algorithms with and without memory, going by
+ * the times in bench/rounds.ts.
  */
 export const LANES_TIME_FACTOR = 0.25;
-/**
- * The fixed overhead of a run that is simulated in a single process, in seconds. It is added to the time of the run's
- * exchanges.
- */
+/** The fixed seconds per run in a single process, in addition to the time of its exchanges. */
 export const RUN = 5e-5;
 /** Seconds per node and round to write a run's history of node values, for each kind of history. */
 export const HISTORY = { rounds: 1e-7, changes: 4e-8, summaries: 0, none: 0 } as const;

@@ -35,8 +35,8 @@ const SPREAD_MICROS = 1e6;
 
 /**
  * Estimates the work of a timed run without simulating it. Assumes that each item crosses each edge in both directions,
- * as with flooding, and that each node has one timer per second. The estimate is too high for protocols that use a mesh
- * or a tree, because they send only a fraction of the messages that flooding sends.
+ * as with flooding, and that each node has one timer per second. Protocols that use a mesh or a tree send several times
+ * fewer messages.
  */
 export function guessEvents(
   { graph, time }: Pick<Setup, 'graph' | 'time'>,

@@ -41,10 +41,7 @@ const MAX_SECRET_BYTES = 2 ** 20;
 /** Maximum number of pods of an indexed Job. */
 const MAX_PODS_PER_JOB = 100_000;
 
-/**
- * Compares the simulation's needs with the cluster's limits, and returns a message for each limit that is exceeded.
- * Each message is a sentence without a final period.
- */
+/** Returns a message, as a sentence without a final period, for each cluster limit that the simulation exceeds. */
 export function findLimitViolations(
   cluster: ClusterNeeds,
   limits: Limits,

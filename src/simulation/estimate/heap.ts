@@ -67,9 +67,8 @@ function estimateNode(plan: SimulationPlan, planned: PlannedGraph, execution: nu
     partial: HEAP.activeView,
     none: (2 * graph.edgeCount) / graph.nodeCount,
   }[plan.timedKind!.views ?? 'none'];
-  // Peers are stored in a Set, whose capacity is a power of two. Rounding the mean degree up to a power of two is only
-  // valid if all nodes have the same degree. Equal degrees are only guaranteed for a graph that is generated with
-  // --nodes.
+  // Peers are stored in a Set, whose capacity is a power of two. Rounding up the mean degree is only valid with
+  // --nodes, which gives all nodes the same degree.
   const capacity = nodes === undefined ? degree : 2 ** Math.ceil(Math.log2(degree));
   const countItems = (microseconds: number) =>
     Math.min(

@@ -110,7 +110,7 @@ function estimateMinFacts(plan: SimulationPlan, planned: PlannedGraph, execution
   // Nodes may agree after any number of turns, so there is no useful lower bound.
   if (workload.kind === 'exchanges') return 0;
   const { probeInterval = Infinity, minCopies = 0 } = declaredCost(plan, execution);
-  // Count one trace entry per probe. Acks are left out, because nodes that are down do not send them.
+  // Count one trace entry per probe. Leaving out the acks makes up for the probes that down nodes never send.
   const probes = (nodeCount * duration) / 1000 / probeInterval;
   // Faults other than loss can prevent items from reaching most nodes.
   if (Object.keys(plan.spec.faults ?? {}).some((fault) => fault !== 'loss')) return probes;

@@ -49,7 +49,7 @@ export interface Needs {
   readonly loops: readonly (GraphSizes['loop'] | 'shards')[];
   /** The number of host processes, host pods or worker pods; 0 if the simulation runs in memory. */
   readonly processes: number;
-  /** The number of threads that execute runs. Only set for a membership protocol that is simulated in a single process. */
+  /** The number of threads that execute runs. Only set for a membership protocol simulated in a single process. */
   readonly threads?: number;
   /** The peak memory of all local processes, or the total memory request of all pods, in bytes. */
   readonly memory: number;

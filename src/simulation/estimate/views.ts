@@ -162,7 +162,7 @@ export function estimateRunHeap(plan: SimulationPlan): HeapEstimate | undefined 
   return estimateHeap(plan, Math.max(0, ...newsBytes));
 }
 
-/** Returns the memory of a process that executes runs of a membership protocol with this number of threads, in bytes. */
+/** Returns the memory of a process that simulates a membership protocol with this number of threads, in bytes. */
 export function viewBytes(sizes: ViewSizes, nodes: number, threads = 1): number {
   const { lists, objects } = estimateRun(sizes, nodes);
   return WORKER.process + (threads - 1) * WORKER.thread + threads * (lists + objects);

@@ -1,9 +1,6 @@
 import type { Graph } from '../../graph/index.ts';
 
-/**
- * The maximum number of nodes plus edges, summed over all GEXF files of a run. At this limit, the files take about 150
- * MB.
- */
+/** The maximum number of nodes plus edges, summed over all GEXF files of a run (about 150 MB). */
 const MAX_ELEMENTS = 2_000_000;
 /** Runs with more rounds than this get no pictures. */
 const MAX_ROUNDS = 1000;

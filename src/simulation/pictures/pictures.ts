@@ -34,7 +34,7 @@ export interface Pictures {
   of(run: PicturedRun, signal: AbortSignal): AsyncGenerator<PictureObject>;
 }
 
-/** Creates the object that draws runs on a graph. The layout is computed when the first run is drawn, and then reused. */
+/** Creates the object that draws runs on a graph. The layout is computed for the first run, and then reused. */
 export function createPictures(settings: GexfSettings): Pictures {
   const { graph, communities } = settings;
   const gexf = createGexf(settings);

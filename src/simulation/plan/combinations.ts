@@ -200,7 +200,7 @@ function rejectTooMany(lists: Lists, groups: readonly Overrides[], simulations: 
   );
 }
 
-/** Normalizes the lists: sorts them in the order of `LISTABLE_SETTINGS`, and converts each value to its canonical form. */
+/** Sorts the lists in the order of `LISTABLE_SETTINGS`, and converts each value to its canonical form. */
 function normalizeLists(lists: Lists): Lists {
   const ofFaults = Object.entries(lists).flatMap(([field, values]) =>
     field.startsWith('faults.') ? [[field.slice('faults.'.length), values]] : [],

@@ -22,7 +22,7 @@ import {
 /** How long a pruned link must wait before it can be grafted again, in milliseconds. */
 const BACKOFF_MS = 60_000;
 /**
- * Every `BACKOFF_SWEEP_HEARTBEATS` heartbeats, a node removes the backoffs that expired more than `BACKOFF_SLACK_MS` milliseconds
+ * Every `BACKOFF_SWEEP_HEARTBEATS` heartbeats, a node removes the backoffs that expired more than `BACKOFF_SLACK_MS`
  * ago.
  */
 const BACKOFF_SWEEP_HEARTBEATS = 15;

@@ -377,7 +377,7 @@ function onDisconnect(node: Node, peer: number, isReply: boolean): void {
   else onGone(node, peer, 'unknown');
 }
 
-/** Handles a peer that has disconnected, has rejected a request, or is considered dead because a write to it timed out. */
+/** Handles a peer that disconnected, rejected a request, or is considered dead because a write to it timed out. */
 function onGone(node: Node, peer: number, belief: Belief): void {
   const { state } = node;
   const wasNeighbor = remove(state.active, peer);
@@ -486,7 +486,7 @@ const isFull = ({ state, parameters }: Node) => state.active.length >= parameter
 const randomIndex = (node: Node, { length }: readonly number[]) =>
   Math.floor(node.random() * length);
 
-/** Removes a peer from a list. Returns whether the peer was in the list. */
+/** Returns whether the peer was in the list. */
 function remove(peers: number[], peer: number): boolean {
   const index = peers.indexOf(peer);
   if (index !== -1) peers.splice(index, 1);

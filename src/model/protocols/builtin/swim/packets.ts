@@ -42,10 +42,7 @@ export const accusationBytes = (incarnation: number): number =>
 /** Returns the size of an alive update. Metadata of 32 bytes or more needs 2 extra bytes for its length prefix. */
 export const aliveBytes = (incarnation: number, metadata: number): number =>
   55 + NAME + metadata + (metadata < 32 ? 0 : 2) + numberBytes(incarnation);
-/**
- * Returns the uncompressed size of a full member list, in bytes. Each member takes 72 bytes plus `metadata` bytes. With
- * the default of 8 bytes of metadata, that is 80 bytes per member.
- */
+/** Returns the uncompressed size of a full member list: 80 bytes per member with the default 8 bytes of metadata. */
 export const listBytes = (members: number, metadata: number): number => members * (72 + metadata);
 
 /** The overhead of a compound message in bytes: `BUNDLE` once, plus `PART` for each message it contains. */

@@ -174,8 +174,7 @@ export const SETTINGS = {
     // that long.
     warmUp: 8 * suspicionMult * probeInterval,
     // Allow 20 probe intervals until a crashed node is first probed; the first probe comes later for at most one crash
-    // in 10^8. Then allow 10 * suspicionMult intervals for the suspicion to time out. These intervals are longer in
-    // total than the warm-up above.
+    // in 10^8. Then allow 10 * suspicionMult intervals, which is more than twice the timeout of a confirmed suspicion.
     afterFaults: Math.max(60_000, (20 + 10 * suspicionMult) * probeInterval),
   }),
 } satisfies Partial<MembershipProtocol<unknown, unknown, unknown, SwimValues>>;
