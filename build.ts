@@ -4,7 +4,8 @@
  *   node build.ts              bundles the dependencies too, for the image and the tarball, which need no registry
  *   node build.ts --external   imports the dependencies from node_modules, for an install from git
  *
- * Files that the program opens by path (src/base/runtime/program-files.ts) have the same paths in dist/ as in the checkout.
+ * Files that the program opens by path (src/base/runtime/program-files.ts) have the same paths in dist/ as in the
+ * checkout.
  */
 import { globSync } from 'node:fs';
 import { cp, readdir, readFile, rm, writeFile } from 'node:fs/promises';

@@ -124,7 +124,7 @@ export function listNoteTexts(
   );
 }
 
-/** Returns the caption sentences for the given tables of an answer: context notes, explanations and column definitions. */
+/** Returns the caption sentences for the given tables: context notes, explanations and column definitions. */
 export function buildCaption(answer: Answer, tables = answer.tables): string[] {
   const definitions = tables.flatMap(({ columns }) =>
     columns.flatMap(({ definition }) => definition ?? []),

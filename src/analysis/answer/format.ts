@@ -70,7 +70,7 @@ export function rateDigits(value: number, isBound = false): string {
   });
 }
 
-/** Formats a value with its unit and an optional confidence interval: "412 ms", "412 ±7 ms" or "5.40 (5.20 to 5.61)". */
+/** Formats a value with its unit and optional confidence interval: "412 ms", "412 ±7 ms" or "5.40 (5.20 to 5.61)". */
 export function formatValue(
   value: number,
   quantity: Quantity = PLAIN,
@@ -136,7 +136,7 @@ export const SAME_RUNS = 'identical runs';
 /** Shown instead of an interval if all values are equal. */
 export const ALL_EQUAL_TEXT = 'all alike';
 
-/** Checks whether an interval has zero width, up to rounding errors, which means that all underlying values are equal. */
+/** Checks whether an interval has zero width, up to rounding errors, which means that all its values are equal. */
 export function isZeroWidth(interval?: Interval | null): boolean {
   return !!interval && interval.high - interval.low <= 1e-12 * Math.abs(interval.high);
 }
@@ -151,10 +151,7 @@ export function shareRangeText(hits: number, runs: number): string {
   return `${Math.floor(100 * scale * low) / scale} to ${Math.ceil(100 * scale * high) / scale} %`;
 }
 
-/**
- * Formats a count of runs with the 95 % confidence interval of its proportion, such as "3 of 30 cut off (2.1 to 26.6
- * %)".
- */
+/** Formats a count of runs with the 95 % confidence interval of its share: "3 of 30 cut off (2.1 to 26.6 %)". */
 export function shareText(hits: number, runs: number, what = ''): string {
   return `${hits} of ${runs}${what && ` ${what}`} (${shareRangeText(hits, runs)})`;
 }

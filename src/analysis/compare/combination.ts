@@ -1,4 +1,4 @@
-/** Defines `Combination`, which identifies a row of a comparison regardless of its graph, its conditions and its seed. */
+/** Defines `Combination`, which identifies a row of a comparison regardless of its graph, conditions and seed. */
 import { splitCamelCase } from '../../base/errors/index.ts';
 import type { SettingValues } from '../../model/setting-values.ts';
 import {
@@ -71,10 +71,7 @@ export function behaviorTexts(spec: Partial<SimulationSpec>): BehaviorTexts {
  */
 export const PLAIN_TEXTS = behaviorTexts({});
 
-/**
- * Checks whether all behavior settings have their default values, which is called the plain exchange. In that case, the
- * number of messages follows from the number of rounds.
- */
+/** Checks whether nodes do the plain exchange, in which the number of messages follows from the number of rounds. */
 export function isPlain(behavior: BehaviorTexts): boolean {
   return Object.entries(PLAIN_TEXTS).every(
     ([name, defaultValue]) => behavior[name] === defaultValue,

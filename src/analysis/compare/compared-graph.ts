@@ -27,7 +27,7 @@ export interface ComparedRow extends RunsSummary, Omit<Sample, 'runs' | 'conditi
   readonly graph: string;
   /** The rounds of each run, ordered by run number; null for a run that did not converge. Empty for timed runs. */
   readonly rounds: readonly (number | null)[];
-  /** Sample standard deviation of the rounds (divisor n - 1). Null if a run did not converge or there is only one run. */
+  /** Standard deviation of the rounds (divisor n - 1). Null if a run did not converge or there is only one run. */
   readonly deviation: number | null;
   /**
    * The range of possible ranks. Null if a run did not converge, if there are fewer than 5 runs, or if no other row can

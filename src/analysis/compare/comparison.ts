@@ -159,7 +159,7 @@ function compareWithoutLateRuns(given: readonly Sample[], by: ComparisonRequest)
   };
 }
 
-/** Like `compare`, but computes only the ranking. It never adds a trend or a choice, even if a numeric setting varies. */
+/** Like `compare`, but computes only the ranking, never a trend or a choice, even if a numeric setting varies. */
 export function compareByRounds(
   samples: readonly Sample[],
   by: Pick<ComparisonRequest, 'baseline' | 'preferred'>,

@@ -226,8 +226,9 @@ export interface Ranks {
 
 /**
  * Returns the range of possible ranks for each item. An item ranks behind all significantly better items and ahead of
- * all significantly worse items. Each range is a 95 % confidence set if `isBetter` tests at the level 0.05 / (count -
- * 1) (M. Mogstad, J. Romano, A. Shaikh and D. Wilhelm, Inference for ranks, Review of Economic Studies 91, 2024).
+ * all significantly worse items. Each range is a 95 % confidence set if `isBetter` tests at the level
+ * 0.05 / (count - 1) (M. Mogstad, J. Romano, A. Shaikh and D. Wilhelm, Inference for ranks, Review of Economic
+ * Studies 91, 2024).
  *
  * @param isBetter whether the first item is significantly better than the second; the first item always has the better
  * mean
@@ -247,7 +248,7 @@ export function computeRanks(
   return ranks;
 }
 
-/** Returns the items that no other item beats significantly. Items are indices, ordered from the best mean to the worst. */
+/** Returns the items that no other item beats significantly. Items are indices, ordered from best to worst mean. */
 export function findLeaders(
   items: readonly number[],
   isBetter: (item: number, other: number) => boolean,

@@ -173,7 +173,6 @@ function rankingTable({ graphs, baseline }: Comparison): Cell[][] {
   );
 }
 
-/** Matches the columns that do not apply to timed runs. */
 const ROUNDS_ONLY_COLUMNS =
   /^(mean_(rounds|low|high)|sd|median|must_know|busiest_node|t99|messages|residue|reached|traffic|t_last|interest)$/;
 

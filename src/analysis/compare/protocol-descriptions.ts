@@ -36,7 +36,7 @@ function holds(row: DescribedRow, { when = {} }: ConditionalText): boolean {
   });
 }
 
-/** Returns the sentences that the protocols of these rows declare for a report's methods section, without duplicates. */
+/** Returns the distinct sentences that the protocols of these rows declare for a report's methods section. */
 export function methodSentences(rows: readonly DescribedRow[]): string[] {
   const all = rows.flatMap((row) => row.timedKind?.description?.methods ?? []);
   const textOf = (method: string | ConditionalText) =>

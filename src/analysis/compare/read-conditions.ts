@@ -26,8 +26,7 @@ interface ConditionsInput extends Pick<Manifest, 'spec' | 'schedule' | 'seed'> {
 export function readConditions(manifest: Manifest, index: number): Conditions {
   const graph = manifest.graphs[index];
   const start = startOn(manifest, index);
-  // Use the graph hash that ignores edge weights. Weights affect only the algorithms that read them. Ignoring weights
-  // here keeps those algorithms comparable with all other algorithms on the same graph.
+  // Use the hash that ignores edge weights, so that algorithms that read weights stay comparable with the others.
   const sha256 = ('unweightedSha256' in graph && graph.unweightedSha256) || graph.sha256;
   if (isTimed(manifest.spec)) return readTimedConditions(manifest, { ...graph, sha256 });
   const rules = { rules: rulesOf(manifest), isCutOffEnded: endsCutOff(manifest) };

@@ -1,7 +1,4 @@
-/**
- * Tests whether a statistic differs between two lists of samples, and computes the ratio between the statistic's values
- * for the two lists.
- */
+/** Tests whether a statistic differs between two lists of samples, and by what ratio. */
 import {
   type Interval,
   MIN_VALUES_FOR_INTERVAL,
@@ -119,8 +116,7 @@ export function differs(
 export function minRunsForTest({ kind, probability }: Statistic, level: number): number {
   if (kind === 'mean') return MIN_VALUES_FOR_INTERVAL;
   if (kind === 'rate') return 1;
-  // These statistics differ only if their confidence intervals do not overlap. Return the number of runs at which both
-  // intervals can be finite and narrow enough not to overlap.
+  // Both confidence intervals must be finite, and narrow enough not to overlap.
   const likelier = Math.max(probability ?? 0.5, 1 - (probability ?? 0.5));
   return Math.ceil(Math.log(level / 2) / Math.log(likelier));
 }

@@ -52,10 +52,7 @@ export interface Statistic {
   readonly caveats?: readonly string[];
 }
 
-/**
- * The definition of an outcome and the way to read it. The value is either stored in a run's row or derived from that
- * row.
- */
+/** The definition of an outcome, and how to read or derive its value from a run's stored row. */
 interface Source extends Omit<OutcomeDeclaration, 'type'> {
   /** Whether each run's value is 1 or 0, so that the mean is a share of runs. */
   readonly isShare?: true;

@@ -77,10 +77,7 @@ export interface SummaryRow extends RunsSummary, StartTexts {
    * start with 1, and all other nodes start with 0.
    */
   readonly size?: SizeEstimate | null;
-  /**
-   * The lowest and highest per-graph values, if the row summarizes several graphs. Null if the row is for a single
-   * graph.
-   */
+  /** The lowest and highest per-graph values. Null if the row is for a single graph. */
   readonly ranges: Ranges | null;
   /**
    * The row's sample. If the row summarizes several graphs, this is the sample of the first graph. Omitted from the
@@ -283,7 +280,7 @@ function computeRange(values: readonly (number | null)[]): Interval | null {
 interface SizeEstimate {
   /** The size computed from the mean of all values at the end. */
   readonly size: number;
-  /** The lowest and highest estimate that a single node can have at the end. `high` is null if there is no upper limit. */
+  /** The lowest and highest estimate that a single node can have at the end. `high` is null if unbounded. */
   readonly low: number;
   readonly high: number | null;
 }

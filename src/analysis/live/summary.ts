@@ -36,7 +36,7 @@ export interface LiveOutcome {
   readonly interval: Interval | null;
 }
 
-/** The summary of the live runs of one execution on one graph. On-time runs and late runs get separate rows. Plain JSON. */
+/** The live runs of one execution on one graph, summarized. On-time and late runs get separate rows. Plain JSON. */
 export interface LiveRow
   extends Pick<
     Sample,

@@ -122,10 +122,7 @@ function findClosest<One extends Alternative>(all: readonly One[]): One | undefi
     .sort((a, b) => a.shortfall! - b.shortfall! || runs(a) - runs(b))[0];
 }
 
-/**
- * Returns the undecided combinations that cost less than the chosen one, or all undecided combinations if none is
- * chosen.
- */
+/** Returns the undecided combinations. If a combination is chosen, returns only those that cost less. */
 function listUndecided<One extends Alternative>(all: readonly One[]): One[] {
   const chosen = all.findIndex(({ isChosen }) => isChosen);
   return (chosen < 0 ? all : all.slice(0, chosen)).filter(
@@ -252,8 +249,8 @@ function incompleteText({ cases, requirements }: Choice, { name }: Alternative):
 }
 
 /**
- * Returns warnings for a combination with timed runs. Warns if the combination did not deliver everything, or if its
- * bytes per item omit the traffic that is sent after the nodes agree.
+ * Warns if a combination with timed runs did not deliver everything, or if its bytes per item omit the traffic that is
+ * sent after the nodes agree.
  */
 function timedTexts({ cases, requirements, cost }: Choice, { name }: Alternative): string[] {
   const matching = cases.flatMap(({ candidates }) =>

@@ -21,10 +21,7 @@ import { estimateIn, type RunsSummary } from '../summarize.ts';
 
 /** A row of an outcome table: the summary of one or more samples, together with their configuration. */
 export interface OutcomeRow extends RunsSummary, Omit<Sample, 'runs'> {
-  /**
-   * Set only for a row that covers graphs of several sizes: for each outcome, the lowest and highest of the per-graph
-   * means.
-   */
+  /** The lowest and highest per-graph means of some outcomes. Set only if the row covers graphs of several sizes. */
   readonly outcomeRanges?: Partial<Record<OutcomeName, Interval | null>>;
 }
 

@@ -23,16 +23,13 @@ import { absenceCaveats, isMeaningful } from '../protocol-descriptions.ts';
 import { knownMean } from '../summarize.ts';
 import type { OutcomeRow } from './columns.ts';
 
-/** Formats the mean of an outcome, with its unit, over the runs that have a value. Returns null if no run has a value. */
+/** Formats the mean of an outcome, with its unit, over the runs that have a value. Null if no run has a value. */
 function meanText(row: OutcomeRow, name: OutcomeName): string | null {
   const { value } = knownMean(row, name);
   return value === null ? null : formatValue(value, OUTCOME[name]);
 }
 
-/**
- * Returns all findings for one row of a membership protocol, starting with the findings that users most often ask
- * about.
- */
+/** Returns all findings for one row of a membership protocol, those that users ask about most often first. */
 export function describeMembership(row: OutcomeRow): Note[] {
   const isFull = row.timedKind!.views === 'full';
   const [main, ...details] = isFull ? alarmsTexts(row) : [overlayText(row)];
@@ -118,10 +115,7 @@ function pluralize(digits: string, noun: string): string {
   return noun === '' ? digits : `${digits} ${noun}${digits === '1' ? '' : 's'}`;
 }
 
-/**
- * Returns up to three sentences. They report all false deaths, the false deaths of healthy nodes, and the failed
- * probes.
- */
+/** Returns sentences on all false deaths, the false deaths of healthy nodes, and failed probes. */
 function alarmsTexts(row: OutcomeRow): (string | false)[] {
   const { false_deaths: deaths, healthy_deaths: healthy, false_suspicions: probes } = row.estimates;
   if (!deaths?.interval) return [];

@@ -42,7 +42,7 @@ import type { OutcomeRow } from './columns.ts';
 import { probabilityCell, reachText } from './rounds.ts';
 import { RUNS_COLUMN, wordingOf } from './rows.ts';
 
-/** If there are more tables than this, the conclusions describe only each series of graphs, not the individual tables. */
+/** If there are more tables than this and some form a series of graphs, the conclusions describe only the series. */
 const MAX_DESCRIBED_TABLES = 3;
 /**
  * If there are more slowdowns (ratios of rounds with and without faults) than this, they appear only in the JSON

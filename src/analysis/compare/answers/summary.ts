@@ -1,4 +1,4 @@
-/** Builds the answer of `gossip run`: the measured outcomes of each row. Unlike a ranking, it needs no pairwise tests. */
+/** Builds the answer of `gossip run`: the outcomes of each row. Unlike a ranking, it needs no pairwise tests. */
 import type { Interval } from '../../../base/statistics/index.ts';
 import { connectionSentences } from '../../../simulation/plan/graphs/connection.ts';
 import { OUTCOME } from '../../../simulation/record/outcomes.ts';

@@ -332,8 +332,7 @@ function combineEvidence(parts: readonly Evidence[]): Omit<Evidence, 'isPromisin
     failing.length > 0
       ? Math.min(...failing)
       : largest(undecided.map((evidence) => evidence.runsToDecide));
-  // Longer runs help only to decide limits on rates. Report the node-hours (`exposure`) only if all undecided
-  // requirements are such limits.
+  // Longer runs help to decide only limits on rates, so report `exposure` only if no other requirement is undecided.
   const exposure =
     undecided.every((evidence) => evidence.exposure) &&
     undecided.find((evidence) => evidence.runsToDecide === runsToDecide)?.exposure;

@@ -123,7 +123,6 @@ function achievableExample({ outcome, kind, subject, lessIsBetter, dimension }: 
   return lessIsBetter ? `${outcome}<${dimension === 'share' ? 0.1 : 1}` : `${outcome}>=0.999`;
 }
 
-/** Parsers for limits that have a unit, by dimension. */
 const UNIT_PARSERS: Partial<
   Record<OutcomeDimension, { example: string; read(text: string): number | null }>
 > = {
@@ -213,10 +212,10 @@ function testRequirement(
   if (high > MAX_RUNS) return { verdict: 'undecided', isPromising, runsToDecide: null };
   const all = samples.flatMap(({ runs }) => runs).length;
   return {
-    // `high` counts only runs that have a value. Runs without a crash have no detection value but must still be
-    // simulated, so scale `high` up to the total number of runs.
     verdict: 'undecided',
     isPromising,
+    // `high` counts only runs that have a value. Runs without a crash have no detection value but must still be
+    // simulated, so scale `high` up to the total number of runs.
     runsToDecide: Math.ceil((high * all) / values.length),
     ...(isRate && { exposure: computeExposure(samples, high / all) }),
   };

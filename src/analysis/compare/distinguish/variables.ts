@@ -34,10 +34,7 @@ export interface Variable {
   readonly unit?: Unit;
   /** Whether this variable is the node count of timed runs. */
   readonly isNetworkSize?: true;
-  /**
-   * Set if this variable says whether a fault is present and how large it is. Holds the name of that fault, such as
-   * "crash".
-   */
+  /** The name of a fault, such as "crash", if this variable says whether that fault is present and how large it is. */
   readonly fault?: string;
 }
 

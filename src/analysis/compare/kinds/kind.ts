@@ -37,10 +37,10 @@ export interface Kind {
   typicalOutcomes(kinds: Kinds): [speed: string, traffic: string];
   /** Returns the p-value for the hypothesis of equal means, or null if no test is possible. */
   testDifference(means: TwoMeans): number | null;
-  /** Returns the results that must be reported for every candidate of a choice, even if no requirement mentions them. */
+  /** Returns the results to report for every candidate of a choice, even if no requirement mentions them. */
   describeCandidate(samples: readonly Sample[]): CandidateFacts;
 
-  /** Returns the settings and the parameters of each sample. `requestedNames` holds the variable names that the user specified. */
+  /** Returns the settings and parameters of each sample. `requestedNames` are the variables that the user named. */
   readLevels(
     samples: readonly Sample[],
     requestedNames: readonly string[],

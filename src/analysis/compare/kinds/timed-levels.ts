@@ -27,7 +27,7 @@ export const readLevels: Kind['readLevels'] = (samples, requestedNames) => ({
   parameters: withAddedParameters(samples).map(readTimedParameters),
 });
 
-/** Implements Kind.defaultsOf. If a protocol has no description, only the defaults that all protocols share are known. */
+/** Implements Kind.defaultsOf. For a protocol without a description, only the general defaults are known. */
 export function resolveTimedDefaults({ timedKind, settings, conditions }: Sample): Levels {
   const { isBroadcast, description: { defaults, defaultItemBytes } = {} } = timedKind!;
   const { items, item_interval_ms: interval, period_ms: period, peers } = settings;
@@ -78,8 +78,7 @@ function readTimedSettings(samples: readonly Sample[]): Record<string, Level>[] 
       ...(hasTable && { node_table: 'none' }),
       ...(hasUplink && { uplink: 'fair' }),
       ...others,
-      // Report the newest revision of the simulation rules under which these runs are still valid. That is the last
-      // revision before a correction that affects them.
+      // Report the newest revision of the simulation rules under which these runs are still valid.
       ...(latest > 1 && { rules: Math.min(latest, correctedIn - 1) }),
       ...(hasLive && { measurement: timedKind?.isLive ? measurementOf({ settings }) : 'none' }),
     };
@@ -176,8 +175,9 @@ const NETWORK_CONDITIONS =
   /^(latency(_ms)?|latency_unit|round_trip|node_table|jitter_ms|upload_mbit|item_bytes|aggregate|tolerance|rules|measurement)$/;
 
 /**
- * Returns the dependent variables: those whose value is fully determined by other variables. They exist because timed
- * specs have all defaults filled in, and these defaults depend on the protocol, its preset and other settings.
+ * Returns the dependent variables: those whose value in these samples is fully determined by other variables. Most
+ * arise because timed specs have all defaults filled in, and these defaults depend on the protocol, its preset and
+ * other settings. Settings that the user changed together are found too.
  */
 export function findFollowing(
   varying: readonly Variable[],

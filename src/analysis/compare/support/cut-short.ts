@@ -126,10 +126,7 @@ function isUplinkBusy(experiment: Experiment, run: ComparedRun): boolean {
   return run.busiest_bytes_per_s! > 0.75 * uplinkRate(experiment);
 }
 
-/**
- * Checks whether a run ended with a real send backlog. The few messages that are being sent at any given moment do not
- * count as a backlog.
- */
+/** Checks whether a run ended with a larger send backlog than the few messages that are always being sent. */
 function isOverloaded(experiment: Experiment, run: ComparedRun): boolean {
   const { timedKind, settings } = experiment;
   // If uplink rates differ between nodes, use the measured send rate instead. It is a lower bound on the uplink rate,
@@ -191,7 +188,7 @@ function settlingTime(experiment: Experiment, run: ComparedRun): number {
   );
 }
 
-/** Returns how many milliseconds a write that is still being retried at the end of a run may need in order to succeed. */
+/** Returns how many milliseconds a write that is still being retried at the end of a run may need to succeed. */
 function retryTime(experiment: Experiment): number {
   const {
     loss,

@@ -11,10 +11,7 @@ import {
   timeText,
 } from './timeline.ts';
 
-/**
- * If a random fault is expected to occur this many times in total, the probability that it occurs at least once is 95
- * %.
- */
+/** A random fault that is expected this many times in total occurs at least once with a probability of 95 %. */
 const MIN_EXPECTED_STRIKES = 3;
 /**
  * Used to suggest flags: a run should continue for `AFTER_FAULT_MS` milliseconds after a fault, and should publish
@@ -26,8 +23,8 @@ const ITEMS_AFTER_FAULT = 20;
 const ITEM_SUBJECTS: readonly Claim['subject'][] = ['delivery time', 'delivery share', 'item cost'];
 
 /**
- * Returns an objection if most runs ended before a fault began. For a claim about items, objects instead if no item was
- * in transit during the fault.
+ * Returns an objection if most runs missed a fault, or if a random fault is too rare. A run misses a fault by ending
+ * before the fault begins or, for a claim about items, by having no item in transit during the fault.
  */
 export function findMissedFault(experiment: Experiment, claim: Claim): Objection | null {
   const { isBroadcast, isWithoutItems, views } = experiment.timedKind ?? {};
@@ -52,8 +49,7 @@ function missedByRuns(experiment: Experiment, window: FaultWindow): Problem | nu
   const missed = runs.filter((run) =>
     timedKind ? from >= duration || run.duration_ms! < from : from > 1 && run.num_rounds! < from,
   );
-  // Object only if most runs missed the fault. If just the fastest runs finish before the fault begins, the result is
-  // valid and the experiment is not flawed.
+  // If only the fastest runs finish before the fault begins, that is part of the fault's effect, so do not object.
   if (2 * missed.length <= runs.length) return null;
   const which =
     missed.length === runs.length ? 'the runs' : `${missed.length} of ${runs.length} runs`;

@@ -12,10 +12,7 @@ export interface Workload {
   readonly items: number;
   readonly interval: number;
   readonly lastItem: number;
-  /**
-   * The duration of a run in milliseconds. For an exchange protocol, this is only an upper limit, because the run ends
-   * when the nodes agree.
-   */
+  /** In milliseconds. Only an upper limit for an exchange protocol, whose runs end when the nodes agree. */
   readonly duration: number;
 }
 

@@ -94,7 +94,7 @@ export interface TrendLine {
   /** Empty if no variable distinguishes the lines. */
   readonly name: string;
   readonly levels: Levels;
-  /** Ordered by the levels of `by`. If `by` does not apply to this line, its single estimate is repeated at every level. */
+  /** Ordered by the levels of `by`. If `by` does not apply to this line, its estimate is repeated at every level. */
   readonly points: readonly TrendPoint[];
   /**
    * This line's statistic divided by the baseline's statistic in the same panel. Set only if the trend has no `by`
@@ -116,7 +116,6 @@ export interface TrendPoint extends Estimate {
 /** Readability limits: the number of lines per panel, and the number of panels per figure. */
 const MAX_READABLE_LINES = 6;
 const MAX_READABLE_PANELS = 12;
-/** Maximum number of panels. */
 const MAX_PANELS = 100;
 
 /**

@@ -98,8 +98,8 @@ export function textWidth(text: string, size: number): number {
 }
 
 /**
- * Wraps a name into at most `maxLines` lines of `width` pixels. Prefers to break after spaces and underscores, then after
- * hyphens. A name that does not fit is truncated with "…".
+ * Wraps a name into at most `maxLines` lines of `width` pixels. Prefers to break after spaces and underscores, then
+ * after hyphens. A name that does not fit is truncated with "…".
  */
 export function wrapName(name: string, size: number, width: number, maxLines: number): string[] {
   const letters = Math.max(4, Math.floor(width / (size * LETTER_WIDTH)));

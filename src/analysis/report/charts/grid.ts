@@ -104,7 +104,7 @@ export function createLegendEntries(styles: ReadonlyMap<string, LineStyle>): Key
   return [...styles].flatMap(([name, style]) => (name ? { name: visibleLine(name), style } : []));
 }
 
-/** Returns an Observable Plot text mark for the non-empty labels. `className` becomes its CSS class, such as "x-ticks". */
+/** Returns an Observable Plot text mark for the non-empty labels. `className` is its CSS class, such as "x-ticks". */
 export function labels(className: string, all: readonly Label[], options: TextOptions): Markish {
   const shown = all.filter((label) => label.text !== '');
   return shown.length === 0

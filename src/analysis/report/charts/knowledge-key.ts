@@ -14,10 +14,7 @@ export function listKnowledgeKinds(rows: readonly Knowing[]): (Knowledge | null)
   return ORDER.filter((kind) => rows.some(({ knows }) => knows === kind));
 }
 
-/**
- * Checks whether a figure needs a legend for its colors. A legend is needed if the rows require different levels of
- * graph knowledge, because each level has its own color.
- */
+/** Checks whether a figure needs a legend, because its rows require different levels of graph knowledge. */
 export function hasKnowledgeKey(rows: readonly Knowing[]): boolean {
   return listKnowledgeKinds(rows).length > 1;
 }

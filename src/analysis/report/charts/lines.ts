@@ -17,7 +17,9 @@ export interface LineStyle {
   readonly isHollow?: boolean;
   /** An SVG dash array, or "none" for a solid line. If absent, points are not connected. */
   readonly dash?: string;
-  /** In pixels. For a line without symbols, this is the stroke width. For a ring around a symbol, it is the radius. */
+  /**
+   * In pixels: the stroke width of a line without symbols, or the radius of a symbol, which is then drawn as a ring.
+   */
   readonly width?: number;
 }
 
@@ -132,7 +134,7 @@ export function withoutInterval({ x, y }: Pick<Spot, 'x' | 'y'>): Spot {
   return { x, y, low: Number.NaN, high: Number.NaN };
 }
 
-/** Returns the values that an axis must cover for these points: their results and interval bounds, plus room for arrows. */
+/** Returns the values that an axis must cover: the results and interval bounds of the points, plus room for arrows. */
 export function numbersIn(spots: readonly Spot[]): number[] {
   return spots.flatMap(({ y, low, high, isBound }) => [y, isBound ? y / 2.5 : low, high]);
 }

@@ -3,10 +3,7 @@ import type { ComparedGraph, ComparedRow } from '../../compare/index.ts';
 import { type Canvas, DATUM_COLOR } from './canvas.ts';
 import { drawRows } from './row-chart.ts';
 
-/**
- * Draws, for each algorithm, how many exchanges per round its busiest node takes part in. Algorithms are ordered by
- * speed.
- */
+/** Draws the exchanges per round of each algorithm's busiest node. Algorithms are ordered by speed. */
 export function drawLoad(
   canvas: Canvas,
   { rows }: ComparedGraph,

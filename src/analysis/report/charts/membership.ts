@@ -1,6 +1,6 @@
 /**
- * A question about membership protocols, such as how long they take to notice a crash. Each question is drawn as a dot
- * plot, with one row per parameter combination.
+ * Figures for membership protocols. Each question, such as how long it takes to notice a crash, is drawn as a dot plot
+ * with one row per parameter combination.
  */
 import {
   OUTCOME,

@@ -50,15 +50,12 @@ export const LIGHT_DARK = Object.fromEntries(
   ]),
 ) as unknown as FigurePalette;
 
-/**
- * Returns the color that shows how much each node must know about the graph to run an algorithm. `knows` is null if
- * this information is unavailable.
- */
+/** Returns the color for the graph knowledge that an algorithm requires. `knows` is null if unknown. */
 export function knowledgeColor(knows: Knowledge | null, palette: FigurePalette): string {
   if (knows === null) return palette.quiet;
   const names = { nothing: 'nothing', 'its neighbors': 'neighbors', 'the whole graph': 'graph' };
   return palette[names[knows] as keyof FigurePalette];
 }
 
-/** Colors for individual algorithms, also from the Okabe-Ito palette. They are legible on light and dark backgrounds. */
+/** Colors for individual algorithms, also from the Okabe-Ito palette. Legible on light and dark backgrounds. */
 export const SERIES = ['#0072b2', '#e69f00', '#009e73', '#cc79a7', '#56b4e9', '#d55e00'] as const;

@@ -54,8 +54,7 @@ export function computePanelLayout(tables: readonly ComparedGraph[]) {
   const compared = design.variables.filter((variable) => !given.includes(variable));
   const ordered = placed.toSorted(byLevels(compared));
   const isOneProtocol = compared.every(({ name }) => name !== 'protocol');
-  // If all combinations use the same protocol, leave the protocol out of their names, because the caption already
-  // states it.
+  // If all combinations use the same protocol, omit it from their names: the caption already states it.
   const details = new Map(
     placed.map(({ sample, levels }) => [sample.name, levelsText(levels, compared)]),
   );

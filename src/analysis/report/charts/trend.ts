@@ -137,7 +137,6 @@ function drawLines(canvas: Canvas, trend: Trend, axis: Axis): SVGSVGElement {
   return drawGrid(canvas, { panels, columns, y, key: createLegendEntries(styles) });
 }
 
-/** Returns the axis of a numeric variable, and its label. */
 function createVariableAxis(by: Variable): { axis: Axis; label: string } {
   const axis = levelAxis(by.levels as number[]);
   // Times share one unit for the whole axis. Sizes in bytes get a unit on each tick instead, because users write them

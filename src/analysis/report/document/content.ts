@@ -184,7 +184,7 @@ ${renderHtmlTable(table)}
 </div>\n`;
 }
 
-/** Returns the tables of the ranking, with as many of their figures as fit within `MAX_FIGURE_ROWS`, to keep the file small. */
+/** Returns the tables of the ranking, with as many figures as `MAX_FIGURE_ROWS` allows, to keep the file small. */
 function listRankings(comparison: Comparison, { rankings }: Figures) {
   let size = 0;
   return rankingTables(comparison).map((table, index) => {
