@@ -215,7 +215,6 @@ function toOverrides(options: TimedOptions, algorithms: readonly string[]): Over
   };
 }
 
-/** The settings for running a plan. */
 interface RunPlanSettings extends Pick<SimulateOptions, 'sample' | 'signal'> {
   readonly measurer: Measurer;
   /** Called with each warning. */

@@ -1,4 +1,4 @@
-/** Converts the outcomes of a run to and from the protobuf message Run, which the server writes and the web UI reads. */
+/** Converts a run's outcomes to and from the protobuf message Run, which the server writes and the web UI reads. */
 import { type MessageInitShape, ScalarType } from '@bufbuild/protobuf';
 import { type Run, RunSchema } from '../../base/gen/gossip/v1/simulation_pb.ts';
 import { OUTCOMES, type OutcomeName } from '../../simulation/record/outcomes.ts';

@@ -32,8 +32,8 @@ export interface EncodedRun {
   /** The last round. Absent if the run is still in progress. */
   readonly lastRound?: number;
   /**
-   * Whether to encode the exact values instead of quantizing them. This applies only to the aggregate `mean`, because
-   * the values of the minimum and maximum aggregates are always encoded exactly.
+   * Whether to encode exact values for the aggregate `mean` instead of quantizing them. Other aggregates are always
+   * exact.
    */
   readonly exact?: boolean;
   /**
@@ -171,10 +171,9 @@ function distinctCodes(range: number): CountDistinct {
 }
 
 /**
- * Creates a function that counts the distinct values in an array of at most `count` arbitrary numbers. It uses an
- * open-addressing hash table that is at most half full. The table is never cleared: each entry stores the number of the
- * call that wrote it, and entries from earlier calls count as free. As a result, a call allocates no memory, whereas a
- * new Set for each round would.
+ * Creates a function that counts the distinct values among at most `count` arbitrary numbers. Unlike a new Set for each
+ * round, it allocates no memory. It uses an open-addressing hash table that is at most half full and is never cleared:
+ * entries that earlier calls wrote count as free.
  */
 function distinctNumbers(count: number): CountDistinct {
   const slotCount = 2 ** Math.ceil(Math.log2(Math.max(1, 2 * count)));

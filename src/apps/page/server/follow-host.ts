@@ -10,7 +10,7 @@ import { createInspector } from '../../../cluster/host/client/inspector.ts';
 
 /** The nodes of a host. */
 export interface HostNodes {
-  /** The epoch, a number that identifies the host's current configuration. It is 0 if no runner has configured the host. */
+  /** Identifies the host's current configuration. It is 0 if no runner has configured the host. */
   readonly epoch: bigint;
   /** The number of nodes in the whole graph. */
   readonly nodeCount: number;
@@ -123,8 +123,7 @@ async function connect(
 
   async function watch(fail: (error: unknown) => void): Promise<never> {
     for await (const round of inspector.watch(ended)) {
-      // Do not await the poll. While waiting, this loop would not read rounds, and the unread rounds would block the
-      // response to the poll.
+      // Do not await the poll: this loop would stop reading rounds, and unread rounds would block the poll's response.
       if (round.epoch !== hostNodes?.epoch || hostNodes.nodes.length === 0) pollOnce().catch(fail);
       onRound(round);
     }

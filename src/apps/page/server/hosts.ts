@@ -20,10 +20,7 @@ type Message = MessageInitShape<typeof WatchHostsResponseSchema>;
 
 /** Maximum number of rounds to buffer for a client that reads slowly. Beyond that, the oldest rounds are dropped. */
 const MAX_BUFFERED_ROUNDS = 64;
-/**
- * The convergence tolerance that is assumed for watched runs. Hosts do not know the tolerance of their simulation, so
- * the default tolerance is used.
- */
+/** The default convergence tolerance. It is assumed because hosts do not know the tolerance of their simulation. */
 const TOLERANCE = 0.001;
 
 /** The hosts to watch. */

@@ -93,8 +93,7 @@ export function simulationService(
   router.service(SimulationService, handlers, options);
   const { startSimulations, previewGraph } = handlers;
   const large = { ...options, readMaxBytes: MAX_START_REQUEST_BYTES };
-  // The two methods that accept file uploads need a higher size limit, so register them a second time with that limit.
-  // The later registration overrides the earlier one.
+  // Register the two methods that accept file uploads again, with a higher size limit. The later registration wins.
   if (startSimulations !== undefined)
     router.rpc(SimulationService.method.startSimulations, startSimulations, large);
   if (previewGraph !== undefined)

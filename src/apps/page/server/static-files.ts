@@ -96,7 +96,6 @@ type Encoded = (
   encoding: Encoding | null,
 ) => Promise<{ readonly bytes: Buffer; readonly name: Encoding | null }>;
 
-/** The minimum size of a file that is compressed, in bytes. */
 const MIN_COMPRESS_BYTES = 1024;
 
 /**

@@ -44,8 +44,8 @@ const TITLES: Readonly<Record<ViewName, string>> = {
 interface AppProps {
   readonly client: SimulationClient;
   /**
-   * Loads the Questions view. This function is absent in an exported page (a standalone HTML file). The view needs the
-   * simulation engine, so the file would otherwise have to include the engine.
+   * Loads the Questions view. Absent in an exported page (a standalone HTML file), which would otherwise have to
+   * include the event engine.
    */
   readonly loadQuestions?: () => Promise<{ default: PageView }>;
 }
@@ -69,8 +69,7 @@ function Page({ questions }: { questions: PageView | undefined }) {
   const view = named === 'ask' && questions === undefined ? 'simulations' : named;
   const server = useCall('getServer', {});
   const [isHelpOpen, setHelpOpen] = useState(false);
-  // Set the default title in a layout effect, because layout effects run before the view's own effects. The view can
-  // then override the title with a more specific one.
+  // A layout effect runs before the view's own effects, so the view can override this default title.
   useLayoutEffect(() => showTitle(TITLES[view]), [view]);
   useHeadingFocus(view);
   const Shown = view === 'ask' ? questions! : VIEWS[view];

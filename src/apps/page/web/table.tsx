@@ -99,8 +99,7 @@ function Chunk({
     const element = body.current!;
     const observer = new IntersectionObserver(
       (entries) => {
-        // If the browser is busy, it reports several visibility changes in one call, oldest first. Only the last entry
-        // is current.
+        // A busy browser reports several visibility changes in one call, oldest first, so use the last entry.
         const { isIntersecting, boundingClientRect } = entries[entries.length - 1];
         // Keep a chunk rendered while it contains the keyboard focus, which would otherwise be lost.
         if (!isIntersecting && element.contains(document.activeElement)) return;

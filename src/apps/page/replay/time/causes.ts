@@ -29,7 +29,7 @@ interface Cause {
   readonly begin: number;
   readonly node: number;
   readonly name: string;
-  /** When the message arrives or the timer expires. If the node is not running at that time, it handles the event later. */
+  /** When the message arrives or the timer expires. A node that is down at that time handles the event later. */
   due: number;
   readonly message?: { readonly to: number; left: number; index: number; isDialed: boolean };
 }

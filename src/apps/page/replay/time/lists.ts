@@ -12,7 +12,7 @@ import {
 /** Maximum length of a list. An entry takes up to 16 bytes on the wire. */
 const MAX_ENTRIES = 400_000;
 
-/** Returns the entries of a list up to time `end`. `ms` converts a time to the recording's timeline, in milliseconds. */
+/** Returns a list's entries up to time `end`. `ms` converts a time to milliseconds on the recording's timeline. */
 type Until<List> = (end: number, ms: (time: number) => number) => List;
 
 /** The messages of a recording. */

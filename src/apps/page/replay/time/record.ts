@@ -1,6 +1,6 @@
 /**
- * Creates recordings of timed runs, on the server and in browsers. There are two ways to create a recording: by
- * simulating a run from its seed, or by reading the trace of a live run.
+ * Creates recordings of timed runs, on the server and in browsers, by simulating a run from its seed or by reading the
+ * trace of a live run.
  */
 import { create } from '@bufbuild/protobuf';
 import { inputError } from '../../../../base/errors/index.ts';

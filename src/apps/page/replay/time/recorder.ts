@@ -22,10 +22,7 @@ import { createChanges, createEdges, createMessages, type Edges, type Messages }
 
 type Hop = MessageInitShape<typeof RecordedHopSchema> & { node: number; time: number };
 
-/**
- * When the recorder records that a node received a copy of an item, this interface tells it how the copy reached the
- * node. The code that drives the run implements this interface.
- */
+/** Tells the recorder how a copy of an item reached a node. The code that drives the run implements it. */
 interface Explainer {
   /** Returns when the message that is being handled was sent. The method is absent if send times are unknown. */
   sentAt?(): number;
@@ -44,10 +41,7 @@ interface Explainer {
 export interface Recorder extends Edges {
   readonly meters: Observer['meters'];
   readonly messages: Messages;
-  /**
-   * Checks whether an event at this time can be on the recorded path of an item. Returns true if the recording follows
-   * a single item, and `time` is at or after the time at which that item is published.
-   */
+  /** Whether the recording follows a single item and `time` is not before that item is published. */
   followsHops(time: number): boolean;
   /** Sets the explainer. Must be called before any node reports that it has received a copy of an item. */
   explainBy(explainer: Explainer): void;

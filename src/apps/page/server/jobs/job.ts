@@ -41,7 +41,6 @@ export interface ServerJob {
   readonly notifier: Notifier;
 }
 
-/** Callbacks of a job. */
 interface JobEvents {
   /** Called when the job's state or progress changes. */
   onChange(): void;

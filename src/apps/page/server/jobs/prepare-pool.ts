@@ -75,10 +75,7 @@ interface PrepareThread {
  */
 function createPrepareThread(seconds: number, signal: AbortSignal): PrepareThread {
   const enqueue = pLimit(1);
-  /**
-   * The worker is kept and reused across requests, because starting a worker takes longer than handling a typical
-   * request.
-   */
+  /** Reused across requests, because starting a worker takes longer than handling a typical request. */
   let thread: Worker | null = null;
 
   async function open(): Promise<Worker> {

@@ -128,7 +128,6 @@ export function measureGraph(find: FindSimulation, loadGraph: LoadGraph, analyze
   };
 }
 
-/** Converts the measures of a graph to protobuf message fields. */
 function measuresMessage({ findings, remarks }: GraphMeasures) {
   return {
     measures: [...findings].map(([name, { value, error }]) => ({
@@ -157,10 +156,7 @@ const PREVIEW_MEASURES: readonly MeasureName[] = [
   'numCommunities',
   'modularity',
 ];
-/**
- * The seed for community detection in previews. It is a constant because a preview does not belong to a simulation with
- * its own seed.
- */
+/** The seed for community detection in previews, which have no simulation to take a seed from. */
 const PREVIEW_SEED = 0;
 
 /** Returns a function that implements SimulationService.previewGraph for a graph that was read or generated. */

@@ -37,7 +37,7 @@ type Execution = MessageInitShape<typeof ExecutionSchema>;
 
 /** The maximum number of cached responses. Most responses are a few kilobytes in size. */
 const MAX_CACHED = 32;
-/** The number of graphs to read concurrently. Reads are concurrent because the storage can be slow. */
+/** Several graphs are read at once, because the storage can be slow. */
 const READ_CONCURRENCY = 8;
 
 /** Implements SimulationService.getSimulation. */
@@ -182,10 +182,7 @@ function formatRunParameters(row: StoredParameters): string {
   return parametersText(Object.fromEntries(known) as Record<string, number>);
 }
 
-/**
- * The maximum number of points in a curve. More points would not be visible, because the small chart that shows the
- * curve is less than `MAX_POINTS` pixels wide.
- */
+/** The maximum number of points in a curve. The sparkline that shows it is fewer pixels wide than this. */
 const MAX_POINTS = 100;
 
 /**

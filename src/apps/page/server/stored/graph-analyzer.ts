@@ -39,7 +39,6 @@ export interface GraphAnalyzer {
   measurer(sample: number | null): Measurer;
 }
 
-/** Size of the cache, in bytes. */
 const MAX_CACHE_BYTES = 64 * 2 ** 20;
 /** Matches the names of the whole-graph measures that depend on communities. */
 const NEEDS_COMMUNITIES = /^modularity$|Communit(ies|ySize)$/;

@@ -39,10 +39,7 @@ export type GraphWorkResult = Omit<NodeMeasures, 'decimals'> & {
   readonly measures?: GraphMeasures;
 };
 
-/**
- * A computation is refused if it is estimated to take longer than this many seconds, because a caller is waiting for
- * the response.
- */
+/** Exact betweenness is refused if it is estimated to take longer than this, because a caller is waiting for it. */
 const MAX_SECONDS = 120;
 /**
  * In graphs larger than `LARGE_GRAPH_SIZE` (nodes plus edge endpoints), distances are estimated from only

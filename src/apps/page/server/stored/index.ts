@@ -35,7 +35,7 @@ export interface StoredReaderOptions {
    * the stored results, which may not contain all its data. Entries can be added at any time.
    */
   readonly graphs: ReadonlyMap<string, GraphSource>;
-  /** Returns the number of simulations that have ended on this server. A change in this number invalidates cached data. */
+  /** Returns the number of simulations that have ended on this server. Any change invalidates cached data. */
   readonly ended: () => number;
   /** Stops the worker threads when it aborts. */
   readonly signal: AbortSignal;

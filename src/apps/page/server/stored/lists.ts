@@ -112,7 +112,6 @@ function filterAfter(graphs: readonly string[], place: z.infer<typeof PLACE> | n
     (graphIndex(row.graph) - graphIndex(graph) || row.execution - execution || row.run - run) > 0;
 }
 
-/** Maximum length of a valid token. */
 const MAX_TOKEN_LENGTH = 4000;
 
 /** Encodes the position of a page's last item as an opaque token. */

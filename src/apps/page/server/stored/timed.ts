@@ -182,8 +182,7 @@ export function getRecording(
         return limit(record, simulation, requested, request, signal);
       });
     } catch (error) {
-      // Retry if another caller started the shared computation, because the computation may have failed only because
-      // that caller disconnected.
+      // If another caller started the shared computation, it may have failed only because that caller left, so retry.
       if (!startedHere) return answer(request, signal);
       if (!(error instanceof GossipError) || error.code !== 'input') throw error;
       throw invalid(withoutPaths(error.message));

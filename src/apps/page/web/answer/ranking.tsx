@@ -24,7 +24,7 @@ export function Ranking({
   label,
 }: {
   executions: readonly Compared[];
-  /** Whether the dots use the same colors as the surrounding charts. Otherwise only the fastest strategies are colored. */
+  /** Whether the dots use the colors of the surrounding charts. Otherwise only the fastest strategies are colored. */
   hasColors?: boolean;
   label: string;
 }) {

@@ -3,7 +3,7 @@ import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
 import { SimulationService } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 
-/** The web UI's RPC client. It calls a server over gRPC-web or, in an exported page, handlers that run in the browser. */
+/** The web UI's RPC client. It calls a server over gRPC-web or, in an exported page, handlers in the browser. */
 export type SimulationClient = Client<typeof SimulationService>;
 
 /** Creates the web UI's RPC client. */

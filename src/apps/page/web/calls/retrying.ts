@@ -8,7 +8,7 @@ const MAX_BACKOFF_MS = 5000;
 export interface RetryingOptions {
   /** Stops the retries when it aborts. `retrying` then throws the signal's reason. */
   readonly signal: AbortSignal;
-  /** Called before each backoff delay, with the error and the time of the next attempt in milliseconds since the epoch. */
+  /** Called before each backoff delay, with the error and the time of the next attempt as a `Date.now` timestamp. */
   readonly onUnreachable?: (error: unknown, nextAttempt: number) => void;
   /** The initial backoff delay, in milliseconds. The delay doubles after each failure, up to 20 times this value. */
   readonly initialBackoffMs?: number;

@@ -117,7 +117,6 @@ export function createPlot(box: HTMLElement, options: PlotOptions): Plot {
   };
 }
 
-/** The allowed tick steps for an integer axis. */
 const INTEGER_TICK_STEPS = Array.from({ length: 8 }, (_, power) =>
   [1, 2, 5].map((n) => n * 10 ** power),
 ).flat();

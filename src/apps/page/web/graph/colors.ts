@@ -45,7 +45,7 @@ export function rgb([red, green, blue]: Color, opacity = 1): string {
   return `rgba(${red}, ${green}, ${blue}, ${opacity})`;
 }
 
-/** Parses a CSS color that `getComputedStyle` returned. For all colors of the web UI, that string has the form rgb(…). */
+/** Parses a color from `getComputedStyle`, which has the form rgb(…) for all colors of the web UI. */
 function parseColor(color: string): Color {
   const [red = 0, green = 0, blue = 0] = (color.match(/[\d.]+/g) ?? []).map(Number);
   return [red, green, blue];

@@ -23,7 +23,7 @@ export function listCuts(
   return cuts;
 }
 
-/** Draws cut edges as dashed lines on top of the regular edges. `positionOf` returns the position of a node in pixels. */
+/** Draws cut edges as dashed lines on top of the regular edges. `positionOf` returns a node's position in pixels. */
 export function drawCuts(
   context: CanvasRenderingContext2D,
   cuts: ReturnType<typeof listCuts>,

@@ -21,10 +21,7 @@ export interface DiscProgram {
   repaint(): void;
 }
 
-/**
- * The custom field that is added to each node's attributes in sigma, the graph renderer. It holds the index of the
- * node.
- */
+/** Adds the node's index to its attributes in sigma, the graph renderer. */
 export interface DiscData {
   readonly node: number;
 }
@@ -40,9 +37,8 @@ const LOOK = { outlined: 0, hollow: 84, solid: 168, haloed: 252 };
 /** The node shapes. They are encoded in the two lowest bits of the fill's alpha byte, which also holds the style. */
 const SHAPE = { square: 1, cross: 2 };
 
-// Distances in the shaders are multiples of the node's radius. A ring in the background color separates each node from
-// its edges. This ring extends to 1.14 times the radius. The halo of a highlighted node extends to 1.8 times the
-// radius.
+// Distances in the shaders are multiples of the node's radius. A ring in the background color, which separates a node
+// from its edges, extends to 1.14. The halo of a node that has just received the final value extends to 1.8.
 const VERTEX_SHADER = /* glsl */ `
 attribute vec4 a_fill;
 attribute vec2 a_position;

@@ -22,8 +22,8 @@ export interface GraphMoment {
   readonly paint: Paint;
   readonly scale: ValueRange;
   /**
-   * The aggregate's final value. The image highlights the nodes that hold this value. For the aggregate `mean`, the
-   * image highlights the nodes whose value differs from the final value by at most the tolerance.
+   * The aggregate's final value. The image highlights the nodes that hold it or, for the aggregate `mean`, are within
+   * the tolerance of it.
    */
   readonly final: number;
   readonly isMean: boolean;
@@ -32,10 +32,7 @@ export interface GraphMoment {
   /** The community of each node, shown as a colored outline. Null hides communities. */
   readonly communities: ArrayLike<number> | null;
   readonly exchange: { readonly initiator: number; readonly partner: number } | null;
-  /**
-   * `title` is the heading of the image. `caption` is shown below the title, and says which moment of the run the image
-   * shows.
-   */
+  /** `title` is the image's heading. `caption`, below it, says which moment of the run the image shows. */
   readonly title: string;
   readonly caption: string;
   readonly palette: ChartPalette;

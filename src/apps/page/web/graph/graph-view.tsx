@@ -41,7 +41,7 @@ export interface GraphViewProps {
   readonly textOf?: (node: number) => string;
   /** The node to move the camera to. The camera moves each time a new object is passed. */
   readonly lookAt?: { readonly node: number } | null;
-  /** Synchronizes the camera with other graphs: all graphs that are given the same link object pan and zoom together. */
+  /** Graphs that are given the same link object pan and zoom together. */
   readonly link?: CameraLink;
 }
 
@@ -165,7 +165,7 @@ export function GraphView(props: GraphViewProps) {
   );
 }
 
-/** A static image of the graph. The image is shown until WebGL has drawn the graph. */
+/** A static image that is shown until WebGL has drawn the graph. */
 function StaticPreview({
   picture,
   paint,

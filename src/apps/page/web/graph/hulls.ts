@@ -10,11 +10,10 @@ export interface Hulls {
   readonly height: number;
 }
 
-/** The maximum size of the image, in pixels. The image is scaled up with smoothing, which gives the areas soft borders. */
+/** The maximum size of the image, in pixels. It is scaled up with smoothing, which gives the areas soft borders. */
 const IMAGE_SIZE = 320;
 /** The minimum and maximum radius of the colored area around a single node, in image pixels. */
 const REACH = { least: 7, most: 44 };
-/** Opacity of the areas and of their borders. */
 const AREA_OPACITY = 0.13;
 const BORDER_OPACITY = 0.3;
 

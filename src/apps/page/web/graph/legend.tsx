@@ -8,10 +8,7 @@ export interface ValueLegendProps {
   readonly scale: ValueRange;
   /** The aggregate's final value, or null if nodes that hold it get no special color. */
   readonly final: number | null;
-  /**
-   * Whether the aggregate is the mean. If so, a node is highlighted when its value is within the tolerance of the final
-   * value. The two values do not have to be equal.
-   */
+  /** Whether the aggregate is the mean, for which nodes within the tolerance of the final value are highlighted. */
   readonly isMean?: boolean;
   /** Whether the values represent a rumor, which a node either knows or does not know. */
   readonly isRumor?: boolean;

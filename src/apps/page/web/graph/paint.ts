@@ -141,7 +141,7 @@ export function valueText(value: number, rumor: number | null): string {
 /** The states of a node in a rumor, for legends and tables. */
 export const RUMOR_STATES = { not: 'does not know', knows: 'knows', news: 'just learned' } as const;
 
-/** Returns the numeric value that a node has once it knows the rumor. Returns null if the run does not spread a rumor. */
+/** Returns the value that a node has once it knows the rumor, or null if the run does not spread a rumor. */
 export function getRumorValue(
   run: (Parameters<typeof isRumor>[0] & { readonly final: number }) | null,
 ) {

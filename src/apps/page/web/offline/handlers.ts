@@ -188,7 +188,7 @@ function toGraph({ names, sources, targets }: GraphPicture): Graph {
   return graphFromEdges(names.length, Uint32Array.from(sources), Uint32Array.from(targets));
 }
 
-/** Implements GetTrend. The response has no figure, because an exported page does not include the code that draws it. */
+/** Implements GetTrend, without a figure: an exported page does not include the code that draws it. */
 function computeTrend(
   exported: Exported,
   samples: readonly Sample[],

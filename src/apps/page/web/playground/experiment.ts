@@ -41,10 +41,7 @@ export interface SideResult {
 
 /** A completed playground experiment. */
 export interface Experiment {
-  /**
-   * `key` identifies the experiment: it is the JSON of all the experiment's inputs. `graphKey` identifies the graph: it
-   * is the JSON of only the inputs that define the graph.
-   */
+  /** `key` identifies the experiment by the JSON of its inputs. `graphKey` does the same for the graph. */
   readonly key: string;
   readonly graphKey: string;
   readonly graph: ExperimentGraph;

@@ -18,10 +18,7 @@ interface FigureProps {
   readonly communities?: boolean;
 }
 
-/**
- * Animates the first run of each side of an experiment. An experiment has one or two sides (configurations). The
- * animations share one timeline.
- */
+/** Animates the first run of each side (configuration) of an experiment, on a shared timeline. */
 export function Figure({ game, communities = false }: FigureProps) {
   const { picture, places } = usePicture(game.graphKey, 'graph');
   const exact = game.graph.names.length <= 1000;

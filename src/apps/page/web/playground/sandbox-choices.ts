@@ -75,7 +75,7 @@ export const STRATEGIES: Readonly<Record<string, { readonly title: string }>> = 
     .map((name) => [name, { title: nameText(name) }]),
 );
 
-/** Returns the shell commands that reproduce an experiment. The experiment's sides may differ only in their algorithm. */
+/** Returns the shell commands that reproduce an experiment. Its sides may differ only in their algorithm. */
 export function formatCommands({ graph, sides }: ExperimentChoices): string {
   const { seed, repetitions, algorithm: _, ...options } = sides[0].options;
   const algorithms = sides.map((side) => side.options.algorithm).join(',');

@@ -2,7 +2,6 @@ import { useEffect, useState } from 'preact/hooks';
 import { useConnection } from '../calls/connection.ts';
 import { retryNow } from '../calls/retrying.ts';
 
-/** How long the "Reconnected" banner stays visible, in milliseconds. */
 const RECONNECTED_BANNER_MS = 4000;
 
 /** A banner that appears when the connection to the server is lost, and briefly when it is restored. */

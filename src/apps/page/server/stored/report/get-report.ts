@@ -35,10 +35,7 @@ interface Curves extends Pick<Spread, 'folder' | 'graph' | 'parameters'> {
 
 /** The maximum number of queued reports. Reports are written one at a time. */
 const MAX_WAITING = 8;
-/**
- * The maximum number of runs that a simulation in a report may have. The limit exists because finding the curves of one
- * candidate requires reading all runs of its simulation.
- */
+/** The maximum number of runs per simulation in a report. Finding one candidate's curves reads all of them. */
 const MAX_RUNS_READ = 50_000;
 /** The maximum number of values in all curves of a report. It is limited because the curves are held in memory. */
 const MAX_CURVE_VALUES = 4_000_000;

@@ -1,7 +1,4 @@
-/**
- * The function that creates a layout worker. The variable is null in an exported page, which needs no worker because it
- * contains precomputed node positions.
- */
+/** Creates a layout worker. Null in an exported page, which contains precomputed node positions. */
 export let createLayoutWorker: (() => Worker) | null = null;
 
 /** Sets how layout workers are created. */

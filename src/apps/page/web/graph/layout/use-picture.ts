@@ -67,8 +67,7 @@ export function layOut(
     if (data.isOver) worker.terminate();
     else if (prefersReducedMotion) return;
     onStep(data);
-    // Wait until after the next frame, and only then tell the worker that this layout was shown. The worker waits for
-    // that message, so it cannot send layouts faster than they are drawn.
+    // Send `shown` only after the next frame, so that the worker cannot send layouts faster than they are drawn.
     requestAnimationFrame(() => setTimeout(() => worker.postMessage('shown'), 0));
   };
   const request: LayoutRequest = {

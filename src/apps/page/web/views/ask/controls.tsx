@@ -97,8 +97,7 @@ interface ControlProps {
 /** A dropdown for a choice, or a slider plus an input field for a number. */
 function Control({ setting, label, value, onChange }: ControlProps) {
   const id = useId();
-  // The raw text of the input field while it is being edited. The text can be temporarily invalid. For example, when
-  // the user types 500, the field is first empty and then contains 5.
+  // The field's text while it is being edited. It can be temporarily invalid, such as 5 while the user types 500.
   const [typed, setTyped] = useState<string | null>(null);
   if ('choices' in setting) {
     return (

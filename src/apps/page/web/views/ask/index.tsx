@@ -26,7 +26,7 @@ const PROTOCOL_PARAMS = ['first', 'second'];
 const startWorker = () =>
   new Worker(new URL('./ask.worker.ts', import.meta.url), { type: 'module' });
 
-/** The Questions view: predefined questions with adjustable settings, answered by simulations that run in the browser. */
+/** The Questions view: predefined questions with adjustable settings, answered by simulations in the browser. */
 const Ask: PageView = ({ params }) => {
   const names = Object.keys(QUESTIONS) as Name[];
   const name = names.find((candidate) => candidate === params.get('question')) ?? names[0];

@@ -95,9 +95,8 @@ export function estimate(rows: readonly TimedRow[], measure: Measure): Estimate 
 const isBroadcastRun = ([first]: readonly TimedRow[]) => first?.backlog_bytes !== undefined;
 
 /**
- * Checks whether the runs of a broadcast simulation yield a trustworthy value for an outcome. Returns an objection if
- * the value is not trustworthy, for example because the runs ended too early. Returns null if the value is trustworthy,
- * or if the runs are not broadcast runs.
+ * Returns an objection if the runs of a broadcast simulation yield no trustworthy value for an outcome, for example
+ * because they ended too early. Returns null otherwise, and for runs that are not broadcast runs.
  */
 export function findClaimProblem(rows: readonly TimedRow[], measure: Measure): Objection | null {
   return isBroadcastRun(rows) ? findObjection([toExperiment(rows)], measure) : null;

@@ -73,10 +73,7 @@ export function parseQuestionInput(
   return { given, other };
 }
 
-/**
- * Converts the chosen values to URL parameters; the inverse of `parseQuestionInput`. Settings that the user has not set map to
- * null.
- */
+/** Converts the chosen values to URL parameters; the inverse of `parseQuestionInput`. Unset settings map to null. */
 export function toUrlParams(
   settings: readonly Setting[],
   { given, other }: QuestionInput,

@@ -53,7 +53,6 @@ export function useAnswer(
   };
 }
 
-/** Inserts non-breaking spaces between numbers and their units. */
 function withNonBreakingUnits(text: string): string {
   return text.replace(/(?<=\d) (?=%|(m?s|[kMG]?B|Mbit)\b)/g, '\u00a0');
 }

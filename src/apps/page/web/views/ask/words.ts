@@ -1,4 +1,4 @@
-/** Describes the results of a question in sentences. A difference is claimed only if it is statistically significant. */
+/** Describes a question's results in sentences. A difference is claimed only if it is statistically significant. */
 import {
   capitalized,
   formatValue,

@@ -92,7 +92,7 @@ export function Add({ list, graph, onAdd }: AddProps) {
   );
 }
 
-/** Lists each execution of a simulation on each of its graphs, with a button that adds the execution to the comparison. */
+/** Lists each execution of a simulation on each of its graphs, with a button that adds it to the comparison. */
 function Executions({ folder, list, graph, onAdd }: AddProps & { folder: string }) {
   const { value, error } = useCall('getSimulation', { folder });
   if (error !== undefined) return <p class="wrong">{error}</p>;

@@ -17,9 +17,8 @@ export const CURVES = {
 export type CurveName = keyof typeof CURVES;
 
 /**
- * Returns the curve that a URL parameter selects. By default, this is the share of nodes with the final value. For the
- * aggregate `mean`, the default is the spread (max − min) instead, because the node values never become exactly equal
- * during the run.
+ * Returns the curve that a URL parameter selects. The default is the share of nodes with the final value or, for the
+ * aggregate `mean`, the spread (max − min), because the values of that aggregate differ until the run ends.
  */
 export function curveName(text: string | null, isMean: boolean): CurveName {
   if (text !== null && Object.hasOwn(CURVES, text)) return text as CurveName;

@@ -17,10 +17,7 @@ import {
 import { type ShownExecution, standingText } from './executions.ts';
 import { holdingText } from './words.ts';
 
-/**
- * The maximum number of graphs to draw side by side. With more graphs, each picture would be too small. Also, each
- * graph needs WebGL contexts, and browsers limit the number of contexts.
- */
+/** More graphs than this would be too small side by side, and browsers limit the number of WebGL contexts. */
 const MAX_PICTURES = 4;
 
 /** Draws the graphs of the first few executions, all at the same round and with the same color scale. */

@@ -12,7 +12,7 @@ import { humanizeText } from '../../simulation-titles.ts';
 
 type ReportProps = Pick<CompareSimulationsResponse, 'contestants' | 'baseline'>;
 
-/** A button that downloads an HTML report, shown only if the server offers reports. `title` determines the file name. */
+/** A button that downloads an HTML report, shown only if the server offers reports. `title` names the file. */
 export function Report({
   title,
   request,
@@ -67,10 +67,7 @@ function Figures({ contestants, baseline }: ReportProps) {
   return value.figures.map((figure) => <ServerFigure key={figure.title} figure={figure} />);
 }
 
-/**
- * A figure that the server has rendered, in a wide and a narrow version. The version that fits the available width is
- * shown.
- */
+/** Shows the wide or the narrow version of a server-rendered figure, whichever fits the available width. */
 export function ServerFigure({
   figure: { title, caption, wide, narrow },
 }: {

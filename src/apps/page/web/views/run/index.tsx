@@ -20,7 +20,6 @@ const RunView: PageView = ({ params }) => {
  */
 const MAX_EXACT_NODES = 1000;
 
-/** A stored run. */
 function StoredRun({ params }: { params: URLSearchParams }) {
   const named = parseRunParams(params);
   const { folder, execution } = named;

@@ -67,8 +67,7 @@ function holdingText(moment: Moment): string {
   const { nodes, holding, final, isMean, isRumor, spread, position } = moment;
   if (isRumor) return `${count(holding)} of ${count(nodes)} nodes know the rumor`;
   if (!isMean) return `${count(holding)} of ${count(nodes)} nodes hold ${formatNumber(final)}`;
-  // In the middle of a round, omit the number of nodes that are within the tolerance, because those nodes are counted
-  // only when a round ends.
+  // Nodes within the tolerance are counted only when a round ends, so omit their number during a round.
   if (position.exchange !== null) return `the mean is ${formatNumber(final)}`;
   const near = `${count(holding)} of ${count(nodes)} nodes are within the tolerance of`;
   return `${near} ${formatNumber(final)}, spread ${formatNumber(spread)}`;

@@ -11,8 +11,7 @@ import { announcement, isOver, jobText, useCancel } from './job-state.ts';
 export function Jobs() {
   const all = useJobs();
   const { value: server } = useServer();
-  // Finished simulations move to the list of stored simulations. However, they also remain in this job list as long as
-  // any job is still queued or running.
+  // Finished simulations appear in the stored list, and also stay here while any job is queued or running.
   const isBusy = all.some((job) => !isOver(job));
   const jobs = isBusy ? all : all.filter(({ state }) => state !== JobState.FINISHED);
   if (jobs.length === 0) return null;

@@ -38,8 +38,7 @@ export function Row({
   const details = { simulation: isOpen ? null : folder, graph: null, execution: null };
   const note = connectionNote((column) => row.fields[column]);
   const line = useRef<HTMLTableRowElement>(null);
-  // Scroll to the row when it is expanded, so that following a link to a simulation brings that simulation's row into
-  // view.
+  // Scroll to the row when it is expanded, so that a link to a simulation brings its row into view.
   useEffect(() => {
     if (isOpen) line.current?.scrollIntoView({ block: 'nearest' });
   }, [isOpen]);
@@ -141,10 +140,7 @@ function Spark({ curve }: { curve: readonly number[] }) {
 /** A simulation to summarize. */
 type SummaryRequest = Pick<Simulation, 'folder' | 'finished'>;
 
-/**
- * The maximum number of concurrent summary requests. Each table row requests a summary, and without a limit, these
- * requests would delay other requests.
- */
+/** Each table row requests a summary. Without this limit, those requests would delay all others. */
 const MAX_CONCURRENT_REQUESTS = 2;
 
 /** The cached summaries and request queue of one client, shared by all rows. */

@@ -142,7 +142,6 @@ function listFacetValues(simulations: readonly Faceted[], name: string): string[
   return [...values].filter((value) => value !== '' && !/\s/.test(value)).sort();
 }
 
-/** Returns the values of a simulation's field. */
 function getFieldValues({ algorithm, graphs, fields }: Faceted, name: string): readonly string[] {
   if (name === 'strategy') return [algorithm];
   if (name === 'graph') return graphs;
@@ -151,7 +150,6 @@ function getFieldValues({ algorithm, graphs, fields }: Faceted, name: string): r
   return value === undefined ? [] : [value];
 }
 
-/** Returns the display text of a facet value. */
 function facetText(simulations: readonly Faceted[], name: string, value: string): string {
   if (name === 'graph') return value;
   if (name === 'strategy') return nameText(value);

@@ -1,6 +1,6 @@
 import type { Simulation } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 
-/** The maximum number of simulations that the server accepts in one comparison. */
+/** The maximum number of candidates (each one execution on one graph) that the server accepts in one comparison. */
 export const MAX_COMPARED = 16;
 /** The maximum number of simulations that the server accepts in one trend. */
 export const MAX_IN_TREND = 500;
@@ -8,7 +8,7 @@ export const MAX_IN_TREND = 500;
 /** A selection for comparison: a simulation, or one of its executions on one graph. */
 interface Selected {
   readonly folder: string;
-  /** The name of the graph. If it is the empty string, the comparison uses a graph that all selected simulations share. */
+  /** The name of the graph. An empty string selects a graph that all selected simulations share. */
   readonly graph: string;
   /** The number of the execution, starting at 1. */
   readonly execution: number;

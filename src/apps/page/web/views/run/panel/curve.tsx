@@ -21,8 +21,8 @@ interface CurveProps {
 }
 
 /**
- * Plots the progress of a run by round. The plot shows the number of nodes that have the final value, and the number of
- * distinct values. For the aggregate `mean`, it shows only the spread of the values (max − min).
+ * Plots a run by round: the number of nodes that have the final value and, except for a rumor, the number of distinct
+ * values. For the aggregate `mean`, it plots only the spread of the values (max − min).
  */
 export function Curve({ rounds, known, isMean, isRumor, round, onPick, fileName }: CurveProps) {
   const [logarithmic, setLogarithmic] = useState(true);

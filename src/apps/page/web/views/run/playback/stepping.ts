@@ -83,7 +83,7 @@ function afterFirstExchange(round: number, countExchanges: CountExchanges): Posi
  */
 export type Time = number;
 
-/** A tolerance for floating-point error, so that a result such as 3 / 7 * 7 is not rounded down to 2. */
+/** A tolerance for floating-point error, so that a result such as 1 / 49 * 49 is not rounded down to 0. */
 const EPSILON = 1e-6;
 
 /** Converts a position to a time. Uses the middle of the round if the round's number of exchanges is not known yet. */

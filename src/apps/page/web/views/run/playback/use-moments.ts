@@ -113,10 +113,7 @@ export function useMoments(settings: MomentsSettings): Moments {
   };
 }
 
-/**
- * Returns the number of the run's last round. If that is not known yet, returns the number of the latest round loaded
- * so far.
- */
+/** Returns the run's last round or, if that is not known yet, the latest round loaded so far. */
 export function lastKnownRound({ decoder }: LoadedHistory): number {
   return decoder.beginning?.lastRound ?? decoder.rounds.at(-1)?.round ?? 0;
 }

@@ -89,7 +89,7 @@ export function valuesAt(
   applyExchanges(out, exchanges, Math.min(exchange, exchanges.initiators.length));
 }
 
-/** Resets nodes to their initial values if they restart in `round` with amnesia, which means that they lose their state. */
+/** Resets nodes to their start values if they restart in `round` with amnesia (without their state). */
 function restart(decoder: HistoryDecoder, round: number, values: Float64Array): void {
   const restarted = decoder.rounds.find((record) => record.round === round)?.affected?.restarted;
   if (!restarted?.length) return;

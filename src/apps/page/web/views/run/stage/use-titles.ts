@@ -13,7 +13,6 @@ import {
   withParameters,
 } from '../../../simulation-titles.ts';
 
-/** The titles in the run view. */
 interface RunTitles {
   readonly own: Title;
   /** The title of the second run in a side-by-side view, if there is one. */

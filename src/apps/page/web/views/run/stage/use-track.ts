@@ -92,7 +92,6 @@ export function useTrack(settings: TrackSettings): Track | null {
   };
 }
 
-/** Returns whether the user prefers reduced motion. */
 function prefersReducedMotion(): boolean {
   return matchMedia('(prefers-reduced-motion: reduce)').matches;
 }

@@ -23,7 +23,7 @@ import {
   toWithParams,
 } from './groups.ts';
 
-/** The maximum number of comparisons that the overview summarizes. All comparisons are available in the comparison view. */
+/** The maximum number of comparisons that the overview summarizes. The comparison view offers all of them. */
 const MAX_ANSWERS = 3;
 
 /**
