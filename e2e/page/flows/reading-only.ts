@@ -12,9 +12,11 @@ const FORM = '#/start?graph=example/karate&name=token&repetitions=2&seed=1';
 export async function readingOnly(stage: Stage): Promise<string[]> {
   const served = await serve([...EVERYWHERE, '--results', stage.results]);
   try {
-    const wrong = await inTab(stage, `${served.url}#/start`, async (tab) => {
+    const wrong = await inTab(stage, served.url + FORM, async (tab) => {
       const { page } = tab;
       await page.getByText('This server is read-only.').waitFor();
+      // A read-only server draws no example graphs, so the form must not announce a drawing.
+      await page.getByText('Drawing the graph…').waitFor({ state: 'hidden' });
       const buttons = await page.getByRole('button', { name: 'Start', exact: true }).count();
       const seen = await lookAt(tab, 'reading-only');
       return buttons === 0 ? seen : [...seen, 'there is a button that starts'];

@@ -215,7 +215,7 @@ function Explanations({ scenes, labels, subjects, node, onSelect, onTime }: Expl
               (subject === null ? <Spread {...given} /> : <Path {...given} node={subject} />)}
             {beliefs && <Beliefs {...given} node={subject!} />}
             {beliefs && <Notable {...given} />}
-            {item === 0 && !beliefs && subject !== null && (
+            {item === 0 && !beliefs && subject !== null && scene.recording.items.length > 0 && (
               <p class="quiet">Select an item to see the path that it took to reach this node.</p>
             )}
             {Object.entries(lists).map(

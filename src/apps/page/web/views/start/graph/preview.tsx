@@ -109,10 +109,9 @@ export function usePreview(
   );
   const before = useRef(previewRequest.value);
   if (!previewRequest.isPending) before.current = previewRequest.value;
-  return {
-    ...previewRequest,
-    value: previewRequest.value ?? (previewRequest.isPending ? before.current : undefined),
-  };
+  // A value of null means that there is nothing to draw, and must not be mistaken for a pending request.
+  const { value = previewRequest.isPending ? before.current : undefined } = previewRequest;
+  return { ...previewRequest, value };
 }
 
 async function fetchPreview(
