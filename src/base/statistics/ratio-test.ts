@@ -202,8 +202,9 @@ const MAX_RUNS = 1e7;
  * Estimates how many runs each of two samples needs, so that a test detects a given difference between their means.
  * `power` is the desired probability of detection, 0.9 by default.
  *
- * The result is the smallest n with n >= ((t(1 - level/2) + t(power)) * sd / difference)^2. Here, t is the quantile
- * function of Student's t distribution with the degrees of freedom of n runs, and sd is the standard deviation.
+ * The result is an n with n >= ((t(1 - level/2) + t(power)) * sd / difference)^2. Here, t is the quantile
+ * function of Student's t distribution with the degrees of freedom of n runs, and sd is the standard deviation. The search
+ * can overshoot the smallest such n, which errs on the side of more runs.
  *
  * A small sample often underestimates sd, so the upper 80 % confidence limit of sd is used instead (M. Kieser and G.
  * Wassmer, On the use of the upper confidence limit for the variance from a pilot sample for sample size determination,
@@ -227,8 +228,7 @@ export function runsNeeded(
   const effect = perRun / varianceShare / (difference * denominator) ** 2;
   if (!(effect > 1e-12)) return null;
   let runs = 2;
-  // Increase `runs` until it is at least the required sample size (`next`), which decreases as `runs` grows. The last
-  // step can overshoot the smallest sufficient number.
+  // Increase `runs` until it is at least the required sample size (`next`), which decreases as `runs` grows.
   for (let tries = 0; tries < 100; tries++) {
     const freedom = isPaired ? runs - 1 : 2 * (runs - 1);
     const t = studentQuantile(1 - level / 2, freedom) + studentQuantile(power, freedom);
