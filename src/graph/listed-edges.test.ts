@@ -75,7 +75,7 @@ test('a resource has a number per edge in ascending order, and warns if its list
   assert.match(resourceOf(['0 2 1', '1 2', '2'], '1,2,3').warnings.at(-1)!, 'but');
   assert.throws(
     () => resourceOf(['0 1 2', '1', '2'], '1'),
-    /weight.*1 entries, but the graph has 2 edges/,
+    /weight.*1 entry, but the graph has 2 edges/,
   );
   assert.throws(() => resourceOf(['0 1 2', '1', '2'], '1,heavy'), /"heavy" is not a number/);
 });

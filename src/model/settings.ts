@@ -241,7 +241,7 @@ export const SETTINGS = {
   },
   visualize: {
     schema: z.boolean().default(false),
-    help: 'write pictures of each run: a GEXF file for each round, and a GIF and a PNG that show all rounds',
+    help: 'write pictures of each run: a GEXF file for each round, an animated GIF, and a PNG of up to six rounds',
     role: 'other',
     modes: ROUNDS,
     column: null,

@@ -298,7 +298,7 @@ spec:
                   description: "draw random start values from 0 to 100 (default: true if the graph has no valueList)"
                   type: boolean
                 visualize:
-                  description: "write pictures of each run: a GEXF file for each round, and a GIF and a PNG that show all rounds (default: false)"
+                  description: "write pictures of each run: a GEXF file for each round, an animated GIF, and a PNG of up to six rounds (default: false)"
                   type: boolean
                 factor:
                   description: 'weight of the favored neighbors, which the setting "favor" selects; other neighbors have weight 1; multiple values define a sweep (default: 1.5)'

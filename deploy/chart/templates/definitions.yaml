@@ -1473,7 +1473,7 @@ spec:
                   minimum: -9007199254740991
                   x-kubernetes-int-or-string: true
                 visualize:
-                  description: "write pictures of each run: a GEXF file for each round, and a GIF and a PNG that show all rounds (default: false)"
+                  description: "write pictures of each run: a GEXF file for each round, an animated GIF, and a PNG of up to six rounds (default: false)"
                   type: boolean
                 warmUp:
                   description: "length of the initial period in which no items are published, no faults start and no outcomes are counted; all other times are measured from the end of this period (default: set by the protocol)"

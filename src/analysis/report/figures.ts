@@ -195,7 +195,7 @@ function hasSpeedUps(table: ComparedGraph): boolean {
 function ratioText([table]: readonly ComparedGraph[], baseline: string): string {
   const { subject, label } = rankedStatistic(table);
   const caveat =
-    subject === 'delivery time' ? ' Times exclude items that were never delivered.' : '';
+    subject === 'delivery time' ? ' Times exclude nodes that never received an item.' : '';
   return `The speed-up of a row is the ${label} of ${baseline} divided by the ${label} of that row.${caveat}`;
 }
 

@@ -246,7 +246,7 @@ test('a comparison with results from before the window names all that differs', 
   assert.match(stdout, 'gossipsub (streams retransmitted)');
   assert.match(
     stdout,
-    'also differ between rows, because they depend on the varied settings: stream timeout, outbound queue',
+    'also change along with the varied settings: stream timeout, outbound queue',
   );
 });
 

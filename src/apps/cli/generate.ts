@@ -151,7 +151,7 @@ function familyCommand(name: string, family: Family): Command {
           `added ${formatCount(addedEdges, 'edge')} to make each graph connected (to add no edges, use --connect none)`,
         );
       if (removedNodes > 0)
-        notice(`removed ${removedNodes} nodes that are not connected to the largest component`);
+        notice(`removed ${formatCount(removedNodes, 'node')} outside the largest component`);
       notice(`generated ${formatCount(graphs, 'graph')}; repeat with --seed ${seed}`);
     });
 }

@@ -55,12 +55,15 @@ const HOSTILE: Readonly<Record<string, [make: () => string, says: string, flags?
   ],
   'a million factors': [
     replaced('"repetitions"', `"factor": [${million('"x"')}], "repetitions"`),
-    'it exceeds the size limit for manifests',
+    'it is larger, or has more values, than a manifest may have',
   ],
-  'deeply nested lists': [() => '['.repeat(3e6), 'it exceeds the size limit for manifests'],
+  'deeply nested lists': [
+    () => '['.repeat(3e6),
+    'it is larger, or has more values, than a manifest may have',
+  ],
   'megabytes of spaces': [
     () => ' '.repeat(65 * 2 ** 20),
-    'it exceeds the size limit for manifests',
+    'it is larger, or has more values, than a manifest may have',
   ],
 };
 

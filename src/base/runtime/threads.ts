@@ -1,12 +1,12 @@
 import { parentPort, Worker } from 'node:worker_threads';
 import { GossipError } from '../errors/index.ts';
+import { HEAP_VARIABLE } from './memory.ts';
 import { resolveProgramModule } from './program-files.ts';
 
 const RESOURCE_ERROR_MESSAGES: Readonly<Record<string, string>> = {
   ERR_WORKER_INIT_FAILED:
     'a thread could not be started: raise the limit on the number of processes and threads (ulimit -u), or use fewer threads (--jobs)',
-  ERR_WORKER_OUT_OF_MEMORY:
-    'a thread ran out of memory: raise the heap limit (NODE_OPTIONS=--max-old-space-size=…, in MB), or use fewer threads (--jobs) if the machine has no more memory',
+  ERR_WORKER_OUT_OF_MEMORY: `a thread ran out of memory: raise the heap limit (${HEAP_VARIABLE}=--max-old-space-size=…, in MB), or use fewer threads (--jobs) if the machine has no more memory`,
 };
 
 /**

@@ -33,7 +33,7 @@ export function validatePlansForProcesses(
   for (const plan of plans) {
     rejectTimedOnHosts(
       plan,
-      'add --live to measure it with real clocks, or simulate it in memory by removing the flags --on processes, --nodes-per-host and --hosts from the "gossip run" command',
+      'add --live to measure it with real clocks, or simulate it in memory by using "gossip run" without --on processes, --nodes-per-host and --hosts',
     );
     if (plan.spec.live) validateLiveSharing(plan, settings);
   }

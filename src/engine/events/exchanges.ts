@@ -210,7 +210,7 @@ function createCompleteGraphPartners({ configuration }: RunContext, fanOut: numb
     behavior?.protocol.numbers.neighbor
   ) {
     throw new Error(
-      'an algorithm or protocol that keeps state for each neighbor requires a graph with an explicit edge list',
+      'an algorithm or protocol that has weights or state for each neighbor requires a graph with an explicit edge list',
     );
   }
   const offsets = Uint32Array.of(0, graph.nodeCount - 1);

@@ -1,4 +1,4 @@
-import { excerpt, inputError } from '../../base/errors/index.ts';
+import { excerpt, formatCount, inputError } from '../../base/errors/index.ts';
 import { type Graph, labelOf } from '../graph.ts';
 import { ascendingEdges } from '../listed-edges.ts';
 import type { GraphSource, NodeAttributes, NumericAttributes } from '../source.ts';
@@ -73,7 +73,7 @@ function parseEdgeAttributes(
     const cells = text === '' && graph.edgeCount === 0 ? [] : text.split(',');
     if (cells.length !== graph.edgeCount) {
       throw inputError(
-        `the list has ${cells.length} entries, but the graph has ${graph.edgeCount} edges: give one number per edge, with the edges sorted by their smaller node id and then by their larger node id`,
+        `the list has ${formatCount(cells.length, 'entry', 'entries')}, but the graph has ${formatCount(graph.edgeCount, 'edge')}: give one number per edge, with the edges sorted by their smaller node id and then by their larger node id`,
         { place },
       );
     }

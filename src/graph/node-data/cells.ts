@@ -1,6 +1,6 @@
 /** Matches the rows of a table, such as a table of communities or start values, to the nodes of a graph. */
 
-import { excerpt, inputError, quoted } from '../../base/errors/index.ts';
+import { excerpt, formatCount, inputError, quoted } from '../../base/errors/index.ts';
 import { isNumeric } from '../formats/numeric-attributes.ts';
 import type { Columns } from '../formats/tables/cells.ts';
 import { labelOf } from '../graph.ts';
@@ -51,7 +51,7 @@ export function cellsFor(whole: Columns, source: GraphSource, quantity: Quantity
     const texts = columns[chosen.cell].slice(first);
     if (texts.length !== nodeCount) {
       throw inputError(
-        `the file has ${texts.length} ${plural}, but the graph ${name} has ${nodeCount} nodes: write one ${noun} per line in node order, or write a node and its ${noun} on each line`,
+        `the file has ${formatCount(texts.length, noun, plural)}, but the graph ${name} has ${nodeCount} nodes: write one ${noun} per line in node order, or write a node and its ${noun} on each line`,
         { place: file },
       );
     }

@@ -3,7 +3,7 @@
  * affects the simulation's id and results, but not the graph's hash, which seeds the random draws. Simulations on the
  * same graph with different tables therefore use the same random draws.
  */
-import { excerpt, inputError, quoted } from '../../base/errors/index.ts';
+import { excerpt, formatCount, inputError, quoted } from '../../base/errors/index.ts';
 import { checkLabel } from '../formats/label.ts';
 import { findNumericAttributes, isNumeric } from '../formats/numeric-attributes.ts';
 import type { Columns } from '../formats/tables/cells.ts';
@@ -127,7 +127,7 @@ export function parseNodeTable(text: string): NodeTable {
     if (lines.push(row.line) === 1) for (const _ of cells) columns.push([]);
     if (cells.length !== columns.length) {
       throw inputError(
-        `this line has ${cells.length} cells, but the header has ${columns.length}: separate cells with commas, and put any value that contains a comma in quotes`,
+        `this line has ${formatCount(cells.length, 'cell')}, but the header has ${columns.length}: separate cells with commas, and put any value that contains a comma in quotes`,
         { place: { file, line: row.line } },
       );
     }

@@ -31,8 +31,8 @@ const MAX_ENTRIES = 64;
 const STRATEGY_PARAMETERS = ['factor', 'favor', 'priorPartnerFactor', 'weightingParamA'];
 
 const line = z
-  .string('it must be a single-line string')
-  .regex(/^[^\r\n]{1,1000}$/, 'it must be a single-line string');
+  .string('it must be a single-line string of 1 to 1000 characters')
+  .regex(/^[^\r\n]{1,1000}$/, 'it must be a single-line string of 1 to 1000 characters');
 const method = (parameters: string) =>
   z.custom((value) => typeof value === 'function', `it must be a function (${parameters})`);
 const name = (pattern: RegExp, rule: string) => {

@@ -83,14 +83,14 @@ const ROWS: [
     50,
     { pod: { tolerations: [{ key: 'gpu', value: 'no' }] } },
     [machine(110, { taints: [GPU] })],
-    /cannot be scheduled on any of the 1 machine /,
+    /has 1 machine, but none on which /,
   ],
   [
     'a toleration with another effect',
     50,
     { pod: { tolerations: [{ operator: 'Exists', effect: 'NoExecute' }] } },
     [machine(110, { taints: [GPU] })],
-    /cannot be scheduled on any/,
+    /but none on which/,
   ],
   [
     'a matching nodeSelector',
@@ -104,7 +104,7 @@ const ROWS: [
     250,
     { pod: { nodeSelector: { disk: 'hdd' } } },
     [SSD, machine(10)],
-    /cannot be scheduled on any of the 2 machines .*: change spec\.pod\.nodeSelector or/,
+    /has 2 machines, but none on which .*: change spec\.pod\.nodeSelector or/,
   ],
   ['CPU', 30, asks({ cpu: '100m' }), [small('2', '64Gi')], /can hold 19 if/],
   [

@@ -32,7 +32,7 @@ export function checkClusterCapacity(
   const machines = usableMachines(all, deployment.pod);
   const room = { machines: machines.length, problems: [], notes: [] };
   if (machines.length === 0) {
-    const why = `the simulation's pods cannot be scheduled on any of the ${formatCount(all.length, 'machine')} of the cluster`;
+    const why = `the cluster has ${formatCount(all.length, 'machine')}, but none on which the simulation's pods can be scheduled`;
     const fix =
       'change spec.pod.nodeSelector or spec.pod.tolerations, or wait until a machine is ready';
     return { ...room, problems: [`${why}: ${fix}`] };

@@ -217,7 +217,7 @@ export function manifestText(manifest: Manifest): string {
 export function parseManifest(bytes: Uint8Array, place: string): Manifest {
   const refuse = (why: string, cause?: unknown) =>
     inputError(`${place} is not a manifest: ${why}`, { cause });
-  const tooMuch = 'it exceeds the size limit for manifests';
+  const tooMuch = 'it is larger, or has more values, than a manifest may have';
   if (bytes.length > MAX_MANIFEST_BYTES || hasMoreValuesThan(bytes, MAX_VALUES))
     throw refuse(tooMuch);
   let json: { readonly spec?: unknown } | null;

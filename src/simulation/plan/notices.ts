@@ -1,3 +1,4 @@
+import { formatCount } from '../../base/errors/index.ts';
 import { microseconds, parseAmount } from '../../base/schema/units.ts';
 import type { GraphSource } from '../../graph/index.ts';
 import type { Start } from '../../model/index.ts';
@@ -121,7 +122,9 @@ function unusedAttributes({ graphs, spec }: Planned): string[] {
 function formatGraphNames(graphs: Planned['graphs']): string {
   const names = graphs.slice(0, MAX_NAMED_GRAPHS).map(({ source }) => source.name);
   const more = graphs.length - names.length;
-  return more === 0 ? names.join(', ') : `${names.join(', ')} and ${more} more graphs`;
+  return more === 0
+    ? names.join(', ')
+    : `${names.join(', ')} and ${formatCount(more, 'more graph')}`;
 }
 
 /** Returns a notice for each field that has no effect, or an unwanted effect, given the other fields of the spec. */

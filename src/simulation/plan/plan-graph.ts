@@ -1,5 +1,5 @@
 /** Plans a simulation on one graph: the connected component to run on, the start values, the network and the faults. */
-import { inputError, type Place } from '../../base/errors/index.ts';
+import { formatCount, inputError, type Place } from '../../base/errors/index.ts';
 import { contentHash, sourceHash, wordsOfHash } from '../../graph/content-hash.ts';
 import { type GraphSource, useAttributes } from '../../graph/index.ts';
 import type { UsedAttributes } from '../../graph/source.ts';
@@ -223,7 +223,7 @@ export function withSelectedCounts(
     const field = name === 'source' ? name : `faults.${name}`;
     if (other !== undefined) {
       throw inputError(
-        `${field} selects ${count} nodes in ${graphs[0].source.name}, but ${other.selected[name]} in ${other.source.name}, and the number must be the same for all graphs: simulate each graph separately`,
+        `${field} selects ${formatCount(count, 'node')} in ${graphs[0].source.name}, but ${other.selected[name]} in ${other.source.name}, and the number must be the same for all graphs: simulate each graph separately`,
         { field: `spec.${field}` },
       );
     }

@@ -476,7 +476,7 @@ export const TIMED_OUTCOMES = {
     priority: 4,
     unit: 'share of links',
     definition:
-      'share of the links between running nodes that are one-sided: one node has the other in its view, but not the reverse',
+      'share of the directed links between running nodes that have no reverse link; a node has a link to each node in its view',
     of: ({ membership }) => share(membership!.overlay!.oneSided, membership!.overlay!.links),
     summary: { ...interval(1), omittedAt: 0 },
   },

@@ -220,7 +220,7 @@ test('what only rounds have is refused by name, before anything is stored', () =
   inFolder(FILES, async (folder) => {
     const cases = [
       [['--history', 'changes'], /--history changes .* is a timed simulation/],
-      [['--on', 'processes'], /is a timed simulation.* removing the flags --on processes/],
+      [['--on', 'processes'], /is a timed simulation.* without --on processes/],
       [
         ['--on', 'kubernetes', '--deployment', 'hosts'],
         /is a timed simulation.* --deployment memory/,

@@ -316,7 +316,7 @@ function effortText(open: readonly Alternative[]): string {
   const observedHours = Number(nodeHours.toPrecision(3)).toLocaleString('en-US', {
     maximumFractionDigits: 9,
   });
-  return `${observedHours} node-hours were observed, but ${formatApproximateCount(nodeHoursToDecide)} are needed: ${effort}${longer}`;
+  return `${observedHours} ${observedHours === '1' ? 'node-hour was' : 'node-hours were'} observed, but ${formatApproximateCount(nodeHoursToDecide)} are needed: ${effort}${longer}`;
 }
 
 /** Rounds a duration in milliseconds up to whole minutes, or to whole hours if it exceeds two hours. */

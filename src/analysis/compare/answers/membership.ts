@@ -1,5 +1,5 @@
 /** Describes the results of membership protocols in terms that are familiar to cluster operators. */
-import { splitCamelCase } from '../../../base/errors/index.ts';
+import { formatCount, splitCamelCase } from '../../../base/errors/index.ts';
 import { OUTCOME, type OutcomeName } from '../../../simulation/record/outcomes.ts';
 import { findings, type Note } from '../../answer/answer.ts';
 import {
@@ -120,8 +120,10 @@ function alarmsTexts(row: OutcomeRow): (string | false)[] {
   const { false_deaths: deaths, healthy_deaths: healthy, false_suspicions: probes } = row.estimates;
   if (!deaths?.interval) return [];
   const nodes = row.conditions.nodes!;
-  const formatCount = ({ events = 0 }: Estimate) =>
-    events === 1 ? 'once' : `${events.toLocaleString('en-US')} times`;
+  const describeEvents = ({ events = 0 }: Estimate, state: string, what: string) =>
+    events === 1
+      ? `A ${state} node was ${what} once`
+      : `${capitalized(state)} nodes were ${what} ${formatCount(events, 'time')}`;
   function formatRate({ value, interval, events }: Estimate, what = ''): string {
     const [prefix, rate] = events ? ['', value!] : ['at most ', interval!.high];
     // If the fault is transient, report the false alarms per run, because extrapolating them to a whole day would be
@@ -141,12 +143,12 @@ function alarmsTexts(row: OutcomeRow): (string | false)[] {
     ? ', counting any false deaths declared by cut-off nodes'
     : '';
   return [
-    `${deaths.events ? `Running nodes were marked failed ${formatCount(deaths)}` : 'No running node was marked failed'} ${hours}${including}: ${formatRate(deaths, 'false death')}.`,
+    `${deaths.events ? describeEvents(deaths, 'running', 'marked failed') : 'No running node was marked failed'} ${hours}${including}: ${formatRate(deaths, 'false death')}.`,
     hasUnhealthy &&
-      `Healthy nodes were ${healthy!.events ? `marked failed ${formatCount(healthy!)}${byWhom}` : 'never marked failed'}: ${formatRate(healthy!)}.`,
+      `${healthy!.events ? describeEvents(healthy!, 'healthy', 'marked failed') + byWhom : 'Healthy nodes were never marked failed'}: ${formatRate(healthy!)}.`,
     isMeaningful(row, 'false_suspicions') &&
       (probes!.events
-        ? `Running nodes were suspected after a failed probe ${formatCount(probes!)}: ${formatRate(probes!, 'false suspicion')}.`
+        ? `${describeEvents(probes!, 'running', 'suspected after a failed probe')}: ${formatRate(probes!, 'false suspicion')}.`
         : 'No probe of a running node failed.'),
   ];
 }

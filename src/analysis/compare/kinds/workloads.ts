@@ -29,9 +29,7 @@ export function describeWorkloads({ following, placed }: Design): string[] {
   return [
     ...(labels.length === 0
       ? []
-      : [
-          `These settings also differ between rows, because they depend on the varied settings: ${labels.join(', ')}.`,
-        ]),
+      : [`These settings also change along with the varied settings: ${labels.join(', ')}.`]),
     ...[...kinds].map(([kind, subset]) => (kind ? broadcastText(subset) : exchangeText(subset))),
     ...generalCaveats(placed.map(({ sample }) => sample)),
   ];

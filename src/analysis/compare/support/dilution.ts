@@ -115,7 +115,7 @@ export function findDilutedFault(experiment: Experiment, claim: Claim): Objectio
     reason: 'diluted',
     problem: isAboutAlarms
       ? `the ${name} lasted for only ${timeText(Math.min(duration, until) - from)} of ${timeText(duration)}, which lowers the rate`
-      : `${Math.round((1 - share) * items)} of the ${items} items were published before the ${name}, which dilutes its effect on the mean`,
+      : `the ${name} began after ${Math.round((1 - share) * items)} of the ${items} items had been published, which dilutes its effect on the mean`,
     fix: fixes.filter(Boolean).join(', and '),
   };
 }

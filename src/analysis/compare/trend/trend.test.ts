@@ -294,10 +294,7 @@ test('measures a graph that lacks the parameter on the axis, or leaves it out', 
   ]);
   const comparison = compare(samples, { by: 'nodeCount' });
   assert.equal(pointsOf(comparison), [['', '', '10: 12', '20: 24']]);
-  assert.is(
-    warningsOf(comparison)[0],
-    'These graphs are left out because they have no value for the measure "nodeCount": file.',
-  );
+  assert.is(warningsOf(comparison)[0], 'Left out for lack of a value for "nodeCount": file.');
 });
 
 test('splits lines by seed only if nothing else tells samples apart', () => {

@@ -301,9 +301,7 @@ function designFor(samples: readonly Sample[], { by = '', panels = [], measured 
     notes:
       lacking.size === 0
         ? []
-        : [
-            `These graphs are left out because they have no value for the measure "${by}": ${listText([...lacking])}.`,
-          ],
+        : [`Left out for lack of a value for "${by}": ${listText([...lacking])}.`],
   };
 }
 

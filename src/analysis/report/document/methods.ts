@@ -1,3 +1,4 @@
+import { formatCount } from '../../../base/errors/index.ts';
 import { MIN_VALUES_FOR_INTERVAL } from '../../../base/statistics/index.ts';
 import { MAX_LATENESS } from '../../../engine/events/measurements.ts';
 import { listText, rangeText } from '../../answer/format.ts';
@@ -209,7 +210,7 @@ function runsText({ graphs }: Comparison): string {
     unconverged === 0 ? `all of which ${done}` : `${unconverged} of which ${undone}${why}`;
   const what = `${kindOf(rows[0]).rowSubject} configuration`;
   const which = samples === '1' ? `one ${what}` : `each of ${samples} ${what}s`;
-  return `${each} runs of ${which} on ${where} (${all.toLocaleString('en-US')} runs in total, ${end})`;
+  return `${each} ${each === '1' ? 'run' : 'runs'} of ${which} on ${where} (${formatCount(all, 'run')} in total, ${end})`;
 }
 
 function comparedText({ graphs, baseline }: Comparison): string[] {

@@ -88,7 +88,7 @@ test('a duration is a numeric axis, defaults that follow are no variables, and p
     assert.ok(few < 6 && many > 6, `${few}, ${many}`);
     assert.match(
       setting.join(' '),
-      'also differ between rows, because they depend on the varied settings: d low, d high, d out',
+      'also change along with the varied settings: d low, d high, d out',
     );
     assert.match(await printed(...asked), /heartbeat 700ms +heartbeat 1s/);
     assert.equal((await json('compare', results, '--by', 'dLow')).trend.by.levels, [3, 6]);

@@ -77,7 +77,7 @@ function rejectDifferingComponents(plans: readonly SimulationPlan[]): void {
     if (new Set(same.map(({ connection, words }) => connection && words.join())).size === 1)
       continue;
     throw inputError(
-      `--with-measures: the Simulations use different connected components of the graph ${name}, so the graph has no single set of measures; run the Simulations without this flag, then get the measures with gossip results --format table --with-measures`,
+      `--with-measures: the Simulations use different connected components of the graph ${name}, or differ in the setting "connect", so the graph has no single set of measures; run the Simulations without this flag, then get the measures with gossip results --format table --with-measures`,
     );
   }
 }

@@ -55,13 +55,10 @@ test('--overlay keeps the names of the nodes in each format, and replaces an ear
 test('--overlay says what becomes of nodes that are down or alone, and of one-sided links', () =>
   inFolder(FILES, async (folder) => {
     const down = await run(folder, 'names.txt', 'out.yaml', '--crash', '1@0s');
-    assert.match(down.stderr, '3 nodes and 3 edges. Omitted because they are down: 1 node\n');
+    assert.match(down.stderr, '3 nodes and 3 edges. Omitted for being down: 1 node\n');
     const cut = ['--partition', '0.25@0s-900s', '--duration', '800s'];
     const listed = await run(folder, 'names.txt', 'out.txt', ...cut);
-    assert.match(
-      listed.stderr,
-      '3 nodes and 3 edges. Omitted because they have no neighbor: 1 node',
-    );
+    assert.match(listed.stderr, '3 nodes and 3 edges. Omitted for having no neighbor: 1 node');
     for (const file of ['out.adjlist', 'out.yaml']) {
       const { stderr } = await run(folder, 'names.txt', file, ...cut);
       assert.match(stderr, '4 nodes and 3 edges. Without a neighbor: 1 node');

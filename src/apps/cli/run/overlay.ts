@@ -81,12 +81,12 @@ export async function writeOverlay(
       ],
       [
         graph.nodeCount - overlay.nodeCount,
-        `Omitted because they are down: ${formatCount(graph.nodeCount - overlay.nodeCount, 'node')}`,
+        `Omitted for being down: ${formatCount(graph.nodeCount - overlay.nodeCount, 'node')}`,
       ],
       [isolated - omitted, `Without a neighbor: ${formatCount(isolated, 'node')}`],
       [
         omitted,
-        `Omitted because they have no neighbor: ${formatCount(isolated, 'node')} (.adjlist and .yaml files keep such nodes)`,
+        `Omitted for having no neighbor: ${formatCount(isolated, 'node')} (.adjlist and .yaml files keep such nodes)`,
       ],
     ].flatMap(([count, remark]) => (count === 0 ? [] : [remark]));
     const size = `${formatCount(overlay.nodeCount - omitted, 'node')} and ${formatCount(overlay.edgeCount, 'edge')}`;

@@ -93,7 +93,7 @@ export function describeAccuracy(
     return `${repetitions} repetitions: all ${which} are accurate to ±${percent(achieved)} or better, ${confidence}`;
   }
   if (achieved === Infinity && plain.has('false_deaths'))
-    return `${repetitions} repetitions, the maximum that atMost allows: no false deaths were observed, so only an upper bound on their rate is known; increase the setting "duration" to lower that bound`;
+    return `${repetitions} repetitions, the maximum that atMost allows: at least one combination had no false deaths, so only an upper bound on its rate is known; increase the setting "duration" to lower that bound`;
   return `${repetitions} repetitions, the maximum that atMost allows: ${what('speed-ups')} are accurate only to ±${percent(achieved)} instead of the requested ±${percent(until.ratioCI)}, ${confidence}`;
 }
 

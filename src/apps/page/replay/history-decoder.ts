@@ -59,7 +59,7 @@ export function createHistoryDecoder(maxBytes = 2 ** 27): HistoryDecoder {
     }
     if (before === undefined && changed.length !== nodes) {
       throw invalidHistoryError(
-        `its first round has values for ${changed.length} nodes instead of ${nodes}`,
+        `its first round has values for ${changed.length} of ${nodes} nodes`,
       );
     }
     const codes = message[scale.kind];

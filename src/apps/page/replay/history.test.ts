@@ -210,7 +210,7 @@ test('explains why a history is invalid', () => {
   const first = { round: 0, changed: [0, 1, 1], levels: [0, 1, 1] };
   const cases: [RegExp, MessageInitShape<typeof HistoryPartSchema>][] = [
     [/no beginning/, { rounds: [first] }],
-    [/values for 2 nodes instead of 3/, { beginning, rounds: [{ ...first, changed: [0, 1] }] }],
+    [/values for 2 of 3 nodes/, { beginning, rounds: [{ ...first, changed: [0, 1] }] }],
     [/3 nodes to 2 values/, { beginning, rounds: [{ ...first, levels: [0, 1] }] }],
     [/3 nodes to 0 values/, { beginning: { nodes: 3 }, rounds: [first] }],
     [/level 2 of 2/, { beginning, rounds: [{ ...first, levels: [0, 2, 1] }] }],
@@ -222,7 +222,7 @@ test('explains why a history is invalid', () => {
     ],
     [/round 0 comes after round 0/, { beginning, rounds: [first, first] }],
     [
-      /values for 0 nodes instead of 4294967295/,
+      /values for 0 of 4294967295 nodes/,
       { beginning: { nodes: 2 ** 32 - 1 }, rounds: [{ round: 0 }] },
     ],
   ];

@@ -94,7 +94,7 @@ export function createHostClient(
           fail(
             new GossipError(
               'failed',
-              `${peerDescription} did not answer the Play RPC within ${timeoutMs} ms`,
+              `${peerDescription} did not answer a PlayEach request within ${timeoutMs} ms`,
             ),
           );
         }, timeoutMs);

@@ -41,7 +41,7 @@ test('an expired OIDC token is explained, and its issuer is not contacted', asyn
   const error = await useCluster(environment, false).catch((error) => error);
   assert.match(
     error.message,
-    /oidc has no valid token; log in again, run any kubectl command to refresh/,
+    /oidc has no valid token; log in again, run a kubectl command that contacts the cluster to refresh/,
   );
   assert.is(mock.seen.length, 0);
 });

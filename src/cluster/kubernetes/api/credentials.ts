@@ -55,7 +55,7 @@ export function createCredentialSource(
     const credential = await askProvider(provider);
     if (credential.token || credential.certificate || hasCertificate) return credential;
     throw credentialsError(
-      `the auth-provider ${user['auth-provider']?.name} has no valid token; log in again, run any kubectl command to refresh the token, or use an exec plugin`,
+      `the auth-provider ${user['auth-provider']?.name} has no valid token; log in again, run a kubectl command that contacts the cluster to refresh the token, or use an exec plugin`,
     );
   });
   // If the user has a client certificate, kubectl never runs the exec plugin. This client also tries the certificate

@@ -98,7 +98,10 @@ export async function execute(
         `the connection to the pod "${pod}" in the namespace ${namespace} ${why}`,
       ),
     );
-  const silence = setTimeout(() => lost('timed out without output'), IDLE_TIMEOUT_MS);
+  const silence = setTimeout(
+    () => lost(`was idle for ${IDLE_TIMEOUT_MS / 1000} s`),
+    IDLE_TIMEOUT_MS,
+  );
   const abort = () => reject(signal.reason);
   signal.addEventListener('abort', abort);
   if (signal.aborted) abort();

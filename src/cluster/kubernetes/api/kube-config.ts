@@ -156,7 +156,7 @@ function findConfigPaths(environment: Environment): { paths: string[]; source: s
     const existing = named.filter((file) => existsSync(file));
     if (existing.length > 0) return { paths: existing, source };
     throw inputError(
-      `${source} names ${named.join(', ')}, which does not exist; ${KUBECONFIG_HINT}`,
+      `${source} names ${named.join(', ')}, ${named.length === 1 ? 'which does not exist' : 'none of which exists'}; ${KUBECONFIG_HINT}`,
     );
   }
   const defaultPath = join(environment.HOME || homedir(), '.kube', 'config');

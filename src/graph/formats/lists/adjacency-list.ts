@@ -139,7 +139,7 @@ export async function readSif(sample: Sample, into: Collector): Promise<FileMeta
   // As in Cytoscape, labels may contain spaces if the file is tab-separated.
   const separator = givenSeparator ?? (lines.some((line) => /\S\t/.test(line)) ? '\t' : ' ');
   const form =
-    'a SIF line must have a node, an interaction and one or more other nodes, such as "a pp b"';
+    'a SIF line must have either a single node, or a node, an interaction and one or more other nodes, such as "a pp b"';
   await readNeighbors(sample, { separator, hasQuotes: true, firstLine }, 2, into, (row, cells) => {
     if (cells === 2) throw error(reading.inputFormat ? form : `${form}. ${AS_EDGES}`, row.line);
   });

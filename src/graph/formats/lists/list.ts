@@ -88,7 +88,7 @@ function rejectOtherTable(table: Table, isGuess: boolean): void {
     );
   if (!first[1] && /^[^\s,;]{1,1000}\s*(->|--|→)\s*[^\s,;]{1,1000}\s*;?$/.test(lines[0]))
     throw error(
-      'this is a list of edges written with arrows: put "graph {" and "}" around it, so that it is read as a DOT file',
+      'this is a list of edges written with arrows: write each arrow as "--" and put "graph {" and "}" around the list, so that it is read as a DOT file',
     );
   const between = /^\w+([^\w\s.'-])\w/.exec(first[0])?.[1];
   if (first.length === 1)

@@ -1,4 +1,4 @@
-import { quoted } from '../../../base/errors/index.ts';
+import { formatCount, quoted } from '../../../base/errors/index.ts';
 import type { Label } from '../../builder.ts';
 import type { Collector, FileMetadata } from '../collector.ts';
 import { checkLabel } from '../label.ts';
@@ -119,7 +119,9 @@ export async function readMatrix(table: Table, into: Collector): Promise<FileMet
     }
   });
   if (unread.size === 0) return { format: 'adjacency matrix' };
-  throw error(`the matrix is not square: it has ${size} columns, but ${size - unread.size} rows`);
+  throw error(
+    `the matrix is not square: it has ${formatCount(size, 'column')}, but ${formatCount(size - unread.size, 'row')}`,
+  );
 }
 
 /** Reads two rows with a column for each edge, such as the edge_index of PyTorch Geometric. */

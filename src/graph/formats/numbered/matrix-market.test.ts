@@ -15,7 +15,7 @@ test('reads a symmetric matrix with its weights, including its empty rows', asyn
     assert.is(edgesOf(source, 'weight'), '1–2:0.5 1–3:-1000');
     assert.match(
       source.warnings[0],
-      /1 of the matrix entries are 0, so no edges were added for them/,
+      /skipped 1 matrix entry with the value 0, which means no edge/,
     );
   }
 });

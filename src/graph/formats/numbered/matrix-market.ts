@@ -1,4 +1,4 @@
-import { excerpt } from '../../../base/errors/index.ts';
+import { excerpt, formatCount } from '../../../base/errors/index.ts';
 import type { Collector, FileMetadata } from '../collector.ts';
 import { numberAt, textAt } from '../tables/rows.ts';
 import { openSample } from '../tables/sample.ts';
@@ -47,6 +47,8 @@ export async function readMatrixMarket(
   addNodes(into, rows, count, rows === columns ? undefined : 'a');
   if (rows !== columns) addNodes(into, columns, count, 'b');
   if (zeros > 0)
-    into.warn(`${zeros} of the matrix entries are 0, so no edges were added for them.`);
+    into.warn(
+      `skipped ${formatCount(zeros, 'matrix entry', 'matrix entries')} with the value 0, which means no edge.`,
+    );
   return { format: rows === columns ? 'Matrix Market' : 'Matrix Market, bipartite' };
 }

@@ -2,6 +2,7 @@
  * Reads the tables that accompany a graph: latencies, node tables, communities and start values. They are split into
  * rows and cells in the same way as edge lists, so the reader for each kind of table only has to interpret the columns.
  */
+import { formatCount } from '../../../base/errors/index.ts';
 import { readChunks, readChunksFromBytes } from '../read-chunks.ts';
 import { joinBytes } from '../read-text.ts';
 import { isZip, peek } from '../text.ts';
@@ -85,7 +86,7 @@ export function forEachFilledRow(
     if (filledCount(row) === 0 || (isSuspect && isComment(row, length))) return;
     if (row.count === length) return onRow(row);
     throw table.error(
-      `this line has ${row.count} cells, but line ${model.line} has ${length}; put any value that contains the separator (${separatorName(table.separator)}) in quotes`,
+      `this line has ${formatCount(row.count, 'cell')}, but line ${model.line} has ${length}; put any value that contains the separator (${separatorName(table.separator)}) in quotes`,
       row.line,
     );
   });

@@ -123,7 +123,7 @@ function checkExtent(file: string, xml: string): void {
     }
     if (row <= MAX_ROWS && rows * columns <= MAX_CELLS) return;
     throw inputError(
-      `a sheet extends to row ${row} and column ${columns}, but may span at most ${MAX_CELLS} cells: save the first sheet as CSV`,
+      `a sheet extends to row ${row} and column ${columns}, but may span at most ${MAX_ROWS} rows and ${MAX_CELLS} cells: save the first sheet as CSV`,
       { place: file },
     );
   });

@@ -2,7 +2,7 @@ import type { Strategy } from '../strategy.ts';
 
 /** Prefers neighbors that connect the node to other communities. */
 export default {
-  summary: "prefers neighbors whose edges mostly lead outside the node's community",
+  summary: "prefers neighbors with a low share of their edges in the node's community",
   parameters: {},
   measures: ['communityProbability'],
   weigh(view, _parameters, out) {

@@ -11,7 +11,7 @@ import {
   type Pair,
   type Scalar,
 } from 'yaml';
-import { inputError, placeText } from '../../../base/errors/index.ts';
+import { formatCount, inputError, placeText } from '../../../base/errors/index.ts';
 
 /** Maximum number of values that all aliases of a document can expand to. */
 const MAX_ALIASED_VALUES = 10_000;
@@ -99,7 +99,10 @@ export function checkNodes(document: Document, file: string, lines: LineCounter)
   checkNode(document.contents);
   const more = repeated.length - MAX_REPORTED_DUPLICATES;
   return more > 0
-    ? [...repeated.slice(0, MAX_REPORTED_DUPLICATES), `${file}: ${more} more keys are duplicates`]
+    ? [
+        ...repeated.slice(0, MAX_REPORTED_DUPLICATES),
+        `${file}: ${formatCount(more, 'more duplicate key')}`,
+      ]
     : repeated;
 }
 

@@ -92,7 +92,7 @@ test('warns about a duplicate key, and refuses it if the values differ', async (
   const many = Array.from({ length: 100 }, (_, i) => `k${i}: 1, k${i}: 1`);
   const { warnings } = await parse(simulation(`simulationProperties: {${many}}`));
   assert.is(warnings.length, 11);
-  assert.is(warnings[10], 'a.yaml: 90 more keys are duplicates');
+  assert.is(warnings[10], 'a.yaml: 90 more duplicate keys');
 });
 
 test('refuses a file without a document', async () => {

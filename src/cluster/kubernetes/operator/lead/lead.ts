@@ -93,7 +93,7 @@ export function lead(dependencies: LeaderDependencies, signal: AbortSignal): Lea
 
   /** Records an Event on each starting or running Simulation, to inform its users that the leader has changed. */
   function recordTakeover(): void {
-    const message = 'another operator instance became the leader and took over this Simulation';
+    const message = 'an operator instance became the leader and now manages this Simulation';
     for (const { namespace, name, status } of known.all())
       if (holdsPods(status))
         recordEvent(`${namespace}/${name}`, { type: 'Normal', reason: 'LeaderChanged', message });

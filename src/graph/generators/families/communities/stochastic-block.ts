@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import { inputError } from '../../../../base/errors/index.ts';
+import { formatCount, inputError } from '../../../../base/errors/index.ts';
 import { deriveKey, type Key, log, unit } from '../../../../base/random/index.ts';
 import type { EdgeList } from '../../../edge-list.ts';
 import { createFamily, expectEdges } from '../../family.ts';
@@ -105,12 +105,12 @@ function parseProbabilities(text: string, count: number): number[][] {
   const rows = text.split(';').map((line) => line.split(','));
   if (rows.length !== count)
     throw matrixError(
-      `${count} communities need ${count} rows separated by ";", not ${rows.length}`,
+      `it must have ${formatCount(count, 'row')} (one per community, separated by ";"), not ${rows.length}`,
     );
   const matrix = rows.map((cells, i) => {
     if (cells.length !== count)
       throw matrixError(
-        `row ${i + 1} has ${cells.length} values; ${count} communities need ${count}`,
+        `row ${i + 1} has ${formatCount(cells.length, 'value')}, but must have ${count}, one per community`,
       );
     return cells.map((cell, j) => {
       const value = numberIn(cell);

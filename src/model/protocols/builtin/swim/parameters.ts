@@ -104,7 +104,7 @@ export const SETTINGS = {
     },
     suspicionMult: {
       ...count(
-        'scales the minimum time until a suspect is declared dead; that time is this value * log10(number of nodes) * probeInterval (memberlist: SuspicionMult; Consul: suspicion_mult)',
+        'scales the minimum time until a suspect is declared dead; that time is this value * max(1, log10(number of nodes)) * probeInterval (memberlist: SuspicionMult; Consul: suspicion_mult)',
         4,
         1,
       ),

@@ -40,5 +40,5 @@ export function withMessage(
 /** Describes the state of all nodes after a round. */
 export function roundText(run: number, { round, distinct, holding }: RoundFigures, nodes: number) {
   const values = formatCount(distinct, 'distinct value');
-  return `Run ${run}, round ${round}: ${nodes} nodes hold ${values}, and ${holding} of the nodes hold the final value`;
+  return `Run ${run}, round ${round}: ${nodes} nodes hold ${values}, and ${holding} of the nodes ${holding === 1 ? 'holds' : 'hold'} the final value`;
 }

@@ -29,7 +29,7 @@ const KEYS: KeyGroup = {
   title: 'Timed run',
   keys: [
     ['Space', 'play or pause'],
-    ['← →', 'step back or forward by 1 % of the run; with Shift, by 10 %'],
+    ['← →', 'step back or forward by 1 % of the timeline; with Shift, by 10 %'],
     ['Home End', 'beginning, end'],
   ],
 };
