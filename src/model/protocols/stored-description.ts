@@ -15,8 +15,8 @@ export interface StoredDescription extends Omit<ProtocolDescription, 'configs'> 
     readonly parameters: Readonly<Record<string, number | string>>;
   };
   /**
-   * The block of a product's config file that corresponds to this preset. Its `defaults` are the preset's parameter
-   * values, in the format in which executions store them (such as `700ms`).
+   * How to set the parameters in the config file of the real software that this preset models, such as Consul.
+   * `defaults` has the preset's parameter values, written as in a manifest (such as `700ms`).
    */
   readonly config?: ConfigBlock & { readonly defaults: Readonly<Record<string, number | string>> };
 }

@@ -51,7 +51,7 @@ export const PUT = { folder: 1.5e-4, minio: 1e-3 } as const;
 /** Seconds to draw one frame of a GIF: a fixed cost (`each`), plus a cost per node (`node`). */
 export const FRAME = { each: 0.15, node: 1.5e-4 } as const;
 
-/** Seconds of wall time per host process until it is ready, with 8 concurrent starts on 2 cores. */
+/** Seconds that each host process adds to the total start-up time. Measured with 8 concurrent starts on 2 cores. */
 export const START_HOST = 0.11;
 /**
  * Seconds to configure a host: a fixed cost (`call`), plus a cost for each number in the graph's arrays (`number`),

@@ -229,8 +229,8 @@ export function rankingConclusions(
 
 function slowdownConclusions({ graphs, slowdowns = [] }: Comparison, { rowName }: Names): Note[] {
   if (slowdowns.length === 0 || slowdowns.length > MAX_SLOWDOWNS) return [];
-  // Derive table names from the fault-free tables only. If all tables were considered, a name would include "loss 0",
-  // which is confusing in a sentence about runs with loss.
+  // Name the graphs after the fault-free tables only. A name lists the settings in which tables differ, so it would
+  // otherwise include "loss 0", which is confusing in a sentence about runs with loss.
   const controls = graphs.filter(({ conditions }) => conditions.fields.faults === undefined);
   const { graphName } = createNames({ graphs: controls });
   return findings(

@@ -52,7 +52,7 @@ export function samplesInTables(tables: readonly ComparedGraph[]): Sample[] {
 /** Matches the variables whose only purpose is to distinguish repeated simulations of the same combination. */
 const REPEAT_VARIABLES = /^(simulation_)?(seed|folder|execution)$/;
 
-/** Creates names that are consistent over all tables of a comparison. */
+/** Names the rows and tables of a comparison. A combination gets the same row name in every table. */
 export function createNames({ graphs }: { readonly graphs: readonly ComparedGraph[] }): Names {
   const design = distinguishRows(samplesInTables(graphs));
   const kind = kindOf(graphs[0].rows[0]);

@@ -174,7 +174,10 @@ function createProgramChooser(
   };
 }
 
-/** Creates a function that draws a candidate, weighted by its number of common neighbors and its degree difference. */
+/**
+ * Creates a function that draws a new neighbor for `node` from `candidates`. A candidate's weight depends on how many
+ * neighbors it has in common with `node`, and on the difference between their degrees.
+ */
 function createWeightedChooser(
   neighbors: readonly (readonly number[])[],
   draw: () => number,

@@ -110,8 +110,8 @@ function createDegreeDistribution(parameters: Parameters): Distribution {
   if (Math.floor((1 - mixing) * maximumDegree) >= maximumCommunitySize) {
     throw fieldProblem(
       'maximumCommunitySize',
-      `a node with ${maximumDegree} neighbors has ${Math.floor((1 - mixing) * maximumDegree)} of them in its community: ` +
-        'raise maximumCommunitySize above the latter number, raise "mixing", or lower maximumDegree',
+      `a node with ${maximumDegree} neighbors has ${Math.floor((1 - mixing) * maximumDegree)} of them in its community, but no community is large enough: ` +
+        'raise maximumCommunitySize, raise "mixing", or lower maximumDegree',
     );
   }
   const distribution = powerLawOfMean(averageDegree, maximumDegree, parameters.degreeExponent);

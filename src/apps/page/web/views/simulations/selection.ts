@@ -1,6 +1,6 @@
 import type { Simulation } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 
-/** The maximum number of candidates (each one execution on one graph) that the server accepts in one comparison. */
+/** The maximum number of (execution, graph) pairs that the server accepts in one comparison. */
 export const MAX_COMPARED = 16;
 /** The maximum number of simulations that the server accepts in one trend. */
 export const MAX_IN_TREND = 500;

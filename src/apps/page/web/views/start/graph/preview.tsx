@@ -109,7 +109,7 @@ export function usePreview(
   );
   const before = useRef(previewRequest.value);
   if (!previewRequest.isPending) before.current = previewRequest.value;
-  // A value of null means that there is nothing to draw, and must not be mistaken for a pending request.
+  // Unlike `??`, a default value keeps null, which means that there is nothing to draw.
   const { value = previewRequest.isPending ? before.current : undefined } = previewRequest;
   return { ...previewRequest, value };
 }
