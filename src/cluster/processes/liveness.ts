@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { status } from '@grpc/grpc-js';
+import { type ServiceError, status } from '@grpc/grpc-js';
 import { GossipError } from '../../base/errors/index.ts';
 import type { RemoteProcess } from './remote-process.ts';
 
@@ -116,6 +116,8 @@ export function watchProcesses(
  * because an error response still shows that the host is alive.
  */
 function toNoResponseStatus({ cause }: Error): number | null {
-  const { code } = (cause ?? {}) as { code?: number };
+  const { code, details = '' } = (cause ?? {}) as Partial<ServiceError>;
+  // grpc-js reports a write to a connection that the host has just closed (EPIPE) as a reset with the status INTERNAL.
+  if (code === status.INTERNAL && details.includes('RST_STREAM')) return status.UNAVAILABLE;
   return code === status.UNAVAILABLE || code === status.DEADLINE_EXCEEDED ? code : null;
 }
