@@ -74,7 +74,8 @@ for (const [jobs, history] of [
       assert.not.ok(Object.keys(filesBelow(results)).some((path) => /runs\.csv|\.tmp$/.test(path)));
 
       const again = startGossip(...args, ...more, '--seed', seed, '--jobs', jobs);
-      while (finished(results) === kept && again.child.exitCode === null) await setTimeout(20);
+      // `finished` returns 0 if a temporary file vanishes while it reads, so wait for more runs, not for any change.
+      while (finished(results) <= kept && again.child.exitCode === null) await setTimeout(20);
       again.child.kill('SIGINT');
       const second = await again.ended;
       assert.is(second.code, 130, second.stderr);
