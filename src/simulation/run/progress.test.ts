@@ -5,7 +5,7 @@ import { createMeasurer, runSimulations } from '../index.ts';
 import { planSimulation, simulationSpec } from '../plan/index.ts';
 import { openStrategies } from '../plugins/index.ts';
 
-test('runs in time count as progress while they wait for their block to be stored', () =>
+test('timed runs count as progress while they wait to be stored', () =>
   inResults(async (storage) => {
     const spec = simulationSpec.parse({
       graphSelector: { matchLabels: {} },
@@ -17,8 +17,15 @@ test('runs in time count as progress while they wait for their block to be store
     const plan = await planSimulation(simulation, [await karate()], openStrategies(), 7);
     const notice = () => {};
     const reported: number[] = [];
+    // Hold back the writes until all runs are reported, or the first run may be stored before the last one ends.
+    const released = Promise.withResolvers<void>();
+    const deadline = setTimeout(released.resolve, 30_000);
+    const put: typeof storage.put = async (...given) => {
+      if (reported.length > 0) await released.promise;
+      return storage.put(...given);
+    };
     await runSimulations([plan], {
-      storage,
+      storage: { ...storage, put },
       notice,
       jobs: 1,
       processes: null,
@@ -29,8 +36,11 @@ test('runs in time count as progress while they wait for their block to be store
       timestamp: '2026-01-01-00-00-00',
       signal: new AbortController().signal,
       onRun() {},
-      onProgress: (runs) => reported.push(runs),
-    });
+      onProgress(runs) {
+        reported.push(runs);
+        if (runs === 3) released.resolve();
+      },
+    }).finally(() => clearTimeout(deadline));
     assert.equal([Math.max(...reported), reported.at(-1)], [3, 0]);
   }));
 
