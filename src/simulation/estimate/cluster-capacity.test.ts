@@ -83,14 +83,14 @@ const ROWS: [
     50,
     { pod: { tolerations: [{ key: 'gpu', value: 'no' }] } },
     [machine(110, { taints: [GPU] })],
-    /has 1 machine, but none on which /,
+    /has 1 machine, but none on which the simulation's pods can be scheduled/,
   ],
   [
     'a toleration with another effect',
     50,
     { pod: { tolerations: [{ operator: 'Exists', effect: 'NoExecute' }] } },
     [machine(110, { taints: [GPU] })],
-    /but none on which/,
+    /but none on which the simulation's pods can be scheduled/,
   ],
   [
     'a matching nodeSelector',
@@ -104,7 +104,7 @@ const ROWS: [
     250,
     { pod: { nodeSelector: { disk: 'hdd' } } },
     [SSD, machine(10)],
-    /has 2 machines, but none on which .*: change spec\.pod\.nodeSelector or/,
+    /has 2 machines, but none on which the simulation's pods can be scheduled: change spec\.pod\.nodeSelector or/,
   ],
   ['CPU', 30, asks({ cpu: '100m' }), [small('2', '64Gi')], /can hold 19 if/],
   [

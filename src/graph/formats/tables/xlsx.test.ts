@@ -32,7 +32,10 @@ test('rejects other archives, damaged files, and small files that claim much mem
   for (const [bytes, message] of [
     [zipSync({ 'edges.csv': strToU8('a,b') }), /^g\.xlsx: this is a zip archive.*unpack it first/],
     [book.subarray(0, 2000), /damaged or incomplete/],
-    [withRows('<row r="1048576"><c r="XFD1048576"><v>1</v></c></row>'), / rows and 8388608 cells/],
+    [
+      withRows('<row r="1048576"><c r="XFD1048576"><v>1</v></c></row>'),
+      /at most 1048576 rows and 8388608 cells/,
+    ],
     [withRows('<row r="99999999999"/>'), /extends to row 99999999999/],
     [withRows('<row r="1e9"/>'), /invalid address/],
     [withRows(' '.repeat(65 << 20)), /at most 64 MiB/],

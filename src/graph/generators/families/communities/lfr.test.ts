@@ -53,7 +53,10 @@ test('rejects impossible parameters and suggests changes', () => {
     [{ averageDegree: 1 }, /raise averageDegree or degreeExponent/],
     [{ minimumCommunitySize: 90 }, /minimumCommunitySize is above/],
     [{ minimumCommunitySize: 79, nodeCount: 200 }, /lower minimumCommunitySize or raise max/],
-    [{ mixing: 0, maximumCommunitySize: 40 }, /has 50 of them in its .*: raise maximumComm/],
+    [
+      { mixing: 0, maximumCommunitySize: 40 },
+      /has 50 of them in its community, but no community is large enough: raise maximumComm/,
+    ],
     [
       { nodeCount: 100, minimumCommunitySize: 60, maximumCommunitySize: 100 },
       /no graph was found in 10 tries: some edges between communities could not be placed: lower "mixing/,
