@@ -3,6 +3,7 @@ import { lookAt } from '../look.ts';
 import { serve } from '../served.ts';
 import { inTab, type Stage } from '../stage.ts';
 import { folderOf } from '../stored.ts';
+import type { Tab } from '../tab.ts';
 
 const EVERYWHERE = ['--host', '0.0.0.0'];
 const TOKEN = 'the-token-of-this-check';
@@ -12,19 +13,26 @@ const FORM = '#/start?graph=example/karate&name=token&repetitions=2&seed=1';
 export async function readingOnly(stage: Stage): Promise<string[]> {
   const served = await serve([...EVERYWHERE, '--results', stage.results]);
   try {
-    const wrong = await inTab(stage, served.url + FORM, async (tab) => {
-      const { page } = tab;
-      await page.getByText('This server is read-only.').waitFor();
-      // A read-only server draws no example graphs, so the form must not announce a drawing.
-      await page.getByText('Drawing the graph…').waitFor({ state: 'hidden' });
-      const buttons = await page.getByRole('button', { name: 'Start', exact: true }).count();
-      const seen = await lookAt(tab, 'reading-only');
-      return buttons === 0 ? seen : [...seen, 'there is a button that starts'];
-    });
-    return [...wrong, ...(await refused(served.url, 'permission_denied'))];
+    const empty = await inTab(stage, `${served.url}#/start`, (tab) =>
+      checkReadOnlyForm(tab, 'reading-only'),
+    );
+    const filled = await inTab(stage, served.url + FORM, (tab) =>
+      checkReadOnlyForm(tab, 'reading-only-graph'),
+    );
+    return [...empty, ...filled, ...(await refused(served.url, 'permission_denied'))];
   } finally {
     await served.stop();
   }
+}
+
+async function checkReadOnlyForm(tab: Tab, screenshot: string): Promise<string[]> {
+  const { page } = tab;
+  await page.getByText('This server is read-only.').waitFor();
+  // A read-only server draws no example graphs, so the form must not announce a drawing.
+  await page.getByText('Drawing the graph…').waitFor({ state: 'hidden' });
+  const buttons = await page.getByRole('button', { name: 'Start', exact: true }).count();
+  const seen = await lookAt(tab, screenshot);
+  return buttons === 0 ? seen : [...seen, 'there is a button that starts'];
 }
 
 /** A caller with the token may start simulations, but no other one. */
