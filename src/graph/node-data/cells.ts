@@ -51,7 +51,7 @@ export function cellsFor(whole: Columns, source: GraphSource, quantity: Quantity
     const texts = columns[chosen.cell].slice(first);
     if (texts.length !== nodeCount) {
       throw inputError(
-        `the file has ${formatCount(texts.length, noun, plural)}, but the graph ${name} has ${nodeCount} nodes: write one ${noun} per line in node order, or write a node and its ${noun} on each line`,
+        `the file has ${formatCount(texts.length, noun, plural)}, but the graph ${name} has ${formatCount(nodeCount, 'node')}: write one ${noun} per line in node order, or write a node and its ${noun} on each line`,
         { place: file },
       );
     }

@@ -1,5 +1,6 @@
 import { formatCount } from '../../../../../base/errors/index.ts';
 import type { TimedRow } from '../../../../library/simulation.ts';
+import { count } from '../../format.ts';
 import { useWork } from '../../work/use-work.ts';
 import type { Question, Trial } from './questions.ts';
 import type { SideResults } from './words.ts';
@@ -38,7 +39,7 @@ export function useAnswer(
   const results = sides.map((side, at) => ({ ...side, rows: all[at].found?.slice(0, runs) ?? [] }));
   const words = runs === 0 ? null : describeResults(results, change);
   const repetitions = sides[0].options.repetitions!;
-  const runsText = `${runs < repetitions ? `${runs} of ` : ''}${formatCount(repetitions, 'run')}`;
+  const runsText = `${runs < repetitions ? `${count(runs)} of ` : ''}${formatCount(repetitions, 'run')}`;
   const each = sides.length > 1 ? ' each' : '';
   return {
     played: results,

@@ -8,6 +8,7 @@ import {
   type HistoryDecoder,
   type RoundFigures,
 } from '../../../replay/history-decoder.ts';
+import { count } from '../../format.ts';
 
 /** The state received so far from a WatchHosts stream. */
 export interface HostsState {
@@ -40,5 +41,5 @@ export function withMessage(
 /** Describes the state of all nodes after a round. */
 export function roundText(run: number, { round, distinct, holding }: RoundFigures, nodes: number) {
   const values = formatCount(distinct, 'distinct value');
-  return `Run ${run}, round ${round}: ${nodes} nodes hold ${values}, and ${holding} of the nodes ${holding === 1 ? 'holds' : 'hold'} the final value`;
+  return `Run ${run}, round ${round}: ${count(nodes)} nodes hold ${values}, and ${count(holding)} of the nodes ${holding === 1 ? 'holds' : 'hold'} the final value`;
 }
