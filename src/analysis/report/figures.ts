@@ -17,7 +17,7 @@ import {
   type Comparison,
   splitByKind,
 } from '../compare/index.ts';
-import { kindOf } from '../compare/kinds/index.ts';
+import { kindOfRows } from '../compare/kinds/index.ts';
 import { isDetection } from '../compare/statistic.ts';
 import { deliveredShare, hasRumors } from '../compare/summarize.ts';
 import type { LiveSummary } from '../live/index.ts';
@@ -102,8 +102,8 @@ export function partsWithFigures(comparison: Comparison | null, figureData: Figu
 }
 
 /** Checks whether a comparison has overview figures (one panel per table), which need the curves of the runs. */
-export function hasOverviews({ graphs }: Comparison): boolean {
-  return kindOf(graphs[0].rows[0]).name === 'time';
+export function hasOverviews(comparison: Comparison): boolean {
+  return kindOfRows(comparison).name === 'time';
 }
 
 /**

@@ -46,10 +46,10 @@ export function buildUndirected(
         sources[edge] !== targets[edge] &&
         isListed[findEdgeEntry(graph, targets[edge], sources[edge])] === 1,
     );
-    details.push(`dropped ${formatCount(oneWay, 'arc')} without a reverse`);
+    details.push(`dropped ${formatPlainCount(oneWay, 'arc')} without a reverse`);
     return { graph: buildFromEdges(nodeCount, edges.sources, edges.targets).graph, edges, details };
   }
-  const share = `${oneWay} of ${formatCount(2 * graph.edgeCount - oneWay, 'arc')}`;
+  const share = `${oneWay} of ${formatPlainCount(2 * graph.edgeCount - oneWay, 'arc')}`;
   if (isArc !== null && oneWay > 0 && direction === undefined) {
     warn(
       `the graph is directed. Its arcs were read as undirected edges, although ${share} had no reverse arc; --direction mutual drops such one-way arcs.`,
@@ -60,7 +60,7 @@ export function buildUndirected(
     );
   } else if (oneWay > 0 && oneWay < graph.edgeCount) {
     details.push(
-      `${formatCount(oneWay, 'edge')} listed in one direction only (--direction mutual drops such edges)`,
+      `${formatPlainCount(oneWay, 'edge')} listed in one direction only (--direction mutual drops such edges)`,
     );
   }
   return { graph, edges: listed, details };
@@ -94,11 +94,12 @@ export function describeDroppedEdges({
   doubles: number;
 }): string[] {
   return [
-    ...(loops > 0 ? [`dropped ${formatCount(loops, 'self-loop')}`] : []),
-    ...(doubles > 0 ? [`merged ${formatCount(doubles, 'repeated edge')}`] : []),
+    ...(loops > 0 ? [`dropped ${formatPlainCount(loops, 'self-loop')}`] : []),
+    ...(doubles > 0 ? [`merged ${formatPlainCount(doubles, 'repeated edge')}`] : []),
   ];
 }
 
-function formatCount(number: number, what: string): string {
-  return `${number} ${what}${number === 1 ? '' : 's'}`;
+/** Formats a count without thousands separators, like the other numbers in the summary line of a file. */
+function formatPlainCount(count: number, noun: string): string {
+  return `${count} ${noun}${count === 1 ? '' : 's'}`;
 }

@@ -5,7 +5,7 @@ import { textCell } from '../../answer/format.ts';
 import { type Combination, combinationKey, subjectOf } from '../combination.ts';
 import type { ComparedGraph, ComparedRow } from '../compared-graph.ts';
 import type { ComparedSeries } from '../compared-series.ts';
-import { kindOf } from '../kinds/index.ts';
+import { kindOf, kindOfRows } from '../kinds/index.ts';
 import { isNetworkCondition } from '../kinds/timed-levels.ts';
 import type { Sample } from '../samples.ts';
 import { distinguish, distinguishRows, withoutContained } from './distinguish.ts';
@@ -55,7 +55,7 @@ const REPEAT_VARIABLES = /^(simulation_)?(seed|folder|execution)$/;
 /** Names the rows and tables of a comparison. A combination gets the same row name in every table. */
 export function createNames({ graphs }: { readonly graphs: readonly ComparedGraph[] }): Names {
   const design = distinguishRows(samplesInTables(graphs));
-  const kind = kindOf(graphs[0].rows[0]);
+  const kind = kindOfRows({ graphs });
   const tables = graphs.map(({ conditions }) =>
     design.placed.filter(({ sample }) => sample.conditions === conditions),
   );

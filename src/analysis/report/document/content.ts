@@ -15,8 +15,7 @@ import {
   createComparisonAnswer,
   type DescribedSample,
 } from '../../compare/index.ts';
-import { kindOf } from '../../compare/kinds/index.ts';
-import type { Kind } from '../../compare/kinds/kind.ts';
+import { kindOfRows } from '../../compare/kinds/index.ts';
 import { isLive } from '../../compare/late-runs.ts';
 import { type LiveSummary, lateSentences, liveAnswer } from '../../live/index.ts';
 import type { Figure } from '../charts/canvas.ts';
@@ -112,10 +111,6 @@ ${more}
 <h2>Methods of live runs</h2>
 ${paragraphs(liveMethods(live, isAlone))}
 </section>`;
-}
-
-function kindOfRows({ graphs }: Comparison): Kind {
-  return kindOf(graphs[0].rows[0]);
 }
 
 function conclusionsIn(answer: Answer): Html {

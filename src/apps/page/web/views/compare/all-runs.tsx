@@ -1,5 +1,6 @@
 import { memo } from 'preact/compat';
 import {
+  capitalized,
   formatValue,
   PLAIN,
   probabilityText,
@@ -165,10 +166,6 @@ function StatisticsTable({ all, baseline, caption, params }: AllRunsProps) {
       </p>
     </>
   );
-}
-
-function capitalized(text: string): string {
-  return `${text[0].toUpperCase()}${text.slice(1)}`;
 }
 
 /** Returns the graph measure that the URL selects as a table column, or null if it selects none. */

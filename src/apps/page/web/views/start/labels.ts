@@ -3,6 +3,7 @@
  * written for authors of YAML files and also cover timed simulations.
  */
 
+import { capitalized } from '../../../../../analysis/answer/format.ts';
 import { fieldName } from '../../simulation-titles.ts';
 
 /** A field's label and optional hint. If the hint is omitted, the form shows the description from the schema. */
@@ -202,8 +203,4 @@ export function headingOf(name: string): string {
 /** Formats a schema description as a sentence. */
 export function sentence(description: string): string {
   return capitalized(description.replaceAll('`', '').replace(/[^.]$/, '$&.'));
-}
-
-function capitalized(text: string): string {
-  return text.charAt(0).toUpperCase() + text.slice(1);
 }
