@@ -16,9 +16,9 @@ export interface Deliveries {
   has(node: number, item: number): boolean;
   /**
    * Records that a node has received a copy of an item, and returns whether it is the node's first copy. For a first
-   * copy, throws unless `from` is the index of another node.
+   * copy, throws unless `from` is the index of another node, or null for an unknown sender.
    */
-  deliver(node: number, item: number, from: number, time: number): boolean;
+  deliver(node: number, item: number, from: number | null, time: number): boolean;
   /** Records that a node has crashed permanently, so that items can count as finished without reaching that node. */
   leave(node: number): void;
   /**
@@ -75,6 +75,8 @@ export function createDeliveries(nodeCount: number, faults: TimedFaults): Delive
    * itself, as with erasure coding.
    */
   let hasPaths = true;
+  /** Whether the protocol reports every copy. False once it has reported a copy without a sender. */
+  let hasCopies = true;
   const counts = { pairs: 0, delivered: 0, duplicates: 0, firstDuplicates: 0 };
   /** Sums of the per-item statistics over all items with deliveries. `items` is the number of those items. */
   const sums = { mean: 0, p50: 0, p90: 0, p99: 0, max: 0, hops: 0, maxHops: 0, items: 0 };
@@ -98,20 +100,10 @@ export function createDeliveries(nodeCount: number, faults: TimedFaults): Delive
     items[item] = null;
     unfinished.delete(item);
     if (times.length === 0) return;
-    let total = 0;
-    let entry = -1;
-    let limit = -1;
-    for (const time of times) {
-      total += time;
-      while (time > limit) {
-        limit = 1000 * curveTime(++entry);
-        steps[entry] ??= 0;
-      }
-      steps[entry]++;
-    }
+    addToCurve(steps, times);
     counts.delivered += times.length;
     sums.items++;
-    sums.mean += total / times.length;
+    sums.mean += times.reduce((total, time) => total + time, 0) / times.length;
     for (const [name, percent] of Object.entries(QUANTILES)) {
       sums[name as keyof typeof QUANTILES] += times[Math.ceil((percent * times.length) / 100) - 1];
     }
@@ -119,8 +111,15 @@ export function createDeliveries(nodeCount: number, faults: TimedFaults): Delive
     sums.maxHops += maxHops;
   }
 
-  function deliverFirst(state: Unfinished, node: number, item: number, from: number, time: number) {
-    const path = state.hops[from];
+  function deliverFirst(
+    state: Unfinished,
+    node: number,
+    item: number,
+    from: number | null,
+    time: number,
+  ) {
+    if (from === null) hasCopies = false;
+    const path = from === null ? 0 : state.hops[from];
     if (!(path > 0)) {
       if (path !== 0 || from === node) {
         throw new Error(
@@ -196,6 +195,7 @@ export function createDeliveries(nodeCount: number, faults: TimedFaults): Delive
       const any = sums.items > 0;
       return {
         ...counts,
+        ...(!hasCopies && { duplicates: null, firstDuplicates: null }),
         items: items.length,
         times: any ? times : null,
         hops: any && hasPaths ? hops : null,
@@ -204,6 +204,19 @@ export function createDeliveries(nodeCount: number, faults: TimedFaults): Delive
       };
     },
   };
+}
+
+/** Counts delays, in ascending order and in microseconds, in the increments of the delivery curve. */
+function addToCurve(steps: number[], times: readonly number[]): void {
+  let entry = -1;
+  let limit = -1;
+  for (const time of times) {
+    while (time > limit) {
+      limit = 1000 * curveTime(++entry);
+      steps[entry] ??= 0;
+    }
+    steps[entry]++;
+  }
 }
 
 /**

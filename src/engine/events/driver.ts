@@ -59,6 +59,8 @@ export interface Driver {
   isStopped(): boolean;
   /** Calls the `end` handler of each surviving node, and returns the driver's measurements. Throws like `advance`. */
   end(): Pick<TimedMeasurements, 'liveNodes' | 'duration' | 'traffic' | 'counters' | 'events'>;
+  /** Disposes of the nodes' states. `end` and every error do this too. */
+  close(): void;
 }
 
 /** Gives the nodes of a run their task (spreading items or agreeing on a value), and measures the results. */
@@ -91,7 +93,11 @@ export function createDriver(
   // overdue events. Otherwise, a node could handle an overdue event at a time when it should be down.
   const outages = hosting === undefined ? scheduler : createScheduler(scheduler.end);
   const { event } = scheduler.queue;
-  const { call, publish, onChange, start, end, latest } = createNodes(run, program, scheduler);
+  const { call, publish, onChange, start, end, close, latest } = createNodes(
+    run,
+    program,
+    scheduler,
+  );
   let isStopped = false;
 
   function processEvent(): void {
@@ -129,6 +135,7 @@ export function createDriver(
     try {
       return work();
     } catch (error) {
+      close();
       const when = latest.type === END ? scheduler.end : event.time;
       throw locateError(error, run, program.file, { ...latest, when });
     }
@@ -150,6 +157,7 @@ export function createDriver(
     processDue: (due, now) => !isStopped && withErrorLocation(() => processDue(due, now)),
     receive: (when, id, from, message) => schedule(scheduler, when, RECEIVE, id, from, message),
     isStopped: () => isStopped,
+    close,
     end: () =>
       withErrorLocation(() => {
         // First start any nodes that have not started yet. A stalled host may have missed its whole run, and the `end`
@@ -244,8 +252,13 @@ function createNodes(run: RunContext, program: Program, scheduler: Scheduler) {
     waiting.delete(id);
     hold(scheduler, -calls.length);
     if (forgets) incarnations[id]++;
+    if (forgets) disposeState(protocol, states, id);
     if (forgets && protocol.start && holds(id)) call(START, id, 0, 0);
     if (!forgets) for (const deferred of calls) call(...deferred);
+  }
+
+  function close(): void {
+    for (let id = 0; id < states.length; id++) disposeState(protocol, states, id);
   }
 
   function end(duration: number): ReturnType<Driver['end']> {
@@ -261,6 +274,7 @@ function createNodes(run: RunContext, program: Program, scheduler: Scheduler) {
       enter(id, time.warmUp + duration, states[id]);
       protocol.end(node);
     }
+    close();
     const { events } = latest;
     return { liveNodes, duration: duration / 1000, traffic, counters: counters(), events };
   }
@@ -269,6 +283,7 @@ function createNodes(run: RunContext, program: Program, scheduler: Scheduler) {
     call,
     onChange,
     end,
+    close,
     latest,
     publish: (id: number, item: number) => void (holds(id) && call(PUBLISH, id, item, 0)),
     /** Schedules the initial start event of each local node, and returns the number of these events. */
@@ -282,6 +297,14 @@ function createNodes(run: RunContext, program: Program, scheduler: Scheduler) {
       return count;
     },
   };
+}
+
+/** Lets the protocol free a node's state, unless the node has none. */
+function disposeState(protocol: Program['protocol'], states: unknown[], id: number): void {
+  const state = states[id];
+  if (protocol.disposeState === undefined || state === undefined) return;
+  states[id] = undefined;
+  protocol.disposeState(state);
 }
 
 /** Wraps an error with the file, the node and the simulation time at which it was thrown. */

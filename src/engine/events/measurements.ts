@@ -88,10 +88,10 @@ export interface Spread {
   readonly hops: Readonly<Record<'mean' | 'max', number>> | null;
   /**
    * Number of duplicate copies that nodes received. `duplicates` covers all items, and `firstDuplicates` covers only
-   * the first item.
+   * the first item. Both are null if the protocol observes only first copies.
    */
-  readonly duplicates: number;
-  readonly firstDuplicates: number;
+  readonly duplicates: number | null;
+  readonly firstDuplicates: number | null;
   /**
    * The cumulative delivery curve. Entry k is the number of deliveries that happened within `curveTime(k)` milliseconds
    * of the item's publication. The list ends with the first entry that includes every delivery.
@@ -240,6 +240,8 @@ export interface TimedRun {
    * @throws GossipError `input` if a handler throws, or the protocol exceeds a limit
    */
   advance(events: number): TimedMeasurements | null;
+  /** Frees the nodes' states. Call this if the run is abandoned; a run that ends or throws frees them itself. */
+  close(): void;
   /** Returns the fraction of the run's duration, including the warm-up, that has been simulated. */
   progress(): number;
   /**

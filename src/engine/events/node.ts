@@ -21,7 +21,7 @@ export interface Program {
   /** Only with a membership protocol. */
   readonly views?: Views;
   has(node: number, item: number): boolean;
-  deliver(node: number, item: number, from: number, time: number): boolean;
+  deliver(node: number, item: number, from: number | null, time: number): boolean;
   pick(node: number): number | undefined;
 }
 
@@ -75,6 +75,16 @@ export function createNodeView(
       const peers = new Array<number>(offsets[current.id + 1] - first);
       for (let index = 0; index < peers.length; index++) peers[index] = neighbors[first + index];
       return peers;
+    },
+    topology() {
+      if (views !== undefined) {
+        throw new Error(
+          'the protocol needs the edges of the graph, so it cannot run with a membership protocol',
+        );
+      }
+      return Array.from({ length: nodeCount }, (_, id) =>
+        Array.from(neighbors.subarray(offsets[id], offsets[id + 1])),
+      );
     },
     hasDialed(peer) {
       const { id } = current;

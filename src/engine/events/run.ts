@@ -44,6 +44,7 @@ export function createTimedRun(
       : createExchanges(run, workload, meters);
   return {
     advance: (events) => (driver.advance(events) ? null : { ...driver.end(), ...end() }),
+    close: driver.close,
     progress: () => driver.now() / (time.warmUp + time.duration),
     viewOf: (node) => (views?.isUp(node) ? views.neighbors(node) : null),
   };

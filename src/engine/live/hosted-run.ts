@@ -65,6 +65,8 @@ export interface HostedRun {
   lateness(): Lateness;
   /** Calls the `end` handler of this host's nodes, and records their counters. Throws like `advance`. */
   end(): void;
+  /** Frees the nodes' states. Call this if the run is abandoned. */
+  close(): void;
 }
 
 /** A host's range of nodes, its clock, and its means of sending messages. */
@@ -147,6 +149,7 @@ export function createHostedRun(
 
   return {
     counts,
+    close: driver.close,
     receive({ from, to, left, message }) {
       counts.received++;
       // Make the receive time strictly later than the send time. That way, the trace never shows a message as received
@@ -209,8 +212,9 @@ function recordDeliveries(
       has: (node, item) => had.has(toDeliveryKey(node, item)),
       deliver(node, item, from) {
         const isFirst = had.size < had.add(toDeliveryKey(node, item)).size;
-        const isNode = from >>> 0 === from && from < nodeCount;
-        if (isFirst && !isNode) throw new Error(`deliver(${item}, ${from}) must name the sender`);
+        const isNode = from !== null && from >>> 0 === from && from < nodeCount;
+        if (isFirst && from !== null && (!isNode || from === node))
+          throw new Error(`deliver(${item}, ${from}) must name the sender`);
         if (isFirst) counts.delivered++;
         record(FACT.deliver, node, isNode ? from : node, item, 0);
         return isFirst;

@@ -192,7 +192,8 @@ function createMeters(configuration: HostConfiguration, repetition: number, obse
     const isSize = amount >= 0 && amount <= MAX_LIVE_MESSAGE_BYTES;
     if (isBelow(type, FACT.publish) && isBelow(detail, kinds.length || 1) && isSize) {
       traffic.add(node, peer, FACTS[type] as Transport, detail, amount);
-    } else if (deliveries && type === FACT.deliver) deliveries.deliver(node, detail, peer, now);
+    } else if (deliveries && type === FACT.deliver)
+      deliveries.deliver(node, detail, peer === node ? null : peer, now);
     else if (deliveries && type === FACT.publish) deliveries.postpone(detail, now);
     else if (views && type === FACT.believe) views.believe(node, peer, BELIEFS[detail], now);
     else if (views && type === FACT.accuse) views.accuse(node, peer, now);

@@ -11,7 +11,7 @@ import type { NodeRange } from '../rounds/shards/shards.ts';
  * The types of facts, indexed by their numeric code. Fields that a type does not mention are 0.
  * - stream, dialed, datagram: `node` sent `amount` bytes to `peer`; `detail` is the index of the message's kind
  * - publish: `node` published the item `detail`
- * - deliver: `node` received a copy of the item `detail` from `peer`
+ * - deliver: `node` received a copy of the item `detail` from `peer`, which equals `node` if the sender is unknown
  * - believe: `node` now believes `peer` to be alive, suspect, dead or unknown (`detail` 0 to 3)
  * - accuse: a probe of `peer` by `node` failed
  * - count: the host whose first node is `node` adds `amount` to the counter with the index `detail`

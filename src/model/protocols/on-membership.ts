@@ -168,6 +168,10 @@ export function onMembership(
       // Drop the cached wrappers, which would otherwise keep this whole run in memory while the next run starts.
       layers = undefined;
     },
+    disposeState(state) {
+      lower.disposeState?.(state.lower);
+      upper.disposeState?.(state.upper);
+    },
   };
   return protocol as TimedProtocol & MembershipProtocol;
 }

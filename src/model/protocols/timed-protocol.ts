@@ -33,6 +33,11 @@ export interface TimedNode<State = unknown, Message = unknown, Timer = unknown, 
    */
   neighbors(): number[];
   /**
+   * Returns the neighbors of every node in the graph, indexed by node, as new arrays. A real node has this knowledge
+   * only if it is configured with it. Not available with a membership protocol.
+   */
+  topology(): number[][];
+  /**
    * Returns whether this node, rather than the peer, opened the connection between them. For each pair of nodes, this
    * is decided at random, based on the seed.
    */
@@ -83,9 +88,12 @@ export interface TimedNode<State = unknown, Message = unknown, Timer = unknown, 
    * when the copy is complete, with the peer that sent the last chunk. If that peer does not have the whole item
    * itself, the run's results contain no hop counts.
    *
+   * Pass null for `from` if only the first copy can be observed, and not its sender. The run's results then contain
+   * neither hop counts nor duplicates.
+   *
    * @returns true for the node's first copy of the item, and false for a duplicate
    */
-  deliver(item: Item, from: number): boolean;
+  deliver(item: Item, from: number | null): boolean;
   /** Increments one of the protocol's `counters` by `amount` (default: 1). */
   count(counter: string, amount?: number): void;
 }
@@ -287,6 +295,11 @@ export interface TimedProtocol<
   reachable?(node: TimedNode<State, Message, Timer, Values> & More, peer: number): void;
   /** Called on each surviving node when the run ends. Use it to report final state with `count`. */
   end?(node: TimedNode<State, Message, Timer, Values> & More): void;
+  /**
+   * Frees what a state holds outside the JavaScript heap. Called once for each state that `start` returned: when its
+   * node loses the state, or when the run ends, fails or is aborted.
+   */
+  disposeState?(state: State): void;
 }
 
 /** A membership protocol. If it does not define `publish`, it runs with flooding on top. */

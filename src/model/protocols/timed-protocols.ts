@@ -131,6 +131,7 @@ const fields = z.object({
   unreachable: method('node, peer').optional(),
   reachable: method('node, peer').optional(),
   end: method('node').optional(),
+  disposeState: method('state').optional(),
 });
 
 const membershipFields = fields.extend({

@@ -248,7 +248,11 @@ export const TIMED_OUTCOMES = {
     subject: 'item cost',
     priority: 3,
     definition: 'duplicate copies that a surviving node gets per item',
-    of: (run) => perNode(run, run.spread.duplicates) / run.spread.items,
+    isNullable: true,
+    of(run) {
+      const { duplicates, items } = run.spread;
+      return duplicates === null ? null : perNode(run, duplicates) / items;
+    },
   },
   first_duplicates: {
     ...COPIES,
@@ -256,7 +260,11 @@ export const TIMED_OUTCOMES = {
     heading: 'duplicates of the first item',
     definition: 'duplicate copies that a surviving node gets, counting only the first item',
     isDetail: true,
-    of: (run) => perNode(run, run.spread.firstDuplicates),
+    isNullable: true,
+    of(run) {
+      const { firstDuplicates } = run.spread;
+      return firstDuplicates === null ? null : perNode(run, firstDuplicates);
+    },
   },
   later_duplicates: {
     ...COPIES,
@@ -268,7 +276,8 @@ export const TIMED_OUTCOMES = {
     isDetail: true,
     of: (run) => {
       const { duplicates, firstDuplicates, items } = run.spread;
-      return items === 1 ? null : perNode(run, duplicates - firstDuplicates) / (items - 1);
+      if (items === 1 || duplicates === null || firstDuplicates === null) return null;
+      return perNode(run, duplicates - firstDuplicates) / (items - 1);
     },
   },
   hops: {

@@ -129,6 +129,8 @@ export function createClockedRun(
     if (endedAt < Infinity) return;
     [endedAt, failure] = [Math.max(0, now()), error];
     clearTimeout(timer);
+    // A handler may be running, because a send can fail at once.
+    queueMicrotask(hosted.close);
     // If the run has failed, discard its recorded events to free their memory, since the runner may never read them.
     if (error !== undefined) hosted.take();
     onStop();

@@ -251,15 +251,19 @@ async function runToEnd(
   { signal, onMessage, onProgress, onEnd }: TimedListeners,
 ): Promise<TimedMeasurements> {
   const run = await startTimedRun(host, repetition, onMessage);
-  for (;;) {
-    if (isYieldDue()) {
-      onProgress?.(run.progress());
-      await yieldNow(signal);
+  try {
+    for (;;) {
+      if (isYieldDue()) {
+        onProgress?.(run.progress());
+        await yieldNow(signal);
+      }
+      const measured = run.advance(SLICE);
+      if (measured === null) continue;
+      onEnd?.(run);
+      return measured;
     }
-    const measured = run.advance(SLICE);
-    if (measured === null) continue;
-    onEnd?.(run);
-    return measured;
+  } finally {
+    run.close();
   }
 }
 

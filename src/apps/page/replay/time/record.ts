@@ -72,10 +72,14 @@ export async function recordRun(
   const observer = { meters: recorder.meters, instrument: followCauses(recorder) };
   const run = createTimedRun(configuration, repetition, undefined, observer);
   const yieldIfDue = createYield(options.signal);
-  for (let events = 0; events < MAX_EVENTS; events += EVENTS_PER_SLICE) {
-    const measured = run.advance(EVENTS_PER_SLICE);
-    if (measured !== null) return finishRecording(configuration, recorder, measured, options);
-    await yieldIfDue();
+  try {
+    for (let events = 0; events < MAX_EVENTS; events += EVENTS_PER_SLICE) {
+      const measured = run.advance(EVENTS_PER_SLICE);
+      if (measured !== null) return finishRecording(configuration, recorder, measured, options);
+      await yieldIfDue();
+    }
+  } finally {
+    run.close();
   }
   throw inputError(
     `the run has more than ${MAX_EVENTS} events, which is the limit for visualization: use fewer nodes or items, or a shorter duration`,
