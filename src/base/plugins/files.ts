@@ -39,19 +39,23 @@ export function openRegistry<Code>(
  * searched, a directory that is listed twice is searched once, and no file is executed.
  *
  * A plugin file is a .ts, .js or .mjs file whose base name is a valid plugin name. Other files, such as `Shared.ts`,
- * `x.test.ts` and `x.d.ts`, are ignored rather than rejected, because plugins may import them.
+ * `x.test.ts` and `x.d.ts`, are ignored rather than rejected, because plugins may import them. For a kind with
+ * `fromWasm`, a .wasm file is a plugin too, unless a script or a built-in plugin has its name.
  *
  * @throws GossipError if a directory cannot be read, or if the name of a file is already in use or reserved
  */
 export function findPluginFiles(
-  { noun, builtin, replaceable, isName, whyReserved }: PluginKind<unknown>,
+  { noun, builtin, replaceable, isName, whyReserved, fromWasm }: PluginKind<unknown>,
   directories: readonly string[],
 ): Map<string, string> {
   const files = new Map<string, string>();
+  const modules = new Map<string, string>();
   for (const directory of new Set(directories.map((path) => resolve(path)))) {
     for (const entry of listDirectory(directory, noun)) {
       const { name: base, ext } = parse(entry);
       const file = join(directory, entry);
+      const isModule = ext === '.wasm' && fromWasm !== undefined && isName(base);
+      if (isModule && !Object.hasOwn(builtin, base) && isFile(file)) modules.set(base, file);
       if (!['.ts', '.js', '.mjs'].includes(ext) || !isFile(file)) continue;
       const reserved = whyReserved?.(base);
       if (reserved) throw inputError(`${file}: ${reserved}`);
@@ -68,7 +72,7 @@ export function findPluginFiles(
       files.set(base, file);
     }
   }
-  return new Map([...files].sort(([a], [b]) => (a < b ? -1 : 1)));
+  return new Map([...new Map([...modules, ...files])].sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
 function listDirectory(directory: string, noun: string): string[] {
@@ -92,7 +96,7 @@ function isFile(file: string): boolean {
 }
 
 /**
- * Loads and executes a plugin file (.ts, .js or .mjs). The file's default export is returned unchanged, as `code`.
+ * Loads and executes a plugin file (.ts, .js, .mjs or .wasm). A script's default export is returned unchanged, as `code`.
  *
  * @param expected the required version of the code. Code with any other version is not executed. By default, any
  * version is accepted
@@ -100,7 +104,7 @@ function isFile(file: string): boolean {
  * default export. For an invalid export, the message names the first invalid field
  */
 export async function loadPluginFile<Code>(
-  { noun, shape }: PluginKind<Code, unknown>,
+  { noun, shape, fromWasm }: PluginKind<Code, unknown>,
   file: string,
   expected?: ExpectedCode,
 ): Promise<Plugin<Code> & { readonly sha256: string }> {
@@ -112,9 +116,16 @@ export async function loadPluginFile<Code>(
   };
   const mismatch = expected === undefined ? null : findMismatch(hashes, expected, noun);
   if (mismatch !== null) throw inputError(`${file} was not run: ${mismatch}`);
-  const run = () => importCode(sources, fingerprint(hashes)!);
+  const isModule = fromWasm !== undefined && file.endsWith('.wasm');
+  const run = async () =>
+    isModule
+      ? { default: await fromWasm(sources.entry.bytes) }
+      : importCode(sources, fingerprint(hashes)!);
   const module = await withDefaultSignals(run).catch((cause) => {
-    throw inputError(`${file} cannot be loaded: ${describeThrown(cause)}`, { cause });
+    throw inputError(
+      `${file} cannot be loaded: ${isModule ? cause.message : describeThrown(cause)}`,
+      { cause },
+    );
   });
   if (!('default' in module)) {
     throw inputError(

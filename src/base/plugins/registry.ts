@@ -27,6 +27,8 @@ export interface PluginKind<Code, Builtin = Code> {
   readonly meant?: ReadonlyMap<string, string>;
   /** The schema of a custom plugin. Its error messages begin with "it must". */
   readonly shape: z.ZodType;
+  /** Creates a plugin from a WebAssembly module. If this is absent, .wasm files are not plugins of this kind. */
+  fromWasm?(bytes: Uint8Array): Promise<unknown>;
   /** Checks whether a name is valid for a custom plugin. Files with invalid names are ignored. */
   isName(name: string): boolean;
   /**

@@ -11,9 +11,15 @@ import type { StrategyFinding } from '../../model/strategies/conformance.ts';
 import type { ProtocolFinding } from './exchange-check.ts';
 import type { TimedFinding } from './timed-check.ts';
 
+/** Protocols as files, which may also be programs. The code for programs is loaded only when it is needed. */
+export const PROTOCOL_FILE: typeof PROTOCOL = {
+  ...PROTOCOL,
+  fromWasm: async (bytes) => (await import('../programs/index.ts')).loadWasmProtocol(bytes),
+};
+
 /** Finds the built-in protocols and those in these folders. Throws the errors of openRegistry. */
 export function openProtocols(directories: readonly string[] = []): Protocols {
-  return createProtocols(openRegistry(PROTOCOL, directories));
+  return createProtocols(openRegistry(PROTOCOL_FILE, directories));
 }
 
 /** Finds the built-in strategies and those in these folders. Throws the errors of openRegistry. */
@@ -60,7 +66,7 @@ export const codeFromFiles: NodeCode = {
     // Load through a registry, which assembles the complete protocol. The file may define only one part of a combined
     // protocol (`a+b`), or a membership protocol that needs flooding on top to spread items.
     const part = name.includes('+') ? parse(file).name : name;
-    const source = { file, load: () => loadPluginFile(PROTOCOL, file, sha256) };
+    const source = { file, load: () => loadPluginFile(PROTOCOL_FILE, file, sha256) };
     const protocols = createProtocols(createRegistry(PROTOCOL, new Map([[part, source]])));
     return (await protocols.load(name)).protocol;
   },

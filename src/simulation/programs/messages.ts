@@ -1,0 +1,109 @@
+/**
+ * The lines that programs read and write. They follow the node protocol and the broadcast workload of Maelstrom
+ * (https://github.com/jepsen-io/maelstrom/blob/main/doc/protocol.md). What Maelstrom lacks is in the optional field
+ * `gossip` of a message's body, and in messages to the address `gossip`.
+ */
+import * as z from 'zod';
+import { quoted } from '../../base/errors/index.ts';
+import { isObject } from '../../base/schema/record.ts';
+
+/** A message that a program has written. */
+export interface Message {
+  readonly dest: string;
+  readonly body: Readonly<Record<string, unknown>>;
+}
+
+/** The address to which a program sends its reports. */
+export const REPORT_ADDRESS = 'gossip';
+
+/** Returns the address of the node with this index. */
+export function nodeAddress(node: number): string {
+  return `n${node}`;
+}
+
+/** Returns the index of the node with this address, or null if there is no such node. */
+export function findNode(address: string, nodeCount: number): number | null {
+  const node = /^n(0|[1-9]\d*)$/.test(address) ? Number(address.slice(1)) : nodeCount;
+  return node < nodeCount ? node : null;
+}
+
+/** Checks whether an address belongs to a client, which in Gossip is the simulation itself. */
+export function isClient(address: string): boolean {
+  return /^c\d+$/.test(address);
+}
+
+/** Returns the line for a request from a node's client. */
+export function formatRequest(node: number, id: number, body: object): string {
+  const [src, dest] = [`c${node + 1}`, nodeAddress(node)];
+  return JSON.stringify({ src, dest, body: { ...body, msg_id: id } });
+}
+
+/** Parses a line of a program's stdout. Throws if it is not a message. */
+export function parseMessage(line: string): Message {
+  let message: unknown;
+  try {
+    message = JSON.parse(line);
+  } catch {
+    throw new Error(
+      `the program wrote ${quoted(line)} to stdout, which is not JSON: write one message per line to stdout, and all other text to stderr`,
+    );
+  }
+  if (isObject(message) && typeof message.dest === 'string' && isObject(message.body))
+    return message as unknown as Message;
+  throw new Error(
+    `the program wrote ${quoted(line)}, which is not a message: a message needs the string "dest" and the object "body"`,
+  );
+}
+
+/** The `gossip` field of a message to another node. */
+export const sendOptionsSchema = z.strictObject({
+  transport: z.enum(['datagram', 'stream', 'dialed']).optional(),
+  bytes: z.number().min(0).optional(),
+  kind: z.string().optional(),
+});
+
+/** The body of a message to `REPORT_ADDRESS`. Each type stands for the method of `MembershipNode` with that name. */
+export const reportSchema = z.discriminatedUnion('type', [
+  z.object({ type: z.literal('deliver'), message: z.int(), from: z.string() }),
+  z.object({
+    type: z.literal('believe'),
+    peer: z.string(),
+    belief: z.enum(['alive', 'suspect', 'dead', 'unknown']),
+  }),
+  z.object({ type: z.literal('accuse'), peer: z.string() }),
+  z.object({ type: z.literal('count'), counter: z.string(), amount: z.number().optional() }),
+]);
+
+/** A field that is validated later, as the field of `TimedProtocol` or `MembershipProtocol` with the same name. */
+const protocolField = z.unknown().optional();
+const amount = z.number().min(0).optional();
+
+/** The `gossip` field of `init_ok`, in which a program describes itself. */
+export const declarationSchema = z.strictObject({
+  summary: protocolField,
+  parameters: protocolField,
+  presets: protocolField,
+  warmUp: protocolField,
+  kinds: protocolField,
+  counters: protocolField,
+  membership: protocolField,
+  description: z.record(z.string(), z.unknown()).optional(),
+  defaults: z
+    .strictObject({ items: amount, itemBytes: amount, streamTimeout: amount, afterFaults: amount })
+    .optional(),
+  /** Whether the program handles `broadcast`. Default: true, unless it declares `membership`. */
+  broadcasts: z.boolean().optional(),
+  /** With `deliveries`, the program reports each copy of an item. With `bytes`, it states the size of each message. */
+  reports: z.array(z.enum(['deliveries', 'bytes'])).optional(),
+});
+
+/** What a program says about itself. */
+export type Declaration = z.infer<typeof declarationSchema>;
+
+/** Validates a part of a message. Throws an error that names the invalid field, as a path below `place`. */
+export function parseField<Value>(schema: z.ZodType<Value>, value: unknown, place: string): Value {
+  const result = schema.safeParse(value);
+  if (result.success) return result.data;
+  const [{ path, message }] = result.error.issues;
+  throw new Error(`the program wrote an invalid ${[place, ...path].join('.')}: ${message}`);
+}

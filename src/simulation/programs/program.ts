@@ -1,0 +1,44 @@
+/** The interface between a user's program and the protocol that runs one instance of it per node. */
+
+/** What an instance receives from its node. */
+export interface Environment {
+  /** Returns a seeded random number in [0, 1). */
+  random(): number;
+  /** Called for each line that the instance writes to stderr. */
+  onLog(line: string): void;
+}
+
+/** What an instance did in one step. */
+export interface Step {
+  /** The lines that it wrote to stdout, without line ends. */
+  readonly lines: readonly string[];
+  /** When it wants to continue without input, in microseconds since the nodes started; Infinity if never. */
+  readonly deadline: number;
+}
+
+/** A running copy of a program. */
+export interface Instance {
+  /**
+   * Sets the instance's clock to `now`, writes `line` to its stdin, and runs it until it waits.
+   *
+   * @param now microseconds since the nodes started; it must never decrease
+   * @throws Error if the program exits, traps or exceeds a limit
+   */
+  step(now: number, line?: string): Step;
+  /** Stops the instance and frees its memory. It is safe to call this more than once. */
+  close(): void;
+}
+
+/** Creates an instance of a program. The instance starts to run in its first step. */
+export type Launch = (environment: Environment) => Instance;
+
+/** The limits of one instance. A step lasts from an input or a deadline until the program waits again. */
+export const PROGRAM_LIMITS = {
+  memoryBytes: 2 ** 28,
+  /** Function calls and loop iterations per step, which take a few seconds at this limit. */
+  fuel: 2 ** 30,
+  /** System calls per step. */
+  systemCalls: 2 ** 20,
+  /** Bytes on stdout and stderr per step, and in an unfinished line. */
+  outputBytes: 2 ** 25,
+} as const;
