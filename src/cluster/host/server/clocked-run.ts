@@ -86,11 +86,7 @@ export function createClockedRun(
   const { warmUp, duration } = configuration.time!;
   const processes = listHostProcesses(configuration);
   const count = processes.length;
-  const nodes = processes.find(({ first }) => ranges.some((range) => range.first === first));
-  if (nodes === undefined)
-    throw inputError(
-      'the field "nodes" must contain the node ranges of one of the processes listed in "peers"',
-    );
+  const nodes = findOwnProcess(processes, ranges);
   if (latencies.length !== count ** 2) throw inputError(`latencies must be ${count ** 2} numbers`);
   const measured = withMeasuredLatencies(
     configuration,
@@ -226,4 +222,16 @@ export function createClockedRun(
       };
     },
   };
+}
+
+/** Returns the process that holds this host's ranges of nodes. Throws GossipError `input` if there is none. */
+function findOwnProcess(
+  processes: ReturnType<typeof listHostProcesses>,
+  ranges: Configured['ranges'],
+): (typeof processes)[number] {
+  const own = processes.find(({ first }) => ranges.some((range) => range.first === first));
+  if (own !== undefined) return own;
+  throw inputError(
+    'the field "nodes" must contain the node ranges of one of the processes listed in "peers"',
+  );
 }
