@@ -259,7 +259,7 @@ function isAlgorithmFile(file: string, algorithm: string): boolean {
 
 /** Returns the base name of a file with custom code, without its extension; null if the file name is invalid. */
 export function parsePluginName(file: string): string | null {
-  return /(?:^|[/\\])([a-z][a-z0-9_-]*)\.(?:ts|js|mjs)$/.exec(file)?.[1] ?? null;
+  return /(?:^|[/\\])([a-z][a-z0-9_-]*)\.(?:ts|js|mjs|wasm)$/.exec(file)?.[1] ?? null;
 }
 
 /** Returns how a graph in a manifest was derived from a disconnected graph; null if it was simulated unchanged. */
