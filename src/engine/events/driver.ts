@@ -5,6 +5,7 @@
  */
 import { inputError } from '../../base/errors/index.ts';
 import { amountText } from '../../base/schema/units.ts';
+import { NodeFailure } from '../../model/protocols/node-failure.ts';
 import type { Agreement } from './agreement.ts';
 import type { Deliveries } from './deliveries.ts';
 import type { TimedMeasurements } from './measurements.ts';
@@ -59,7 +60,7 @@ export interface Driver {
   isStopped(): boolean;
   /** Calls the `end` handler of each surviving node, and returns the driver's measurements. Throws like `advance`. */
   end(): Pick<TimedMeasurements, 'liveNodes' | 'duration' | 'traffic' | 'counters' | 'events'>;
-  /** Disposes of the nodes' states. `end` and every error do this too. */
+  /** Disposes of the nodes' states. `end` and every error do this too. Never throws. */
   close(): void;
 }
 
@@ -257,10 +258,6 @@ function createNodes(run: RunContext, program: Program, scheduler: Scheduler) {
     if (!forgets) for (const deferred of calls) call(...deferred);
   }
 
-  function close(): void {
-    for (let id = 0; id < states.length; id++) disposeState(protocol, states, id);
-  }
-
   function end(duration: number): ReturnType<Driver['end']> {
     const traffic = post.end(time.warmUp + duration);
     let liveNodes = 0;
@@ -274,7 +271,8 @@ function createNodes(run: RunContext, program: Program, scheduler: Scheduler) {
       enter(id, time.warmUp + duration, states[id]);
       protocol.end(node);
     }
-    close();
+    latest.type = ACTION;
+    for (const id of states.keys()) disposeState(protocol, states, id);
     const { events } = latest;
     return { liveNodes, duration: duration / 1000, traffic, counters: counters(), events };
   }
@@ -283,7 +281,7 @@ function createNodes(run: RunContext, program: Program, scheduler: Scheduler) {
     call,
     onChange,
     end,
-    close,
+    close: () => abandonStates(protocol, states),
     latest,
     publish: (id: number, item: number) => void (holds(id) && call(PUBLISH, id, item, 0)),
     /** Schedules the initial start event of each local node, and returns the number of these events. */
@@ -304,7 +302,23 @@ function disposeState(protocol: Program['protocol'], states: unknown[], id: numb
   const state = states[id];
   if (protocol.disposeState === undefined || state === undefined) return;
   states[id] = undefined;
-  protocol.disposeState(state);
+  try {
+    protocol.disposeState(state);
+  } catch (cause) {
+    const message = cause instanceof Error ? cause.message : String(cause);
+    throw new Error(`disposeState of node ${id} failed: ${message}`, { cause });
+  }
+}
+
+/** Disposes of the remaining states of a run that has failed or is abandoned. */
+function abandonStates(protocol: Program['protocol'], states: unknown[]): void {
+  for (const id of states.keys()) {
+    try {
+      disposeState(protocol, states, id);
+    } catch {
+      // This error would hide why the run has stopped, and keep the other states from being freed.
+    }
+  }
 }
 
 /** Wraps an error with the file, the node and the simulation time at which it was thrown. */
@@ -314,7 +328,8 @@ function locateError(
   file: string,
   { type, id, when }: Readonly<Record<'type' | 'id' | 'when', number>>,
 ): Error {
-  const what = type === ACTION ? 'stopped' : `${EVENTS[type]} of node ${id} failed`;
+  const handler = error instanceof NodeFailure ? '' : `${EVENTS[type]} of `;
+  const what = type === ACTION ? 'stopped' : `${handler}node ${id} failed`;
   const instant =
     when < time.warmUp
       ? `${amountText(when, 'duration')} of the warm-up`

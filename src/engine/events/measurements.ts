@@ -232,6 +232,15 @@ export interface TracedMessage {
   readonly message: unknown;
 }
 
+/** Text that a node has passed to `log`. */
+export interface LogEntry {
+  /** Milliseconds since the end of the warm-up; negative during the warm-up. */
+  readonly time: number;
+  readonly node: number;
+  /** The text as it was given. It may contain line breaks and control characters. */
+  readonly text: string;
+}
+
 /** A timed run. It executes in slices, so that its thread can do other work in between. */
 export interface TimedRun {
   /**

@@ -38,7 +38,7 @@ export interface NodeView {
 
 /** Creates the shared node object for a run. `addTimer` schedules a node's `timeout` handler at a given time. */
 export function createNodeView(
-  { configuration, time, repetition, faults }: RunContext,
+  { configuration, time, repetition, faults, onLog }: RunContext,
   { protocol, parameters, views, has, deliver, pick }: Program,
   { send, backlog }: Post,
   addTimer: (time: number, node: number, timer: unknown) => void,
@@ -130,6 +130,11 @@ export function createNodeView(
       if (!Number.isFinite(amount)) throw new Error(`count needs a finite number, not ${amount}`);
       const isMeasured = current.time >= time.warmUp && faults.goneAt[current.id] === Infinity;
       if (isMeasured) counters.set(counter, total + amount);
+    },
+    log(text) {
+      // Check this without a listener too, so that a run fails in the same way with and without a log.
+      if (typeof text !== 'string') throw new Error(`log needs a string, not ${typeof text}`);
+      onLog?.({ time: (current.time - time.warmUp) / 1000, node: current.id, text });
     },
     believe: (peer, belief) => viewsFor('believe').believe(current.id, peer, belief, current.time),
     beliefOf: (peer) => viewsFor('beliefOf').beliefOf(current.id, peer),

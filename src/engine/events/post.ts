@@ -9,7 +9,7 @@ import type { TimedFaults } from '../../model/time/faults.ts';
 import { createNetwork, TIMED_OUT, type Transport } from '../../model/time/network.ts';
 import { hasWindow, type TimeSettings } from '../../model/time/settings.ts';
 import { createConnections } from './connections.ts';
-import type { TracedMessage, Traffic } from './measurements.ts';
+import type { LogEntry, TracedMessage, Traffic } from './measurements.ts';
 import { RECEIVE, type Scheduler, schedule, UNREACHABLE } from './scheduler.ts';
 import { createTrafficMeter } from './traffic.ts';
 import { createUplinks, type Outgoing } from './uplinks.ts';
@@ -21,6 +21,7 @@ export interface RunContext {
   readonly repetition: number;
   readonly faults: TimedFaults;
   readonly onMessage?: (message: TracedMessage) => void;
+  readonly onLog?: (entry: LogEntry) => void;
   /** Only in a live run. */
   readonly hosting?: Hosting;
 }

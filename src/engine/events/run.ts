@@ -5,7 +5,7 @@ import { createBroadcast } from './broadcast.ts';
 import type { createDeliveries } from './deliveries.ts';
 import type { Instrument } from './driver.ts';
 import { createExchanges } from './exchanges.ts';
-import type { TimedRun, TracedMessage } from './measurements.ts';
+import type { LogEntry, TimedRun, TracedMessage } from './measurements.ts';
 import type { createViews } from './views.ts';
 
 /**
@@ -19,6 +19,8 @@ export interface Observer {
     readonly createAgreement: typeof createAgreement;
   };
   readonly instrument?: Instrument;
+  /** Called whenever a node calls `log`. */
+  readonly onLog?: (entry: LogEntry) => void;
 }
 
 /**
@@ -32,11 +34,11 @@ export function createTimedRun(
   configuration: HostConfiguration,
   repetition: number,
   onMessage?: (message: TracedMessage) => void,
-  { meters, instrument }: Partial<Observer> = {},
+  { meters, instrument, onLog }: Partial<Observer> = {},
 ): TimedRun {
   const time = configuration.time!;
   const faults = createTimedFaults(configuration, time, repetition);
-  const run = { configuration, time, repetition, faults, onMessage, instrument };
+  const run = { configuration, time, repetition, faults, onMessage, onLog, instrument };
   const { workload } = time;
   const { driver, end, views } =
     workload.kind === 'broadcast'

@@ -96,6 +96,11 @@ export function onMembership(
     }
   }
 
+  function disposeState(state: State): void {
+    if (state.lower !== undefined) lower.disposeState?.(state.lower);
+    if (state.upper !== undefined) upper.disposeState?.(state.upper);
+  }
+
   const { views, bytesPerMember } = lower.membership;
   const protocol: MembershipProtocol<State, Wrapped, Wrapped> = {
     summary: `${lower.summary}; on top of it, ${upper.summary}`,
@@ -137,7 +142,13 @@ export function onMembership(
       const node = empty as unknown as Node;
       const state: State = { upper: undefined, lower: undefined };
       state.lower = lower.start?.(enter(node, 'lower', state));
-      state.upper = upper.start?.(enter(node, 'upper', state));
+      try {
+        state.upper = upper.start?.(enter(node, 'upper', state));
+      } catch (error) {
+        // The driver never receives this state, so it cannot dispose of it.
+        disposeState(state);
+        throw error;
+      }
       return state;
     },
     publish: (node, item) => upper.publish(enter(node, 'upper'), item),
@@ -168,10 +179,7 @@ export function onMembership(
       // Drop the cached wrappers, which would otherwise keep this whole run in memory while the next run starts.
       layers = undefined;
     },
-    disposeState(state) {
-      lower.disposeState?.(state.lower);
-      upper.disposeState?.(state.upper);
-    },
+    disposeState,
   };
   return protocol as TimedProtocol & MembershipProtocol;
 }

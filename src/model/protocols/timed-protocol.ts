@@ -96,6 +96,11 @@ export interface TimedNode<State = unknown, Message = unknown, Timer = unknown, 
   deliver(item: Item, from: number | null): boolean;
   /** Increments one of the protocol's `counters` by `amount` (default: 1). */
   count(counter: string, amount?: number): void;
+  /**
+   * Adds text to the log that `gossip run --log` writes, with this node and the current time. It does nothing in other
+   * runs, and it never changes a run.
+   */
+  log(text: string): void;
 }
 
 /** The additional API, beyond `TimedNode`, that the nodes of a membership protocol have. */

@@ -35,6 +35,7 @@ const METHODS = [
   'has',
   'deliver',
   'count',
+  'log',
   'believe',
   'beliefOf',
   'accuse',

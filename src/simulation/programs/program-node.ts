@@ -1,6 +1,7 @@
 /** One node of a program: it translates between a protocol's handlers and the lines of the program's instance. */
 import { Buffer } from 'node:buffer';
 import { formatCount, quoted, visibleLine } from '../../base/errors/index.ts';
+import { NodeFailure } from '../../model/protocols/node-failure.ts';
 import type { MembershipNode, TimedValues } from '../../model/protocols/timed-protocol.ts';
 import {
   type Declaration,
@@ -62,7 +63,7 @@ export function createLogTail(): Pick<Environment, 'onLog'> & { explain(cause: u
     explain(cause) {
       const tail = lines.map((line) => `\n  ${visibleLine(line)}`).join('');
       const log = tail === '' ? 'It wrote nothing to stderr.' : `Its last lines on stderr:${tail}`;
-      return new Error(`${(cause as Error).message}\n${log}`, { cause });
+      return new NodeFailure(`${(cause as Error).message}\n${log}`, { cause });
     },
   };
 }
@@ -93,6 +94,11 @@ export function createProgramNode(
   let hasAnsweredRead = false;
   let requests = 0;
   const request = (body: object) => formatRequest(node.id, ++requests, body);
+
+  function onLog(line: string): void {
+    log.onLog(line);
+    node.log(line);
+  }
 
   function step(input?: string): void {
     const { lines, deadline } = instance!.step(Math.round(node.now * 1000), input);
@@ -136,7 +142,7 @@ export function createProgramNode(
     else if (typeof timer === 'number') {
       if (isDue(timer)) handle();
     } else if (timer === 'start') {
-      instance = launch({ random: node.random, onLog: log.onLog });
+      instance = launch({ random: node.random, onLog });
       node.setTimer(INIT_TIMEOUT_MS, 'check');
       step(request(createInit(node, declaration)));
     } else if (held !== null) throw new Error(NO_INIT_OK);

@@ -1,6 +1,7 @@
 import { collectGarbage } from '../../../base/runtime/memory.ts';
 import { nextTurn } from '../../../base/runtime/next-turn.ts';
 import type {
+  LogEntry,
   TimedMeasurements,
   TimedRun,
   TracedMessage,
@@ -200,6 +201,7 @@ export async function executeInLanes(
 export interface TimedListeners {
   readonly signal?: AbortSignal;
   readonly onMessage?: (message: TracedMessage) => void;
+  readonly onLog?: (entry: LogEntry) => void;
   /**
    * Called about 20 times per second with the completed fraction of the run's duration. For a live run, `live` gives
    * access to the trace so far.
@@ -219,9 +221,10 @@ export async function startTimedRun(
   host: HostConfiguration,
   repetition: number,
   onMessage?: TimedListeners['onMessage'],
+  onLog?: TimedListeners['onLog'],
 ): Promise<TimedRun> {
   const { createTimedRun } = await import('../../../engine/events/run.ts');
-  return createTimedRun(host, repetition, onMessage);
+  return createTimedRun(host, repetition, onMessage, { onLog });
 }
 
 /**
@@ -248,9 +251,9 @@ const MANY_MEMBERS = 2000;
 async function runToEnd(
   host: HostConfiguration,
   repetition: number,
-  { signal, onMessage, onProgress, onEnd }: TimedListeners,
+  { signal, onMessage, onLog, onProgress, onEnd }: TimedListeners,
 ): Promise<TimedMeasurements> {
-  const run = await startTimedRun(host, repetition, onMessage);
+  const run = await startTimedRun(host, repetition, onMessage, onLog);
   try {
     for (;;) {
       if (isYieldDue()) {

@@ -1,0 +1,5 @@
+/**
+ * The error of a node whose handlers only forward events, such as to a user's program. The driver reports it without
+ * the handler's name, which would mean nothing to that user.
+ */
+export class NodeFailure extends Error {}
