@@ -77,13 +77,23 @@ export function runCommand(done: (code: number) => void): Command {
       'in a timed simulation, write a log of all messages of the first run to this file, as JSON Lines',
     )
     .option(
+      '--log <file>',
+      'in a timed simulation, write what the nodes of the first run print to stderr or pass to node.log to this file, with the virtual time and the node',
+    )
+    .option(
+      '--only <run>',
+      'simulate only this run of a timed simulation, and store no results; --trace and --log then describe this run. Give its number, or run=3,execution=2,graph=NAME',
+    )
+    .option(
       '--overlay <file>',
       "with the protocol hyparview, write the final overlay of the first run (the graph of each node's peers) to this file (.yaml, .adjlist, .txt)",
     );
   return whereOptions(command).action(async (paths: string[], flags: RunFlags & WhereFlags) => {
     checkKubernetesFlags(flags, (flag) => command.getOptionValueSource(flag) === 'cli');
     if (flags.on === 'kubernetes') {
-      const flag = (['trace', 'overlay'] as const).find((name) => flags[name] !== undefined);
+      const flag = (['trace', 'log', 'only', 'overlay'] as const).find(
+        (name) => flags[name] !== undefined,
+      );
       // Skip this error if --live is set. The planner then reports a more helpful error, which says where live runs
       // store their traces.
       if (flag !== undefined && !flags.live) {

@@ -52,6 +52,11 @@ export interface RunOptions {
    * `size` is the number of runs per stored object, as returned by `runsPerBlockOf`.
    */
   readonly partsOf?: (plan: SimulationPlan, size: number | null) => AsyncIterable<Part>;
+  /**
+   * Returns a line to add to the error of a failed timed run, such as a command that repeats the run, or null for none.
+   * Not called for live runs, which cannot be repeated.
+   */
+  readonly describeRepeat?: (place: RunPlace) => string | null;
   /** Called once the graph measures, such as betweenness, have been computed for all graphs. */
   readonly onMeasured?: () => void;
   /** Called when a run begins, and returns a listener for its rounds. Not called for runs in worker threads. */

@@ -1,5 +1,5 @@
 import { setImmediate } from 'node:timers/promises';
-import { inputError } from '../../base/errors/index.ts';
+import { GossipError, inputError } from '../../base/errors/index.ts';
 import { oldSpaceLimit } from '../../base/runtime/memory.ts';
 import { guessEvents } from '../estimate/events.ts';
 import { findHeapWarning } from '../estimate/heap.ts';
@@ -117,6 +117,7 @@ export async function runSimulations(
     // Execute live runs one at a time, and write nothing but the live feed during a run. Any other work could delay the
     // run's timers.
     const isLive = plans.some(({ spec }) => spec.live);
+    const describeRepeat = isLive ? undefined : options.describeRepeat;
     const allFinished = Promise.all(
       (isLive ? executors : executors.flatMap(executorSlots)).map(async (executor, index) => {
         const onProgress = (share: number) => {
@@ -161,7 +162,7 @@ export async function runSimulations(
                 if (live !== undefined) feed.add({ ...place, run: live.run }, live.soFar);
               },
             );
-          await (isTimed ? withErrorPlace(describeExecution(place), executeAll) : executeAll());
+          await (isTimed ? locateFailure(task, executeAll, describeRepeat) : executeAll());
         }
       }),
     );
@@ -181,6 +182,23 @@ export async function runSimulations(
     await timings.flush();
   }
   return finished;
+}
+
+/** Executes a timed task, which has one run. Adds the run's place to its error, and how to repeat the run. */
+async function locateFailure(
+  { place, repetitions: [run] }: Task,
+  execute: () => Promise<void>,
+  describeRepeat: RunOptions['describeRepeat'],
+): Promise<void> {
+  try {
+    await withErrorPlace(describeExecution(place), execute);
+  } catch (error) {
+    // Other errors come from the storage or the machine, so repeating the run would not show them.
+    if (!(error instanceof GossipError) || error.code !== 'input') throw error;
+    const repeat = describeRepeat?.({ ...place, run });
+    if (!repeat) throw error;
+    throw inputError(`${error.message}\n${repeat}`, { cause: error });
+  }
 }
 
 /** Describes an execution on a graph, for the error messages of its runs. */

@@ -22,8 +22,10 @@ export interface RunFlags extends SettingFlags, Reading {
   readonly results?: string;
   readonly resume?: boolean;
   readonly history?: HistoryKind;
-  /** Only `gossip run` has `trace` and `overlay`. */
+  /** Only `gossip run` has `trace`, `log`, `only` and `overlay`. */
   readonly trace?: string;
+  readonly log?: string;
+  readonly only?: string;
   readonly overlay?: string;
   readonly format: 'table' | 'json' | 'csv';
   readonly explain?: boolean;

@@ -23,12 +23,17 @@ import type { RunFlags } from '../flags/run-flags.ts';
  */
 export function checkLivePlans(
   plans: readonly SimulationPlan[],
-  { trace, overlay }: RunFlags,
+  { trace, log, only, overlay }: RunFlags,
 ): void {
   if (!plans.some(({ spec }) => spec.live)) return;
   if (trace !== undefined) {
     throw inputError(
       '--trace cannot be combined with --live: remove --trace. Every live run already stores its trace with the results, in a file whose name ends in _trace.csv.gz',
+    );
+  }
+  if (log !== undefined || only !== undefined) {
+    throw inputError(
+      `${log === undefined ? '--only' : '--log'} cannot be combined with --live, because a live run cannot be repeated: remove this flag, or remove --live and --on to simulate the run`,
     );
   }
   if (overlay !== undefined) {

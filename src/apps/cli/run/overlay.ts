@@ -13,7 +13,8 @@ import type { SimulationPlan } from '../../../simulation/plan/index.ts';
 import { executeTimedRun } from '../../../simulation/run/executors/execute-run.ts';
 import { createInterruptibleSetup } from '../../../simulation/run/interruptible-setup.ts';
 import type { RunOptions } from '../../../simulation/run/run-options.ts';
-import { fileError, firstRunText, type Output, openOutput } from './trace.ts';
+import { describeRun, firstRun } from './select-run.ts';
+import { fileError, type Output, openOutput } from './trace.ts';
 
 const OVERLAY: Output = {
   flag: '--overlay',
@@ -66,7 +67,7 @@ export async function writeOverlay(
     let viewOf: TimedRun['viewOf'] = () => null;
     await executeTimedRun(host, 1, { signal: options.signal, onEnd: (run) => ({ viewOf } = run) });
     const { overlay, oneSided } = buildOverlay(graph, viewOf);
-    const run = firstRunText(plan);
+    const run = describeRun(firstRun(plan));
     try {
       writeFileSync(descriptor, `${OVERLAY.beginning}${run}\n${serializeOverlay(overlay, format)}`);
     } catch (error) {

@@ -16,11 +16,15 @@ import {
 import { manifestKey, openStorageToWrite } from '../../../simulation/storage/index.ts';
 import { DEFAULT_RESULTS } from '../flags/flags.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
+import { exitCodeOf, onSignals } from '../terminal/interruption.ts';
+import { notice } from '../terminal/print.ts';
 import { type WatchedRuns, watchRuns } from '../terminal/progress.ts';
 import { answerSettings, printAnswer, printResults } from './answer.ts';
 import { openCountdown } from './live.ts';
 import { planFromFlags } from './plan-from-flags.ts';
 import { isNewMeasurement, resumePlans, type SimulationRequest } from './resume.ts';
+import { describeRepeat, describeRun, type SelectedRun, selectRun } from './select-run.ts';
+import { observeRun } from './trace.ts';
 
 /** Returns the settings for the host processes that run these plans, or null to run them in memory. */
 export type ProcessSettingsResolver = (
@@ -91,6 +95,12 @@ export async function runPlanned(
     : (flags.sample ?? null);
   let plans = asked.map(({ plan }) => plan);
   rejectTooLarge(plans);
+  const exact = flags.exact === true || isRepeated;
+  if (flags.only !== undefined) {
+    const processes = resolveProcesses(plans, notice);
+    if (processes !== null) validatePlansForProcesses(plans, processes);
+    return runOnly(selectRun(plans, flags)!, flags, { exact, sample });
+  }
 
   async function runAll({ signal, step, move, end, ...runs }: WatchedRuns): Promise<void> {
     let skipped = 0;
@@ -109,16 +119,14 @@ export async function runPlanned(
     if (countdown.sentence !== null) notice(countdown.sentence);
     const onProgress = (share: number) => move(share, countdown.left(share));
     onProgress(0);
-    const exact = flags.exact === true || isRepeated;
     const measurer = createMeasurer({ jobs: flags.jobs, exact, sample, signal, notice });
     if (flags.overlay !== undefined) {
       const { writeOverlay } = await import('./overlay.ts');
       await writeOverlay(flags.overlay, plans, { measurer, notice, signal });
     }
-    if (flags.trace !== undefined) {
-      const { traceFirstRun } = await import('./trace.ts');
-      await traceFirstRun(flags.trace, plans, { measurer, notice, signal });
-    }
+    const selected = selectRun(plans, flags);
+    // Continue after a failure: the stored run fails in the same way, and its error says how to repeat it.
+    const failure = selected && (await observeRun(selected, flags, { measurer, notice, signal }));
     const simulations = await runSimulations(plans, {
       storage,
       measurer,
@@ -131,6 +139,7 @@ export async function runPlanned(
       manifests,
       signal,
       notice,
+      describeRepeat: (place) => describeRepeat(plans, place, flags),
       onRun(_, wasExecuted) {
         step();
         if (wasExecuted) countdown.step();
@@ -138,6 +147,7 @@ export async function runPlanned(
         if (countdown.sentence !== null) onProgress(0);
       },
     });
+    if (failure !== null) throw failure;
     end();
     for (const text of simulations.flatMap(({ manifest }) => describeOutdated(manifest) ?? []))
       notice(text);
@@ -156,6 +166,31 @@ export async function runPlanned(
     (finished) =>
       `. ${options.resumeHint ?? (asked.some(isNewMeasurement) ? liveResumeHint(plans, finished, flags) : defaultResumeHint(plans, flags))}`,
   );
+}
+
+/** Simulates the run of --only, without storing it, and returns the exit code. Throws the error of the run. */
+async function runOnly(
+  selected: SelectedRun,
+  flags: RunFlags,
+  betweenness: { readonly exact: boolean; readonly sample: number | null },
+): Promise<number> {
+  if (flags.resume)
+    throw inputError(
+      '--only stores no results, so there is nothing to resume: replace --resume with --seed',
+    );
+  const { signal, stop } = onSignals();
+  try {
+    const measurer = createMeasurer({ ...betweenness, jobs: flags.jobs, signal, notice });
+    const failure = await observeRun(selected, flags, { measurer, notice, signal });
+    if (failure !== null) throw failure;
+    notice(`${describeRun(selected)} ended without an error; its seed is ${selected.plan.seed}`);
+    return 0;
+  } catch (error) {
+    if (signal.aborted) return exitCodeOf(signal);
+    throw error;
+  } finally {
+    stop();
+  }
 }
 
 const SAME_COMMAND = 'To continue, run the same command again.';

@@ -1,16 +1,17 @@
 /**
- * Writes the trace of a timed run: one JSON object per line for each message, in the order in which the messages leave
- * their nodes.
+ * Writes the trace and the log of a timed run. The trace has one JSON object per line for each message, in the order in
+ * which the messages leave their nodes. The log has the nodes' lines of text, in the order in which they were written.
  */
 import { closeSync, openSync, readSync, statSync, writeFileSync } from 'node:fs';
-import { parametersText } from '../../../analysis/compare/index.ts';
-import { formatCount, inputError } from '../../../base/errors/index.ts';
-import type { TracedMessage } from '../../../engine/events/measurements.ts';
+import { resolve } from 'node:path';
+import { formatCount, GossipError, inputError, visible } from '../../../base/errors/index.ts';
+import type { LogEntry, TracedMessage } from '../../../engine/events/measurements.ts';
 import { type Graph, numberOf } from '../../../graph/index.ts';
-import type { SimulationPlan } from '../../../simulation/plan/index.ts';
 import { executeTimedRun } from '../../../simulation/run/executors/execute-run.ts';
 import { createInterruptibleSetup } from '../../../simulation/run/interruptible-setup.ts';
 import type { RunOptions } from '../../../simulation/run/run-options.ts';
+import type { RunFlags } from '../flags/run-flags.ts';
+import { describeRun, type SelectedRun } from './select-run.ts';
 
 /**
  * Describes a kind of output file for a single run, such as the file of --trace. `noun` names this kind of file in
@@ -19,65 +20,124 @@ import type { RunOptions } from '../../../simulation/run/run-options.ts';
 export type Output = Readonly<Record<'flag' | 'noun' | 'beginning', string>>;
 
 const TRACE: Output = { flag: '--trace', noun: 'a trace', beginning: '{"sent_ms":' };
+const LOG: Output = { flag: '--log', noun: 'a log', beginning: 'time_ms\tnode\ttext\n' };
 /** Buffered lines are flushed once they reach this many characters. */
 const FLUSH_THRESHOLD = 2 ** 16;
 
 /**
- * Simulates the first run of the first timed simulation, writes its trace, and prints which run was traced. Nothing is
- * stored in the results. If the run throws, the file contains the messages up to that point.
+ * Simulates one run, writes the files of --trace and --log, and prints what they contain. Nothing is stored in the
+ * results. If the run fails, the files contain everything up to that point.
  *
- * @throws GossipError `input` if no simulation is timed, if the file cannot be written, or if the file exists and is
- * not a trace. Also throws the errors of the run.
+ * @returns the error of the run, or null if it did not fail
+ * @throws GossipError `input` if a file cannot be written, or if it exists and is another kind of file
  */
-export async function traceFirstRun(
-  file: string,
-  plans: readonly SimulationPlan[],
+export async function observeRun(
+  selected: SelectedRun,
+  files: Pick<RunFlags, 'trace' | 'log'>,
   options: Pick<RunOptions, 'measurer' | 'notice' | 'signal'>,
-): Promise<void> {
-  const plan = plans.find(({ timedKind }) => timedKind !== undefined);
-  if (plan === undefined) {
-    throw inputError(
-      '--trace only works for timed simulations: add --latency to make this simulation timed, or use --history to record the node values of each round',
-    );
-  }
-  const { host } = await createInterruptibleSetup(plan, { history: 'none' }, 0, 0, options, false);
-  const { graph } = plan.graphs[0].source;
-  const descriptor = openOutput(TRACE, file);
-  let text = '';
-  let count = 0;
-  /**
-   * Aborts the run if writing the trace fails. Throwing directly would make the error look like a bug in the protocol
-   * handler that sent the message. With an abort signal, the error is thrown the next time that the run yields.
-   */
+): Promise<GossipError | null> {
+  if (files.trace && files.log && resolve(files.trace) === resolve(files.log))
+    throw inputError(`--trace and --log both name ${files.log}: choose two files`);
+  const { plan, graph, execution, run } = selected;
+  const history = 'none';
+  const { host } = await createInterruptibleSetup(
+    plan,
+    { history },
+    graph,
+    execution,
+    options,
+    false,
+  );
   const failed = new AbortController();
-  const flush = () => {
+  let trace: LineWriter | undefined;
+  let log: LineWriter | undefined;
+  let failure: GossipError | null = null;
+  try {
+    if (files.trace !== undefined) trace = openLineWriter(TRACE, files.trace, '', failed);
+    if (files.log !== undefined) log = openLineWriter(LOG, files.log, LOG.beginning, failed);
+    await executeTimedRun(host, run, {
+      signal: AbortSignal.any([options.signal, failed.signal]),
+      onMessage:
+        trace && ((sent) => trace!.add(formatTraceLine(sent, plan.graphs[graph].source.graph))),
+      onLog: log && ((entry) => formatLogLines(entry).forEach(log!.add)),
+    }).catch((error) => {
+      if (!(error instanceof GossipError)) throw error;
+      failure = error;
+    });
+  } finally {
+    trace?.close();
+    log?.close();
+  }
+  options.signal.throwIfAborted();
+  failed.signal.throwIfAborted();
+  const source = `${describeRun(selected)}${failure === null ? '' : ', up to its failure'}`;
+  if (trace)
+    options.notice(
+      `${files.trace} contains the ${formatCount(trace.count(), 'message')} of ${source}`,
+    );
+  if (log?.count() === 0) {
+    options.notice(
+      `${files.log} has no entries, because no node wrote to stderr or called node.log in ${source}`,
+    );
+  } else if (log)
+    options.notice(
+      `${files.log} contains the ${formatCount(log.count(), 'log line')} of ${source}`,
+    );
+  return failure;
+}
+
+/** Writes lines to a file, through a buffer. */
+interface LineWriter {
+  /** Adds a line, which must end with a newline. */
+  add(line: string): void;
+  count(): number;
+  close(): void;
+}
+
+/**
+ * Opens a file like `openOutput`. If a write fails, `failed` is aborted with the error. Throwing it directly would make
+ * it look like a bug in the protocol handler that caused the write.
+ */
+function openLineWriter(
+  output: Output,
+  file: string,
+  header: string,
+  failed: AbortController,
+): LineWriter {
+  const descriptor = openOutput(output, file);
+  let text = header;
+  let count = 0;
+
+  function flush(): void {
     try {
       if (!failed.signal.aborted) writeFileSync(descriptor, text);
     } catch (error) {
-      failed.abort(fileError(TRACE, file, error));
+      failed.abort(fileError(output, file, error));
     }
     text = '';
-  };
-  const onMessage = (message: TracedMessage) => {
-    count++;
-    text += formatTraceLine(message, graph);
-    if (text.length >= FLUSH_THRESHOLD) flush();
-  };
-  try {
-    const signal = AbortSignal.any([options.signal, failed.signal]);
-    await executeTimedRun(host, 1, { signal, onMessage });
-  } finally {
-    flush();
-    closeSync(descriptor);
   }
-  failed.signal.throwIfAborted();
-  options.notice(`${file} contains the ${formatCount(count, 'message')} of ${firstRunText(plan)}`);
+
+  return {
+    add(line) {
+      count++;
+      text += line;
+      if (text.length >= FLUSH_THRESHOLD) flush();
+    },
+    count: () => count,
+    close() {
+      flush();
+      closeSync(descriptor);
+    },
+  };
 }
 
-/** Describes the first run of a simulation, for messages. */
-export function firstRunText({ folder, graphs, executions }: SimulationPlan): string {
-  const execution = executions.length > 1 ? ` with ${parametersText(executions[0])}` : '';
-  return `run 1 of ${folder} on ${graphs[0].source.name}${execution}`;
+/**
+ * Names the node by its index, as errors and programs do. Control characters are escaped, because logs are read in
+ * terminals.
+ */
+function formatLogLines({ time, node, text }: LogEntry): string[] {
+  const lines = text.replace(/\r?\n?$/, '').split(/\r?\n/);
+  return lines.map((line) => `${time.toFixed(3)}\t${node}\t${visible(line)}\n`);
 }
 
 function formatTraceLine(traced: TracedMessage, graph: Graph): string {
