@@ -64,8 +64,16 @@ export function joinCosts(upper: ProtocolCost = {}, lower: ProtocolCost = {}): P
   const heap: Partial<Record<keyof HeapCost, number>> = { ...lower.heap };
   for (const [name, bytes = 0] of Object.entries(upper.heap ?? {}) as [keyof HeapCost, number?][])
     heap[name] = (heap[name] ?? 0) + bytes;
+  const sum = (a = 0, b = 0) => a + b;
   return {
     ...upper,
+    ...(lower.externalBytes && { externalBytes: sum(upper.externalBytes, lower.externalBytes) }),
+    ...(lower.cpu && {
+      cpu: {
+        start: sum(upper.cpu?.start, lower.cpu.start),
+        event: Math.max(upper.cpu?.event ?? 0, lower.cpu.event),
+      },
+    }),
     heap: upper.heap && lower.heap && (heap as HeapCost),
     onFullViews: upper.onFullViews ?? DEFAULT_ON_FULL_VIEWS,
     probeInterval: lower.probeInterval,

@@ -160,6 +160,11 @@ export const WORKER = {
 /** Seconds per event of a timed run, used if no pilot run has measured the actual cost. */
 export const EVENT = 1.5e-6;
 /**
+ * How much a node's memory outside the heap is assumed to grow, if no pilot run has measured it. A WebAssembly module in
+ * Go starts with 3.6 MB, and needs 9.5 MB under a long load.
+ */
+export const EXTERNAL_GROWTH = 2.5;
+/**
  * Bytes used by a timed run, per node, per slot and per message in flight. `arrays` applies to flooding and exchange
  * protocols, whose state is in typed arrays. `objects` applies to protocols that keep their state in objects, such as
  * gossipsub and Plumtree.

@@ -1,10 +1,13 @@
 /** Estimates the work of timed runs from their settings. */
+import type { ProtocolCost } from '../../model/protocols/cost.ts';
 import { BUILTIN_PROTOCOLS } from '../../model/protocols/index.ts';
 import { findBuiltIn } from '../../model/protocols/protocols.ts';
 import { isMembership } from '../../model/protocols/timed-protocol.ts';
 import { isTimed, type SimulationSpec } from '../../model/settings.ts';
 import type { Setup } from '../../model/setup.ts';
-import { defaultCost } from './protocol-cost.ts';
+import { WORK_PER_EVENT } from '../plan/sharing.ts';
+import { EVENT } from './costs.ts';
+import { defaultCost, guessExternalBytes } from './protocol-cost.ts';
 import { guessViewEvents, type ViewSizes } from './views.ts';
 
 /** The amount of work in a timed run. */
@@ -18,6 +21,12 @@ export interface EventSizes {
    * settings.
    */
   readonly secondsEach?: number;
+  /** Single-thread seconds to start all nodes, if `secondsEach` does not include them. */
+  readonly startSeconds?: number;
+  /** The bytes that all nodes hold outside the heap. Only set if the protocol declares such memory. */
+  readonly externalBytes?: number;
+  /** See `workOfTimedRun`. Only set if the protocol declares its CPU time. */
+  readonly work?: number;
   /**
    * `tried` is the number of pilot runs, and `unfinished` is how many of them were stopped early. If no pilot run
    * finished, `events` is only a guess.
@@ -39,6 +48,45 @@ const SPREAD_MICROS = 1e6;
  * fewer messages.
  */
 export function guessEvents(
+  setup: Pick<Setup, 'graph' | 'time'>,
+  views?: ViewSizes,
+  cost: ProtocolCost = {},
+): EventSizes {
+  const nodes = setup.graph.nodeCount;
+  const guess = {
+    ...countEvents(setup, views),
+    ...(cost.externalBytes && { externalBytes: guessExternalBytes(cost, nodes) }),
+  };
+  if (cost.cpu === undefined) return guess;
+  const secondsEach = Math.max(guess.secondsEach ?? EVENT, cost.cpu.event / 1000);
+  const startSeconds = (nodes * cost.cpu.start) / 1000;
+  const work = ((startSeconds + guess.events * secondsEach) / EVENT) * WORK_PER_EVENT;
+  return { ...guess, secondsEach, startSeconds, work };
+}
+
+/** Returns the work of a timed run, in the units of `MIN_WORK_FOR_THREADS`. */
+export function workOfTimedRun({ work, events }: EventSizes): number {
+  return work ?? events * WORK_PER_EVENT;
+}
+
+/**
+ * Estimates the events of a whole broadcast run that has had `events` events in a `share` of its time: the guess for the
+ * whole run is corrected by the error of the guess for that part. Returns null if no item has had time to spread.
+ */
+export function extrapolateEvents(
+  { graph, time }: Pick<Setup, 'graph' | 'time'>,
+  events: number,
+  share: number,
+): number | null {
+  const { workload, warmUp, duration } = time!;
+  const elapsed = share * (warmUp + duration) - warmUp;
+  if (workload.kind === 'exchanges' || elapsed < SPREAD_MICROS) return null;
+  const items = Math.min(workload.items, Math.ceil(elapsed / workload.interval));
+  const part = { ...time!, duration: elapsed, workload: { ...workload, items } };
+  return (events * countEvents({ graph, time }).events) / countEvents({ graph, time: part }).events;
+}
+
+function countEvents(
   { graph, time }: Pick<Setup, 'graph' | 'time'>,
   views?: ViewSizes,
 ): EventSizes {

@@ -12,6 +12,7 @@ import { modelRounds, type RoundsEstimate } from './rounds.ts';
 import type { GraphSizes, SimulationSizes } from './sizes.ts';
 import {
   type TimeNeeds,
+  threadsWorthStarting,
   timeInMemory,
   timeOnPods,
   timeOnProcesses,
@@ -49,7 +50,10 @@ export interface Needs {
   readonly loops: readonly (GraphSizes['loop'] | 'shards')[];
   /** The number of host processes, host pods or worker pods; 0 if the simulation runs in memory. */
   readonly processes: number;
-  /** The number of threads that execute runs. Only set for a membership protocol simulated in a single process. */
+  /**
+   * The number of threads that execute runs. Only set in a single process, for a membership protocol or a protocol with
+   * memory outside the heap.
+   */
   readonly threads?: number;
   /** The peak memory of all local processes, or the total memory request of all pods, in bytes. */
   readonly memory: number;
@@ -95,6 +99,8 @@ export function estimateNeeds(
   if (target.on === 'memory' && sizes.views !== undefined) {
     return { ...common, ...withViews(sizes, sizes.views, Math.min(target.jobs, runs), limits) };
   }
+  if (target.on === 'memory' && externalBytes(sizes) > 0)
+    return { ...common, ...withExternalMemory(sizes, target.jobs, limits) };
   const local =
     target.on === 'memory'
       ? inMemory(sizes, target.jobs, rounds)
@@ -126,15 +132,47 @@ function estimateTimedBytes(
   const all = graphs.flatMap((graph) =>
     graph.inTime ? timedBytes(graph, graph.inTime.inFlight, keepsObjects, threads) : [],
   );
-  return all.length === 0 ? null : Math.max(...all);
+  return all.length === 0 ? null : Math.max(...all) + threads * externalBytes({ graphs });
+}
+
+/** Returns the most memory that the nodes of one run hold outside the heap, in bytes. */
+function externalBytes({ graphs }: Pick<SimulationSizes, 'graphs'>): number {
+  return graphs.reduce((max, { inTime }) => Math.max(max, inTime?.externalBytes ?? 0), 0);
+}
+
+/** Estimates the needs of a protocol with memory outside the heap, which limits the number of threads. */
+function withExternalMemory(sizes: SimulationSizes, jobs: number, limits: Limits) {
+  const wanted = threadsWorthStarting(sizes, jobs);
+  const bytesWith = (threads: number) => estimateTimedBytes(sizes, threads)!;
+  const threads = threadsFor(bytesWith, wanted, limits.memory ?? Infinity);
+  const problems = [
+    findHeapProblem(sizes.heap, limits) ?? [],
+    checkMemoryLimit(bytesWith(threads), limits),
+  ].flat();
+  const notes = [
+    findHeapWarning(sizes.heap, limits) ?? [],
+    threads < wanted && problems.length === 0 ? fewerThreadsText(threads, wanted) : [],
+  ].flat();
+  const time = timeInMemory(sizes, [], threads);
+  return {
+    processes: 0,
+    threads,
+    memory: bytesWith(threads),
+    cluster: null,
+    time,
+    problems,
+    notes,
+  };
 }
 
 /**
  * Returns a warning if a worker pod's memory limit may be too low. The operator computes that limit from the size of
- * the graph alone, but a run needs more memory when many items are in flight at once.
+ * the graph alone, but a run needs more memory when many items are in flight at once, or when its nodes hold
+ * memory outside the heap.
  */
 function warnAboutWorkerMemory(sizes: SimulationSizes, { holders }: ClusterNeeds): string[] {
-  const bytes = sizes.views || sizes.live ? 0 : (estimateTimedBytes(sizes, 1) ?? 0);
+  const isCovered = sizes.live || (sizes.views && externalBytes(sizes) === 0);
+  const bytes = isCovered ? 0 : (estimateTimedBytes(sizes, 1) ?? 0);
   if (bytes <= (parseQuantity(holders.limits.memory ?? '') ?? Number.POSITIVE_INFINITY)) return [];
   return [
     `a worker may need up to ${bytesText(bytes)} of memory, but its limit is ${holders.limits.memory}: set spec.pod.resources.limits.memory to a higher value`,
@@ -147,8 +185,14 @@ function warnAboutWorkerMemory(sizes: SimulationSizes, { holders }: ClusterNeeds
  */
 function withViews(sizes: SimulationSizes, views: ViewSizes, jobs: number, limits: Limits) {
   const { nodes } = findLargestSizes(sizes.graphs);
-  const threads = threadsFor(views, nodes, jobs, limits.memory ?? Infinity);
-  const problem = findViewsProblem(views, nodes, limits) ?? findHeapProblem(sizes.heap, limits);
+  const external = externalBytes(sizes);
+  const bytesWith = (threads: number) => viewBytes(views, nodes, threads) + threads * external;
+  const threads = threadsFor(bytesWith, jobs, limits.memory ?? Infinity);
+  const problem =
+    findViewsProblem(views, nodes, limits) ??
+    findHeapProblem(sizes.heap, limits) ??
+    (external > 0 ? checkMemoryLimit(bytesWith(1), limits)[0] : null) ??
+    null;
   const notes = [
     findHeapWarning(sizes.heap, limits) ?? [],
     threads < jobs ? fewerThreadsText(threads, jobs) : [],
@@ -156,7 +200,7 @@ function withViews(sizes: SimulationSizes, views: ViewSizes, jobs: number, limit
   return {
     processes: 0,
     threads,
-    memory: viewBytes(views, nodes, threads),
+    memory: bytesWith(threads),
     cluster: null,
     time: timeInMemory(sizes, [], threads),
     problems: problem === null ? [] : [problem],
@@ -195,7 +239,10 @@ function onProcesses(
   const processes = Math.max(...shares.map((share) => share.processes));
   const largest = findLargestSizes(sizes.graphs);
   const nodesEach = Math.ceil(largest.nodes / processes);
-  const memory = runnerBytes(largest, processes) + processes * hostBytes(largest, nodesEach);
+  const memory =
+    runnerBytes(largest, processes) +
+    processes * hostBytes(largest, nodesEach) +
+    externalBytes(sizes);
   return { processes, memory, time: timeOnProcesses(sizes, byGraph, shares, target.cores) };
 }
 

@@ -153,7 +153,10 @@ function describeEngineWork(
 ): Pick<GraphSizes, 'loop' | 'inTime'> {
   const setup = plannedSetup(plan, graph);
   if (setup.time !== undefined)
-    return { loop: 'events', inTime: guessEvents(setup, computeViewSizes(plan)) };
+    return {
+      loop: 'events',
+      inTime: guessEvents(setup, computeViewSizes(plan), declaredCost(plan)),
+    };
   return { loop: chooseLoop(setup, plan.spec.repetitions) };
 }
 

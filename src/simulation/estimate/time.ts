@@ -1,5 +1,6 @@
-import { MIN_WORK_FOR_THREADS, WORK_PER_EVENT } from '../plan/index.ts';
+import { MIN_WORK_FOR_THREADS } from '../plan/index.ts';
 import { OPERATOR, POD_WARM_UP, START_HOST, START_POD, START_PROGRAM } from './costs.ts';
+import { workOfTimedRun } from './events.ts';
 import type { GraphSizes, SimulationSizes } from './sizes.ts';
 import {
   configureSeconds,
@@ -26,6 +27,13 @@ export interface TimeNeeds {
   readonly total: number;
 }
 
+/** Returns how many of `jobs` threads a simulation has enough work for. */
+export function threadsWorthStarting(sizes: SimulationSizes, jobs: number): number {
+  const runs = sizes.executions * sizes.repetitions;
+  const work = sum(sizes, ({ nodes, inTime }) => (inTime ? workOfTimedRun(inTime) : nodes) * runs);
+  return work > MIN_WORK_FOR_THREADS ? Math.min(jobs, runs * sizes.graphs.length) : 1;
+}
+
 /**
  * Estimates the time of a simulation that runs in a single process, with up to `jobs` threads.
  *
@@ -36,12 +44,7 @@ export function timeInMemory(
   rounds: readonly number[],
   jobs: number,
 ): TimeNeeds {
-  const runs = sizes.executions * sizes.repetitions;
-  const work = sum(
-    sizes,
-    ({ nodes, inTime }) => (inTime ? inTime.events * WORK_PER_EVENT : nodes) * runs,
-  );
-  const threads = work > MIN_WORK_FOR_THREADS ? Math.min(jobs, runs * sizes.graphs.length) : 1;
+  const threads = threadsWorthStarting(sizes, jobs);
   const starting = START_PROGRAM;
   const measuring = measuringAll(sizes, jobs);
   const { playing, storing } = inMemory(sizes, rounds, 'folder');

@@ -19,7 +19,7 @@ import type { SimulationPlan } from '../plan/plan.ts';
 import { EVENT, VIEWS, WORKER } from './costs.ts';
 import { bytesText, countText } from './format.ts';
 import { estimateHeap, findHeapProblem, type HeapEstimate, mayExceedHeap } from './heap.ts';
-import { declaredCost, defaultCost } from './protocol-cost.ts';
+import { declaredCost, defaultCost, guessExternalBytes } from './protocol-cost.ts';
 
 /** The properties, other than the number of nodes, that determine the needs of a membership protocol. */
 export interface ViewSizes extends Pick<SimulationSpec, 'faults' | 'streams'> {
@@ -175,9 +175,13 @@ export function viewBytes(sizes: ViewSizes, nodes: number, threads = 1): number 
 const MAX_MEMORY_FRACTION = 0.75;
 
 /** Returns how many threads, from 1 to `jobs`, can execute runs concurrently within `memory` bytes. */
-export function threadsFor(sizes: ViewSizes, nodes: number, jobs: number, memory: number): number {
+export function threadsFor(
+  bytesWith: (threads: number) => number,
+  jobs: number,
+  memory: number,
+): number {
   let threads = jobs;
-  while (threads > 1 && viewBytes(sizes, nodes, threads) > MAX_MEMORY_FRACTION * memory) threads--;
+  while (threads > 1 && bytesWith(threads) > MAX_MEMORY_FRACTION * memory) threads--;
   return threads;
 }
 
@@ -289,12 +293,14 @@ export function threadsThatFit(
     const nodes = Math.max(0, ...plan.graphs.map(({ source }) => source.graph.nodeCount));
     // Skip the heap check for a live run, because its nodes run in other processes.
     const heap = plan.spec.live ? undefined : estimateRunHeap(plan);
-    const isLarge =
-      mayExceedHeap(heap) || (sizes && viewBytes(sizes, nodes, threads) > ASSUMED_AVAILABLE_BYTES);
+    const external = guessExternalBytes(declaredCost(plan), nodes);
+    const bytesWith = (count: number) =>
+      (sizes ? viewBytes(sizes, nodes, count) : WORKER.process) + count * external;
+    const isLarge = mayExceedHeap(heap) || bytesWith(threads) > ASSUMED_AVAILABLE_BYTES;
     const room = isLarge ? getAvailableMemory() : { memory: Infinity };
     const problem = (sizes && findViewsProblem(sizes, nodes, room)) ?? findHeapProblem(heap, room);
     if (problem !== null) throw inputError(problem, { field: 'spec.nodes', reason: 'DoesNotFit' });
-    if (sizes !== undefined) threads = threadsFor(sizes, nodes, threads, room.memory);
+    if (sizes !== undefined || external > 0) threads = threadsFor(bytesWith, threads, room.memory);
   }
   return threads;
 }

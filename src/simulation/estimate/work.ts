@@ -56,7 +56,8 @@ export function measureSeconds(
 /** Returns how many seconds one thread needs to simulate a run in a single process. */
 export function runInMemory(sizes: SimulationSizes, graph: GraphSizes, rounds: number): number {
   const { nodes, edges, inTime } = graph;
-  if (inTime !== undefined) return RUN + inTime.events * (inTime.secondsEach ?? EVENT);
+  if (inTime !== undefined)
+    return RUN + (inTime.startSeconds ?? 0) + inTime.events * (inTime.secondsEach ?? EVENT);
   const picks =
     graph.loop === 'general'
       ? 'general'

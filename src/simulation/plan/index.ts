@@ -85,7 +85,6 @@ export {
   processesFor,
   rejectTimedOnHosts,
   type Sharing,
-  WORK_PER_EVENT,
 } from './sharing.ts';
 export {
   MAXIMUM_SEED,

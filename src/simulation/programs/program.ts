@@ -14,6 +14,8 @@ export interface Step {
   readonly lines: readonly string[];
   /** When it wants to continue without input, in microseconds since the nodes started; Infinity if never. */
   readonly deadline: number;
+  /** The size of its memory, if that is known. */
+  readonly memoryBytes?: number;
 }
 
 /** A running copy of a program. */
@@ -25,6 +27,13 @@ export interface Instance {
    * @throws Error if the program exits, traps or exceeds a limit
    */
   step(now: number, line?: string): Step;
+  /**
+   * Decides whether to ask for the node's items after a step, and assumes that the caller does so. An instance that
+   * runs between its steps needs this, because most of its steps only collect output. By default, every step counts.
+   *
+   * @param hasInput whether the step had a line
+   */
+  isReadDue?(now: number, hasInput: boolean): boolean;
   /** Stops the instance and frees its memory. It is safe to call this more than once. */
   close(): void;
 }

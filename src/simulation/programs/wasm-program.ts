@@ -141,7 +141,7 @@ function createInstance(
       const growth = system.memory().byteLength - countedBytes;
       countedBytes += growth;
       if (growth > 0) reserveMemory(growth);
-      return { lines, deadline: blocked!.deadline };
+      return { lines, deadline: blocked!.deadline, memoryBytes: countedBytes };
     },
     close() {
       if (isClosed) return;

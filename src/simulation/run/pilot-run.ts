@@ -1,6 +1,9 @@
+import { collectGarbage } from '../../base/runtime/memory.ts';
 import { mean } from '../../base/statistics/index.ts';
 import { createHost } from '../../engine/index.ts';
 import type { HostConfiguration } from '../../model/index.ts';
+import { EVENT } from '../estimate/costs.ts';
+import { type EventSizes, extrapolateEvents } from '../estimate/events.ts';
 import { mayExceedHeap } from '../estimate/heap.ts';
 import {
   computeSimulationSizes,
@@ -9,6 +12,8 @@ import {
   type RoundsEstimate,
   type SimulationSizes,
 } from '../estimate/index.ts';
+import { declaredCost } from '../estimate/protocol-cost.ts';
+import type { GraphSizes } from '../estimate/sizes.ts';
 import { viewBytes } from '../estimate/views.ts';
 import type { SimulationPlan } from '../plan/index.ts';
 import { executeRun, startTimedRun } from './executors/execute-run.ts';
@@ -105,11 +110,11 @@ async function executePilotRuns(
 /** Maximum total number of events in all timed pilot runs, which then take a few seconds or less. */
 const MAX_EVENTS = 2_000_000;
 /**
- * Memory and time limits for the pilot runs of a membership protocol, whose events can be slow to process. The elapsed
- * time is checked after every `SLICE` events.
+ * Memory and time limits for the pilot runs of protocols whose events can be slow to process: membership protocols, and
+ * those that declare their CPU time. The elapsed time is checked after as much work as `SLICE` ordinary events.
  */
-const MAX_VIEW_BYTES = 2 ** 29;
-const MAX_VIEW_SECONDS = 4;
+const MAX_BYTES = 2 ** 29;
+const MAX_SECONDS = 4;
 const SLICE = 10_000;
 
 /**
@@ -124,75 +129,120 @@ export async function estimateTimedByPilot(
   sizes: SimulationSizes,
   measurer: Measurer,
 ): Promise<SimulationSizes> {
-  if (mayExceedHeap(sizes.heap)) return sizes;
+  if (mayExceedHeap(sizes.heap) || plan.protocol.isExecutable) return sizes;
   const graphs = [...sizes.graphs];
   const chosen = sampleIndices(graphs.length, MAX_PILOT_GRAPHS);
   const executions = sampleIndices(plan.executions.length, MAX_PILOT_EXECUTIONS);
   const budget = MAX_EVENTS / chosen.length / executions.length;
   const { views } = sizes;
-  const isSmall = (nodes: number) =>
-    nodes <= budget / 10 && (views === undefined || viewBytes(views, nodes) <= MAX_VIEW_BYTES);
-  const seconds = views ? MAX_VIEW_SECONDS / chosen.length / executions.length : Infinity;
-  for (const graph of chosen.filter((index) => isSmall(graphs[index].nodes))) {
+  const { cpu, externalBytes = 0 } = declaredCost(plan);
+  const seconds = views || cpu ? MAX_SECONDS / chosen.length / executions.length : Infinity;
+  const slice =
+    seconds === Infinity ? Infinity : SLICE * Math.min(1, EVENT / ((cpu?.event ?? 0) / 1000));
+  const isSmall = ({ nodes, inTime }: GraphSizes) =>
+    nodes <= budget / 10 &&
+    (views ? viewBytes(views, nodes) : 0) + nodes * externalBytes <= MAX_BYTES &&
+    // A pilot run that does little more than start its nodes would tell nothing about their events.
+    (inTime!.startSeconds ?? 0) <= seconds / 2;
+  for (const graph of chosen.filter((index) => isSmall(graphs[index]))) {
     const runs: PilotRun[] = [];
     for (const execution of executions) {
       const { host } = await pilotSetup(plan, sizes, graph, execution, measurer);
       let left = budget;
       for (let run = 1; run <= Math.min(MAX_PILOT_RUNS, plan.spec.repetitions); run++) {
-        const pilot = await executeTimedPilot(host, run, left, seconds);
+        // The garbage of earlier runs would hide the growth of this run's memory.
+        if (externalBytes > 0) collectGarbage();
+        const pilot = await executeTimedPilot(host, run, { events: left, seconds, slice });
         runs.push(pilot);
         left -= pilot.events;
         if (left < pilot.events || pilot.seconds > seconds / MAX_PILOT_RUNS) break;
       }
     }
-    const guess = graphs[graph].inTime!;
-    const unfinished = runs.filter(({ isOver }) => !isOver).length;
-    const inTime = {
-      ...guess,
-      tried: runs.length,
-      unfinished,
-      events: mean(
-        runs.map(({ events, isOver, share }) =>
-          // Extrapolate the event count of an unfinished run. A membership protocol is active throughout a run, so
-          // assume that its events continue at no less than the rate measured so far.
-          isOver ? events : Math.max(events / (views ? share : 1), guess.events),
-        ),
-      ),
-      // Use the fastest run, because the first runs include JIT compilation.
-      secondsEach: Math.max(
-        unfinished > 0 ? (guess.secondsEach ?? 0) : 0,
-        Math.min(...runs.map((run) => run.seconds / Math.max(1, run.events))),
-      ),
-    };
+    const { nodes, inTime: guess } = graphs[graph];
+    const inTime = summarizePilots(runs, guess!, views !== undefined, nodes * externalBytes);
     graphs[graph] = { ...graphs[graph], inTime };
   }
   return { ...sizes, graphs };
 }
 
+/**
+ * Corrects a guess with the pilot runs of its graph.
+ *
+ * @param minExternalBytes the memory outside the heap that the nodes start with
+ */
+function summarizePilots(
+  runs: readonly PilotRun[],
+  guess: EventSizes,
+  hasViews: boolean,
+  minExternalBytes: number,
+): EventSizes {
+  const unfinished = runs.filter(({ isOver }) => !isOver).length;
+  const isDeclared = guess.startSeconds !== undefined;
+  function countEvents({ host, events, isOver, share }: PilotRun): number {
+    if (isOver) return events;
+    // A membership protocol is active throughout a run, so assume that its events continue at no less than the rate
+    // measured so far.
+    if (hasViews) return Math.max(events / share, guess.events);
+    const extrapolated = isDeclared ? extrapolateEvents(host, events, share) : null;
+    return extrapolated ?? Math.max(events, guess.events);
+  }
+  // Nodes start only once, so their start must not be extrapolated with the events.
+  const startSeconds = Math.min(guess.startSeconds ?? 0, ...runs.map(({ seconds }) => seconds / 2));
+  // Use the fastest run, because the first runs include JIT compilation.
+  const secondsEach = Math.min(
+    ...runs.map(({ seconds, events }) => (seconds - startSeconds) / Math.max(1, events)),
+  );
+  const measuredBytes = Math.max(minExternalBytes, ...runs.map((run) => run.externalBytes));
+  return {
+    ...guess,
+    tried: runs.length,
+    unfinished,
+    events: mean(runs.map(countEvents)),
+    secondsEach: Math.max(
+      unfinished > 0 && !isDeclared ? (guess.secondsEach ?? 0) : 0,
+      secondsEach,
+    ),
+    ...(isDeclared && { startSeconds }),
+    ...(guess.externalBytes && {
+      externalBytes: Math.max(unfinished > 0 ? guess.externalBytes : 0, measuredBytes),
+    }),
+  };
+}
+
 interface PilotRun {
+  readonly host: HostConfiguration;
   readonly events: number;
   readonly seconds: number;
   readonly isOver: boolean;
   /** The fraction of the run's simulated time that was completed; always above 0. */
   readonly share: number;
+  /** The peak growth of the memory outside the heap. */
+  readonly externalBytes: number;
 }
 
-/** Executes a timed run until it ends, or until it reaches about `maxEvents` events or `maxSeconds` seconds. */
+/**
+ * Executes a timed run until it ends, or until it reaches about `max.events` events or `max.seconds` seconds. The limits
+ * are checked after every `max.slice` events.
+ */
 async function executeTimedPilot(
   host: HostConfiguration,
   repetition: number,
-  maxEvents: number,
-  maxSeconds: number,
+  max: Readonly<Record<'events' | 'seconds' | 'slice', number>>,
 ): Promise<PilotRun> {
   const run = await startTimedRun(host, repetition);
+  const before = process.memoryUsage().external;
   const begin = performance.now();
-  const slice = Math.min(maxEvents, maxSeconds < Infinity ? SLICE : Infinity);
+  const slice = Math.ceil(Math.min(max.events, max.slice));
+  let externalBytes = 0;
   for (let events = slice; ; events += slice) {
-    const measured = run.advance(Math.ceil(slice));
+    const measured = run.advance(slice);
     const seconds = (performance.now() - begin) / 1000;
-    if (measured !== null) return { events: measured.events, seconds, isOver: true, share: 1 };
-    if (events < maxEvents && seconds < maxSeconds) continue;
-    return { events, seconds, isOver: false, share: run.progress() || 1 };
+    externalBytes = Math.max(externalBytes, process.memoryUsage().external - before);
+    const used = { host, seconds, externalBytes };
+    if (measured !== null) return { ...used, events: measured.events, isOver: true, share: 1 };
+    if (events < max.events && seconds < max.seconds) continue;
+    run.close();
+    return { ...used, events, isOver: false, share: run.progress() || 1 };
   }
 }
 

@@ -1,8 +1,9 @@
 import { setImmediate } from 'node:timers/promises';
 import { GossipError, inputError } from '../../base/errors/index.ts';
 import { oldSpaceLimit } from '../../base/runtime/memory.ts';
-import { guessEvents } from '../estimate/events.ts';
+import { guessEvents, workOfTimedRun } from '../estimate/events.ts';
 import { findHeapWarning } from '../estimate/heap.ts';
+import { declaredCost } from '../estimate/protocol-cost.ts';
 import {
   computeViewSizes,
   estimateRunHeap,
@@ -25,7 +26,6 @@ import {
   resolveHistory,
   type SimulationPlan,
   sizeOfPart,
-  WORK_PER_EVENT,
   withStoredCutOffRule,
 } from '../plan/index.ts';
 import { createRunRecord } from '../record/create-record.ts';
@@ -291,7 +291,8 @@ export function countRuns(plans: readonly SimulationPlan[]): number {
  */
 function workOfRun(plan: SimulationPlan, graph: PlannedGraph): number {
   if (plan.timedKind === undefined) return graph.source.graph.nodeCount;
-  return guessEvents(plannedSetup(plan, graph), computeViewSizes(plan)).events * WORK_PER_EVENT;
+  const setup = plannedSetup(plan, graph);
+  return workOfTimedRun(guessEvents(setup, computeViewSizes(plan), declaredCost(plan)));
 }
 
 /** Returns the total work of all runs that this process executes. */

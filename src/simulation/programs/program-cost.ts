@@ -1,0 +1,79 @@
+/** Measures what a node of a program costs. Languages differ by a factor of 20, so no constant would do. */
+import type { ProtocolCost } from '../../model/protocols/cost.ts';
+import type { TimedValues } from '../../model/protocols/timed-protocol.ts';
+import { type Declaration, formatRequest, nodeAddress } from './messages.ts';
+import type { Instance, Launch } from './program.ts';
+import { broadcasts } from './program-node.ts';
+
+/** The number of events to time. */
+const EVENTS = 41;
+const NODES = [0, 1].map(nodeAddress);
+
+/**
+ * Returns the `estimateCost` of a program. Its first call runs one instance briefly. The times vary with the machine,
+ * but no result depends on them.
+ */
+export function createCostEstimator(
+  launch: Launch,
+  declaration: Declaration | undefined,
+): (parameters: TimedValues) => ProtocolCost {
+  let cost: ProtocolCost | undefined;
+  return (parameters) => {
+    cost ??= measureCost(launch, declaration, parameters);
+    return cost;
+  };
+}
+
+function measureCost(
+  launch: Launch,
+  declaration: Declaration | undefined,
+  parameters: TimedValues,
+): ProtocolCost {
+  let instance: Instance | undefined;
+  let [draws, requests, now, deadline, externalBytes] = [0, 0, 0, 0, 0];
+
+  function step(body?: object): void {
+    const result = instance!.step(now, body && formatRequest(0, ++requests, body));
+    deadline = result.deadline;
+    externalBytes = result.memoryBytes ?? 0;
+  }
+
+  function start(): void {
+    instance = launch({ random: () => (++draws * Math.SQRT2) % 1, onLog() {} });
+    const gossip = declaration && { parameters, itemBytes: 0 };
+    step({ type: 'init', node_id: NODES[0], node_ids: NODES, gossip });
+    if (declaration?.membership !== undefined) return;
+    step({ type: 'topology', topology: { [NODES[0]]: [NODES[1]], [NODES[1]]: [NODES[0]] } });
+  }
+
+  /** With one neighbor, a new item makes a node read and write about one message, as an average event does. */
+  function handleEvent(item: number): void {
+    if (!broadcasts(declaration)) {
+      if (deadline < Infinity) now = deadline;
+      step();
+      return;
+    }
+    step({ type: 'broadcast', message: item });
+    if (!declaration?.reports?.includes('deliveries')) step({ type: 'read' });
+  }
+
+  const cpu = { start: 0, event: 0 };
+  try {
+    cpu.start = measureTime(start);
+    const times = Array.from({ length: EVENTS }, (_, item) => measureTime(() => handleEvent(item)));
+    // The median ignores the events in which functions are compiled, or another process has the core.
+    cpu.event = times.sort((a, b) => a - b)[EVENTS >> 1];
+  } catch {
+    // A run reports the failure, with its node and its time.
+  } finally {
+    instance?.close();
+  }
+  return { externalBytes, cpu };
+}
+
+/** Returns how long `work` takes, in milliseconds. */
+function measureTime(work: () => void): number {
+  const begin = performance.now();
+  work();
+  return performance.now() - begin;
+}
