@@ -96,11 +96,12 @@ export function protocolsCommand(done: (code: number) => void): Command {
       command: 'list all protocols, or check a custom one',
       list: 'list all protocols: exchange protocols with the aggregates and flags that they support, and timed protocols with their parameters and presets',
       check: 'run a protocol on small graphs, and report the rules that it violates',
-      file: 'protocol file (.ts, .js)',
+      file: 'protocol file (.ts, .js), or a program as a WASI module (.wasm)',
       exampleFile: 'protocols/hear-twice.ts',
     },
     folderFlag: PROTOCOLS_FLAG,
-    list: (flags) => listProtocols(codeFolders(flags).protocols),
+    list: (flags) =>
+      listProtocols(codeFolders(flags).protocols, (text) => console.error(`warning: ${text}`)),
     tables: [
       {
         columns: { protocol: 24, 'what it does': 50, computes: 20, supports: 26 },

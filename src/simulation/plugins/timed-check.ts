@@ -39,6 +39,7 @@ const FIELDS = [
   'estimateCost',
   'drawing',
   'settle',
+  'disposeState',
 ];
 const MEMBERSHIP_FIELDS = ['membership', 'mostItemBytes', 'defaults'];
 
@@ -127,7 +128,7 @@ const MEMBERSHIP_CASES: readonly Case[] = [
  * runs with flooding on top. The protocol's shape is checked by `loadPluginFile`, not here.
  *
  * @param file the protocol's file, used to find the line of a thrown error
- * @param onProgress called after each case
+ * @param onProgress called after each case, and regularly during a case
  * @returns the first case that breaks each rule
  */
 export function checkTimedProtocol(
@@ -139,7 +140,8 @@ export function checkTimedProtocol(
   const used = new Set<string>();
   const add = (key: string, check: TimedRule, message: string, testCase: string) => {
     const isHarmless = check === 'message changed';
-    if (!findings.has(key)) findings.set(key, { check, testCase, message, isHarmless });
+    const text = file.endsWith('.wasm') ? withProgramFix(message) : message;
+    if (!findings.has(key)) findings.set(key, { check, testCase, message: text, isHarmless });
   };
   for (const name of Object.keys(protocol.counters ?? {}).filter((counter) =>
     isReservedColumn(counter, isMembership(protocol)),
@@ -165,8 +167,9 @@ export function checkTimedProtocol(
     for (const testCase of isMembership(protocol) ? MEMBERSHIP_CASES : CASES) {
       const report: Observer['report'] = (rule, message) =>
         add(rule, rule, message, `${testCase.name}, ${preset}`);
+      const configuration = createConfiguration(spied, file, settings, testCase);
       // Skip the remaining cases after a failed run, because they would fail in the same way.
-      isComplete &&= runCase(createConfiguration(spied, file, settings, testCase), report, used);
+      isComplete &&= runCase(configuration, { report, onProgress }, used);
       onProgress?.();
     }
   }
@@ -266,7 +269,7 @@ function createConfiguration(
 /** Runs one case. Returns whether the run finished without throwing. */
 function runCase(
   configuration: HostConfiguration,
-  onProblem: Observer['report'],
+  { report: onProblem, onProgress }: Pick<Observer, 'report' | 'onProgress'>,
   used: Set<string>,
 ): boolean {
   const protocol = configuration.timedProtocol!;
@@ -277,19 +280,17 @@ function runCase(
     broken.add(rule);
     onProblem(rule, message);
   };
-  let isEchoing = false;
-  const { watched, finish } = watchProtocol(protocol, {
+  const { admits, isEchoing } = createQuietPhase(configuration);
+  const { watched, checkPeers, finish } = watchProtocol(protocol, {
     report,
     used: (method) => used.add(method),
-    admits(handler, now) {
-      const seconds = (now - (protocol.warmUp ?? 0)) / 1000;
-      if (handler === 'receive' && seconds > end - 1) isEchoing = true;
-      return handler !== 'timeout' || seconds < end - QUIET_SECONDS;
-    },
+    admits,
+    onProgress,
   });
   try {
     const run = createTimedRun({ ...configuration, timedProtocol: withFlooding(watched) }, 1);
     const { spread, membership } = withMonitoredGlobals(report, () => run.advance(Infinity)!);
+    checkPeers();
     // Skip the check for shared state if the protocol is nondeterministic. Its calls to Math.random or a clock would be
     // misreported as shared state.
     if (!broken.has('deterministic')) finish();
@@ -299,7 +300,7 @@ function runCase(
       if (problem !== null) report('views', problem);
     }
     if (faults !== undefined) return true;
-    if (isEchoing) {
+    if (isEchoing() && echoesWithoutClocks(configuration, onProgress)) {
       report(
         'ends',
         `nodes still answer each other's messages ${QUIET_SECONDS - 1} s after the last timer fired; forward an item only if node.deliver returns true`,
@@ -316,11 +317,57 @@ function runCase(
     }
     return true;
   } catch (error) {
+    checkPeers();
     if (!broken.has('ends') && !broken.has('own state')) {
       report('runs', thrownText(error));
     }
     return false;
   }
+}
+
+/** Suppresses timers from `start` on, in milliseconds, and notices whether messages still arrive in the last second. */
+function createQuietPhase({ time }: HostConfiguration) {
+  const end = (time!.warmUp + time!.duration) / 1000;
+  const start = end - QUIET_SECONDS * 1000;
+  let isEchoing = false;
+  const admits: Observer['admits'] = (handler, now) => {
+    if (handler === 'receive' && now > end - 1000) isEchoing = true;
+    return handler !== 'timeout' || now < start;
+  };
+  return { start, admits, isEchoing: () => isEchoing };
+}
+
+/**
+ * Repeats a case with clocks that stop when the timers do. A node that keeps its own deadlines, as a program does,
+ * catches up on them whenever a message wakes it, so suppressing its timers is not enough to silence it.
+ */
+function echoesWithoutClocks(configuration: HostConfiguration, onProgress?: () => void): boolean {
+  const { start, admits, isEchoing } = createQuietPhase(configuration);
+  const observer = { report() {}, used() {}, admits, onProgress, clocksStopAt: start };
+  const { watched } = watchProtocol(configuration.timedProtocol!, observer);
+  const run = createTimedRun({ ...configuration, timedProtocol: withFlooding(watched) }, 1);
+  try {
+    withMonitoredGlobals(observer.report, () => run.advance(Infinity));
+  } catch {
+    // This run proves nothing, so the finding of the first run stands.
+    return true;
+  }
+  return isEchoing();
+}
+
+/** The fixes that name methods of `node`, each with its counterpart for a program, which has messages instead. */
+const PROGRAM_FIXES = [
+  ['only if node.deliver returns true', 'only the first time that it arrives'],
+  ['call node.deliver', 'list their items in read_ok, or report each delivery'],
+  ['join through node.contact', 'join through the contact in init'],
+  ["that the protocol's defaults() returns", 'that the program declares in defaults'],
+] as const;
+
+function withProgramFix(message: string): string {
+  return PROGRAM_FIXES.reduce(
+    (text, [fix, counterpart]) => text.replace(fix, counterpart),
+    message,
+  );
 }
 
 /**

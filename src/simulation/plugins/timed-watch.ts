@@ -27,6 +27,7 @@ type Handler = (typeof HANDLERS)[number];
 const EVENTS = ['send', 'sendUrgent', 'dial', 'sendDatagram', 'setTimer'];
 const METHODS = [
   'neighbors',
+  'topology',
   'hasDialed',
   'backlog',
   'random',
@@ -58,6 +59,8 @@ export type TimedRule =
 const MAX_EVENTS_PER_SECOND = 50_000;
 /** The number of handler calls to record and replay. Later calls in a run are not recorded. */
 const RECORDED_CALLS = 5000;
+/** The number of handler calls between two reports of progress. */
+const CALLS_PER_PROGRESS = 100;
 
 /** One call of a handler, with every call that it made to `node`. */
 interface Call {
@@ -88,23 +91,33 @@ export interface Observer {
   used(method: string): void;
   /** Returns whether to forward the engine's call to the protocol's handler. */
   admits(handler: Handler, now: number): boolean;
+  /** Called regularly while handlers keep returning. */
+  onProgress?(): void;
+  /** The time at which the nodes' clocks stop, in milliseconds. By default, they never do. */
+  readonly clocksStopAt?: number;
 }
 
 /**
- * Returns a monitored wrapper around a protocol, and a `finish` function. Call `finish` after a complete run, to check
- * whether nodes shared any mutable state.
+ * Returns a monitored wrapper around a protocol. Call `checkPeers` after a run, to check to whom nodes have sent. Call
+ * `finish` after a complete run, to check whether nodes shared any mutable state.
  */
 export function watchProtocol(
   protocol: TimedProtocol,
-  { report, used, admits }: Observer,
-): { readonly watched: TimedProtocol; finish(): void } {
+  { report, used, admits, onProgress, clocksStopAt = Infinity }: Observer,
+): { readonly watched: TimedProtocol; checkPeers(): void; finish(): void } {
   const nodes: NodeRecord[] = [];
   const calls: Call[] = [];
   const sharing = createSharedStateDetector();
   const load = { second: 0, events: 0 };
+  let callCount = 0;
+  const countCall = () => void (++callCount % CALLS_PER_PROGRESS === 0 && onProgress?.());
+  /** The first message to a node that is not a neighbor. It is allowed if the nodes have read the whole topology. */
+  let stray: string | undefined;
+  let knowsAllNodes = isMembership(protocol);
 
   function checkRequest(node: MembershipNode, method: string, [peer]: unknown[]): void {
     used(method);
+    if (method === 'topology') knowsAllNodes = true;
     if (!EVENTS.includes(method)) return;
     const second = Math.floor(node.now / 1000);
     if (second !== load.second) Object.assign(load, { second, events: 0 });
@@ -116,18 +129,15 @@ export function watchProtocol(
       );
       throw new Error(problem);
     }
-    const isFree = method === 'setTimer' || isMembership(protocol);
-    if (!isFree && !node.neighbors().includes(peer as number)) {
-      report(
-        'neighbors',
-        `node ${node.id} sends to ${inspect(peer)}, which is not its neighbor; take peers from node.neighbors()`,
-      );
-    }
+    if (method === 'setTimer' || knowsAllNodes || node.neighbors().includes(peer as number)) return;
+    stray ??= `node ${node.id} sends to ${inspect(peer)}`;
   }
 
-  function handle(handler: Handler, node: MembershipNode, given: unknown[]): void {
-    const { id, nodeCount, now, parameters, itemBytes, streamTimeout, warmUp } = node;
-    if (!admits(handler, now)) return;
+  function handle(handler: Handler, node: MembershipNode, given: unknown[]): unknown {
+    const { id, nodeCount, parameters, itemBytes, streamTimeout, warmUp } = node;
+    if (!admits(handler, node.now)) return;
+    countCall();
+    const now = Math.min(node.now, clocksStopAt);
     const facts = { id, nodeCount, now, parameters, itemBytes, streamTimeout, warmUp };
     const isRecorded = calls.length < RECORDED_CALLS;
     const call: Call = { handler, facts, given: isRecorded ? clone(given) : [], requests: [] };
@@ -146,6 +156,8 @@ export function watchProtocol(
         'the "receive" handler modifies the message; this is harmless, but each receiver gets its own copy, so the sender and other receivers will not see the change',
       );
     }
+    // The engine keeps the state only to pass it to `disposeState`.
+    return handler === 'start' ? nodes[id].state : undefined;
   }
 
   const handlers = HANDLERS.filter((handler) => protocol[handler] !== undefined).map((handler) => [
@@ -154,10 +166,14 @@ export function watchProtocol(
   ]);
   return {
     watched: Object.create(protocol, Object.fromEntries(handlers)),
+    checkPeers() {
+      if (stray === undefined || knowsAllNodes) return;
+      report('neighbors', `${stray}, which is not its neighbor; take peers from node.neighbors()`);
+    },
     finish() {
       const changed = sharing.changed();
       if (changed !== null) report('own state', `${changed}; create it in start`);
-      const differing = firstDifference(protocol, calls);
+      const differing = firstDifference(protocol, calls, countCall);
       if (differing === null) return;
       const { handler, facts } = differing;
       report(
@@ -230,31 +246,42 @@ function callHandler(
  * If a node depends only on its own events, it makes the same method calls as before. Returns the first handler call
  * that behaves differently, or null.
  */
-function firstDifference(protocol: TimedProtocol, calls: readonly Call[]): Call | null {
+function firstDifference(
+  protocol: TimedProtocol,
+  calls: readonly Call[],
+  onCall: () => void,
+): Call | null {
   for (const nodeCalls of Map.groupBy(calls, ({ facts }) => facts.id).values()) {
     const kept: NodeRecord = { timers: new Map(), timersSet: 0 };
-    for (const call of nodeCalls) {
-      const open = [...call.requests];
-      try {
-        callHandler(
-          protocol,
-          call,
-          kept,
-          () => {},
-          (method, given) => {
-            const next = open.shift();
-            if (next?.method === method && isDeepStrictEqual(next.given, clone(given)))
-              return next.answer;
-            throw new Error('another request');
-          },
-        );
-      } catch {
-        return call;
-      }
-      if (open.length > 0) return call;
-    }
+    const differing = nodeCalls.find((call) => {
+      onCall();
+      if (call.handler === 'start') disposeState(protocol, kept);
+      return !behavesAsRecorded(protocol, call, kept);
+    });
+    disposeState(protocol, kept);
+    if (differing !== undefined) return differing;
   }
   return null;
+}
+
+function behavesAsRecorded(protocol: TimedProtocol, call: Call, kept: NodeRecord): boolean {
+  const open = [...call.requests];
+  function answer(method: string, given: unknown[]): unknown {
+    const next = open.shift();
+    if (next?.method === method && isDeepStrictEqual(next.given, clone(given))) return next.answer;
+    throw new Error('another request');
+  }
+  try {
+    callHandler(protocol, call, kept, () => {}, answer);
+  } catch {
+    return false;
+  }
+  return open.length === 0;
+}
+
+function disposeState(protocol: TimedProtocol, kept: NodeRecord): void {
+  if (kept.state !== undefined) protocol.disposeState?.(kept.state);
+  kept.state = undefined;
 }
 
 /**

@@ -1,4 +1,5 @@
 /** Turns a program into a timed protocol, with one instance of the program per node. */
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Caveat, ProtocolDescription } from '../../model/protocols/description.ts';
 import type { TimedProtocol } from '../../model/protocols/timed-protocol.ts';
 import {
@@ -37,6 +38,24 @@ const JSON_SIZES: Caveat = {
  * @throws Error if the program fails, or does not answer `init`
  */
 export function readDeclaration(launch: Launch): Declaration | undefined {
+  for (const steps = probe(launch); ; ) {
+    const { done, value } = steps.next();
+    if (done) return value;
+  }
+}
+
+/** Does the same for a program that follows the real clock. */
+export async function awaitDeclaration(launch: Launch): Promise<Declaration | undefined> {
+  const start = performance.now();
+  for (const steps = probe(launch); ; ) {
+    const { done, value } = steps.next();
+    if (done) return value;
+    await sleep(Math.max(0, start + value / 1000 - performance.now()));
+  }
+}
+
+/** Steps an instance until it answers `init`. Yields the time of the next step, in microseconds since the start. */
+function* probe(launch: Launch): Generator<number, Declaration | undefined> {
   const log = createLogTail();
   let draws = 0;
   // The instance is discarded, so any sequence will do, as long as it is not constant.
@@ -58,6 +77,7 @@ export function readDeclaration(launch: Launch): Declaration | undefined {
         return parseField(declarationSchema.optional(), reply.gossip, 'body.gossip');
       if (now >= INIT_TIMEOUT_MS * 1000) throw new Error(NO_INIT_OK);
       [now, input] = [Math.min(deadline, INIT_TIMEOUT_MS * 1000), undefined];
+      yield now;
     }
   } catch (error) {
     const { message } = log.explain(error);
@@ -67,6 +87,31 @@ export function readDeclaration(launch: Launch): Declaration | undefined {
   }
 }
 
+/** The state of a node. */
+interface State {
+  /** Returns the node's program, which from now on acts through this node object. */
+  enter(node: object): ProgramNode;
+  close(): void;
+}
+
+/** A program outlives a handler, but a node object does not. The program therefore gets a proxy for the latest one. */
+function createState(first: Node, launch: Launch, declaration: Declaration | undefined): State {
+  let latest = first;
+  // An instance stores this function, so it must look up the node on each call.
+  const random = () => latest.random();
+  const proxy = new Proxy({} as Node, {
+    get: (_, name: keyof Node) => (name === 'random' ? random : latest[name]),
+  });
+  const program = createProgramNode(proxy, launch, declaration);
+  return {
+    enter(node) {
+      latest = node as Node;
+      return program;
+    },
+    close: program.close,
+  };
+}
+
 /** Returns the protocol of a program. Validate the result like any custom protocol, because it has declared fields. */
 export function createProgramProtocol(
   launch: Launch,
@@ -74,7 +119,7 @@ export function createProgramProtocol(
 ): TimedProtocol {
   const { reports = [], defaults, description, broadcasts: _, ...declared } = declaration ?? {};
   const { caveats = [] }: ProtocolDescription = description ?? {};
-  const protocol: Omit<TimedProtocol<ProgramNode, Packet, Timer>, 'publish'> = {
+  const protocol: Omit<TimedProtocol<State, Packet, Timer>, 'publish'> = {
     summary: "a program that follows Maelstrom's node protocol",
     warmUp: WARM_UP_MS,
     description: {
@@ -87,13 +132,13 @@ export function createProgramProtocol(
       // Start at a random time in the first half of the warm-up. If all nodes started at once, their periodic timers
       // would stay aligned, which changes delivery times.
       node.setTimer(node.now === 0 ? (node.random() * node.warmUp) / 2 : 0, 'start');
-      return createProgramNode(node, launch, declaration);
+      return createState(node, launch, declaration);
     },
-    receive: ({ state }, _from, { line }) => state.receive(line),
-    timeout: ({ state }, timer) => state.timeout(timer),
+    receive: (node, _from, { line }) => node.state.enter(node).receive(line),
+    timeout: (node, timer) => node.state.enter(node).timeout(timer),
     disposeState: (state) => state.close(),
   };
-  const publish = ({ state }: { state: ProgramNode }, item: number) => state.publish(item);
+  const publish = (node: { state: State }, item: number) => node.state.enter(node).publish(item);
   return {
     ...protocol,
     ...declared,

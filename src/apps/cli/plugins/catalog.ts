@@ -2,6 +2,7 @@
  * Describes the available strategies and protocols, for the commands `gossip strategies` and `gossip protocols` and for
  * the manual.
  */
+import { GossipError } from '../../../base/errors/index.ts';
 import { amountText, durationText } from '../../../base/schema/units.ts';
 import type { LoadedProtocol } from '../../../model/protocols/index.ts';
 import type { Protocol } from '../../../model/protocols/protocol.ts';
@@ -52,18 +53,32 @@ const FEATURES = {
   interest: '--interest',
 } as const;
 
-/** Returns the built-in protocols and the custom ones in these folders. */
-export function listProtocols(folders: readonly string[]): Promise<ProtocolRow[]> {
+/**
+ * Returns the built-in protocols and the custom ones in these folders. A .wasm file that is not a working program is
+ * left out with a warning, because it may be a library that a script loads.
+ */
+export async function listProtocols(
+  folders: readonly string[],
+  warn: (text: string) => void = () => {},
+): Promise<ProtocolRow[]> {
   const protocols = openProtocols(folders);
-  return Promise.all(
-    protocols.names().map(async (name): Promise<ProtocolRow> => {
-      const loaded = await protocols.load(name);
-      const { protocol } = loaded;
-      if (isTimedProtocol(protocol)) return timedRow(loaded, protocol);
-      const { summary, speakers, aggregates, keepsMean = false, supports } = protocol;
-      return { name, summary, speakers, aggregates, keepsMean, supports };
-    }),
-  );
+  const rows: ProtocolRow[] = [];
+  for (const name of protocols.names()) {
+    try {
+      rows.push(describeProtocol(await protocols.load(name)));
+    } catch (error) {
+      if (!(error instanceof GossipError && protocols.fileOf(name).endsWith('.wasm'))) throw error;
+      warn(`${name} is not listed: ${error.message}`);
+    }
+  }
+  return rows;
+}
+
+function describeProtocol(loaded: LoadedProtocol): ProtocolRow {
+  const { name, protocol } = loaded;
+  if (isTimedProtocol(protocol)) return timedRow(loaded, protocol);
+  const { summary, speakers, aggregates, keepsMean = false, supports } = protocol;
+  return { name, summary, speakers, aggregates, keepsMean, supports };
 }
 
 /** Returns the aggregates that an exchange protocol computes, and the flags that it supports. */
