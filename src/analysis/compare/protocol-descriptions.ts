@@ -106,11 +106,12 @@ const FEATURES: ReadonlyMap<string, 'probes' | 'suspects'> = new Map([
   ['first_suspect_ms', 'suspects'],
 ]);
 
-/** The outcomes of a run that reveal whether nodes send probes and raise suspicions. */
+/** The outcomes of a run that reveal whether nodes send probes, raise suspicions and report every copy of an item. */
 interface ObservedRun {
   readonly false_suspicions?: number;
   readonly first_suspect_ms?: number | null;
   readonly first_dead_ms?: number | null;
+  readonly duplicates?: number | null;
 }
 
 /**
@@ -122,7 +123,8 @@ export function withObserved(kind: TimedKind, runs: readonly ObservedRun[]): Tim
   const description: StoredDescription = {
     ...kind.description,
     ...(runs.some((run) => run.false_suspicions) && { probes: true }),
-    ...(runs.some((run) => run.first_suspect_ms !== run.first_dead_ms) && { suspects: true }),
+    ...(kind.description?.suspects !== null &&
+      runs.some((run) => run.first_suspect_ms !== run.first_dead_ms) && { suspects: true }),
   };
   return { ...kind, description };
 }
@@ -153,4 +155,28 @@ export function findMissingFeature(
   const isDenied =
     feature && timedKind?.views === 'full' && timedKind.description?.[feature] === false;
   return isDenied ? feature : undefined;
+}
+
+/** The outcomes that are known only if a protocol reports each copy of an item, with its sender. */
+const COPY_OUTCOMES = ['duplicates', 'first_duplicates', 'later_duplicates', 'hops', 'max_hops'];
+
+/** Explains that runs lack an outcome because their protocol does not report what it needs; otherwise returns null. */
+export function explainUnreported(
+  { timedKind, runs }: { timedKind?: Partial<TimedKind>; runs: readonly ObservedRun[] },
+  outcome: string,
+): { problem: string; fix: string } | null {
+  const explain = (what: string, other: string) => ({
+    problem: `the protocol does not report ${what}`,
+    fix: `ask about ${other} instead`,
+  });
+  if (COPY_OUTCOMES.includes(outcome) && runs.some((run) => run.duplicates === null)) {
+    return outcome.endsWith('hops')
+      ? explain('the senders of items', 'mean_ms')
+      : explain('duplicates', 'bytes_per_item');
+  }
+  const feature = FEATURES.get(outcome);
+  if (feature === undefined || timedKind?.description?.[feature] !== null) return null;
+  return feature === 'probes'
+    ? explain('failed probes', 'false_deaths')
+    : explain('suspicions', 'first_dead_ms');
 }

@@ -68,10 +68,16 @@ export interface ProtocolDescription {
   readonly itemLabel?: string;
   /** Descriptions of the protocol's counters, by counter name. */
   readonly outcomes?: Readonly<Record<string, CounterDescription>>;
-  /** Whether nodes probe members and report failed probes with `accuse`. Default: inferred from the runs. */
-  readonly probes?: boolean;
-  /** Whether nodes suspect a member before declaring it dead. Default: inferred from the runs. */
-  readonly suspects?: boolean;
+  /**
+   * Whether nodes probe members and report failed probes with `accuse`. Default: inferred from the runs. Null means
+   * that probes may fail without a report; runs then have no `false_suspicions`.
+   */
+  readonly probes?: boolean | null;
+  /**
+   * Whether nodes suspect a member before declaring it dead. Default: inferred from the runs. Null means that nodes may
+   * suspect a member without a report; runs then have no `first_suspect_ms`.
+   */
+  readonly suspects?: boolean | null;
   /**
    * For each preset, the corresponding block of a product's config file. The analysis uses it to show parameters with
    * the names that they have in that config file.

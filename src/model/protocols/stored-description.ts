@@ -66,8 +66,8 @@ function createSchemas(maxEntries: number, maxLength: number) {
     kindLabels: byName(text).optional(),
     itemLabel: text.optional(),
     outcomes: byName(counter).optional(),
-    probes: flag.optional(),
-    suspects: flag.optional(),
+    probes: flag.nullish(),
+    suspects: flag.nullish(),
   });
   const defaults = byName(z.union([z.number(), text]));
   return {

@@ -123,6 +123,8 @@ export function createProgramProtocol(
     summary: "a program that follows Maelstrom's node protocol",
     warmUp: WARM_UP_MS,
     description: {
+      // A program may probe and suspect members without reporting it, so silence does not mean that there were none.
+      ...(declaration?.membership !== undefined && { probes: null, suspects: null }),
       ...description,
       caveats: reports.includes('bytes') ? caveats : [caveats, JSON_SIZES].flat(),
     },

@@ -89,6 +89,11 @@ const withViews = (wanted: NonNullable<TimedKind['views']>) => ({
   exists: ({ views }: TimedKind) => views === wanted,
   existsWith: `a membership protocol with ${wanted} views`,
 });
+const withReports = (feature: 'probes' | 'suspects', reports: string) => ({
+  exists: ({ views, description }: TimedKind) =>
+    views === 'full' && description?.[feature] !== null,
+  existsWith: `a membership protocol with full views that reports ${reports}`,
+});
 
 const time = (name: keyof NonNullable<Spread['times']>, what: string) =>
   ({
@@ -284,7 +289,7 @@ export const TIMED_OUTCOMES = {
     ...HOPS,
     heading: 'hops',
     definition:
-      'mean number of hops that an item travels until its first delivery at a node, averaged over items. Empty if a node got an item from a relay that had not delivered the item itself',
+      'mean number of hops that an item travels until its first delivery at a node, averaged over items. Empty if the protocol does not report senders, or if a node got an item from a relay that had not delivered the item itself',
     of: ({ spread }) => spread.hops?.mean ?? null,
     summary: interval(2),
   },
@@ -390,7 +395,7 @@ export const TIMED_OUTCOMES = {
   },
   first_suspect_ms: {
     ...detection('firstSuspect', 'first suspected', 'the first node suspects the crashed node'),
-    ...withViews('full'),
+    ...withReports('suspects', 'suspicions'),
     priority: 4,
   },
   first_dead_ms: {
@@ -420,6 +425,7 @@ export const TIMED_OUTCOMES = {
       'false suspicions',
       'failed probes whose target is actually up; each is counted once, at the node that sent the probe',
     ),
+    ...withReports('probes', 'failed probes'),
     priority: 3,
   },
   false_deaths: {

@@ -6,7 +6,7 @@
 
 import { mean } from '../../../base/statistics/index.ts';
 import { percentText } from '../../answer/format.ts';
-import { findMissingFeature } from '../protocol-descriptions.ts';
+import { explainUnreported, findMissingFeature } from '../protocol-descriptions.ts';
 import { type Claim, type Experiment, MISS_TOLERANCE, type Objection } from './claim.ts';
 import { deliveredWord, findCutShort, missingShare } from './cut-short.ts';
 import { activeShare, findDilutedFault, findIdleTail } from './dilution.ts';
@@ -71,8 +71,10 @@ function findLateness({ timedKind, runs }: Experiment): Objection | null {
  * Objects if the outcome does not apply to the protocol. For example, a protocol without probes always has 0 false
  * suspicions, but that should not make it the best in a ranking.
  */
-function findInapplicable({ timedKind }: Experiment, { outcome }: Claim): Objection | null {
-  const feature = findMissingFeature(timedKind, outcome);
+function findInapplicable(experiment: Experiment, { outcome }: Claim): Objection | null {
+  const unreported = explainUnreported(experiment, outcome);
+  if (unreported !== null) return { reason: 'not-applicable', ...unreported };
+  const feature = findMissingFeature(experiment.timedKind, outcome);
   if (feature === undefined) return null;
   const [problem, other] =
     feature === 'probes'
