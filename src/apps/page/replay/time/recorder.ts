@@ -107,6 +107,7 @@ export function createRecorder(
         messages: messages.until(end, ms),
         hops: copies.hops.map((hop) => ({ ...hop, time: ms(hop.time) })),
         duplicates: copies.duplicates.map(ms),
+        hasUnknownSenders: copies.hasUnknownSenders(),
         edges: edges.changes.until(end, ms),
         outages: listOutages(faults, joiners).until(end, ms),
         ...(beliefs && {
@@ -149,6 +150,7 @@ function createCopies(faults: TimedFaults, followed: number, messages: Messages)
     last: number;
   }[] = [];
   let explainer: Explainer;
+  let hasUnknownSenders = false;
   /**
    * Returns the delivery statistics of the final value, for a run that ends at `end`. This variable is set only for
    * exchange protocols. For those protocols, the final value is treated as the run's only item.
@@ -179,6 +181,7 @@ function createCopies(faults: TimedFaults, followed: number, messages: Messages)
     // If an item is split into chunks, the sender may have forwarded a chunk before it had the whole item. In that
     // case, show the whole path of the last chunk, starting at the item's source.
     const isRelayed =
+      from !== null &&
       items[item] !== undefined &&
       (senderHop === undefined || hops[senderHop].time > (explainer.sentAt?.() ?? Infinity));
     const before = isRelayed ? undefined : senderHop;
@@ -215,6 +218,7 @@ function createCopies(faults: TimedFaults, followed: number, messages: Messages)
           items[item].reached++;
           items[item].last = (time - items[item].since) / 1000;
         }
+        hasUnknownSenders ||= isFirst && from === null;
         addCopy(node, item, from, time, isFirst);
         return isFirst;
       },
@@ -253,6 +257,7 @@ function createCopies(faults: TimedFaults, followed: number, messages: Messages)
   return {
     hops,
     duplicates,
+    hasUnknownSenders: () => hasUnknownSenders,
     meters: {
       createDeliveries: createRecordingDeliveries,
       createAgreement: createRecordingAgreement,

@@ -34,7 +34,13 @@ export function Spread({ scene, onSelect }: ExplanationProps) {
       <p class="row">
         {slowest !== undefined && (
           <button type="button" class="main" onClick={() => onSelect(slowest)}>
-            Why was node <Name text={names[slowest]} /> last?
+            {recording.hasUnknownSenders ? (
+              'Show the last node'
+            ) : (
+              <>
+                Why was node <Name text={names[slowest]} /> last?
+              </>
+            )}
           </button>
         )}
         {reached < receivers && missed !== -1 && (
@@ -113,6 +119,11 @@ export function Path({ scene, node, onSelect, onTime }: ExplanationProps & { nod
           </li>
         ))}
       </ol>
+      {recording.hasUnknownSenders && !path[0].isSource && (
+        <p class="quiet">
+          The item's path is unknown, because the protocol does not report who sent each copy.
+        </p>
+      )}
       {recording.isLive && (
         <p class="quiet">
           A live run measures when nodes receive an item, but not what caused the delays along the

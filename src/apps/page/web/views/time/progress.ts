@@ -69,7 +69,8 @@ function createItemProgress({ recording, hopOf, deliveries }: Scene): Progress {
         countUpTo(recording.duplicates, Math.fround(time)),
         'duplicate',
       );
-      const text = `${count(reached)} of ${formatCount(receivers, 'receiver')}, ${duplicates}`;
+      const share = `${count(reached)} of ${formatCount(receivers, 'receiver')}`;
+      const text = recording.hasUnknownSenders ? share : `${share}, ${duplicates}`;
       return { figure: percent(reached, receivers), text };
     },
   };

@@ -1,6 +1,8 @@
 import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { loadWasmProtocol } from '../../../../../simulation/programs/index.ts';
+import { floodModule } from '../../../../../simulation/programs/programs.fixture.ts';
 import { NO_GRAPH, simulateWith } from '../../../../library/simulate-with.ts';
 import { recordRun } from '../../../replay/time/record.ts';
 import { arrange, listArrangements } from './arrangement.ts';
@@ -106,6 +108,19 @@ test('tells the story of a crash with the times of the row, and of the return', 
   );
   const { text } = createSceneProgress(scene, subject).at(milestones[3].time, new Uint8Array(30));
   assert.is(text, `29 consider node ${subject} dead, 0 suspect it, 0 consider it alive`);
+});
+
+test('shows neither duplicates nor paths if senders are unknown', async () => {
+  const protocols = { mine: await loadWasmProtocol(await floodModule()) };
+  const options = { items: 1, peers: 3, latency: '10ms' };
+  const { scene, row } = await played({ ...options, protocol: 'mine', protocols });
+  const { hops, hasUnknownSenders, length, messages } = scene.recording;
+  assert.equal([hasUnknownSenders, hops.length, hops.at(-1).time], [true, 30, row.max_ms]);
+  assert.ok(hops.every(({ before, steps }) => before === undefined && steps.length === 0));
+  assert.ok(messages.left.length >= 29);
+  const textOf = (shown) => createSceneProgress(shown, 0).at(length, new Uint8Array(30)).text;
+  assert.is(textOf(scene), '29 of 29 receivers');
+  assert.match(textOf((await played({ ...options, protocol: 'flood' })).scene), /\d duplicates$/);
 });
 
 test.run();
