@@ -121,11 +121,7 @@ export function createDeliveries(nodeCount: number, faults: TimedFaults): Delive
     if (from === null) hasCopies = false;
     const path = from === null ? 0 : state.hops[from];
     if (!(path > 0)) {
-      if (path !== 0 || from === node) {
-        throw new Error(
-          `deliver(${item}, ${from}) has an invalid sender: the second argument must be the index of another node, from 0 to ${nodeCount - 1}`,
-        );
-      }
+      if (path !== 0 || from === node) throw invalidSender(item, from, nodeCount);
       hasPaths = false;
     }
     state.hops[node] = path + 1;
@@ -204,6 +200,13 @@ export function createDeliveries(nodeCount: number, faults: TimedFaults): Delive
       };
     },
   };
+}
+
+/** Returns the error for a call of `deliver` whose sender is not another node. */
+export function invalidSender(item: number, from: number | null, nodeCount: number): Error {
+  return new Error(
+    `deliver(${item}, ${from}) has an invalid sender: the second argument must be the index of another node, from 0 to ${nodeCount - 1}`,
+  );
 }
 
 /** Counts delays, in ascending order and in microseconds, in the increments of the delivery curve. */

@@ -13,7 +13,7 @@ import { MAX_LIVE_MESSAGE_BYTES } from '../../model/time/settings.ts';
 import { createAgreement } from '../events/agreement.ts';
 import { BELIEFS } from '../events/beliefs.ts';
 import { createBroadcast } from '../events/broadcast.ts';
-import type { createDeliveries } from '../events/deliveries.ts';
+import { type createDeliveries, invalidSender } from '../events/deliveries.ts';
 import { createExchanges } from '../events/exchanges.ts';
 import type { Hosting } from '../events/post.ts';
 import { createViews } from '../events/views.ts';
@@ -214,7 +214,7 @@ function recordDeliveries(
         const isFirst = had.size < had.add(toDeliveryKey(node, item)).size;
         const isNode = from !== null && from >>> 0 === from && from < nodeCount;
         if (isFirst && from !== null && (!isNode || from === node))
-          throw new Error(`deliver(${item}, ${from}) must name the sender`);
+          throw invalidSender(item, from, nodeCount);
         if (isFirst) counts.delivered++;
         record(FACT.deliver, node, isNode ? from : node, item, 0);
         return isFirst;
