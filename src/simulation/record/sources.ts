@@ -40,6 +40,9 @@ export async function recordGraph(
 /**
  * Stores the simulation's custom code and its imports, skipping files that have changed since they were loaded. Does
  * nothing if the manifest has format 1.
+ *
+ * A WebAssembly module is stored too, although it may take several MB: a later build rarely has the same hash, so the
+ * runs could not be repeated without the copy.
  */
 export async function recordCode(
   storage: Storage,
@@ -54,7 +57,8 @@ export async function recordCode(
     const current = [sources.entry, ...sources.imports.values()];
     for (const [key, sha256] of codeObjects(folder, code)) {
       const bytes = current.find((source) => source.sha256 === sha256)?.bytes;
-      if (bytes !== undefined) await storage.put(key, bytes, { contentType: 'text/plain' });
+      const contentType = key.endsWith('.wasm') ? 'application/wasm' : 'text/plain';
+      if (bytes !== undefined) await storage.put(key, bytes, { contentType });
     }
   }
 }

@@ -50,7 +50,7 @@ export async function simulationInArchive(
     if (/^[^/]+\/manifest\.json$/.test(key)) {
       checkObjectSize(file, key, size, 'manifest');
       manifest = parseManifest(Buffer.concat(await Array.fromAsync(pieces)), `${file}: ${key}`);
-    } else if (!/\.(gif|png|gz)$/.test(key)) {
+    } else if (!/\.(gif|png|gz|wasm)$/.test(key)) {
       for await (const piece of pieces) {
         if (piece.includes(0)) throw inputError(`${file}: ${JSON.stringify(key)} is not text`);
       }

@@ -136,6 +136,7 @@ function inferContentType(key: string): string {
     csv: 'text/csv',
     gexf: 'application/xml',
     gif: 'image/gif',
+    wasm: 'application/wasm',
     gz: 'application/gzip',
     png: 'image/png',
   };
