@@ -63,12 +63,17 @@ export function clusterNeeds(sizes: SimulationSizes, deployment: DeploymentSpec)
   const { parallelism = 1, pod } = deployment;
   const isLive = sizes.live !== undefined;
   const nodesPerHost = resolveNodesPerHost({ ...deployment, live: isLive }, largest.nodes);
-  const live = isLive ? liveResources(largest, nodesPerHost, sizes.named?.views) : undefined;
+  // Before a Simulation is submitted, only its memory outside the heap shows that it has a module.
+  const isModule =
+    deployment.moduleSha256 !== undefined || graphs.some(({ inTime }) => inTime?.externalBytes);
+  const live = isLive
+    ? liveResources(largest, nodesPerHost, sizes.named?.views, isModule)
+    : undefined;
   const onHosts = deployment.deployment !== 'memory';
   const count = onHosts ? Math.ceil(largest.nodes / nodesPerHost) : parallelism;
   const estimated = onHosts
     ? (live?.host ?? hostResources(largest, nodesPerHost))
-    : workerResources(largest, sizes.named?.keepsObjects, sizes.named?.views);
+    : workerResources(largest, sizes.named?.keepsObjects, sizes.named?.views, isModule);
   const holders = { count, ...mergeResources(estimated, pod?.resources) };
   const runner = onHosts
     ? { count: 1, ...(live?.runner ?? runnerResources(largest, count)) }

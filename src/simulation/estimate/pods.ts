@@ -56,6 +56,17 @@ const LIVE_CPU = { host: 50, node: 5, maxPerHost: 1000, runner: 250 };
 const LIVE_BYTES = { process: 64e6, peer: 300e3, queued: 2 ** 28, trace: 2 ** 30 };
 
 /**
+ * The memory to assume for a WebAssembly module, in bytes: for its compiled code, and for each node. The operator never
+ * runs the module, so these are the figures of a typical Go program.
+ */
+const MODULE_BYTES = { code: 128e6, node: 12e6 };
+
+/** Returns the memory that a pod needs to run this many nodes of a WebAssembly module, in bytes. */
+function moduleBytes(nodes: number): number {
+  return MODULE_BYTES.code + nodes * MODULE_BYTES.node;
+}
+
+/**
  * Returns the resource requests and limits of a host pod. Such a pod stores the whole graph, and simulates
  * `nodesPerHost` of the graph's nodes.
  */
@@ -75,6 +86,7 @@ export function liveResources(
   graph: PodGraph,
   nodesPerHost: number,
   views?: ViewSizes,
+  isModule = false,
 ): { readonly host: PodResources; readonly runner: PodResources } {
   const localNodes = Math.min(nodesPerHost, graph.nodes);
   const hosts = Math.ceil(graph.nodes / localNodes);
@@ -83,9 +95,11 @@ export function liveResources(
   const { process, peer, queued, trace } = LIVE_BYTES;
   const cpu = Math.min(LIVE_CPU.maxPerHost, LIVE_CPU.host + (localNodes - 1) * LIVE_CPU.node);
   const bytes = process + countSlots(graph) * HOST.slot + hosts * peer + run / hosts;
+  const ofModule = (nodes: number) => (isModule ? moduleBytes(nodes) : 0);
   return {
-    host: createResources(cpu, bytes, queued + run),
-    runner: createResources(LIVE_CPU.runner, runnerBytes(graph, hosts), trace + run),
+    host: createResources(cpu, bytes + ofModule(localNodes), queued + run),
+    // The runner starts one node, to read the module's declaration.
+    runner: createResources(LIVE_CPU.runner, runnerBytes(graph, hosts) + ofModule(1), trace + run),
   };
 }
 
@@ -99,10 +113,12 @@ export function workerResources(
   graph: PodGraph,
   keepsObjects = false,
   views?: ViewSizes,
+  isModule = false,
 ): PodResources {
   const ofObjects = keepsObjects ? timedBytes(graph, 2 * graph.edges, true, 1) : 0;
   const inTime = views ? viewBytes(views, graph.nodes) : ofObjects;
-  return createResources(WORKER_CPU, Math.max(inTime, memoryBytes(graph, 1)));
+  const ofModule = isModule ? moduleBytes(graph.nodes) : 0;
+  return createResources(WORKER_CPU, Math.max(inTime, memoryBytes(graph, 1)) + ofModule);
 }
 
 /**

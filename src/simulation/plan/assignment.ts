@@ -41,6 +41,8 @@ const assignment = z.strictObject({
   ]),
   /** Whether custom strategies are mounted. */
   strategies: z.boolean(),
+  /** The SHA-256 that the protocol's module must have. Absent unless the protocol is a module in the image. */
+  moduleSha256: z.string().length(64).optional(),
 });
 
 /** The operator's instructions for a runner: what to run, and where. */

@@ -128,6 +128,9 @@ const pod = z.strictObject({
     ),
 });
 
+/** The folder of the pods' image that holds WebAssembly modules, which are too large for a ConfigMap. */
+export const MODULE_FOLDER = '/programs';
+
 /** The fields of a Simulation's spec that only matter on a cluster. Results do not depend on them. */
 export const deploymentSpec = z.strictObject({
   deployment: z
@@ -183,6 +186,14 @@ export const deploymentSpec = z.strictObject({
   protocols: name
     .optional()
     .describe('name of a ConfigMap with custom protocols, one file per protocol'),
+  moduleSha256: z
+    .string()
+    .length(64)
+    .regex(/^[0-9a-f]*$/, { error: 'it must be 64 lowercase hex digits, as printed by sha256sum' })
+    .optional()
+    .describe(
+      `SHA-256 of the WebAssembly module that "protocol" names; the pods load ${MODULE_FOLDER}/<protocol>.wasm from their image, and run it only if it has this hash`,
+    ),
   pod: pod.optional().describe('additional settings of the pods'),
 });
 
@@ -219,8 +230,17 @@ export function resolveNodesPerHost(
   return nodesPerHost ?? (live ? Math.ceil(maxNodes / MAX_LIVE_HOSTS) : 1);
 }
 
-/** Rules for fields that apply to only one kind of deployment. */
-export const deploymentRules: readonly Rule<Pick<SimulationSpec, 'live'> & DeploymentSpec>[] = [
+/** Rules for deployment fields that cannot be combined freely. */
+export const deploymentRules: readonly Rule<
+  Pick<SimulationSpec, 'live' | 'protocol'> & DeploymentSpec
+>[] = [
+  {
+    field: 'moduleSha256',
+    message: 'it is valid only with "protocol" and without "protocols"',
+    holds: ({ moduleSha256, protocol, protocols }) =>
+      moduleSha256 === undefined || (protocol !== undefined && protocols === undefined),
+    cel: '!has(self.moduleSha256) || (has(self.protocol) && !has(self.protocols))',
+  },
   {
     field: 'live',
     message:

@@ -1,4 +1,5 @@
 import { spawn } from 'node:child_process';
+import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';
@@ -19,6 +20,7 @@ import type { RunnerProgress } from '../../../cluster/kubernetes/assignment/prog
 import { withCollector } from '../../../cluster/telemetry/collector.fixture.ts';
 import { freePort } from '../../../cluster/transport/free-port.fixture.ts';
 import { timedTest } from '../../../cluster/transport/within.fixture.ts';
+import { floodModule } from '../../../simulation/programs/programs.fixture.ts';
 import {
   commandLine,
   filesBelow,
@@ -321,6 +323,38 @@ test('a termination message is JSON within the size limit of Kubernetes', () => 
     assert.is(code, 'failed');
     assert.match(error, new RegExp(`^(${text})+\\ufffd?…$`));
   }
+});
+
+timedTest('a worker runs a module of its image only if the hash matches', async () => {
+  const bytes = await floodModule();
+  const sha256 = createHash('sha256').update(bytes).digest('hex');
+  await inFolder({}, async (image) => {
+    const results = join(image, 'results');
+    const runWith = async (moduleSha256: string, folder = image) => {
+      const spec = { nodes: 4, protocol: 'mine', items: 1, repetitions: 2, seed: 1 };
+      const play = { on: 'memory', workers: 1 };
+      const assignment = JSON.stringify({
+        ...(await accepted()),
+        spec,
+        play,
+        results,
+        moduleSha256,
+      });
+      let said!: Said;
+      await withPod({ assignment }, async (pod) => {
+        said = await run({ ...pod, args: [...pod.args, '--jobs', '1', '--protocols', folder] });
+      });
+      return said;
+    };
+    writeFileSync(join(image, 'mine.wasm'), bytes);
+    const other = await runWith('a'.repeat(64));
+    assert.match(other.stderr, `mine.wasm was not run: its SHA-256 is ${sha256}`);
+    const missing = await runWith(sha256, join(image, 'missing'));
+    assert.match(missing.stderr, "into the folder /programs of the pods' image");
+    assert.equal([other.code, missing.code, filesBelow(results)], [2, 2, {}]);
+    const said = await runWith(sha256);
+    assert.equal([said.code, logged(said).at(-1)!.runs], [0, 2], said.stderr);
+  });
 });
 
 test.run();

@@ -20,6 +20,8 @@ import {
 import { HOST_PORT, PROGRESS_PORT } from '../../../cluster/kubernetes/operator/names.ts';
 import { metricsText } from '../../../cluster/telemetry/metrics.ts';
 import { openTracing } from '../../../cluster/telemetry/tracing.ts';
+import type { Strategies } from '../../../model/strategies/index.ts';
+import { MODULE_FOLDER } from '../../../simulation/plan/deployment.ts';
 import { type Assignment, parseAssignment } from '../../../simulation/plan/index.ts';
 import type { CodeFlags } from '../flags/code-folders.ts';
 import { openCustomCode } from '../flags/named-code.ts';
@@ -80,6 +82,7 @@ async function openAndRun(
   flags: AssignmentFlags,
   { progress, log, signal, open }: PodContext,
 ): Promise<AssignmentResult> {
+  const strategies = await openAssignedCode(assignment, flags);
   const pages = await serveRunnerPages(progress, flags.port ?? PROGRESS_PORT);
   open.push(() => pages.close());
   const tracing = await openTracing('gossip-runner', log);
@@ -98,10 +101,7 @@ async function openAndRun(
   return executeAssignment(assignment, {
     readGraph: (namespace, name) => graphs.read(namespace, name, signal),
     storage: trace?.storage(storage) ?? storage,
-    strategies: openCustomCode({
-      strategies: flags.strategies ?? (assignment.strategies ? STRATEGIES : undefined),
-      protocols: flags.protocols,
-    }),
+    strategies,
     worker: parseWorkerIndex(process.env.JOB_COMPLETION_INDEX),
     jobs: flags.jobs,
     identity: await loadIdentity(assignment, flags, notice),
@@ -112,6 +112,33 @@ async function openAndRun(
     signal,
     notice,
   });
+}
+
+/**
+ * Opens the custom code of an assignment. A module runs only if it has the hash that the Simulation states, so that
+ * pods with different images never mix the results of different builds.
+ *
+ * @throws GossipError `input` if the module is missing, has another hash or is invalid
+ */
+async function openAssignedCode(
+  { strategies, moduleSha256, spec }: Assignment,
+  flags: AssignmentFlags,
+): Promise<Strategies> {
+  const folders = {
+    strategies: flags.strategies ?? (strategies ? STRATEGIES : undefined),
+    protocols: flags.protocols,
+  };
+  if (moduleSha256 === undefined) return openCustomCode(folders);
+  try {
+    const code = openCustomCode(folders);
+    await code.protocols.load(spec.protocol!, moduleSha256);
+    return code;
+  } catch (cause) {
+    throw inputError(
+      `spec.moduleSha256: ${(cause as Error).message}. Copy the module with this hash into the folder ${MODULE_FOLDER} of the pods' image, and install that image under a new tag`,
+      { cause },
+    );
+  }
 }
 
 /** Returns the token and TLS credentials with which this runner authenticates to its hosts, which run in other pods. */

@@ -3,6 +3,7 @@ import * as assert from 'uvu/assert';
 import { type RawSimulation, SIMULATION } from '../api/kinds.ts';
 import { clusterFixture } from './cluster.fixture.ts';
 import { acceptance, simulation, started } from './decide/decide.fixture.ts';
+import { createBlueprint } from './objects/create.ts';
 import type { Observation } from './observation.ts';
 import { reconcile } from './reconcile.ts';
 
@@ -65,6 +66,22 @@ test('writes the status before it creates objects', async () => {
   const [first, ...rest] = world.cluster.changes;
   assert.is(first, 'status Simulation a');
   assert.is(rest.length, 5);
+});
+
+test('a worker gets memory for each node of a module', () => {
+  const requestedBytes = (more: object) => {
+    const parsed = started([200]).get();
+    const { spec } = parsed.requested as Exclude<typeof parsed.requested, string>;
+    const requested = { spec, deployment: { deployment: 'memory', ...more } } as const;
+    const blueprint = createBlueprint(
+      { ...parsed, requested },
+      parsed.status as never,
+      0,
+      SETTINGS,
+    );
+    return Number.parseInt(blueprint!.resources.requests.memory, 10) * 2 ** 20;
+  };
+  assert.ok(requestedBytes({ moduleSha256: 'a'.repeat(64) }) - requestedBytes({}) > 200 * 10e6);
 });
 
 test.run();

@@ -1,3 +1,5 @@
+import { createHash } from 'node:crypto';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
@@ -8,6 +10,7 @@ import { sourceHash } from '../../../graph/content-hash.ts';
 import { parseGraphResource } from '../../../graph/formats/index.ts';
 import { planOn, simulationResource, splitResourceSpec } from '../../../simulation/plan/index.ts';
 import { openStrategies } from '../../../simulation/plugins/index.ts';
+import { floodModule } from '../../../simulation/programs/programs.fixture.ts';
 import { CONFIG_MAP } from '../api/index.ts';
 import { GRAPH, type RawGraph, SIMULATION } from '../api/kinds.ts';
 import { readAssignedGraphs } from '../assignment/graphs.ts';
@@ -415,6 +418,31 @@ test(
     assert.equal(said, ['a already exists; following it']);
     const other = bring(cluster, folder, ['nodes.json'], { peers: 10 });
     assert.match(await refused(other), 'spec.peers: existing 20, requested 10');
+  }),
+);
+
+test(
+  'names a module by its hash, and does not upload it',
+  inCluster(async (cluster, folder) => {
+    const [first, second] = [await floodModule(), await floodModule('log("new")')];
+    const flags = { protocols: folder, protocol: ['mine'], name: 'a', seed: 1 };
+    writeFileSync(join(folder, 'mine.wasm'), first);
+    const { all, said } = await bring(cluster, folder, ['ring.txt'], flags);
+    const { name } = all[0].plan;
+    assert.equal(cluster.changes, ['create Graph ring', `create Simulation ${name}`]);
+    assert.equal(
+      ['moduleSha256', 'protocols', 'deployment'].map((key) => field(cluster, name, key)),
+      [createHash('sha256').update(first).digest('hex'), undefined, 'memory'],
+    );
+    assert.match(said[0], 'image must contain the same file as /programs/mine.wasm');
+
+    writeFileSync(join(folder, 'mine.wasm'), second);
+    const rebuilt = await refused(bring(cluster, folder, ['ring.txt'], flags));
+    assert.match(rebuilt, 'spec.moduleSha256: existing');
+    const spec = { nodes: 4, protocol: 'mine', moduleSha256: 'a'.repeat(64) };
+    writeFileSync(join(folder, 'stale.json'), JSON.stringify({ ...OF_NODES, spec }));
+    const stale = await refused(bring(cluster, folder, ['stale.json'], { protocols: folder }));
+    assert.match(stale, 'spec.moduleSha256 differs from the SHA-256 of');
   }),
 );
 

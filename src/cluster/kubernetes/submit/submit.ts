@@ -1,6 +1,7 @@
+import { basename } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { inputError } from '../../../base/errors/index.ts';
-import { deploymentFor } from '../../../simulation/plan/deployment.ts';
+import { deploymentFor, MODULE_FOLDER } from '../../../simulation/plan/deployment.ts';
 import { withNodes } from '../../../simulation/plan/graphs/nodes-graph.ts';
 import {
   type DeploymentSpec,
@@ -112,6 +113,8 @@ export async function submit(
       await rejectExtraGraphs(asked.plan.name, matchLabels, graphs, options);
   }
 
+  for (const note of new Set(missing.flatMap(({ asked }) => describeModule(asked))))
+    options.notice(note);
   for (const { graph, object } of checked) await ensureGraph(graph, object, options);
   for (const { asked, deployment, resource, found } of wanted) {
     const { uid } =
@@ -231,6 +234,7 @@ function resolveSubmittedDeployment(
   }
   return deploymentFor(plan.spec, {
     ...simulation.deployment,
+    ...(usesModule(planned) && { moduleSha256: resolveModuleHash(planned) }),
     ...Object.fromEntries(
       neededCode(planned).map((field) => [
         field,
@@ -242,11 +246,38 @@ function resolveSubmittedDeployment(
 }
 
 /** Returns the kinds of custom code to upload: those that a simulation uses without naming an existing ConfigMap. */
-function neededCode({ simulation, plan }: PlannedSimulation): CodeField[] {
+function neededCode(planned: PlannedSimulation): CodeField[] {
+  const { simulation, plan } = planned;
   const used = { strategies: plan.algorithm, protocols: plan.protocol };
   return (['strategies', 'protocols'] as const).filter(
-    (field) => used[field].sha256 !== null && simulation.deployment?.[field] === undefined,
+    (field) =>
+      used[field].sha256 !== null &&
+      simulation.deployment?.[field] === undefined &&
+      !(field === 'protocols' && usesModule(planned)),
   );
+}
+
+/** Checks whether the pods must take a simulation's protocol from their image. */
+function usesModule({ simulation, plan }: PlannedSimulation): boolean {
+  return plan.protocol.file.endsWith('.wasm') && simulation.deployment?.protocols === undefined;
+}
+
+/** Returns the hash of a simulation's module. Throws GossipError `input` if its resource states another hash. */
+function resolveModuleHash({ simulation, plan }: PlannedSimulation): string {
+  const { file, sha256 } = plan.protocol;
+  if ((simulation.deployment?.moduleSha256 ?? sha256) === sha256) return sha256!;
+  throw inputError(
+    `${simulation.place}: spec.moduleSha256 differs from the SHA-256 of ${file}, which is ${sha256}: update the field, or remove it`,
+  );
+}
+
+/** Returns a reminder of what the image must contain, if a simulation uses a module. */
+function describeModule(planned: PlannedSimulation): string[] {
+  if (!usesModule(planned)) return [];
+  const { file } = planned.plan.protocol;
+  return [
+    `${file} is not uploaded: the pods' image must contain the same file as ${MODULE_FOLDER}/${basename(file)}`,
+  ];
 }
 
 /** Rejects an existing Simulation that differs from the requested one. Throws GossipError `input`. */

@@ -221,4 +221,16 @@ test('a membership protocol has no edges, must fit, and may be a custom one of a
   assert.is(runs, null);
 });
 
+test('accepts a module by its hash alone, as a timed protocol', async () => {
+  const module = { deployment: 'memory', moduleSha256: 'a'.repeat(64) } as const;
+  const fields = { ...NODES, nodes: 20, protocol: 'mine', repetitions: 3 };
+  for (const more of [{}, { items: 0 }, { parameters: { d: 4 } }]) {
+    const { runs, folder } = await accepted({ ...fields, ...more }, [], [], module);
+    assert.equal([runs, folder], [3, null]);
+  }
+  const onHosts = await refused(fields, [], [], { ...module, deployment: 'hosts' });
+  assert.match(onHosts.message, 'a timed simulation runs on workers');
+  await refused(fields, [], [], { deployment: 'memory' });
+});
+
 test.run();

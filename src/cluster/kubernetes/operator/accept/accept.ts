@@ -143,7 +143,7 @@ async function planSpec(
 
 /**
  * Plans a spec that names a custom protocol, using a built-in protocol as a stand-in. The stand-in is an exchange
- * protocol if the spec's settings allow that, and otherwise a timed protocol.
+ * protocol if the spec's settings allow that, and otherwise a timed protocol. A module is always a timed protocol.
  */
 async function planWithCustomProtocol(
   spec: SimulationSpec,
@@ -155,7 +155,8 @@ async function planWithCustomProtocol(
   const timed = { ...spec, protocol, preset: undefined, parameters: {} };
   const asTimed = () => planSpec(timed, request, strategies);
   const broadcastSettings = namesWhere(({ modes }) => String(modes) === 'broadcasts');
-  if (needsMembership || broadcastSettings.some((name) => spec[name] !== undefined))
+  const isModule = request.deployment.moduleSha256 !== undefined;
+  if (isModule || needsMembership || broadcastSettings.some((name) => spec[name] !== undefined))
     return asTimed();
   return planSpec({ ...spec, protocol: undefined }, request, strategies).catch((error) =>
     onHosts(request.deployment) && !spec.live
@@ -212,7 +213,7 @@ async function isKnownAlgorithm(
  */
 function isKnownProtocol(
   { protocol }: SimulationSpec,
-  { protocols: customProtocols }: DeploymentSpec,
+  { protocols: customProtocols, moduleSha256 }: DeploymentSpec,
   { protocols }: Strategies,
 ): boolean {
   // Do not treat the names of membership protocols as built in. A user may have given such a name to a custom protocol
@@ -220,7 +221,7 @@ function isKnownProtocol(
   const isBuiltIn =
     protocol === undefined ||
     (protocols.names().includes(protocol) && !MEMBERSHIP_PROTOCOLS.includes(protocol));
-  return isBuiltIn || customProtocols === undefined;
+  return isBuiltIn || (customProtocols ?? moduleSha256) === undefined;
 }
 
 /**

@@ -119,8 +119,8 @@ const knownAlgorithm = {
 
 /** The CEL rule with which the API server rejects an unknown protocol. */
 const knownProtocol = {
-  rule: `has(self.protocols) || !has(self.protocol) || self.protocol in ${JSON.stringify([...protocols, ...JOINED_PROTOCOLS])}`,
-  message: `unknown protocol. For a custom one, name its ConfigMap in spec.protocols. Built-in protocols: ${protocols.join(', ')}. A broadcast protocol can also run on top of a membership protocol, as in ${TYPICAL_PROTOCOLS.joined}`,
+  rule: `has(self.protocols) || has(self.moduleSha256) || !has(self.protocol) || self.protocol in ${JSON.stringify([...protocols, ...JOINED_PROTOCOLS])}`,
+  message: `unknown protocol. For a custom one, name its ConfigMap in spec.protocols. For a WebAssembly module, set spec.moduleSha256. Built-in protocols: ${protocols.join(', ')}. A broadcast protocol can also run on top of a membership protocol, as in ${TYPICAL_PROTOCOLS.joined}`,
   fieldPath: '.protocol',
 };
 

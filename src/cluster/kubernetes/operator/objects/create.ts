@@ -43,7 +43,10 @@ export function createBlueprint(
   const deployment = resolveDeployment(requested, accepted);
   const assignedGraphs = onHosts(deployment) ? [accepted[graph]] : accepted;
   const size = largest(assignedGraphs);
-  const live = spec.live ? liveResources(size, deployment.nodesPerHost!, namedViews(spec)) : null;
+  const isModule = deployment.moduleSha256 !== undefined;
+  const live = spec.live
+    ? liveResources(size, deployment.nodesPerHost!, namedViews(spec), isModule)
+    : null;
   return {
     ...settings,
     simulation: { name, namespace, uid },
@@ -55,7 +58,7 @@ export function createBlueprint(
     startTime,
     resources: onHosts(deployment)
       ? (live?.host ?? hostResources(size, deployment.nodesPerHost))
-      : workerResources(size, keepsObjects(spec), namedViews(spec)),
+      : workerResources(size, keepsObjects(spec), namedViews(spec), isModule),
     runnerResources: live?.runner ?? runnerResources(size, countPods(deployment, size.nodes)),
   };
 }

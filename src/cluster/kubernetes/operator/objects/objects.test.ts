@@ -318,4 +318,15 @@ test('names that are too long for a label are cut and stay unique', () => {
   assert.ok(labels.every((label) => label.length <= 63));
 });
 
+test('pods take a module from their image, and the assignment has its hash', () => {
+  const moduleSha256 = 'a'.repeat(64);
+  for (const job of ALL(blueprint({ moduleSha256 }))) {
+    const { volumes = [], containers } = podOf(job);
+    assert.equal(containers[0].args?.slice(-2), ['--protocols', '/programs']);
+    assert.not.ok(volumes.some(({ configMap }) => configMap));
+  }
+  const text = JSON.stringify(buildAssignment(blueprint({ moduleSha256 })));
+  assert.is(parseAssignment(text, 'x').moduleSha256, moduleSha256);
+});
+
 test.run();

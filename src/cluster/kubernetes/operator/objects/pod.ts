@@ -8,6 +8,7 @@ import type {
   V1VolumeMount,
 } from '@kubernetes/client-node';
 import { nodeOptions } from '../../../../simulation/estimate/index.ts';
+import { MODULE_FOLDER } from '../../../../simulation/plan/deployment.ts';
 import type { DeploymentSpec } from '../../../../simulation/plan/index.ts';
 import type { Job, Json, Metadata } from '../../api/index.ts';
 import { findQueueName } from '../names.ts';
@@ -151,7 +152,10 @@ export function customCodeParts(deployment: DeploymentSpec): CustomCodeParts {
   const named = FIELDS.filter((field) => deployment[field] !== undefined);
   const mountPathOf = (field: string) => `/etc/gossip-${field}`;
   return {
-    args: named.flatMap((field) => [`--${field}`, mountPathOf(field)]),
+    args: [
+      ...named.flatMap((field) => [`--${field}`, mountPathOf(field)]),
+      ...(deployment.moduleSha256 === undefined ? [] : ['--protocols', MODULE_FOLDER]),
+    ],
     volumeMounts: named.map((name) => ({ name, mountPath: mountPathOf(name), readOnly: true })),
     volumes: named.map((name) => ({ name, configMap: { name: deployment[name] } })),
   };

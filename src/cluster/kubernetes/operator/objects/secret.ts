@@ -74,6 +74,7 @@ export function buildAssignment(blueprint: Blueprint): Assignment {
     results,
     play,
     strategies: deployment.strategies !== undefined,
+    ...(deployment.moduleSha256 !== undefined && { moduleSha256: deployment.moduleSha256 }),
   };
 }
 
