@@ -1,6 +1,6 @@
 /** Selects one timed run for --trace, --log and --only, and writes the command that repeats a failed run. */
 import { dirname, join } from 'node:path';
-import { parametersText } from '../../../analysis/compare/index.ts';
+import { parametersText } from '../../../analysis/compare/samples.ts';
 import { formatCount, inputError, quoted, shellPath } from '../../../base/errors/index.ts';
 import type { SimulationPlan } from '../../../simulation/plan/index.ts';
 import { manifestKey, type RunPlace } from '../../../simulation/storage/index.ts';
@@ -99,7 +99,7 @@ export function describeRepeat(
   ];
   const command = [
     `gossip run --from ${shellPath(join(isRemote ? DEFAULT_RESULTS : results, manifestKey(folder)))}`,
-    `--protocols ${shellPath(dirname(protocol.file))}`,
+    allowProtocol(protocol.file),
     ...(algorithm.sha256 === null ? [] : [`--strategies ${shellPath(dirname(algorithm.file))}`]),
     `--only ${only.join(',')} --log run-${run}.log`,
   ];
@@ -107,4 +107,11 @@ export function describeRepeat(
     ? `copy ${folder} to ${DEFAULT_RESULTS} with "gossip results export" and "gossip results import", and then `
     : '';
   return `To repeat only this run and write its log, ${first}run\n${command.join(' ')}`;
+}
+
+/** Returns the flag that lets a manifest load a protocol. In a folder, a script of the same name would hide a module. */
+function allowProtocol(file: string): string {
+  // --programs would split a path at its commas.
+  const isProgram = file.endsWith('.wasm') && !file.includes(',');
+  return isProgram ? `--programs ${shellPath(file)}` : `--protocols ${shellPath(dirname(file))}`;
 }
