@@ -29,7 +29,7 @@ export type LiveRun = PartialRunRow &
     readonly hosts: readonly TracedHost[];
     /**
      * The result of simulating the same repetition in the event engine with the measured latencies. Null if the
-     * simulation's plan is not available.
+     * simulation's plan is not available, or if its protocol cannot be simulated.
      */
     readonly predicted: RunRecord | null;
   };
@@ -111,7 +111,8 @@ export async function withPredictions(
   ).values()) {
     const [{ graph, execution }] = executionRows;
     const index = graphs.findIndex(({ name }) => name === graph);
-    const predict = plan && (await createPredictor(plan, index, execution));
+    const predict =
+      plan && !plan.protocol.isExecutable ? await createPredictor(plan, index, execution) : null;
     for (const row of executionRows) {
       const place = { ...whole, graph, execution, run: row.run };
       const { hosts } = await openTrace(storage, place, graphs[index].nodes);

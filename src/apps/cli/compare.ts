@@ -49,6 +49,7 @@ const STORED_RESULTS_FLAGS = [
   'simulation',
   'strategies',
   'protocols',
+  'programs',
   'saveLatency',
   'explain',
   ...QUESTION_FLAGS,

@@ -9,6 +9,7 @@ import {
   type CodeFlags,
   codeArguments,
   codeFolders,
+  PROGRAMS_FLAG,
   PROTOCOLS_FLAG,
   STRATEGIES_FLAG,
 } from './flags/code-folders.ts';
@@ -61,6 +62,7 @@ export function nodeCommand(done: (code: number) => void): Command {
     )
     .option(...STRATEGIES_FLAG)
     .option(...PROTOCOLS_FLAG)
+    .option(...PROGRAMS_FLAG)
     .option('--no-token', 'allow anyone who can reach this host to control it')
     .option(
       '--with-parent',
@@ -144,12 +146,13 @@ async function host(flags: NodeFlags) {
 }
 
 /**
- * Opens the custom strategies and protocols that a runner may ask this host to use. If no code folder is configured,
+ * Opens the custom strategies and protocols that a runner may ask this host to use. If no custom code is configured,
  * returns undefined and skips a slow import, so that hosts start fast.
  */
 async function openNodeCode(flags: CodeFlags): Promise<NodeCode | undefined> {
   const folders = codeFolders(flags);
-  if (folders.strategies.length + folders.protocols.length === 0) return undefined;
+  if (folders.strategies.length + folders.protocols.length === 0 && !folders.programs)
+    return undefined;
   const { openCode } = await import('../../simulation/plugins/index.ts');
   return openCode(folders);
 }

@@ -42,6 +42,7 @@ const HOSTS_ONLY = [
   'stop',
   'strategies',
   'protocols',
+  'programs',
   'exact',
   'baseline',
   'withMeasures',

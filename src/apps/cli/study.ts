@@ -4,7 +4,6 @@ import { addOutputFileOptions, OUTPUT_FILE_FLAGS } from './compare/output-files.
 import { COMPARISON_FORMATS } from './compare/print.ts';
 import { QUESTION_FLAGS, questionOptions } from './compare/question.ts';
 import { createChoiceOption, RESULTS_FLAG } from './flags/flags.ts';
-import { openCustomCode } from './flags/named-code.ts';
 import { checkKubernetesFlags } from './flags/on-kubernetes-flags.ts';
 import { EXPLAIN_FLAG, preparingOptions } from './flags/run-flags.ts';
 import { terminalStreams } from './generate/parameters.ts';
@@ -66,7 +65,7 @@ export function studyCommand(done: (code: number) => void): Command {
           `created ${file}; run it with ${studyCommandLine(file)}, or add --dry-run to that command to estimate how long it takes`,
         );
         // Plan the study to report invalid answers now, instead of on the first run.
-        await planStudy(file, openCustomCode({}));
+        await planStudy(file, {});
       }),
   );
   return whereOptions(command).action(
@@ -86,7 +85,7 @@ export function studyCommand(done: (code: number) => void): Command {
           throw inputError('--on kubernetes requires the YAML file of a study, not its manifest');
         return done(await repeatStudy(file, flags));
       }
-      const planned = await planStudy(file, openCustomCode(flags));
+      const planned = await planStudy(file, flags);
       done(await (flags.dryRun ? estimateStudy : runStudy)(planned, flags));
     },
   );

@@ -13,7 +13,12 @@ import { deriveKey, seedWords, sequence } from '../../base/random/index.ts';
 import { pickReading, type Reading } from '../../graph/formats/index.ts';
 import type { GraphSource } from '../../graph/index.ts';
 import { summarizeReadGraphs } from '../../simulation/plan/index.ts';
-import { type CodeFlags, PROTOCOLS_FLAG, STRATEGIES_FLAG } from './flags/code-folders.ts';
+import {
+  type CodeFlags,
+  PROGRAMS_FLAG,
+  PROTOCOLS_FLAG,
+  STRATEGIES_FLAG,
+} from './flags/code-folders.ts';
 import { integerFlag } from './flags/flags.ts';
 import { createJobsOption } from './flags/jobs-flag.ts';
 import { openCustomCode } from './flags/named-code.ts';
@@ -55,6 +60,7 @@ export function verifyCommand(done: (code: number) => void): Command {
     )
     .option(...STRATEGIES_FLAG)
     .option(...PROTOCOLS_FLAG)
+    .option(...PROGRAMS_FLAG)
     .addOption(createJobsOption());
   return readingOptions(command).action((where: string, paths: string[], flags: VerifyFlags) =>
     runStoppable(done, async (signal) =>

@@ -7,6 +7,7 @@ import { inputError, nearest } from '../errors/index.ts';
 import { withDefaultSignals } from '../runtime/default-signals.ts';
 import { toRecord } from '../schema/record.ts';
 import { type ExpectedCode, findMismatch, fingerprint } from './hashes.ts';
+import { findProgramFiles, isModuleFile } from './named-programs.ts';
 import {
   createRegistry,
   type Plugin,
@@ -20,16 +21,26 @@ import { PROVIDED_MODULE, readSources, type Sources } from './sources.ts';
  * Opens the registry for a kind of plugin, including the custom code in `directories`. Opening executes no plugin file;
  * a file runs only when its plugin is loaded.
  *
- * `fileOfBuiltin` is described at `createRegistry`. This function throws the same errors as `findPluginFiles`.
+ * `fileOfBuiltin` is described at `createRegistry`. This function throws the same errors as `findPluginFiles` and
+ * `findProgramFiles`.
+ *
+ * @param programs the paths of further plugins: WebAssembly modules, and executables, which run without a sandbox
  */
 export function openRegistry<Code>(
   kind: PluginKind<Code>,
   directories: readonly string[],
   fileOfBuiltin?: (name: string) => string,
+  programs: readonly string[] = [],
 ): Registry<Plugin<Code>> {
   const custom = new Map<string, PluginSource<Code>>();
-  for (const [name, file] of findPluginFiles(kind, directories)) {
-    custom.set(name, { file, load: (expected) => loadPluginFile(kind, file, expected) });
+  const found = findPluginFiles(kind, directories);
+  const named = findProgramFiles(kind, programs, found);
+  for (const [name, file] of [...found, ...named]) {
+    const isExecutable = named.has(name) && !isModuleFile(file);
+    custom.set(name, {
+      file,
+      load: (expected) => loadPluginFile(kind, file, expected, isExecutable),
+    });
   }
   return createRegistry(kind, custom, fileOfBuiltin);
 }
@@ -100,13 +111,15 @@ function isFile(file: string): boolean {
  *
  * @param expected the required version of the code. Code with any other version is not executed. By default, any
  * version is accepted
+ * @param isExecutable whether to run the file as a process, whatever its extension
  * @throws GossipError `input` if the code has a different version, cannot be read or executed, or has an invalid
  * default export. For an invalid export, the message names the first invalid field
  */
 export async function loadPluginFile<Code>(
-  { noun, shape, fromWasm }: PluginKind<Code, unknown>,
+  { noun, shape, fromWasm, fromExecutable }: PluginKind<Code, unknown>,
   file: string,
   expected?: ExpectedCode,
+  isExecutable = false,
 ): Promise<Plugin<Code> & { readonly sha256: string }> {
   const sources = await readSources(file);
   const imports = [...sources.imports].map(([path, { sha256 }]) => [path, sha256] as const);
@@ -116,14 +129,15 @@ export async function loadPluginFile<Code>(
   };
   const mismatch = expected === undefined ? null : findMismatch(hashes, expected, noun);
   if (mismatch !== null) throw inputError(`${file} was not run: ${mismatch}`);
-  const isModule = fromWasm !== undefined && file.endsWith('.wasm');
-  const run = async () =>
-    isModule
-      ? { default: await fromWasm(sources.entry.bytes) }
-      : importCode(sources, fingerprint(hashes)!);
+  const isModule = fromWasm !== undefined && isModuleFile(file);
+  async function run(): Promise<Readonly<Record<string, unknown>>> {
+    if (isExecutable) return { default: await fromExecutable!(file) };
+    if (isModule) return { default: await fromWasm(sources.entry.bytes) };
+    return importCode(sources, fingerprint(hashes)!);
+  }
   const module = await withDefaultSignals(run).catch((cause) => {
     throw inputError(
-      `${file} cannot be loaded: ${isModule ? cause.message : describeThrown(cause)}`,
+      `${file} cannot be loaded: ${isModule || isExecutable ? cause.message : describeThrown(cause)}`,
       { cause },
     );
   });
@@ -133,7 +147,8 @@ export async function loadPluginFile<Code>(
     );
   }
   const result = shape.safeParse(module.default);
-  if (result.success) return { code: module.default as Code, file, ...hashes };
+  if (result.success)
+    return { code: module.default as Code, file, ...hashes, ...(isExecutable && { isExecutable }) };
   const [issue] = result.error.issues;
   const place = issue.path.length === 0 ? 'its default export' : issue.path.join('.');
   const fields = Object.keys(toRecord(module.default));

@@ -29,6 +29,8 @@ export interface PluginKind<Code, Builtin = Code> {
   readonly shape: z.ZodType;
   /** Creates a plugin from a WebAssembly module. If this is absent, .wasm files are not plugins of this kind. */
   fromWasm?(bytes: Uint8Array): Promise<unknown>;
+  /** Creates a plugin from the absolute path of an executable. Only a file that the user has named can be one. */
+  fromExecutable?(file: string): Promise<unknown>;
   /** Checks whether a name is valid for a custom plugin. Files with invalid names are ignored. */
   isName(name: string): boolean;
   /**
@@ -48,6 +50,8 @@ export interface Plugin<Code> extends CodeHashes {
   readonly code: Code;
   /** The path of the plugin's file or, if it has none, a name for use in messages. */
   readonly file: string;
+  /** Present if the file runs as a process. Such code follows the real clock, so it cannot be simulated. */
+  readonly isExecutable?: true;
 }
 
 /** Identifies a piece of code that nodes run. */

@@ -19,7 +19,9 @@ export function createManifest(
   history: HistoryKind,
   timestamp: string,
 ): Manifest {
-  const protocol = describeCode(plan.protocol);
+  const { isExecutable } = plan.protocol;
+  const code = describeCode(plan.protocol);
+  const protocol = code && { ...code, ...(isExecutable && { isExecutable }) };
   return {
     format: 2,
     rules: plan.rules,

@@ -59,7 +59,7 @@ const executionFields = {
   /** The file of a custom strategy; null for a built-in one. */
   strategy: code.nullable(),
   /** The file of a custom protocol; absent for a built-in one. */
-  protocol: code.optional(),
+  protocol: code.extend({ isExecutable: z.literal(true).optional() }).optional(),
 };
 
 /** The fields that identify a graph. */
@@ -193,7 +193,8 @@ const manifest = z
   )
   .refine(
     ({ protocol, spec }) =>
-      protocol === undefined || spec.protocol?.split('+').includes(parsePluginName(protocol.file)!),
+      protocol === undefined ||
+      spec.protocol?.split('+').includes(parsePluginName(protocol.file, protocol.isExecutable)!),
     {
       path: ['protocol', 'file'],
       error: 'it must be named after the protocol',
@@ -258,7 +259,8 @@ function isAlgorithmFile(file: string, algorithm: string): boolean {
 }
 
 /** Returns the base name of a file with custom code, without its extension; null if the file name is invalid. */
-export function parsePluginName(file: string): string | null {
+export function parsePluginName(file: string, isExecutable = false): string | null {
+  if (isExecutable) return /(?:^|\/)([a-z][a-z0-9_-]*)(?:\.\w+)?$/.exec(file)?.[1] ?? null;
   return /(?:^|[/\\])([a-z][a-z0-9_-]*)\.(?:ts|js|mjs|wasm)$/.exec(file)?.[1] ?? null;
 }
 
@@ -312,7 +314,9 @@ export function resolveDescribedKind(manifest: Manifest | null): TimedKind | und
   const { spec, protocol: custom } = manifest!;
   // If a protocol was passed to the library as an object, there is no file named after the protocol. In that case, take
   // the protocol's name from the end of `custom.file`, after the last dot.
-  const customName = custom && (parsePluginName(custom.file) ?? custom.file.replace(/.*\./s, ''));
+  const customName =
+    custom &&
+    (parsePluginName(custom.file, custom.isExecutable) ?? custom.file.replace(/.*\./s, ''));
   const protocol = findBuiltIn(spec.protocol!, customName);
   return { ...kind, description: protocol && storeDescription(protocol, spec.preset) };
 }

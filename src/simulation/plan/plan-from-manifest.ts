@@ -103,6 +103,12 @@ export function rejectUnavailableCode(
   const missing = findMissingCode(manifest, strategies);
   if (missing === null) return;
   const { kind, name, file, sha256, imports, flag } = missing;
+  if (manifest.protocol?.isExecutable && kind === 'protocol') {
+    // The stored copy is not executable, and lacks any files that the program reads, so suggest the original.
+    throw inputError(
+      `${results}: ${name} is an executable, which runs only with your permission: review ${file} (SHA-256 ${sha256}), then pass --programs ${shellWord(file)} to gossip run or gossip verify`,
+    );
+  }
   const found = [codeKey(results, missing), file].find((path) => existsSync(path));
   const folder = found === undefined ? '<its folder>' : shellWord(dirname(found));
   throw inputError(
@@ -145,7 +151,9 @@ export function listCustomCode({ spec, strategy, protocol }: Manifest): CustomCo
   if (protocol !== undefined) {
     codes.push({
       kind: 'protocol',
-      name: spec.protocol!.includes('+') ? parsePluginName(protocol.file)! : spec.protocol!,
+      name: spec.protocol!.includes('+')
+        ? parsePluginName(protocol.file, protocol.isExecutable)!
+        : spec.protocol!,
       ...protocol,
       flag: '--protocols',
     });

@@ -15,11 +15,20 @@ import type { TimedFinding } from './timed-check.ts';
 export const PROTOCOL_FILE: typeof PROTOCOL = {
   ...PROTOCOL,
   fromWasm: async (bytes) => (await import('../programs/index.ts')).loadWasmProtocol(bytes),
+  fromExecutable: async (file) =>
+    (await import('../programs/index.ts')).loadExecutableProtocol(file),
 };
 
-/** Finds the built-in protocols and those in these folders. Throws the errors of openRegistry. */
-export function openProtocols(directories: readonly string[] = []): Protocols {
-  return createProtocols(openRegistry(PROTOCOL_FILE, directories));
+/**
+ * Finds the built-in protocols and those in these folders. Throws the errors of openRegistry.
+ *
+ * @param programs the paths of modules and executables. Pass an executable only from this process's command line
+ */
+export function openProtocols(
+  directories: readonly string[] = [],
+  programs: readonly string[] = [],
+): Protocols {
+  return createProtocols(openRegistry(PROTOCOL_FILE, directories, undefined, programs));
 }
 
 /** Finds the built-in strategies and those in these folders. Throws the errors of openRegistry. */
@@ -36,6 +45,8 @@ export function openStrategies(
 export interface CodeFolders {
   readonly strategies: readonly string[];
   readonly protocols: readonly string[];
+  /** The paths of programs that the command line names. */
+  readonly programs?: readonly string[];
 }
 
 /**
@@ -45,7 +56,7 @@ export interface CodeFolders {
  * @throws GossipError `input` if a folder cannot be read, or the name of a file in it is not allowed
  */
 export function openCode(folders: CodeFolders = { strategies: [], protocols: [] }): NodeCode {
-  const protocols = openProtocols(folders.protocols);
+  const protocols = openProtocols(folders.protocols, folders.programs);
   const strategies = openStrategies(folders.strategies, protocols);
   return {
     loadProtocol: async ({ name, sha256 }) => (await protocols.load(name, sha256)).protocol,

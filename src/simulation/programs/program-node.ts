@@ -117,7 +117,9 @@ export function createProgramNode(
   function handle(line?: string): void {
     if (held !== null && line !== undefined) return void held.push(line);
     step(line);
-    if (isPolled && held === null) step(request({ type: 'read' }));
+    if (!isPolled || held !== null) return;
+    if (instance!.isReadDue?.(Math.round(node.now * 1000), line !== undefined) ?? true)
+      step(request({ type: 'read' }));
   }
 
   function release(lines: readonly string[]): void {

@@ -114,7 +114,9 @@ async function liveRuns(
   let plan: SimulationPlan | null = null;
   try {
     rejectNewerRules(manifest, folder);
-    ({ plan } = await rebuildSimulation(storage, folder, manifest, options));
+    // An executable has no prediction, so do not ask for its file.
+    if (!manifest.protocol?.isExecutable)
+      ({ plan } = await rebuildSimulation(storage, folder, manifest, options));
   } catch (error) {
     if (!(error instanceof GossipError && error.code === 'input')) throw error;
     notice(`no prediction: ${error.message}`);

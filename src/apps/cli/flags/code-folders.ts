@@ -1,4 +1,5 @@
 import type { CodeFolders } from '../../../simulation/plugins/index.ts';
+import { listFlag } from './flags.ts';
 
 /** The flags of all commands that load custom code. */
 export const STRATEGIES_FLAG = [
@@ -9,29 +10,37 @@ export const PROTOCOLS_FLAG = [
   '--protocols <dir>',
   'load custom protocols from this folder (env: PROTOCOL_DIR)',
 ] as const;
+export const PROGRAMS_FLAG = [
+  '--programs <file,…>',
+  'allow these programs (.wasm modules or executables) as protocols, each named after its file; not needed if --protocol gives the path',
+  listFlag,
+] as const;
 
-/** The parsed values of --strategies and --protocols. */
+/** The parsed values of --strategies, --protocols and --programs. */
 export interface CodeFlags {
   readonly strategies?: string;
   readonly protocols?: string;
+  readonly programs?: readonly string[];
 }
 
 /** Returns the folders with custom code, from the flags and from STRATEGY_DIR and PROTOCOL_DIR. */
-export function codeFolders({ strategies, protocols }: CodeFlags): CodeFolders {
+export function codeFolders({ strategies, protocols, programs }: CodeFlags): CodeFolders {
   return {
     strategies: nonEmpty(strategies, process.env.STRATEGY_DIR),
     protocols: nonEmpty(protocols, process.env.PROTOCOL_DIR),
+    ...(programs && { programs }),
   };
 }
 
 /**
- * Returns --strategies and --protocols as command-line arguments for a child process. STRATEGY_DIR and PROTOCOL_DIR are
+ * Returns the flags for custom code as command-line arguments for a child process. STRATEGY_DIR and PROTOCOL_DIR are
  * not included, because the child inherits the environment.
  */
-export function codeArguments({ strategies, protocols }: CodeFlags): string[] {
+export function codeArguments({ strategies, protocols, programs }: CodeFlags): string[] {
   return [
     ...(strategies === undefined ? [] : ['--strategies', strategies]),
     ...(protocols === undefined ? [] : ['--protocols', protocols]),
+    ...(programs === undefined ? [] : ['--programs', programs.join()]),
   ];
 }
 

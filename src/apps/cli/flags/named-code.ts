@@ -3,10 +3,10 @@ import { openProtocols, openStrategies } from '../../../simulation/plugins/index
 import { type CodeFlags, codeFolders } from './code-folders.ts';
 
 /**
- * Finds the custom strategies and protocols in the folders that the user has specified. Throws the same errors as
+ * Finds the custom strategies and protocols in the folders and files that the user has specified. Throws the same errors as
  * `openStrategies` and `openProtocols`.
  */
 export function openCustomCode(flags: CodeFlags): Strategies {
-  const { strategies, protocols } = codeFolders(flags);
-  return openStrategies(strategies, openProtocols(protocols));
+  const { strategies, protocols, programs } = codeFolders(flags);
+  return openStrategies(strategies, openProtocols(protocols, programs));
 }

@@ -6,6 +6,7 @@ import { TOPICS } from '../help/topics.ts';
 import { PROTOCOLS_FLAG, STRATEGIES_FLAG } from './code-folders.ts';
 import { createChoiceOption, integerFlag, listFlag, RESULTS_FLAG } from './flags.ts';
 import { createJobsOption } from './jobs-flag.ts';
+import { programOptions } from './program-paths.ts';
 import { readingOptions } from './reading-flags.ts';
 import { SETTING_FLAGS, type SettingFlags, settingOptions } from './setting-flags.ts';
 
@@ -15,6 +16,7 @@ export interface RunFlags extends SettingFlags, Reading {
   readonly values?: string;
   readonly strategies?: string;
   readonly protocols?: string;
+  readonly programs?: readonly string[];
   readonly exact?: boolean;
   readonly sample?: number;
   readonly jobs: number;
@@ -67,7 +69,7 @@ export function runOptions(
       '--from <manifest>',
       'repeat the simulation recorded in this manifest.json; a live simulation is resumed in its existing results folder; if --results names another location, the live simulation is measured again from the start',
     );
-  preparingOptions(command);
+  programOptions(preparingOptions(command));
   return settingOptions(command, 'output')
     .option(...RESULTS_FLAG)
     .option(

@@ -18,6 +18,7 @@ import { createDirectoryStorage } from '../../../simulation/storage/index.ts';
 import { openCustomCode } from '../flags/named-code.ts';
 import { type RunFlags, simulationFlags } from '../flags/run-flags.ts';
 import { notice, printRead } from '../terminal/print.ts';
+import { checkExecutables } from './executables.ts';
 import { checkLivePlans } from './live.ts';
 
 /** A simulation to repeat. Unless it is live, its results will be byte-identical to the original results. */
@@ -64,6 +65,7 @@ export async function loadRepetition(
     );
   }
   const plan = await planFromManifest(manifest, file, graphs, strategies);
+  checkExecutables([plan], flags);
   checkLivePlans([plan], flags);
   return { plan, manifest };
 }

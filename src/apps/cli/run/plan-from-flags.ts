@@ -27,6 +27,7 @@ import { openCustomCode } from '../flags/named-code.ts';
 import { flagForField, parseNameFlag, type RunFlags } from '../flags/run-flags.ts';
 import { toSpecFields } from '../flags/setting-flags.ts';
 import { fileContext, notice, printRead } from '../terminal/print.ts';
+import { checkExecutables } from './executables.ts';
 import { checkLivePlans } from './live.ts';
 
 /**
@@ -57,10 +58,9 @@ export async function planFromFlags(
   }
   if (planning.problems.length > 0)
     throw joinErrors(planning.problems.map((problem) => withFlagNames(problem, flags)));
-  checkLivePlans(
-    planning.planned.map(({ plan }) => plan),
-    flags,
-  );
+  const plans = planning.planned.map(({ plan }) => plan);
+  checkExecutables(plans, flags);
+  checkLivePlans(plans, flags);
   return planning.planned;
 }
 

@@ -22,8 +22,10 @@ import {
 import { readLatencyTables } from '../../../simulation/plan/latency/read-table.ts';
 import { parameterNames } from '../../../simulation/plan/model/executions.ts';
 import { checkAnswerable, checkQuestion, type QuestionFlags } from '../compare/question.ts';
+import type { CodeFlags } from '../flags/code-folders.ts';
 import { listFlag } from '../flags/flags.ts';
 import { fileContext, notice, printRead } from '../terminal/print.ts';
+import { openStudyCode } from './code.ts';
 import { loadStudyGraphs, pathFrom } from './graphs.ts';
 import {
   guessIntendedField,
@@ -55,8 +57,8 @@ export interface PlannedStudy {
  *
  * @throws GossipError `input` with all problems
  */
-export async function planStudy(file: string, strategies: Strategies): Promise<PlannedStudy> {
-  const read = await readStudy(file);
+export async function planStudy(file: string, flags: CodeFlags): Promise<PlannedStudy> {
+  const { read, strategies } = openStudyCode(await readStudy(file), flags);
   const fields = { ...read.fields };
   const errors: GossipError[] = [];
   const removed: string[] = [];

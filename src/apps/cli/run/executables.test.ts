@@ -1,0 +1,165 @@
+import { chmodSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import {
+  FLOOD_SCRIPT,
+  findSurvivors,
+  protocolYaml,
+  readPids,
+  writeScript,
+} from '../../../simulation/programs/process-program.fixture.ts';
+import { gossip, inFolder, startGossip } from '../command.fixture.ts';
+
+/** Windows runs no executables. */
+const onUnix = process.platform === 'win32' ? test.skip : test;
+const INIT_OK = `read -r line; echo '{"dest":"c1","body":{"type":"init_ok"}}'`;
+
+function liveArguments(script: string, ...more: string[]): string[] {
+  const flags = '--nodes 3 --items 2 --repetitions 1 --seed 1 --warm-up 2s --live --on processes';
+  return [
+    'run',
+    '--protocol',
+    script,
+    '--results',
+    `${script}-results`,
+    ...flags.split(' '),
+    ...more,
+  ];
+}
+
+onUnix('an executable runs live without a prediction, and only if the command line names it', () =>
+  inFolder({}, async (folder) => {
+    const script = writeScript(folder, 'mine.sh', FLOOD_SCRIPT);
+    const run = await gossip(...liveArguments(script, '--duration', '4s', '--format', 'json'));
+    assert.is(run.code, 0, run.stderr);
+    const [{ protocol, outcomes }] = JSON.parse(run.stdout).live;
+    assert.equal([protocol, outcomes.delivered.measured], ['mine', 1]);
+    assert.equal([outcomes.delivered.predicted, outcomes.duplicates.measured], [null, null]);
+    assert.equal(await findSurvivors(script), []);
+
+    const results = `${script}-results`;
+    const manifest = join(results, readdirSync(results)[0], 'manifest.json');
+    const started = readPids(script).length;
+    const compared = await gossip('compare', results);
+    assert.is(compared.code, 0, compared.stderr);
+    assert.not.match(compared.stdout + compared.stderr, 'predict');
+    const repeat = ['run', '--from', manifest, '--on', 'processes', '--protocols', folder];
+    const refused = await gossip(...repeat);
+    assert.match(refused.stderr, `then pass --programs ${script} to gossip run or gossip verify`);
+    assert.is(readPids(script).length, started);
+    assert.is((await gossip(...repeat, '--programs', script)).code, 0);
+    assert.is((await gossip('verify', results, '--programs', script)).code, 0);
+  }),
+);
+
+onUnix('an executable needs --live --on processes', () =>
+  inFolder({}, async (folder) => {
+    const script = writeScript(folder, 'mine', FLOOD_SCRIPT);
+    const flags = ['--nodes', '3', '--protocol', script];
+    for (const line of ['run', 'run --live', 'run --on processes', 'compare', 'plan']) {
+      const { code, stderr } = await gossip(...line.split(' '), ...flags);
+      assert.is(code, 2);
+      assert.match(stderr, 'use gossip run --live --on processes');
+    }
+    assert.is((await gossip('plan', ...flags, '--live', '--on', 'processes')).code, 0);
+    assert.equal(await findSurvivors(script), []);
+  }),
+);
+
+onUnix('neither a study nor a resource can name an executable', () =>
+  inFolder({ 'study.yaml': 'nodes: 3\nprotocol: ./mine.sh\n' }, async (folder) => {
+    const script = writeScript(folder, 'mine.sh', FLOOD_SCRIPT);
+    const study = await gossip('study', join(folder, 'study.yaml'), '--dry-run');
+    assert.match(study.stderr, /study.yaml:2.*mine.sh is not a .wasm module/);
+    const resource = join(folder, 'simulation.yaml');
+    writeFileSync(resource, protocolYaml(script));
+    const run = await gossip(
+      'plan',
+      resource,
+      '--live',
+      '--on',
+      'processes',
+      '--protocols',
+      folder,
+    );
+    assert.match(run.stderr, 'unknown protocol');
+    assert.not(existsSync(`${script}.pids`));
+  }),
+);
+
+onUnix('a file that cannot be executed is explained', () =>
+  inFolder({ 'bare.py': 'print(1)', 'model.ts': 'export default {}' }, async (folder) => {
+    chmodSync(writeScript(folder, 'locked.sh', ''), 0o644);
+    writeScript(folder, 'early.sh', 'printf "no such module" >&2; exit 3');
+    writeScript(folder, 'chatty.sh', 'echo hello');
+    writeScript(folder, 'endless.sh', 'yes | tr -d "\\n"');
+    for (const [name, expected] of Object.entries({
+      'bare.py': /must begin with a line such as #!/,
+      'model.ts': /use --protocols \S+ --protocol model/,
+      'locked.sh': /run chmod \+x/,
+      'early.sh':
+        /node n0 failed .* exited with code 3\s+Its last lines on stderr:\s+no such module/,
+      'chatty.sh': /wrote "hello" to stdout, which is not JSON/,
+      'endless.sh': /more than 32 MiB/,
+    })) {
+      const { code, stderr } = await gossip(...liveArguments(join(folder, name)));
+      assert.is(code, 2);
+      assert.match(stderr, expected, stderr);
+    }
+  }),
+);
+
+onUnix('a restart is a new process', () =>
+  inFolder({}, async (folder) => {
+    // The processes of the probe and of the rehearsal end too soon to be counted.
+    const script = writeScript(
+      folder,
+      'mine.sh',
+      `(sleep 2; echo $$ >>"$0.lasted") &${FLOOD_SCRIPT}`,
+    );
+    const run = await gossip(...liveArguments(script, '--restart', '1@2s-3s', '--duration', '8s'));
+    assert.is(run.code, 0, run.stderr);
+    assert.is(new Set(readFileSync(`${script}.lasted`, 'utf8').trim().split('\n')).size, 4);
+    assert.equal(await findSurvivors(script), []);
+  }),
+);
+
+onUnix('no process survives the failure of a node', () =>
+  inFolder({}, async (folder) => {
+    const commands = `${INIT_OK}; case $line in *'"node_id":"n2"'*) echo oops >&2; exit 4 ;; esac; exec sleep 600`;
+    const script = writeScript(folder, 'mine.sh', commands);
+    const { code, stderr } = await gossip(...liveArguments(script));
+    assert.is(code, 2);
+    assert.match(stderr, /exited with code 4\s+Its last lines on stderr:\s+oops/, stderr);
+    assert.equal(await findSurvivors(script), []);
+  }),
+);
+
+for (const [victim, signal] of [
+  ['runner', 'SIGINT'],
+  ['runner', 'SIGKILL'],
+  ['host', 'SIGKILL'],
+] as const) {
+  onUnix(`no process survives ${signal} to the ${victim}`, () =>
+    inFolder({}, async (folder) => {
+      // Only a measured run lasts long enough to reach the second command.
+      const script = writeScript(
+        folder,
+        'mine.sh',
+        `(sleep 2; echo $PPID >"$0.host") &${FLOOD_SCRIPT}`,
+      );
+      const { child, ended } = startGossip(...liveArguments(script, '--retries', '0'));
+      const readHost = () =>
+        existsSync(`${script}.host`) && +readFileSync(`${script}.host`, 'utf8');
+      while (!readHost() && child.exitCode === null) await sleep(50);
+      assert.ok(readHost());
+      process.kill(victim === 'host' ? +readHost() : child.pid!, signal);
+      assert.is.not((await ended).code, 0);
+      assert.equal(await findSurvivors(script), []);
+    }),
+  );
+}
+
+test.run();

@@ -1,0 +1,57 @@
+import { dirname } from 'node:path';
+import { GossipError, inputError } from '../../../base/errors/index.ts';
+import { isModuleFile } from '../../../base/plugins/index.ts';
+import { locateField } from '../../../graph/formats/index.ts';
+import type { Strategies } from '../../../model/strategies/index.ts';
+import type { CodeFlags } from '../flags/code-folders.ts';
+import { openCustomCode } from '../flags/named-code.ts';
+import { splitProgramPaths } from '../flags/program-paths.ts';
+import { pathFrom } from './graphs.ts';
+import type { StudyFile } from './spec.ts';
+
+/**
+ * Opens the custom code of the flags, and the modules that a study names by paths relative to its file. Returns the
+ * study with names in place of these paths. A study cannot name an executable, because only modules have a sandbox.
+ *
+ * @throws GossipError `input` if a folder or a path is invalid
+ */
+export function openStudyCode(
+  { file, fields, locate }: StudyFile,
+  flags: CodeFlags,
+): { read: StudyFile; strategies: Strategies } {
+  const split = (value: string) =>
+    splitProgramPaths(value, (path) => pathFrom(dirname(file), path));
+  const programs: string[] = [];
+  let strategies = openCustomCode(flags);
+
+  function toName(value: unknown, field: (string | number)[]): unknown {
+    // Leave a value with commas to the planner, which explains how to write a list.
+    if (typeof value !== 'string' || value.includes(',')) return value;
+    const { name, paths } = split(value);
+    if (paths.length === 0) return value;
+    const place = locateField(file, field, locate);
+    const other = paths.find((path) => !isModuleFile(path));
+    if (other !== undefined) {
+      throw inputError(
+        `${other} is not a .wasm module, and a study can name no other file: run an executable with gossip run --live --on processes, or pass the folder of a custom protocol to --protocols`,
+        { place },
+      );
+    }
+    programs.push(...paths);
+    try {
+      strategies = openCustomCode({ ...flags, programs });
+    } catch (cause) {
+      throw cause instanceof GossipError ? inputError(cause.message, { place, cause }) : cause;
+    }
+    return name;
+  }
+
+  const { protocol, baseline } = fields;
+  const named = { ...fields };
+  if (Array.isArray(protocol))
+    named.protocol = protocol.map((value, index) => toName(value, ['protocol', index]));
+  else if (protocol !== undefined) named.protocol = toName(protocol, ['protocol']);
+  if (typeof baseline === 'string' && split(baseline).paths.some(isModuleFile))
+    named.baseline = split(baseline).name;
+  return { read: { file, fields: named, locate }, strategies };
+}
