@@ -15,7 +15,7 @@ import { parseArgs } from 'node:util';
 import { build, type Metafile, type Plugin } from 'esbuild';
 import { build as buildWebUi } from 'vite';
 import manifest from './package.json' with { type: 'json' };
-import { buildLibrary, DEPRECATED, EXPORTS, errorsOfLibrary, OUTPUT } from './scripts/library.ts';
+import { buildLibrary, EXPORTS, errorsOfLibrary, NODE_ONLY, OUTPUT } from './scripts/library.ts';
 
 const DIST = 'dist';
 const { '#cli': CLI, '#host': HOST } = manifest.imports;
@@ -129,7 +129,7 @@ const modules = [
   ...(await bundle(['src/base/runtime/program-files.ts', ...globSync('src/**/*.worker.ts')])),
   // The CLI has its own copy of the strategies. These files exist for the public field LoadedStrategy.file.
   ...(await bundle(globSync('src/model/strategies/builtin/*.ts'))),
-  ...(await bundle(DEPRECATED, errorsOfLibrary)),
+  ...(await bundle(NODE_ONLY, errorsOfLibrary)),
   ...(await buildLibrary(DIST)),
 ];
 for (const configFile of WEB_UI_CONFIGS) modules.push(...(await bundleWebUi(configFile)));

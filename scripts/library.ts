@@ -16,10 +16,12 @@ const ENTRIES = Object.values(manifest.exports).flatMap((target) =>
 );
 
 /** The exported modules that need Node. build.ts bundles them to the paths that they have in the checkout. */
-export const DEPRECATED = ENTRIES.filter((module) => module.startsWith('./src/apps/deprecated/'));
+export const NODE_ONLY = ENTRIES.filter((module) =>
+  /^\.\/src\/apps\/(deprecated|server-library)\//.test(module),
+);
 
 /** The exported modules that also run in browsers. */
-const PORTABLE = ENTRIES.filter((module) => !DEPRECATED.includes(module));
+const PORTABLE = ENTRIES.filter((module) => !NODE_ONLY.includes(module));
 
 /** The `exports` of the package: those of the checkout, with what is built of each module in its place. */
 export const EXPORTS = { ...built(manifest.exports), './package.json': './package.json' };
@@ -37,7 +39,7 @@ export const OUTPUT = {
   logLevel: 'warning',
 } as const satisfies BuildOptions;
 
-/** Gives the deprecated entries the library's GossipError instead of a copy, so that `instanceof` knows their errors. */
+/** Gives the entries that need Node the library's GossipError instead of a copy, so that `instanceof` knows their errors. */
 export const errorsOfLibrary: Plugin = {
   name: 'errors-of-library',
   setup({ onResolve }) {
@@ -74,7 +76,7 @@ function built(target: string | object): object {
   if (typeof target !== 'string') {
     return Object.fromEntries(Object.entries(target).map(([key, inner]) => [key, built(inner)]));
   }
-  const file = DEPRECATED.includes(target) ? target : `./${LIBRARY}/${basename(target)}`;
+  const file = NODE_ONLY.includes(target) ? target : `./${LIBRARY}/${basename(target)}`;
   return {
     types: `./${LIBRARY}/types/${declarationOf(target)}`,
     default: file.replace(/\.ts$/, '.js'),
@@ -125,6 +127,6 @@ function writeTypes(folder: string): void {
   };
   for (const module of PORTABLE) write(module, '');
   // These name types of Node, zod and graphology. In a project without them, they become `any` instead of errors.
-  for (const module of DEPRECATED) write(module, '// @ts-nocheck\n');
+  for (const module of NODE_ONLY) write(module, '// @ts-nocheck\n');
   rmSync(made, { recursive: true });
 }

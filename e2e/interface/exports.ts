@@ -19,8 +19,9 @@ export function listExports(folder: string): string[] {
   const entries = Object.entries(exports).flatMap(([path, target]) =>
     Object.entries(PLATFORMS).flatMap(([platform, conditions]) => {
       const file = resolve(target, conditions);
-      // Deprecated entry points import Node modules.
-      if (platform !== '' && file?.startsWith('./src/apps/deprecated/')) return [];
+      // These entry points import Node modules.
+      if (platform !== '' && /^\.\/src\/apps\/(deprecated|server-library)\//.test(file ?? ''))
+        return [];
       return file ? [{ specifier: name + path.slice(1), platform, file: join(folder, file) }] : [];
     }),
   );

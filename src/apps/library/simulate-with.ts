@@ -168,7 +168,7 @@ export async function runPlanning(
       `${cutOffText(cutOff, rows.length)}; in the rows of these runs, the column cut_off is above 0`,
     );
   const simulation = {
-    rows,
+    rows: rows.map(omitUnknownDuplicates),
     read: summarizeReadGraphs(graphs, plans).join(''),
     warnings: [...warnings],
     played: completed,
@@ -177,6 +177,12 @@ export async function runPlanning(
   const { graph } = plans[0].graphs[0].source;
   const nodes = Array.from({ length: graph.nodeCount }, (_, node) => labelOf(graph, node));
   return { ...simulation, nodes, rounds };
+}
+
+/** Keeps a row within the type `TimedRow`, whose field `duplicates` may be absent but not null. */
+function omitUnknownDuplicates(row: Row): Row {
+  const { duplicates, ...others } = row;
+  return duplicates === null ? (others as Row) : row;
 }
 
 /** Reads the given graph, if there is one, and adds the node data that the options specify. */

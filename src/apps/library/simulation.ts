@@ -126,7 +126,8 @@ export interface TimedRow extends Pick<Row, SharedColumn> {
   readonly max_ms: number | null;
   /**
    * The number of duplicate copies that a surviving node receives per item. With `aggregate: 'mean'`, this field is
-   * absent, and so are `hops` and `max_hops`.
+   * absent, and so are `hops` and `max_hops`. It is also absent if the protocol does not report duplicates, as a plain
+   * Maelstrom program does not.
    */
   readonly duplicates?: number;
   /** The mean and the maximum number of hops that an item took to first reach a node. Both are averaged over all items. */
