@@ -22,6 +22,7 @@ import {
   listStrategies,
   type ProtocolRow,
 } from './plugins/catalog.ts';
+import { notice } from './terminal/print.ts';
 import { boxedTable, wrap } from './terminal/table.ts';
 
 /**
@@ -100,8 +101,7 @@ export function protocolsCommand(done: (code: number) => void): Command {
       exampleFile: 'protocols/hear-twice.ts',
     },
     folderFlag: PROTOCOLS_FLAG,
-    list: (flags) =>
-      listProtocols(codeFolders(flags).protocols, (text) => console.error(`warning: ${text}`)),
+    list: (flags) => listProtocols(codeFolders(flags).protocols, notice),
     tables: [
       {
         columns: { protocol: 24, 'what it does': 50, computes: 20, supports: 26 },

@@ -5,12 +5,12 @@ import { type Declaration, formatRequest, nodeAddress } from './messages.ts';
 import type { Instance, Launch } from './program.ts';
 import { broadcasts } from './program-node.ts';
 
-/** The number of events to time. */
-const EVENTS = 41;
+/** The number of starts and of events to time. */
+const [STARTS, EVENTS] = [3, 41];
 const NODES = [0, 1].map(nodeAddress);
 
 /**
- * Returns the `estimateCost` of a program. Its first call runs one instance briefly. The times vary with the machine,
+ * Returns the `estimateCost` of a program. Its first call runs the program briefly. The times vary with the machine,
  * but no result depends on them.
  */
 export function createCostEstimator(
@@ -39,6 +39,7 @@ function measureCost(
   }
 
   function start(): void {
+    instance?.close();
     instance = launch({ random: () => (++draws * Math.SQRT2) % 1, onLog() {} });
     const gossip = declaration && { parameters, itemBytes: 0 };
     step({ type: 'init', node_id: NODES[0], node_ids: NODES, gossip });
@@ -59,7 +60,8 @@ function measureCost(
 
   const cpu = { start: 0, event: 0 };
   try {
-    cpu.start = measureTime(start);
+    // The first start also compiles the module's functions, which later nodes need not do.
+    cpu.start = Math.min(...Array.from({ length: STARTS }, () => measureTime(start)));
     const times = Array.from({ length: EVENTS }, (_, item) => measureTime(() => handleEvent(item)));
     // The median ignores the events in which functions are compiled, or another process has the core.
     cpu.event = times.sort((a, b) => a - b)[EVENTS >> 1];

@@ -1,0 +1,70 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { TIMED_PROTOCOLS } from '../../model/protocols/timed-protocols.ts';
+import { floodModule } from '../programs/programs.fixture.ts';
+import { checkProtocolFile } from './index.ts';
+import { checkTimedProtocol } from './timed-check.ts';
+
+const { flood } = TIMED_PROTOCOLS;
+const folder = mkdtempSync(join(tmpdir(), 'gossip-check-'));
+test.after(() => rmSync(folder, { recursive: true }));
+
+async function checkModule(onItem: string) {
+  const file = join(folder, 'mine.wasm');
+  writeFileSync(file, await floodModule(onItem));
+  const findings = await checkProtocolFile(file, 600);
+  return findings.map(({ check, message }) => `${check}: ${message}`).join('\n');
+}
+
+test('accepts a program that draws random numbers and writes to any node', async () => {
+  const onItem = `if (random() < 128) send("n1", '"type":"hello"')`;
+  assert.is(await checkModule(onItem), '');
+});
+
+for (const [fault, onItem, finding] of [
+  ['drops items', 'if (from.startsWith("n")) return', /^delivery: .*list their items in read_ok/],
+  ['exits', 'if (item == "3") proc_exit(7)', /^runs: .*status 7/],
+  [
+    'passes items on forever',
+    `send(peers[0], '"type":"broadcast","message":' + item + ',"ttl":0'); return`,
+    /^ends: .*only the first time that it arrives/,
+  ],
+]) {
+  test(`reports a program that ${fault}`, async () => {
+    assert.match(await checkModule(onItem), finding);
+  });
+}
+
+test('accepts a node that catches up on its deadlines when a message wakes it', () => {
+  function tick(node) {
+    if (node.now < node.state.due) return;
+    node.state.due = node.now + 40;
+    for (const peer of node.neighbors()) node.sendDatagram(peer, -1, 1);
+  }
+  const protocol = {
+    ...flood,
+    start(node) {
+      node.setTimer(0, null);
+      return { due: 0 };
+    },
+    timeout: tick,
+    receive: (node, from, item) => (item < 0 ? tick(node) : flood.receive(node, from, item)),
+  };
+  assert.equal(checkTimedProtocol(protocol, 'mine.ts'), []);
+});
+
+test('disposes of each state once, also in restarts and replays', () => {
+  const states = [];
+  const protocol = {
+    ...flood,
+    start: () => states[states.push({ disposals: 0 }) - 1],
+    disposeState: (state) => void state.disposals++,
+  };
+  assert.equal(checkTimedProtocol(protocol, 'mine.ts'), []);
+  assert.equal([...new Set(states.map(({ disposals }) => disposals))], [1]);
+});
+
+test.run();
