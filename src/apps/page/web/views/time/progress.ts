@@ -78,7 +78,9 @@ function createItemProgress({ recording, hopOf, deliveries }: Scene): Progress {
 
 function createBeliefProgress(scene: Scene, subject: number): Progress {
   const { first, turns } = computeReputation(scene, subject);
-  const { hasFullViews } = scene.recording.beliefs!;
+  const { hasFullViews, changes } = scene.recording.beliefs!;
+  // A protocol may suspect members without reporting it, so mention suspicions only if the recording has some.
+  const hasSuspicions = changes!.values.includes(SUSPECT);
   const times = turns.map(({ time }) => time);
   const name = `node ${scene.names[subject]}`;
   const sum = (counts: readonly number[]) => counts.reduce((total, value) => total + value);
@@ -94,9 +96,11 @@ function createBeliefProgress(scene: Scene, subject: number): Progress {
   return {
     ...(hasFullViews
       ? {
-          legend: [`does not suspect ${name}`, 'suspects it', 'considers it dead'],
+          legend: hasSuspicions
+            ? [`does not suspect ${name}`, 'suspects it', 'considers it dead']
+            : [`does not consider ${name} dead`, '', 'considers it dead'],
           unit: `consider ${name} dead`,
-          doubts: computeCurve(SUSPECT),
+          ...(hasSuspicions && { doubts: computeCurve(SUSPECT) }),
         }
       : { legend: ['others', '', `has ${name} in its view`], unit: `views with ${name}` }),
     curve: computeCurve(hasFullViews ? DEAD : ALIVE),
@@ -107,10 +111,11 @@ function createBeliefProgress(scene: Scene, subject: number): Progress {
       states[subject] = UNHEARD;
       const { counts } = turns[end - 1];
       const [alive, suspect, dead] = counts.map(count);
+      const suspecting = hasSuspicions ? `, ${suspect} suspect it` : '';
       return hasFullViews
         ? {
             figure: percent(counts[DEAD], sum(counts) || 1),
-            text: `${dead} consider ${name} dead, ${suspect} suspect it, ${alive} consider it alive`,
+            text: `${dead} consider ${name} dead${suspecting}, ${alive} consider it alive`,
           }
         : { figure: alive, text: `${name} is in ${formatCount(counts[ALIVE], 'view')}` };
     },

@@ -12,7 +12,8 @@ const MAX_NOTABLE = 12;
 /** Shows a button for each node that is down or suspected at some point. */
 export function Notable({ scene, onSelect }: ExplanationProps) {
   const nodes = useMemo(() => notableNodes(scene), [scene]);
-  if (nodes.length === 0) return <p class="finding">No node is ever down or suspected.</p>;
+  if (nodes.length === 0)
+    return <p class="finding">No node is ever down or reported as suspect.</p>;
   return (
     <p class="row">
       Down or suspected:
@@ -58,7 +59,11 @@ export function Beliefs({ scene, node, onTime }: ExplanationProps & { node: numb
         entries={milestones.map(
           (milestone): Entry => [milestone.time, milestoneText(milestone, names, hasFullViews)],
         )}
-        none={hasFullViews ? 'This node stays up, and no other node suspects it.' : 'It stays up.'}
+        none={
+          hasFullViews
+            ? 'This node stays up, and no other node reports it as suspect.'
+            : 'It stays up.'
+        }
         onTime={onTime}
       />
       <Entries

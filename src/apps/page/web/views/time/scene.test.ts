@@ -123,4 +123,21 @@ test('shows neither duplicates nor paths if senders are unknown', async () => {
   assert.match(textOf((await played({ ...options, protocol: 'flood' })).scene), /\d duplicates$/);
 });
 
+test('counts suspicions only if the recording has some', async () => {
+  const silent = await floodModule('', { membership: { views: 'full' } });
+  const protocols = { mine: await loadWasmProtocol(silent) };
+  const options = {
+    nodes: 5,
+    items: 0,
+    duration: '20s',
+    faults: { crash: { count: 1, at: '1s' } },
+  };
+  const textOf = async (more) => {
+    const { scene } = await played({ ...options, ...more });
+    return createSceneProgress(scene, 0).at(0, new Uint8Array(5)).text;
+  };
+  assert.not.match(await textOf({ protocol: 'mine', protocols }), 'suspect');
+  assert.match(await textOf({ protocol: 'swim' }), '0 suspect it');
+});
+
 test.run();
