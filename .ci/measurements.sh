@@ -27,6 +27,11 @@ suite_bench-live() {
   measure 'a live host beside bare Node' node bench/live.ts
 }
 
+suite bench-programs long 2 go 'a Go program as a module: CPU per message beside its native build, and memory'
+suite_bench-programs() {
+  measure 'a Go module beside its native build, 200 nodes, and 100 runs' node bench/programs.ts
+}
+
 suite live long 16 'faketime namespaces root' 'live runs beside their predictions, on links that delay, with busy cores, and with a wrong clock'
 suite_live() {
   measure '100 nodes on 4 processes, beside the prediction' node e2e/live/accuracy.ts

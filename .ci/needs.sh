@@ -94,7 +94,7 @@ need_namespaces() {
   { command -v ip && command -v ss; } || from_debian iproute2
 }
 
-# need_go: Go, which builds actionlint, grpcurl, Helm and kstatus
+# need_go: Go, which builds actionlint, grpcurl, Helm, kstatus and the example programs
 need_go() { command -v go || missing 'Go is not on the PATH: install it from https://go.dev/dl'; }
 
 # need_cc: a C compiler

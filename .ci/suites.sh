@@ -105,6 +105,14 @@ suite_libraries() {
   check 'the measured cases are within their tolerances, and docs/appendix/real-libraries.md has their numbers' node e2e/real-libraries/check.ts
 }
 
+suite programs all 15 'deno go' 'Go programs as nodes: the real memberlist beside swim, a broadcast in a partition, the same runs on Node and Deno'
+suite_programs() {
+  check 'the examples are formatted' bash -c '! gofmt -l examples/programs | grep .'
+  lines 'a broadcast in Go' node e2e/programs/broadcast.ts
+  # It uses all cores.
+  alone lines 'memberlist beside swim' node e2e/programs/memberlist.ts
+}
+
 suite fuzz all 1 page 'servers under random and hostile input'
 suite_fuzz() {
   check 'servers keep working for their owners' node e2e/fuzz/run.ts --inputs 300 --seconds 0

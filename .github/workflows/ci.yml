@@ -24,6 +24,7 @@ jobs:
           - processes fuzz
           - storage
           - libraries questions
+          - programs
           - files theory docs
           - page clients
           - package

@@ -31,6 +31,7 @@ const declaration = `{
 	},
 	"description": {
 		"probes": true,
+		"suspects": true,
 		"caveats": [
 			{"text": "a suspected member counts as alive, because the library has no event for suspicions", "about": ["agreed_ms"]},
 			{"text": "a long partition never heals, because reconnecting is part of Serf", "when": {"partition": true}}

@@ -1,0 +1,37 @@
+/** Builds the Go programs of examples/programs, and runs commands with them. */
+import { execFileSync } from 'node:child_process';
+import { join } from 'node:path';
+import { NODE } from '../../testing/played-files.ts';
+import { temporaryFolder } from '../../testing/temporary-folder.ts';
+
+const TARGETS = {
+  wasm: { flags: ['-tags', 'nacl'], env: { GOOS: 'wasip1', GOARCH: 'wasm' } },
+  native: { flags: [], env: {} },
+};
+
+/** Builds an example into a temporary folder, and returns the path of the module or executable. */
+export function buildExample(name: string, target: keyof typeof TARGETS = 'wasm'): string {
+  const { flags, env } = TARGETS[target];
+  const file = join(temporaryFolder(), `${name}.${target}`);
+  // Without the state of the repository in it, the module's hash depends only on the source and on Go's version.
+  execFileSync('go', ['build', '-buildvcs=false', ...flags, '-o', file, '.'], {
+    cwd: join('examples/programs', name),
+    env: { ...process.env, ...env },
+    stdio: 'inherit',
+  });
+  return file;
+}
+
+/** Runs a command of Gossip and returns its stdout. Throws if it fails. */
+export function gossip(words: readonly string[], [program, ...start] = NODE): string {
+  return execFileSync(program, [...start, ...words], {
+    encoding: 'utf8',
+    stdio: ['ignore', 'pipe', 'pipe'],
+  });
+}
+
+/** Prints the line that `.ci/run` counts as one check. A failure also sets the exit code. */
+export function report(isMet: boolean, text: string): void {
+  console.log(`${isMet ? 'ok  ' : 'FAIL'} ${text}`);
+  if (!isMet) process.exitCode = 1;
+}
