@@ -35,6 +35,8 @@ export interface SimulationSizes {
   readonly aggregate: 'minimum' | 'maximum' | 'mean';
   /** Absent if the simulation uses the plain push-pull exchange. */
   readonly behavior?: BehaviorSizes;
+  /** Whether the protocol is an executable, which has no pilot runs. */
+  readonly isExecutable?: boolean;
   /** Whether a timed protocol keeps its state in objects. */
   readonly keepsObjects?: boolean;
   /**
@@ -122,6 +124,7 @@ export function computeSimulationSizes(
       heap: estimateRunHeap(plan),
     }),
     ...(spec.live && { live: computeLiveSizes(plan) }),
+    ...(plan.protocol.isExecutable && { isExecutable: true }),
     history: resolveHistory(plan, history),
     runsPerBlock: computeBlockSize(plan, resolveHistory(plan, history)),
     ...(plan.behavior !== null && {

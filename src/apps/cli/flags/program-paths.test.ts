@@ -96,7 +96,7 @@ test('a study names a module by a path relative to its file, but manifests and r
     assert.match((await gossip('plan', at('simulation.yaml'))).stderr, 'unknown protocol');
     writeFileSync(at('study.yaml'), study('mine.wasm'));
     const missing = await gossip('study', at('study.yaml'), ...flags);
-    assert.match(missing.stderr, /study.yaml:6.*there is no such file/);
+    assert.match(missing.stderr, /study.yaml, line 6.*there is no such file/);
   }));
 
 test.run();

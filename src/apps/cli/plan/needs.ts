@@ -78,7 +78,10 @@ export async function* estimateEach(
     const sizes = plan.timedKind ? await estimateTimedByPilot(plan, guessed, measurer) : guessed;
     const rounds = plan.timedKind ? undefined : await estimateRoundsByPilot(plan, measurer);
     const needs = estimateNeeds(sizes, way, limits, rounds);
-    const notes = [liveTimeText([plan]) ?? [], needs.notes].flat();
+    const uncounted = plan.protocol.isExecutable
+      ? `each node also runs one process of ${plan.protocol.name}, which the figures for processes and memory do not include`
+      : [];
+    const notes = [liveTimeText([plan]) ?? [], uncounted, needs.notes].flat();
     yield { plan, way, sizes, needs: { ...needs, notes } };
   }
 }

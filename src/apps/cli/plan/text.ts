@@ -104,7 +104,7 @@ const LOOPS: Readonly<Record<Needs['loops'][number], string>> = {
 };
 
 function commonLines(
-  { live }: SimulationSizes,
+  { live, isExecutable }: SimulationSizes,
   { loops, results, rounds, events, time }: Needs,
 ): Line[] {
   const { byGraph } = rounds ?? events!;
@@ -115,7 +115,7 @@ function commonLines(
     ['loop', loops.join(', '), loops.length === 1 ? LOOPS[loops[0]] : 'depends on the graph'],
     ['results', formatCount(results.objects, 'object'), bytesText(results.bytes)],
     rounds === undefined
-      ? ['events', `${countText(mean)} per run`, eventsText(events!)]
+      ? ['events', `${countText(mean)} per run`, eventsText(events!, isExecutable)]
       : ['rounds', `${mean} per run`, roundsText(rounds)],
     [
       'time',
@@ -132,8 +132,9 @@ function roundsText({ tried, unfinished }: RoundsEstimate): string {
   return `estimated from ${formatCount(tried, 'pilot run')} in memory`;
 }
 
-function eventsText({ tried, unfinished }: RoundsEstimate): string {
+function eventsText({ tried, unfinished }: RoundsEstimate, isExecutable = false): string {
   const guess = 'rough guess from the graph and the settings';
+  if (isExecutable) return `${guess}; an executable has no pilot run`;
   if (tried === 0) return `${guess}; the simulation is too large for a pilot run`;
   if (unfinished > 0)
     return `${guess}; ${unfinished} of ${formatCount(tried, 'pilot run')} timed out`;

@@ -63,7 +63,8 @@ onUnix('an executable needs --live --on processes', () =>
       assert.is(code, 2);
       assert.match(stderr, 'use gossip run --live --on processes');
     }
-    assert.is((await gossip('plan', ...flags, '--live', '--on', 'processes')).code, 0);
+    const plan = await gossip('plan', ...flags, '--live', '--on', 'processes');
+    assert.match(plan.stdout, /an executable has no pilot run.*also runs one process of mine/s);
     assert.equal(await findSurvivors(script), []);
   }),
 );
@@ -72,7 +73,7 @@ onUnix('neither a study nor a resource can name an executable', () =>
   inFolder({ 'study.yaml': 'nodes: 3\nprotocol: ./mine.sh\n' }, async (folder) => {
     const script = writeScript(folder, 'mine.sh', FLOOD_SCRIPT);
     const study = await gossip('study', join(folder, 'study.yaml'), '--dry-run');
-    assert.match(study.stderr, /study.yaml:2.*mine.sh is not a .wasm module/);
+    assert.match(study.stderr, /study.yaml, line 2.*mine.sh is not a .wasm module/);
     const resource = join(folder, 'simulation.yaml');
     writeFileSync(resource, protocolYaml(script));
     const run = await gossip(
