@@ -70,6 +70,9 @@ spec:
                 - rule: "!has(self.nodes) || !(has(self.graphSelector) && size(self.graphSelector.matchLabels) > 0)"
                   message: "it cannot be combined with graphSelector: remove one of them"
                   fieldPath: .nodes
+                - rule: "!has(self.moduleSha256) || (has(self.protocol) && !has(self.protocols))"
+                  message: it is valid only with "protocol" and without "protocols"
+                  fieldPath: .moduleSha256
                 - rule: "!has(self.live) || !self.live || !has(self.deployment) || self.deployment == 'hosts'"
                   message: 'live runs execute on hosts, not on workers: remove the fields "deployment" and "parallelism", or remove the field "live"'
                   fieldPath: .live
@@ -85,8 +88,8 @@ spec:
                 - rule: has(self.strategies) || !has(self.algorithm) || self.algorithm in ["default","default_memory","default_complex_memory","weighted_factor","weighted_factor_memory","weighted_factor_complex_memory","community_probabilities","community_probabilities_memory","community_probabilities_complex_memory","betweenness_weighted","betweenness_weighted_memory","betweenness_weighted_complex_memory","eigenvector_weighted","eigenvector_weighted_memory","eigenvector_weighted_complex_memory","hub_score_weighted","hub_score_weighted_memory","hub_score_weighted_complex_memory","betweenness_community_probabilities","betweenness_community_probabilities_memory","betweenness_community_probabilities_complex_memory","eigenvector_community_probabilities","eigenvector_community_probabilities_memory","eigenvector_community_probabilities_complex_memory","hub_score_community_probabilities","hub_score_community_probabilities_memory","hub_score_community_probabilities_complex_memory","community_based","community_label_propagation","community_label_propagation_memory","community_label_propagation_complex_memory","edge_weighted","edge_weighted_memory","edge_weighted_complex_memory"]
                   message: "unknown algorithm. For a custom one, name its ConfigMap in spec.strategies. Built-in algorithms: default, default_memory, default_complex_memory, weighted_factor, weighted_factor_memory, weighted_factor_complex_memory, community_probabilities, community_probabilities_memory, community_probabilities_complex_memory, betweenness_weighted, betweenness_weighted_memory, betweenness_weighted_complex_memory, eigenvector_weighted, eigenvector_weighted_memory, eigenvector_weighted_complex_memory, hub_score_weighted, hub_score_weighted_memory, hub_score_weighted_complex_memory, betweenness_community_probabilities, betweenness_community_probabilities_memory, betweenness_community_probabilities_complex_memory, eigenvector_community_probabilities, eigenvector_community_probabilities_memory, eigenvector_community_probabilities_complex_memory, hub_score_community_probabilities, hub_score_community_probabilities_memory, hub_score_community_probabilities_complex_memory, community_based, community_label_propagation, community_label_propagation_memory, community_label_propagation_complex_memory, edge_weighted, edge_weighted_memory, edge_weighted_complex_memory"
                   fieldPath: .algorithm
-                - rule: has(self.protocols) || !has(self.protocol) || self.protocol in ["push-pull","push","pull","push-sum","flow-updating","flood","gossipsub","plumtree","swim","hyparview","flood+swim","flood+hyparview","gossipsub+swim","gossipsub+hyparview","plumtree+swim","plumtree+hyparview"]
-                  message: "unknown protocol. For a custom one, name its ConfigMap in spec.protocols. Built-in protocols: push-pull, push, pull, push-sum, flow-updating, flood, gossipsub, plumtree, swim, hyparview. A broadcast protocol can also run on top of a membership protocol, as in plumtree+hyparview"
+                - rule: has(self.protocols) || has(self.moduleSha256) || !has(self.protocol) || self.protocol in ["push-pull","push","pull","push-sum","flow-updating","flood","gossipsub","plumtree","swim","hyparview","flood+swim","flood+hyparview","gossipsub+swim","gossipsub+hyparview","plumtree+swim","plumtree+hyparview"]
+                  message: "unknown protocol. For a custom one, name its ConfigMap in spec.protocols. For a WebAssembly module, set spec.moduleSha256. Built-in protocols: push-pull, push, pull, push-sum, flow-updating, flood, gossipsub, plumtree, swim, hyparview. A broadcast protocol can also run on top of a membership protocol, as in plumtree+hyparview"
                   fieldPath: .protocol
                 - rule: has(self.graphSelector) == has(oldSelf.graphSelector) && (!has(self.graphSelector) || self.graphSelector == oldSelf.graphSelector)
                   message: "spec.graphSelector cannot be changed: create a Simulation with another name"
@@ -264,6 +267,9 @@ spec:
                   reason: FieldValueForbidden
                 - rule: has(self.protocols) == has(oldSelf.protocols) && (!has(self.protocols) || self.protocols == oldSelf.protocols)
                   message: "spec.protocols cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                - rule: has(self.moduleSha256) == has(oldSelf.moduleSha256) && (!has(self.moduleSha256) || self.moduleSha256 == oldSelf.moduleSha256)
+                  message: "spec.moduleSha256 cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
                 - rule: has(self.pod) == has(oldSelf.pod) && (!has(self.pod) || self.pod == oldSelf.pod)
                   message: "spec.pod cannot be changed: create a Simulation with another name"
@@ -1103,6 +1109,12 @@ spec:
                   type: string
                   minLength: 1
                   maxLength: 253
+                moduleSha256:
+                  description: SHA-256 of the WebAssembly module that "protocol" names; the pods load /programs/<protocol>.wasm from their image, and run it only if it has this hash
+                  type: string
+                  minLength: 64
+                  maxLength: 64
+                  pattern: ^[0-9a-f]*$
                 pod:
                   description: additional settings of the pods
                   type: object

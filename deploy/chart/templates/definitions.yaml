@@ -1113,6 +1113,12 @@ spec:
                   maxLength: 64
                   pattern: ^[a-z0-9-]{1,64}$
                   type: string
+                moduleSha256:
+                  description: SHA-256 of the WebAssembly module that "protocol" names; the pods load /programs/<protocol>.wasm from their image, and run it only if it has this hash
+                  maxLength: 64
+                  minLength: 64
+                  pattern: ^[0-9a-f]*$
+                  type: string
                 nodeTable:
                   description: a table with attributes of the nodes, as CSV with a header. If the field nodes is set, each row describes one node, or a group of nodes if the row has a value in the column count
                   maxLength: 32000
@@ -1498,6 +1504,9 @@ spec:
                 - fieldPath: .nodes
                   message: "it cannot be combined with graphSelector: remove one of them"
                   rule: "!has(self.nodes) || !(has(self.graphSelector) && size(self.graphSelector.matchLabels) > 0)"
+                - fieldPath: .moduleSha256
+                  message: it is valid only with "protocol" and without "protocols"
+                  rule: "!has(self.moduleSha256) || (has(self.protocol) && !has(self.protocols))"
                 - fieldPath: .live
                   message: 'live runs execute on hosts, not on workers: remove the fields "deployment" and "parallelism", or remove the field "live"'
                   rule: "!has(self.live) || !self.live || !has(self.deployment) || self.deployment == 'hosts'"
@@ -1514,8 +1523,8 @@ spec:
                   message: "unknown algorithm. For a custom one, name its ConfigMap in spec.strategies. Built-in algorithms: default, default_memory, default_complex_memory, weighted_factor, weighted_factor_memory, weighted_factor_complex_memory, community_probabilities, community_probabilities_memory, community_probabilities_complex_memory, betweenness_weighted, betweenness_weighted_memory, betweenness_weighted_complex_memory, eigenvector_weighted, eigenvector_weighted_memory, eigenvector_weighted_complex_memory, hub_score_weighted, hub_score_weighted_memory, hub_score_weighted_complex_memory, betweenness_community_probabilities, betweenness_community_probabilities_memory, betweenness_community_probabilities_complex_memory, eigenvector_community_probabilities, eigenvector_community_probabilities_memory, eigenvector_community_probabilities_complex_memory, hub_score_community_probabilities, hub_score_community_probabilities_memory, hub_score_community_probabilities_complex_memory, community_based, community_label_propagation, community_label_propagation_memory, community_label_propagation_complex_memory, edge_weighted, edge_weighted_memory, edge_weighted_complex_memory"
                   rule: has(self.strategies) || !has(self.algorithm) || self.algorithm in ["default","default_memory","default_complex_memory","weighted_factor","weighted_factor_memory","weighted_factor_complex_memory","community_probabilities","community_probabilities_memory","community_probabilities_complex_memory","betweenness_weighted","betweenness_weighted_memory","betweenness_weighted_complex_memory","eigenvector_weighted","eigenvector_weighted_memory","eigenvector_weighted_complex_memory","hub_score_weighted","hub_score_weighted_memory","hub_score_weighted_complex_memory","betweenness_community_probabilities","betweenness_community_probabilities_memory","betweenness_community_probabilities_complex_memory","eigenvector_community_probabilities","eigenvector_community_probabilities_memory","eigenvector_community_probabilities_complex_memory","hub_score_community_probabilities","hub_score_community_probabilities_memory","hub_score_community_probabilities_complex_memory","community_based","community_label_propagation","community_label_propagation_memory","community_label_propagation_complex_memory","edge_weighted","edge_weighted_memory","edge_weighted_complex_memory"]
                 - fieldPath: .protocol
-                  message: "unknown protocol. For a custom one, name its ConfigMap in spec.protocols. Built-in protocols: push-pull, push, pull, push-sum, flow-updating, flood, gossipsub, plumtree, swim, hyparview. A broadcast protocol can also run on top of a membership protocol, as in plumtree+hyparview"
-                  rule: has(self.protocols) || !has(self.protocol) || self.protocol in ["push-pull","push","pull","push-sum","flow-updating","flood","gossipsub","plumtree","swim","hyparview","flood+swim","flood+hyparview","gossipsub+swim","gossipsub+hyparview","plumtree+swim","plumtree+hyparview"]
+                  message: "unknown protocol. For a custom one, name its ConfigMap in spec.protocols. For a WebAssembly module, set spec.moduleSha256. Built-in protocols: push-pull, push, pull, push-sum, flow-updating, flood, gossipsub, plumtree, swim, hyparview. A broadcast protocol can also run on top of a membership protocol, as in plumtree+hyparview"
+                  rule: has(self.protocols) || has(self.moduleSha256) || !has(self.protocol) || self.protocol in ["push-pull","push","pull","push-sum","flow-updating","flood","gossipsub","plumtree","swim","hyparview","flood+swim","flood+hyparview","gossipsub+swim","gossipsub+hyparview","plumtree+swim","plumtree+hyparview"]
                 - message: "spec.graphSelector cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
                   rule: has(self.graphSelector) == has(oldSelf.graphSelector) && (!has(self.graphSelector) || self.graphSelector == oldSelf.graphSelector)
@@ -1693,6 +1702,9 @@ spec:
                 - message: "spec.protocols cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
                   rule: has(self.protocols) == has(oldSelf.protocols) && (!has(self.protocols) || self.protocols == oldSelf.protocols)
+                - message: "spec.moduleSha256 cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                  rule: has(self.moduleSha256) == has(oldSelf.moduleSha256) && (!has(self.moduleSha256) || self.moduleSha256 == oldSelf.moduleSha256)
                 - message: "spec.pod cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
                   rule: has(self.pod) == has(oldSelf.pod) && (!has(self.pod) || self.pod == oldSelf.pod)
