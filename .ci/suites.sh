@@ -137,7 +137,7 @@ suite_page() {
   check 'Chromium reproduces the golden timed traces' node e2e/runs/time-in-browser.ts
 }
 
-suite docs all 8 python 'every command in the README and in docs/ prints what they show'
+suite docs all 8 'go python' 'every command in the README and in docs/ prints what they show'
 suite_docs() {
   check 'every command in the README and in docs/' node e2e/readme.ts
   check 'docs/appendix/studies/karate.md has the current output' node scripts/studies/write.ts --check karate
