@@ -92,8 +92,11 @@ function meterCode(content: Uint8Array, fuel: number, scratch: number): Uint8Arr
   const set = (global: number) => [GLOBAL_SET, ...encodeNumber(global)];
   const use = (amount: number[]) => [...get(fuel), ...amount, I32_SUB, ...set(fuel)];
   const trapIfEmpty = [...get(fuel), I32_CONST, 0, I32_LT_S, IF, NO_RESULT, UNREACHABLE, END];
-  const check = Uint8Array.from([...use([I32_CONST, 1]), ...trapIfEmpty]);
-  // One instruction can copy or fill megabytes, so it uses one unit per 16 bytes. Its length is on top of the stack.
+  const [check, slow] = [1, SLOW_FUEL].map((amount) =>
+    Uint8Array.from([...use([I32_CONST, ...encodeNumber(amount)]), ...trapIfEmpty]),
+  );
+  // One instruction can copy or fill megabytes, so it uses one unit per 16 bytes or table entries. Their number is
+  // on top of the stack.
   const length = [...get(scratch), I32_CONST, 4, I32_SHR_U];
   const bulk = Uint8Array.from([...set(scratch), ...use(length), ...trapIfEmpty, ...get(scratch)]);
 
@@ -114,7 +117,8 @@ function meterCode(content: Uint8Array, fuel: number, scratch: number): Uint8Arr
       const start = cursor.at;
       const opcode = readInstruction(cursor);
       if (opcode === LOOP) insert(check, cursor.at);
-      else if (opcode === MEMORY_COPY || opcode === MEMORY_FILL) insert(bulk, start);
+      else if (WITH_LENGTH.has(opcode)) insert(bulk, start);
+      else if (SLOW.has(opcode)) insert(slow, start);
     }
     return Buffer.concat([...parts, bytes.subarray(copied)]);
   }
@@ -128,7 +132,14 @@ function meterCode(content: Uint8Array, fuel: number, scratch: number): Uint8Arr
   ]);
 }
 
-const [MEMORY_COPY, MEMORY_FILL] = [0xfc0a, 0xfc0b];
+/** `init`, `copy` and `fill` of a memory or a table, and `table.grow`. */
+const WITH_LENGTH = new Set([0xfc08, 0xfc0a, 0xfc0b, 0xfc0c, 0xfc0e, 0xfc0f, 0xfc11]);
+/**
+ * `throw`, `rethrow`, `throw_ref` and `memory.grow` take up to microseconds. At one unit each, a loop that retries a
+ * failed allocation would run for many minutes.
+ */
+const SLOW = new Set([0x08, 0x09, 0x0a, 0x40]);
+const SLOW_FUEL = 1024;
 
 /** The instructions whose only immediate is one number: branches, calls, variables, tables and integer constants. */
 const WITH_ONE_NUMBER = new Set([
