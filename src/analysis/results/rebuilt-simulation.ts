@@ -1,5 +1,5 @@
 import type { Strategies } from '../../model/strategies/index.ts';
-import { rejectTooLarge } from '../../simulation/estimate/views.ts';
+import { rejectTooLarge } from '../../simulation/estimate/threads.ts';
 import {
   createInterruptibleSetup,
   createMeasurer,

@@ -12,7 +12,7 @@ import { communities } from '../../graph/measures/louvain.ts';
 import type { HostConfiguration } from '../../model/index.ts';
 import { settingValues } from '../../model/setting-values.ts';
 import { SWEEPS } from '../../model/settings.ts';
-import { rejectTooLarge } from '../../simulation/estimate/views.ts';
+import { rejectTooLarge } from '../../simulation/estimate/threads.ts';
 import type { Measurer } from '../../simulation/index.ts';
 import { createManifest } from '../../simulation/plan/create-manifest.ts';
 import { nodesName } from '../../simulation/plan/graphs/nodes-graph.ts';

@@ -33,10 +33,10 @@ export interface ProtocolCost {
   /** The bytes that a node holds outside the JavaScript heap soon after its start, such as WebAssembly memory. */
   readonly externalBytes?: number;
   /**
-   * The CPU time to start a node, and to handle one event. Declare these if handlers take much longer than a few
-   * microseconds. They limit the pilot runs, and decide whether threads are worth starting.
+   * The CPU time to load the protocol in a thread, to start a node, and to handle one event. Declare these if handlers
+   * take much longer than a few microseconds. They limit the pilot runs, and decide whether threads are worth starting.
    */
-  readonly cpu?: { readonly start: number; readonly event: number };
+  readonly cpu?: { readonly load?: number; readonly start: number; readonly event: number };
   /** How long a node caches an item. Default: 0. */
   readonly cacheTime?: number;
   /** Whether node state consists of JavaScript objects, rather than typed arrays or no state at all. Default: true. */

@@ -160,10 +160,12 @@ export const WORKER = {
 /** Seconds per event of a timed run, used if no pilot run has measured the actual cost. */
 export const EVENT = 1.5e-6;
 /**
- * How much a node's memory outside the heap is assumed to grow, if no pilot run has measured it. A WebAssembly module in
- * Go starts with 3.6 MB, and needs 9.5 MB under a long load.
+ * Memory outside the heap, measured with a WebAssembly module in Go. A node starts with 4 MB, and grows with its garbage
+ * until its collector keeps up. If no pilot run has measured this, a node is assumed to grow by the fraction `growth`
+ * during its first `events` events. `thread` is the bytes per thread for compiled code and for the nodes of earlier
+ * runs that are not freed yet.
  */
-export const EXTERNAL_GROWTH = 2.5;
+export const EXTERNAL = { growth: 1.5, events: 1000, thread: 75e6 } as const;
 /**
  * Bytes used by a timed run, per node, per slot and per message in flight. `arrays` applies to flooding and exchange
  * protocols, whose state is in typed arrays. `objects` applies to protocols that keep their state in objects, such as

@@ -6,8 +6,8 @@ import { isMembership } from '../../model/protocols/timed-protocol.ts';
 import { isTimed, type SimulationSpec } from '../../model/settings.ts';
 import type { Setup } from '../../model/setup.ts';
 import { WORK_PER_EVENT } from '../plan/sharing.ts';
-import { EVENT } from './costs.ts';
-import { defaultCost, guessExternalBytes } from './protocol-cost.ts';
+import { EVENT, EXTERNAL } from './costs.ts';
+import { defaultCost } from './protocol-cost.ts';
 import { guessViewEvents, type ViewSizes } from './views.ts';
 
 /** The amount of work in a timed run. */
@@ -23,7 +23,9 @@ export interface EventSizes {
   readonly secondsEach?: number;
   /** Single-thread seconds to start all nodes, if `secondsEach` does not include them. */
   readonly startSeconds?: number;
-  /** The bytes that all nodes hold outside the heap. Only set if the protocol declares such memory. */
+  /** Seconds that a thread needs once, to load the protocol. Only set if the protocol declares them. */
+  readonly loadSeconds?: number;
+  /** The bytes that a thread holds outside the heap. Only set if the protocol declares such memory. */
   readonly externalBytes?: number;
   /** See `workOfTimedRun`. Only set if the protocol declares its CPU time. */
   readonly work?: number;
@@ -53,9 +55,14 @@ export function guessEvents(
   cost: ProtocolCost = {},
 ): EventSizes {
   const nodes = setup.graph.nodeCount;
+  const counted = countEvents(setup, views);
+  const growth = 1 + EXTERNAL.growth * Math.min(1, counted.events / nodes / EXTERNAL.events);
   const guess = {
-    ...countEvents(setup, views),
-    ...(cost.externalBytes && { externalBytes: guessExternalBytes(cost, nodes) }),
+    ...counted,
+    ...(cost.externalBytes && {
+      externalBytes: EXTERNAL.thread + nodes * cost.externalBytes * growth,
+    }),
+    ...(cost.cpu?.load && { loadSeconds: cost.cpu.load / 1000 }),
   };
   if (cost.cpu === undefined) return guess;
   const secondsEach = Math.max(guess.secondsEach ?? EVENT, cost.cpu.event / 1000);

@@ -6,7 +6,6 @@ import { parseTimedValues, presetValues } from '../../model/protocols/timed-para
 import { isTimedProtocol, type TimedProtocol } from '../../model/protocols/timed-protocol.ts';
 import type { SimulationPlan } from '../plan/plan.ts';
 import { ADDED_PARAMETERS } from '../plan/rules.ts';
-import { EXTERNAL_GROWTH } from './costs.ts';
 
 const RULE = 'it must be a non-negative number';
 const amount = z.number(RULE).min(0, RULE);
@@ -25,7 +24,7 @@ const schema: z.ZodType<ProtocolCost> = z.strictObject({
     .required({ node: true })
     .optional(),
   externalBytes: amount.optional(),
-  cpu: z.strictObject({ start: amount, event: amount }).optional(),
+  cpu: z.strictObject({ load: amount.optional(), start: amount, event: amount }).optional(),
   cacheTime: amount.optional(),
   keepsObjects: z.boolean('it must be true or false').optional(),
   minCopies: copies.optional(),
@@ -59,11 +58,6 @@ export function declaredCost(
   throw inputError(
     `${file}: estimateCost returned an invalid ${path.join('.') || 'cost'}: ${message}`,
   );
-}
-
-/** Estimates the peak memory that the nodes of one run hold outside the heap, in bytes. */
-export function guessExternalBytes({ externalBytes = 0 }: ProtocolCost, nodes: number): number {
-  return nodes * externalBytes * EXTERNAL_GROWTH;
 }
 
 /** Returns the cost of a built-in protocol with its default parameters. */

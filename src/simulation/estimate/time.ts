@@ -45,7 +45,10 @@ export function timeInMemory(
   jobs: number,
 ): TimeNeeds {
   const threads = threadsWorthStarting(sizes, jobs);
-  const starting = START_PROGRAM;
+  const load = sizes.graphs.reduce((max, { inTime }) => Math.max(max, inTime?.loadSeconds ?? 0), 0);
+  // Worker threads start after the main thread has loaded the protocol, and load it again. Without such a protocol,
+  // threads are used only for work that dwarfs their start.
+  const starting = (START_PROGRAM + load) * (threads > 1 && load > 0 ? 2 : 1);
   const measuring = measuringAll(sizes, jobs);
   const { playing, storing } = inMemory(sizes, rounds, 'folder');
   // Worker threads simulate while the main thread writes results.

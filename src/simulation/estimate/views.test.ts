@@ -5,7 +5,7 @@ import { simulationSpec } from '../../model/settings.ts';
 import { planResources } from '../plan/index.ts';
 import { openStrategies } from '../plugins/index.ts';
 import { computeSimulationSizes, estimateNeeds, keepsObjects } from './index.ts';
-import { threadsThatFit } from './views.ts';
+import { threadsThatFit } from './threads.ts';
 
 const GIB = 2 ** 30;
 

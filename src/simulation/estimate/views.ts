@@ -2,8 +2,8 @@
  * Estimates the needs of runs of a membership protocol, and checks whether they fit. The cost of full views is
  * quadratic in the number of nodes.
  */
-import { formatCount, inputError } from '../../base/errors/index.ts';
-import { getMemoryLimits, type MemoryLimits } from '../../base/runtime/memory.ts';
+import { formatCount } from '../../base/errors/index.ts';
+import type { MemoryLimits } from '../../base/runtime/memory.ts';
 import { parseAmount } from '../../base/schema/units.ts';
 import type { SelectionSpec } from '../../model/faults/fault-spec.ts';
 import type { ProtocolCost } from '../../model/protocols/cost.ts';
@@ -18,8 +18,8 @@ import { MAX_FULL_VIEW_NODES, MAX_PENDING_WEIGHT } from '../../model/time/settin
 import type { SimulationPlan } from '../plan/plan.ts';
 import { EVENT, VIEWS, WORKER } from './costs.ts';
 import { bytesText, countText } from './format.ts';
-import { estimateHeap, findHeapProblem, type HeapEstimate, mayExceedHeap } from './heap.ts';
-import { declaredCost, defaultCost, guessExternalBytes } from './protocol-cost.ts';
+import { estimateHeap, type HeapEstimate } from './heap.ts';
+import { declaredCost, defaultCost } from './protocol-cost.ts';
 
 /** The properties, other than the number of nodes, that determine the needs of a membership protocol. */
 export interface ViewSizes extends Pick<SimulationSpec, 'faults' | 'streams'> {
@@ -268,44 +268,4 @@ export function findViewsProblem(
       : []),
   ];
   return `a run of ${sizes.protocol} on ${countText(nodes)} nodes ${excess}: use ${fixes.join(', or ')}`;
-}
-
-/**
- * Every machine is assumed to have at least this many bytes of memory available. If a run needs less than this, the
- * actual available memory is not queried.
- */
-const ASSUMED_AVAILABLE_BYTES = 2 ** 28;
-
-/**
- * Returns how many threads, at most `jobs`, can execute the runs of these plans concurrently.
- *
- * @param getAvailableMemory returns the available memory
- * @throws GossipError `input` if even a single run cannot fit
- */
-export function threadsThatFit(
-  plans: readonly SimulationPlan[],
-  jobs: number,
-  getAvailableMemory = getMemoryLimits,
-): number {
-  let threads = jobs;
-  for (const plan of plans) {
-    const sizes = computeViewSizes(plan);
-    const nodes = Math.max(0, ...plan.graphs.map(({ source }) => source.graph.nodeCount));
-    // Skip the heap check for a live run, because its nodes run in other processes.
-    const heap = plan.spec.live ? undefined : estimateRunHeap(plan);
-    const external = guessExternalBytes(declaredCost(plan), nodes);
-    const bytesWith = (count: number) =>
-      (sizes ? viewBytes(sizes, nodes, count) : WORKER.process) + count * external;
-    const isLarge = mayExceedHeap(heap) || bytesWith(threads) > ASSUMED_AVAILABLE_BYTES;
-    const room = isLarge ? getAvailableMemory() : { memory: Infinity };
-    const problem = (sizes && findViewsProblem(sizes, nodes, room)) ?? findHeapProblem(heap, room);
-    if (problem !== null) throw inputError(problem, { field: 'spec.nodes', reason: 'DoesNotFit' });
-    if (sizes !== undefined || external > 0) threads = threadsFor(bytesWith, threads, room.memory);
-  }
-  return threads;
-}
-
-/** Throws GossipError `input` if any of these plans has a run that cannot fit on this machine. */
-export function rejectTooLarge(plans: readonly SimulationPlan[]): void {
-  threadsThatFit(plans, 1);
 }

@@ -19,9 +19,10 @@ import { compileProgram } from './wasm-program.ts';
  * @throws Error if the module is invalid, or fails before it answers
  */
 export function loadWasmProtocol(bytes: Uint8Array): TimedProtocol {
+  const begin = performance.now();
   const launch = compileProgram(bytes);
   const declaration = readDeclaration(launch);
-  const estimateCost = createCostEstimator(launch, declaration);
+  const estimateCost = createCostEstimator(launch, declaration, performance.now() - begin);
   return { ...createProgramProtocol(launch, declaration), estimateCost };
 }
 

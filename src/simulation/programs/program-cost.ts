@@ -12,14 +12,17 @@ const NODES = [0, 1].map(nodeAddress);
 /**
  * Returns the `estimateCost` of a program. Its first call runs the program briefly. The times vary with the machine,
  * but no result depends on them.
+ *
+ * @param load the milliseconds that it took to compile the program and to read its declaration
  */
 export function createCostEstimator(
   launch: Launch,
   declaration: Declaration | undefined,
+  load: number,
 ): (parameters: TimedValues) => ProtocolCost {
   let cost: ProtocolCost | undefined;
   return (parameters) => {
-    cost ??= measureCost(launch, declaration, parameters);
+    cost ??= measureCost(launch, declaration, parameters, load);
     return cost;
   };
 }
@@ -28,6 +31,7 @@ function measureCost(
   launch: Launch,
   declaration: Declaration | undefined,
   parameters: TimedValues,
+  load: number,
 ): ProtocolCost {
   let instance: Instance | undefined;
   let [draws, requests, now, deadline, externalBytes] = [0, 0, 0, 0, 0];
@@ -58,6 +62,7 @@ function measureCost(
     if (!declaration?.reports?.includes('deliveries')) step({ type: 'read' });
   }
 
+  const begin = performance.now();
   const cpu = { start: 0, event: 0 };
   try {
     // The first start also compiles the module's functions, which later nodes need not do.
@@ -70,7 +75,8 @@ function measureCost(
   } finally {
     instance?.close();
   }
-  return { externalBytes, cpu };
+  // A simulation also waits for this measurement.
+  return { externalBytes, cpu: { ...cpu, load: load + performance.now() - begin } };
 }
 
 /** Returns how long `work` takes, in milliseconds. */

@@ -2,9 +2,10 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { strategiesWith } from '../../apps/library/plugins.ts';
 import { TIMED_PROTOCOLS } from '../../model/protocols/timed-protocols.ts';
+import { START_PROGRAM } from '../estimate/costs.ts';
 import { extrapolateEvents } from '../estimate/events.ts';
 import { computeSimulationSizes, estimateNeeds } from '../estimate/index.ts';
-import { threadsThatFit } from '../estimate/views.ts';
+import { threadsThatFit } from '../estimate/threads.ts';
 import { plannedSetup } from '../plan/plan.ts';
 import { planResources } from '../plan/plan-resources.ts';
 import { plainSimulation } from '../plan/simulation.ts';
@@ -46,7 +47,8 @@ test('declared CPU time counts, and makes threads worth starting', async () => {
 });
 
 test('memory outside the heap limits the threads of plan and run alike', async () => {
-  const plan = await planOf(withCost({ externalBytes: 4e6, cpu: { start: 20, event: 1 } }));
+  const cost = { externalBytes: 4e6, cpu: { start: 20, event: 1 } };
+  const plan = await planOf(withCost(cost), { items: 200 });
   const room = { memory: 3.2e9, heap: Infinity, oldSpace: Infinity };
   assert.is(needsOf(plan, room).threads, 2);
   assert.is(
@@ -54,6 +56,24 @@ test('memory outside the heap limits the threads of plan and run alike', async (
     2,
   );
   assert.match(needsOf(plan, { memory: 4e8 }).problems[0], /needs about .* but the limit is/);
+});
+
+test('nodes with few events are not assumed to grow', async () => {
+  const protocol = withCost({ externalBytes: 4e6, cpu: { start: 20, event: 1 } });
+  const room = { memory: 3.2e9, heap: Infinity, oldSpace: Infinity };
+  const plan = await planOf(protocol, { peers: 4 });
+  assert.is(needsOf(plan, room).threads, 4);
+  assert.is(
+    threadsThatFit([plan], 4, () => room),
+    4,
+  );
+});
+
+test('the main thread loads the protocol, and then the workers do', async () => {
+  const startingOf = async (cpu) => needsOf(await planOf(withCost({ cpu }))).time.starting;
+  assert.is(await startingOf({ start: 20, event: 1 }), START_PROGRAM);
+  assert.is(await startingOf({ load: 1000, start: 0, event: 0 }), START_PROGRAM + 1);
+  assert.is(await startingOf({ load: 1000, start: 20, event: 1 }), 2 * (START_PROGRAM + 1));
 });
 
 test('there is no pilot run if starting the nodes would take too long', async () => {
@@ -74,7 +94,7 @@ test('a run that stopped after its items is not extrapolated as if they continue
 test('a module measures its cost, and leaves its failures to the run', async () => {
   for (const onItem of ['', 'proc_exit(1)']) {
     const { externalBytes, cpu } = loadWasmProtocol(await floodModule(onItem)).estimateCost({});
-    assert.ok(externalBytes >= 2 ** 16 && cpu.start > 0);
+    assert.ok(externalBytes >= 2 ** 16 && cpu.start > 0 && cpu.load > 0);
     assert.is(cpu.event > 0, onItem === '');
   }
 });

@@ -2,7 +2,7 @@ import { collectGarbage } from '../../base/runtime/memory.ts';
 import { mean } from '../../base/statistics/index.ts';
 import { createHost } from '../../engine/index.ts';
 import type { HostConfiguration } from '../../model/index.ts';
-import { EVENT } from '../estimate/costs.ts';
+import { EVENT, EXTERNAL } from '../estimate/costs.ts';
 import { type EventSizes, extrapolateEvents } from '../estimate/events.ts';
 import { mayExceedHeap } from '../estimate/heap.ts';
 import {
@@ -192,7 +192,8 @@ function summarizePilots(
   const secondsEach = Math.min(
     ...runs.map(({ seconds, events }) => (seconds - startSeconds) / Math.max(1, events)),
   );
-  const measuredBytes = Math.max(minExternalBytes, ...runs.map((run) => run.externalBytes));
+  const measuredBytes =
+    EXTERNAL.thread + Math.max(minExternalBytes, ...runs.map((run) => run.externalBytes));
   return {
     ...guess,
     tried: runs.length,

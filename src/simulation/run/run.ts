@@ -4,12 +4,8 @@ import { oldSpaceLimit } from '../../base/runtime/memory.ts';
 import { guessEvents, workOfTimedRun } from '../estimate/events.ts';
 import { findHeapWarning } from '../estimate/heap.ts';
 import { declaredCost } from '../estimate/protocol-cost.ts';
-import {
-  computeViewSizes,
-  estimateRunHeap,
-  fewerThreadsText,
-  threadsThatFit,
-} from '../estimate/views.ts';
+import { threadsThatFit } from '../estimate/threads.ts';
+import { computeViewSizes, estimateRunHeap, fewerThreadsText } from '../estimate/views.ts';
 import { withErrorPlace } from '../plan/error-place.ts';
 import {
   createManifest,

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { inputError, shellWord } from '../../../base/errors/index.ts';
 import type { ProcessSettings } from '../../../cluster/index.ts';
 import { onProcesses, validatePlansForProcesses } from '../../../cluster/processes/on-processes.ts';
-import { rejectTooLarge } from '../../../simulation/estimate/views.ts';
+import { rejectTooLarge } from '../../../simulation/estimate/threads.ts';
 import { countRuns, createMeasurer, runSimulations } from '../../../simulation/index.ts';
 import { gexfBytes } from '../../../simulation/pictures/limits.ts';
 import {

@@ -2,7 +2,7 @@ import { dirname } from 'node:path';
 import { buildCompletedSamples, type Comparison } from '../../../analysis/compare/index.ts';
 import { validatePlansForProcesses } from '../../../cluster/processes/on-processes.ts';
 import type { MeasureName } from '../../../graph/measures/index.ts';
-import { rejectTooLarge } from '../../../simulation/estimate/views.ts';
+import { rejectTooLarge } from '../../../simulation/estimate/threads.ts';
 import type { CompletedSimulation } from '../../../simulation/index.ts';
 import { createMeasurer } from '../../../simulation/index.ts';
 import {
