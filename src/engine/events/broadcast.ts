@@ -57,7 +57,10 @@ export function createBroadcast(
   const recovery = faults.lastRecovery;
   if (views && recovery !== null) driver.at(recovery, () => views.recover(recovery), 0);
   const end: Workload['end'] = () => ({
-    spread: deliveries.end(isMembership(protocol) && protocol.membership.supersedes),
+    spread: {
+      ...deliveries.end(isMembership(protocol) && protocol.membership.supersedes),
+      ...(protocol.reportsDuplicates === false && { duplicates: null, firstDuplicates: null }),
+    },
     value: null,
     meanError: null,
     ...(views && { membership: views.end(time.warmUp + time.duration) }),

@@ -75,8 +75,6 @@ export function createDeliveries(nodeCount: number, faults: TimedFaults): Delive
    * itself, as with erasure coding.
    */
   let hasPaths = true;
-  /** Whether the protocol reports every copy. False once it has reported a copy without a sender. */
-  let hasCopies = true;
   const counts = { pairs: 0, delivered: 0, duplicates: 0, firstDuplicates: 0 };
   /** Sums of the per-item statistics over all items with deliveries. `items` is the number of those items. */
   const sums = { mean: 0, p50: 0, p90: 0, p99: 0, max: 0, hops: 0, maxHops: 0, items: 0 };
@@ -118,7 +116,6 @@ export function createDeliveries(nodeCount: number, faults: TimedFaults): Delive
     from: number | null,
     time: number,
   ) {
-    if (from === null) hasCopies = false;
     const path = from === null ? 0 : state.hops[from];
     if (!(path > 0)) {
       if (path !== 0 || from === node) throw invalidSender(item, from, nodeCount);
@@ -191,7 +188,6 @@ export function createDeliveries(nodeCount: number, faults: TimedFaults): Delive
       const any = sums.items > 0;
       return {
         ...counts,
-        ...(!hasCopies && { duplicates: null, firstDuplicates: null }),
         items: items.length,
         times: any ? times : null,
         hops: any && hasPaths ? hops : null,

@@ -88,7 +88,7 @@ export interface Spread {
   readonly hops: Readonly<Record<'mean' | 'max', number>> | null;
   /**
    * Number of duplicate copies that nodes received. `duplicates` covers all items, and `firstDuplicates` covers only
-   * the first item. Both are null if the protocol observes only first copies.
+   * the first item. Both are null if the protocol does not report duplicates.
    */
   readonly duplicates: number | null;
   readonly firstDuplicates: number | null;

@@ -128,11 +128,12 @@ test('the hosts of a live run free their states at a restart, at the end and whe
   assert.equal(disposed, ['2@0', '3@0']);
 });
 
-test("topology returns a copy of every node's neighbors, also in a live run", () => {
+test("topology returns every node's neighbors, which no node can change, also in a live run", () => {
   for (const play of [playTraced, playOnHosts]) {
     const seen = [];
     const start = (node) => {
-      node.topology()[0].fill(9);
+      assert.throws(() => node.topology()[0].fill(9));
+      assert.throws(() => node.topology().pop());
       seen.push(node.topology());
     };
     play(broadcastOf({ ...IDLE, start }, { graph: star(4) }));
@@ -155,7 +156,8 @@ test('without senders, the times stay, and hops and duplicates are unknown, also
   };
   for (const play of [playTraced, playOnHosts]) {
     const { spread: known } = play(broadcastOf(flood, { graph: ring(6) }));
-    const { spread } = play(broadcastOf({ ...flood, receive }, { graph: ring(6) }));
+    const polled = { ...flood, receive, reportsDuplicates: false };
+    const { spread } = play(broadcastOf(polled, { graph: ring(6) }));
     assert.equal([known.delivered, known.duplicates, known.hops.max], [5, 2, 3]);
     assert.equal(spread, { ...known, hops: null, duplicates: null, firstDuplicates: null });
   }

@@ -52,6 +52,7 @@ export function createNodeView(
   const counters = new Map(Object.keys(protocol.counters ?? {}).map((name) => [name, 0]));
   // Keep a private copy of the id and time, because a protocol could overwrite the fields of `node`.
   const current = { id: 0, time: 0 };
+  let topology: ReturnType<Node['topology']> | undefined;
 
   function viewsFor(method: string): Views {
     if (views !== undefined) return views;
@@ -82,9 +83,12 @@ export function createNodeView(
           'the protocol needs the edges of the graph, so it cannot run with a membership protocol',
         );
       }
-      return Array.from({ length: nodeCount }, (_, id) =>
-        Array.from(neighbors.subarray(offsets[id], offsets[id + 1])),
+      topology ??= Object.freeze(
+        Array.from({ length: nodeCount }, (_, id) =>
+          Object.freeze(Array.from(neighbors.subarray(offsets[id], offsets[id + 1]))),
+        ),
       );
+      return topology;
     },
     hasDialed(peer) {
       const { id } = current;

@@ -115,6 +115,7 @@ export function onMembership(
     kinds: [...upperKinds, ...prefixed.values()],
     counters: mergeDisjoint(upper.counters, lower.counters, 'counter'),
     membership: { views, bytesPerMember },
+    reportsDuplicates: upper.reportsDuplicates,
     libraryLimits: upper.libraryLimits,
     description: joinDescriptions(
       findDescription(upper),

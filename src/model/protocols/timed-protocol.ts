@@ -33,10 +33,10 @@ export interface TimedNode<State = unknown, Message = unknown, Timer = unknown, 
    */
   neighbors(): number[];
   /**
-   * Returns the neighbors of every node in the graph, indexed by node, as new arrays. A real node has this knowledge
-   * only if it is configured with it. Not available with a membership protocol.
+   * Returns the neighbors of every node in the graph, indexed by node. All nodes share these frozen arrays. A real
+   * node has this knowledge only if it is configured with it. Not available with a membership protocol.
    */
-  topology(): number[][];
+  topology(): readonly (readonly number[])[];
   /**
    * Returns whether this node, rather than the peer, opened the connection between them. For each pair of nodes, this
    * is decided at random, based on the seed.
@@ -88,8 +88,7 @@ export interface TimedNode<State = unknown, Message = unknown, Timer = unknown, 
    * when the copy is complete, with the peer that sent the last chunk. If that peer does not have the whole item
    * itself, the run's results contain no hop counts.
    *
-   * Pass null for `from` if only the first copy can be observed, and not its sender. The run's results then contain
-   * neither hop counts nor duplicates.
+   * Pass null for `from` if the sender cannot be observed. The run's results then contain no hop counts.
    *
    * @returns true for the node's first copy of the item, and false for a duplicate
    */
@@ -260,6 +259,8 @@ export interface TimedProtocol<
   readonly counters?: Readonly<Record<string, string>>;
   /** Whether the protocol calls `node.pick`, and therefore depends on the strategy. Default: false. */
   readonly picks?: boolean;
+  /** Whether the protocol calls `node.deliver` for duplicates too. If not, their number is empty. Default: true. */
+  readonly reportsDuplicates?: boolean;
   readonly libraryLimits?: LibraryLimits;
   /** Describes the protocol in analysis results and reports. */
   readonly description?: ProtocolDescription;

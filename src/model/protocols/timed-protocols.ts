@@ -109,6 +109,7 @@ const fields = z.object({
     .optional(),
   counters: byName(column, line).optional(),
   picks: z.boolean('it must be true or false').optional(),
+  reportsDuplicates: z.boolean('it must be true or false').optional(),
   libraryLimits: z
     .strictObject(
       {

@@ -34,6 +34,7 @@ const FIELDS = [
   'kinds',
   'counters',
   'picks',
+  'reportsDuplicates',
   'libraryLimits',
   'description',
   'estimateCost',

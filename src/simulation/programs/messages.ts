@@ -32,10 +32,27 @@ export function isClient(address: string): boolean {
   return /^c\d+$/.test(address);
 }
 
-/** Returns the line for a request from a node's client. */
-export function formatRequest(node: number, id: number, body: object): string {
-  const [src, dest] = [`c${node + 1}`, nodeAddress(node)];
-  return JSON.stringify({ src, dest, body: { ...body, msg_id: id } });
+/**
+ * Returns the line for a request from a node's client.
+ *
+ * @param body an object with at least one field, or its JSON
+ */
+export function formatRequest(node: number, id: number, body: object | string): string {
+  const fields = (typeof body === 'string' ? body : JSON.stringify(body)).slice(1, -1);
+  return `{"src":"c${node + 1}","dest":"${nodeAddress(node)}","body":{${fields},"msg_id":${id}}}`;
+}
+
+/** All nodes of a run get the same topology, which can have megabytes, so it is serialized only once. */
+const topologies = new WeakMap<object, string>();
+
+/** Returns the body of a `topology` request as JSON. `neighbors` is indexed by node, and must never change. */
+export function formatTopology(neighbors: readonly (readonly number[])[]): string {
+  if (!topologies.has(neighbors)) {
+    const entries = neighbors.map((peers, node) => [nodeAddress(node), peers.map(nodeAddress)]);
+    const body = { type: 'topology', topology: Object.fromEntries(entries) };
+    topologies.set(neighbors, JSON.stringify(body));
+  }
+  return topologies.get(neighbors)!;
 }
 
 /** Parses a line of a program's stdout. Throws if it is not a message. */

@@ -7,6 +7,7 @@ import {
   type Declaration,
   findNode,
   formatRequest,
+  formatTopology,
   isClient,
   type Message,
   nodeAddress,
@@ -30,18 +31,19 @@ export interface Packet {
  */
 export type Timer = 'start' | 'check' | Packet | number;
 
-/** The node object of a program's handlers. Its identity and time are those of the current handler. */
+/** The node object of a program's handlers. */
 export type Node = MembershipNode<unknown, Packet, Timer, TimedValues>;
 
-/** The state of a node. Its methods throw if the program fails. */
+/** The state of a node. Its methods take the node object of the current handler, and throw if the program fails. */
 export interface ProgramNode {
-  publish(item: number): void;
-  receive(line: string): void;
-  timeout(timer: Timer): void;
+  publish(node: Node, item: number): void;
+  receive(node: Node, line: string): void;
+  timeout(node: Node, timer: Timer): void;
+  end(node: Node): void;
   close(): void;
 }
 
-/** How long a program may take to answer `init`, in milliseconds, as in Maelstrom. */
+/** How long a program may take to answer `init` or `read`, in milliseconds, as in Maelstrom. */
 export const INIT_TIMEOUT_MS = 10_000;
 /** The error for a program that has not answered `init`. */
 export const NO_INIT_OK = `the program did not answer init with init_ok within ${INIT_TIMEOUT_MS / 1000} s: write the reply as one line to stdout, and flush it`;
@@ -73,9 +75,21 @@ export function broadcasts({ broadcasts, membership }: Declaration = {}): boolea
   return broadcasts ?? membership === undefined;
 }
 
+/** Checks whether the only way to see a program's deliveries is to send `read` after every message and timer. */
+export function needsReads(declaration: Declaration | undefined): boolean {
+  return broadcasts(declaration) && !declaration?.reports?.includes('deliveries');
+}
+
+/** Throws if a reply to a client says that the program cannot start, or lacks a kind of request. */
+export function checkReply({ type, code, text }: Message['body'], isInitialized: boolean): void {
+  if (type === 'error' && (!isInitialized || code === NOT_SUPPORTED))
+    throw new Error(`the program answered a request with the error ${quoted(`${text ?? code}`)}`);
+}
+
 /**
- * Creates a node whose program starts at the timer `start`.
+ * Creates the state of a node, and schedules the start of its program.
  *
+ * @param node the node object of `start`. A program outlives it, so each later handler replaces it
  * @param declaration undefined for a plain Maelstrom program, which then receives none of Gossip's additions
  */
 export function createProgramNode(
@@ -83,17 +97,18 @@ export function createProgramNode(
   launch: Launch,
   declaration: Declaration | undefined,
 ): ProgramNode {
-  // Unless the program reports its deliveries, the only way to see them is to ask after every message and timer.
-  const isPolled = broadcasts(declaration) && !declaration?.reports?.includes('deliveries');
+  const isPolled = needsReads(declaration);
+  const isInitial = node.now === 0;
+  // Only at time 0 do the contacts of the initial nodes form one tree.
+  const contact = declaration?.membership === undefined ? undefined : node.contact();
   const log = createLogTail();
-  const route = createRouter(node, declaration?.kinds !== undefined);
-  const { arm, isDue } = createAlarm(node);
+  const route = createRouter(declaration);
+  const { arm, isDue } = createAlarm();
   let instance: Instance | undefined;
   /** The lines that wait for `init_ok`; null afterward. */
   let held: string[] | null = [];
-  let hasAnsweredRead = false;
   let requests = 0;
-  const request = (body: object) => formatRequest(node.id, ++requests, body);
+  const request = (body: object | string) => formatRequest(node.id, ++requests, body);
 
   function onLog(line: string): void {
     log.onLog(line);
@@ -102,14 +117,16 @@ export function createProgramNode(
 
   function step(input?: string): void {
     const { lines, deadline } = instance!.step(Math.round(node.now * 1000), input);
-    arm(deadline);
-    let isInitialized = false;
+    arm(node, deadline);
+    let isInitialized = held === null;
     for (const line of lines) {
       if (line.trim() === '') continue;
       const message = parseMessage(line);
-      if (!isClient(message.dest)) route(message, line);
-      else if (message.body.type === 'init_ok') isInitialized = true;
-      else handleReply(message.body);
+      const { dest, body } = message;
+      if (!isClient(dest)) route(node, message, line);
+      else if (body.type === 'init_ok') isInitialized = true;
+      else if (body.type === 'read_ok' && isPolled) recordItems(node, body.messages);
+      else checkReply(body, isInitialized);
     }
     if (isInitialized && held !== null) release(held);
   }
@@ -124,55 +141,54 @@ export function createProgramNode(
 
   function release(lines: readonly string[]): void {
     held = null;
-    if (declaration?.membership === undefined) handle(request(createTopology(node)));
+    if (declaration?.membership === undefined) handle(request(formatTopology(node.topology())));
     for (const line of lines) handle(line);
-  }
-
-  function handleReply({ type, messages, code, text }: Message['body']): void {
-    if (type === 'error' && (held !== null || code === NOT_SUPPORTED))
-      throw new Error(`the program answered a request with the error ${quoted(`${text ?? code}`)}`);
-    if (type !== 'read_ok' || !isPolled) return;
-    hasAnsweredRead = true;
-    // Go encodes an empty list as null.
-    if (messages === null) return;
-    if (!Array.isArray(messages)) throw new Error('read_ok must have a list named "messages"');
-    for (const item of messages) if (!node.has(item)) node.deliver(item, null);
   }
 
   function timeout(timer: Timer): void {
     if (typeof timer === 'object') handle(timer.line);
     else if (typeof timer === 'number') {
-      if (isDue(timer)) handle();
-    } else if (timer === 'start') {
-      instance = launch({ random: node.random, onLog });
+      if (isDue(node, timer)) handle();
+    } else if (timer === 'check') {
+      if (held !== null) throw new Error(NO_INIT_OK);
+    } else {
+      instance = launch({ random: () => node.random(), onLog });
       node.setTimer(INIT_TIMEOUT_MS, 'check');
-      step(request(createInit(node, declaration)));
-    } else if (held !== null) throw new Error(NO_INIT_OK);
-    else if (isPolled && !hasAnsweredRead)
-      throw new Error(
-        'the program does not answer read with read_ok, so its deliveries are unknown',
-      );
+      step(request(createInit(node, declaration, contact)));
+    }
   }
 
-  const explained =
-    <Argument>(handler: (argument: Argument) => void) =>
-    (argument: Argument) => {
+  /** A short run ends before the timer `check`. A node that restarts or joins may have had no time to answer. */
+  function end(): void {
+    if (!isInitial || instance === undefined || held === null) return;
+    throw new Error(
+      'the program had not answered init with init_ok when the run ended: if it starts slowly, use a longer --warm-up',
+    );
+  }
+
+  const enter =
+    <Argument = void>(handler: (argument: Argument) => void) =>
+    (current: Node, argument: Argument) => {
+      node = current;
       try {
         handler(argument);
       } catch (error) {
         throw log.explain(error);
       }
     };
+  // Start at a random time in the first half of the warm-up. If all nodes started at once, their periodic timers would
+  // stay aligned, which changes delivery times.
+  node.setTimer(isInitial ? (node.random() * node.warmUp) / 2 : 0, 'start');
   return {
-    publish: explained((item) => handle(request({ type: 'broadcast', message: item }))),
-    receive: explained(handle),
-    timeout: explained(timeout),
+    publish: enter((item: number) => handle(request({ type: 'broadcast', message: item }))),
+    receive: enter<string>(handle),
+    timeout: enter(timeout),
+    end: enter(end),
     close: () => instance?.close(),
   };
 }
 
-function createInit(node: Node, declaration: Declaration | undefined): object {
-  const contact = declaration?.membership === undefined ? undefined : node.contact();
+function createInit(node: Node, declaration: Declaration | undefined, contact?: number): object {
   return {
     type: 'init',
     node_id: nodeAddress(node.id),
@@ -185,19 +201,38 @@ function createInit(node: Node, declaration: Declaration | undefined): object {
   };
 }
 
-function createTopology(node: Node): object {
-  const entries = node.topology().map((peers, id) => [nodeAddress(id), peers.map(nodeAddress)]);
-  return { type: 'topology', topology: Object.fromEntries(entries) };
+/** Records the items of a `read_ok` that are new to the node. */
+function recordItems(node: Node, messages: unknown): void {
+  // Go encodes an empty list as null.
+  if (messages === null) return;
+  if (!Array.isArray(messages))
+    throw new Error('the program wrote a read_ok without a list named "messages"');
+  for (const item of messages) if (!hasItem(node, item)) node.deliver(item, null);
+}
+
+/** Checks whether a node has an item that its program has named. Throws if there is no such item. */
+function hasItem(node: Node, item: unknown): boolean {
+  try {
+    if (typeof item === 'number' && item >>> 0 === item) return node.has(item);
+  } catch {
+    // The error below speaks in the program's terms.
+  }
+  throw new Error(
+    `the program reported the item ${visibleLine(JSON.stringify(item).slice(0, 60))}, which was never broadcast: report the "message" of a broadcast request unchanged, as a number`,
+  );
 }
 
 /**
  * Wakes a node at its program's deadline. Timers cannot be canceled, and most steps change the deadline, so a new timer
  * is set only if the deadline moves before the pending timer.
  */
-function createAlarm(node: Node): { arm(deadline: number): void; isDue(timer: number): boolean } {
+function createAlarm(): {
+  arm(node: Node, deadline: number): void;
+  isDue(node: Node, timer: number): boolean;
+} {
   let [wanted, pending] = [Infinity, Infinity];
 
-  function arm(deadline: number): void {
+  function arm(node: Node, deadline: number): void {
     wanted = deadline;
     if (deadline >= pending) return;
     pending = deadline;
@@ -206,38 +241,25 @@ function createAlarm(node: Node): { arm(deadline: number): void; isDue(timer: nu
 
   return {
     arm,
-    isDue(timer) {
+    isDue(node, timer) {
       if (timer !== pending) return false;
       pending = Infinity;
       if (wanted <= Math.round(node.now * 1000)) return true;
-      arm(wanted);
+      arm(node, wanted);
       return false;
     },
   };
 }
 
 /** Returns a function that sends a program's message to another node, or records the report that it contains. */
-function createRouter(node: Node, hasKinds: boolean): (message: Message, line: string) => void {
+function createRouter({
+  kinds,
+  reports,
+}: Declaration = {}): (node: Node, message: Message, line: string) => void {
+  const statesBytes = reports?.includes('bytes');
   const toSelf = { instant: 0, count: 0 };
 
-  function requireNode(address: string): number {
-    const found = findNode(address, node.nodeCount);
-    if (found !== null) return found;
-    const hint = /^(lin|seq|lww)-/.test(address) ? "; Gossip has none of Maelstrom's services" : '';
-    throw new Error(
-      `the program used the unknown address ${quoted(address)}: the nodes are n0 to ${nodeAddress(node.nodeCount - 1)}${hint}`,
-    );
-  }
-
-  function record(body: Message['body']): void {
-    const report = parseField(reportSchema, body, 'body');
-    if (report.type === 'deliver') node.deliver(report.message, requireNode(report.from));
-    else if (report.type === 'believe') node.believe(requireNode(report.peer), report.belief);
-    else if (report.type === 'accuse') node.accuse(requireNode(report.peer));
-    else node.count(report.counter, report.amount);
-  }
-
-  function sendToSelf(line: string): void {
+  function sendToSelf(node: Node, line: string): void {
     toSelf.count = toSelf.instant === node.now ? toSelf.count + 1 : 1;
     toSelf.instant = node.now;
     node.setTimer(0, { line });
@@ -247,17 +269,41 @@ function createRouter(node: Node, hasKinds: boolean): (message: Message, line: s
     );
   }
 
-  return ({ dest, body }, line) => {
-    if (dest === REPORT_ADDRESS) return record(body);
-    const peer = requireNode(dest);
-    if (peer === node.id) return sendToSelf(line);
+  return (node, { dest, body }, line) => {
+    if (dest === REPORT_ADDRESS) return recordReport(node, body);
+    const peer = requireNode(node, dest);
+    if (peer === node.id) return sendToSelf(node, line);
     const options =
       body.gossip === undefined ? {} : parseField(sendOptionsSchema, body.gossip, 'body.gossip');
-    const packet = hasKinds ? { line, kind: options.kind ?? String(body.type) } : { line };
+    if (statesBytes && options.bytes === undefined) {
+      throw new Error(
+        `the program wrote ${quoted(line)} without body.gossip.bytes: state the size of every message, or remove "bytes" from gossip.reports`,
+      );
+    }
+    const packet = kinds ? { line, kind: options.kind ?? String(body.type) } : { line };
     const bytes = options.bytes ?? Buffer.byteLength(line);
     if (options.transport === 'stream') node.send(peer, packet, bytes);
     else if (options.transport === 'dialed') node.dial(peer, packet, bytes);
     // Datagrams are the default, because Maelstrom may also drop and reorder messages.
     else node.sendDatagram(peer, packet, bytes);
   };
+}
+
+function recordReport(node: Node, body: Message['body']): void {
+  const report = parseField(reportSchema, body, 'body');
+  if (report.type === 'believe') node.believe(requireNode(node, report.peer), report.belief);
+  else if (report.type === 'accuse') node.accuse(requireNode(node, report.peer));
+  else if (report.type === 'count') node.count(report.counter, report.amount);
+  // The source of an item gets it from a client, which is not a copy.
+  else if (!hasItem(node, report.message) || !isClient(report.from))
+    node.deliver(report.message, requireNode(node, report.from));
+}
+
+function requireNode({ nodeCount }: Node, address: string): number {
+  const found = findNode(address, nodeCount);
+  if (found !== null) return found;
+  const hint = /^(lin|seq|lww)-/.test(address) ? "; Gossip has none of Maelstrom's services" : '';
+  throw new Error(
+    `the program used the unknown address ${quoted(address)}: the nodes are n0 to ${nodeAddress(nodeCount - 1)}${hint}`,
+  );
 }

@@ -6,6 +6,9 @@ import {
   type Declaration,
   declarationSchema,
   formatRequest,
+  formatTopology,
+  isClient,
+  type Message,
   nodeAddress,
   parseField,
   parseMessage,
@@ -13,11 +16,13 @@ import {
 import type { Launch } from './program.ts';
 import {
   broadcasts,
+  checkReply,
   createLogTail,
   createProgramNode,
   INIT_TIMEOUT_MS,
   NO_INIT_OK,
   type Node,
+  needsReads,
   type Packet,
   type ProgramNode,
   type Timer,
@@ -28,6 +33,8 @@ const WARM_UP_MS = 2000;
 /** The size of the cluster that a program is told of when it is asked for its declaration. */
 const PROBE_NODES = 5;
 
+const NO_READ_OK = `the program did not answer read with read_ok within ${INIT_TIMEOUT_MS / 1000} s, so its deliveries would be unknown: answer from the node's own state, without asking other nodes`;
+
 const JSON_SIZES: Caveat = {
   text: 'a message counts as the size of its line of JSON, and items have no payload',
 };
@@ -35,7 +42,7 @@ const JSON_SIZES: Caveat = {
 /**
  * Starts one instance to learn how the program describes itself. Returns undefined for a plain Maelstrom program.
  *
- * @throws Error if the program fails, or does not answer `init`
+ * @throws Error if the program fails, or does not answer `init` or `read`
  */
 export function readDeclaration(launch: Launch): Declaration | undefined {
   for (const steps = probe(launch); ; ) {
@@ -54,62 +61,51 @@ export async function awaitDeclaration(launch: Launch): Promise<Declaration | un
   }
 }
 
-/** Steps an instance until it answers `init`. Yields the time of the next step, in microseconds since the start. */
+/**
+ * Steps an instance until it has answered `init` and, if it must, `read`. Yields the time of the next step, in
+ * microseconds since the start.
+ */
 function* probe(launch: Launch): Generator<number, Declaration | undefined> {
   const log = createLogTail();
   let draws = 0;
   // The instance is discarded, so any sequence will do, as long as it is not constant.
   const random = () => (++draws * Math.SQRT2) % 1;
   const instance = launch({ random, onLog: log.onLog });
-  const nodes = Array.from({ length: PROBE_NODES }, (_, node) => nodeAddress(node));
-  let input: string | undefined = formatRequest(0, 1, {
-    type: 'init',
-    node_id: nodes[0],
-    node_ids: nodes,
-  });
-  let now = 0;
-  try {
-    for (;;) {
-      const { lines, deadline } = instance.step(now, input);
-      const bodies = lines.filter((line) => line.trim()).map((line) => parseMessage(line).body);
-      const reply = bodies.find(({ type }) => type === 'init_ok');
-      if (reply !== undefined)
-        return parseField(declarationSchema.optional(), reply.gossip, 'body.gossip');
-      if (now >= INIT_TIMEOUT_MS * 1000) throw new Error(NO_INIT_OK);
-      [now, input] = [Math.min(deadline, INIT_TIMEOUT_MS * 1000), undefined];
+  let [now, requests] = [0, 0];
+  const step = (body?: object | string) =>
+    instance.step(now, body === undefined ? undefined : formatRequest(0, ++requests, body));
+
+  function* ask(body: Message['body'], unanswered: string): Generator<number, Message['body']> {
+    const limit = now + INIT_TIMEOUT_MS * 1000;
+    for (let { lines, deadline } = step(body); ; { lines, deadline } = step()) {
+      for (const line of lines.filter((text) => text.trim())) {
+        const { dest, body: reply } = parseMessage(line);
+        if (!isClient(dest)) continue;
+        if (reply.type === `${body.type}_ok`) return reply;
+        checkReply(reply, body.type !== 'init');
+      }
+      if (now >= limit) throw new Error(unanswered);
+      now = Math.min(deadline, limit);
       yield now;
     }
+  }
+
+  try {
+    const nodes = Array.from({ length: PROBE_NODES }, (_, node) => node);
+    const init = { type: 'init', node_id: nodeAddress(0), node_ids: nodes.map(nodeAddress) };
+    const { gossip } = yield* ask(init, NO_INIT_OK);
+    const declaration = parseField(declarationSchema.optional(), gossip, 'body.gossip');
+    if (!needsReads(declaration)) return declaration;
+    if (declaration?.membership === undefined)
+      step(formatTopology(nodes.map((node) => nodes.filter((peer) => peer !== node))));
+    yield* ask({ type: 'read' }, NO_READ_OK);
+    return declaration;
   } catch (error) {
     const { message } = log.explain(error);
     throw new Error(`node n0 failed ${now / 1e6} s after its start: ${message}`, { cause: error });
   } finally {
     instance.close();
   }
-}
-
-/** The state of a node. */
-interface State {
-  /** Returns the node's program, which from now on acts through this node object. */
-  enter(node: object): ProgramNode;
-  close(): void;
-}
-
-/** A program outlives a handler, but a node object does not. The program therefore gets a proxy for the latest one. */
-function createState(first: Node, launch: Launch, declaration: Declaration | undefined): State {
-  let latest = first;
-  // An instance stores this function, so it must look up the node on each call.
-  const random = () => latest.random();
-  const proxy = new Proxy({} as Node, {
-    get: (_, name: keyof Node) => (name === 'random' ? random : latest[name]),
-  });
-  const program = createProgramNode(proxy, launch, declaration);
-  return {
-    enter(node) {
-      latest = node as Node;
-      return program;
-    },
-    close: program.close,
-  };
 }
 
 /** Returns the protocol of a program. Validate the result like any custom protocol, because it has declared fields. */
@@ -119,7 +115,7 @@ export function createProgramProtocol(
 ): TimedProtocol {
   const { reports = [], defaults, description, broadcasts: _, ...declared } = declaration ?? {};
   const { caveats = [] }: ProtocolDescription = description ?? {};
-  const protocol: Omit<TimedProtocol<State, Packet, Timer>, 'publish'> = {
+  const protocol: Omit<TimedProtocol<ProgramNode, Packet, Timer>, 'publish'> = {
     summary: "a program that follows Maelstrom's node protocol",
     warmUp: WARM_UP_MS,
     description: {
@@ -129,18 +125,15 @@ export function createProgramProtocol(
       caveats: reports.includes('bytes') ? caveats : [caveats, JSON_SIZES].flat(),
     },
     drawing: { timerName: (timer) => (typeof timer === 'object' ? 'message to itself' : 'timer') },
-    start(empty) {
-      const node = empty as unknown as Node;
-      // Start at a random time in the first half of the warm-up. If all nodes started at once, their periodic timers
-      // would stay aligned, which changes delivery times.
-      node.setTimer(node.now === 0 ? (node.random() * node.warmUp) / 2 : 0, 'start');
-      return createState(node, launch, declaration);
-    },
-    receive: (node, _from, { line }) => node.state.enter(node).receive(line),
-    timeout: (node, timer) => node.state.enter(node).timeout(timer),
+    ...(needsReads(declaration) && { reportsDuplicates: false }),
+    start: (node) => createProgramNode(node as unknown as Node, launch, declaration),
+    receive: (node, _from, { line }) => node.state.receive(node as unknown as Node, line),
+    timeout: (node, timer) => node.state.timeout(node as unknown as Node, timer),
+    end: (node) => node.state.end(node as unknown as Node),
     disposeState: (state) => state.close(),
   };
-  const publish = (node: { state: State }, item: number) => node.state.enter(node).publish(item);
+  const publish = (node: Node & { state: ProgramNode }, item: number) =>
+    node.state.publish(node, item);
   return {
     ...protocol,
     ...declared,

@@ -1,10 +1,14 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { outage } from '../../engine/events/membership.fixture.ts';
 import { broadcastOf, playTraced } from '../../engine/events/run.fixture.ts';
 import { buildFromEdges } from '../../graph/csr.ts';
 import flood from '../../model/protocols/builtin/flood.ts';
 import { loadWasmProtocol } from './index.ts';
+import type { Launch } from './program.ts';
+import { createProgramProtocol, readDeclaration } from './program-protocol.ts';
 import { floodModule } from './programs.fixture.ts';
+import { compileProgram } from './wasm-program.ts';
 
 /** Returns a connected graph: a random tree with some more random edges. */
 function randomGraph(seed: number) {
@@ -25,7 +29,31 @@ function randomGraph(seed: number) {
   ).graph;
 }
 
-const flooding = loadWasmProtocol(await floodModule());
+const NO_FAULTS = { loss: 0, outages: [], partitions: [] };
+const floodBytes = await floodModule();
+const flooding = loadWasmProtocol(floodBytes);
+
+/** Returns the flooding program without the lines of its output that match `hidden`, and records its use. */
+function watchFlooding(hidden = /^$/) {
+  const launchModule = compileProgram(floodBytes);
+  const seen = { started: 0, closed: 0, inputs: [] };
+  const launch: Launch = (environment) => {
+    const instance = launchModule(environment);
+    seen.started++;
+    return {
+      step(now, line) {
+        if (line !== undefined) seen.inputs.push(JSON.parse(line).body);
+        const step = instance.step(now, line);
+        return { ...step, lines: step.lines.filter((text) => !hidden.test(text)) };
+      },
+      close() {
+        seen.closed++;
+        instance.close();
+      },
+    };
+  };
+  return { launch, seen };
+}
 
 test('a flooding program has exactly the delivery times of flood, on 20 random graphs', () => {
   for (let seed = 1; seed <= 20; seed++) {
@@ -52,8 +80,11 @@ test('duplicates and hops are unknown unless the program reports its deliveries'
   const { spread } = playTraced(broadcastOf(flooding, { graph }));
   assert.equal([spread.duplicates, spread.firstDuplicates, spread.hops], [null, null, null]);
 
-  const report = `if (from.startsWith("n"))
-    send("gossip", '"type":"deliver","message":' + item + ',"from":"' + from + '"')`;
+  const lonely = playTraced(broadcastOf(flooding, { graph, faults: { ...NO_FAULTS, loss: 1 } }));
+  assert.equal([lonely.spread.delivered, lonely.spread.duplicates], [0, null]);
+
+  // The source reports its item too, with the client as the sender.
+  const report = `send("gossip", '"type":"deliver","message":' + item + ',"from":"' + from + '"')`;
   const reporting = loadWasmProtocol(await floodModule(report, { reports: ['deliveries'] }));
   const [program, model] = [reporting, flood].map((code) =>
     playTraced(broadcastOf(code, { graph })),
@@ -62,6 +93,61 @@ test('duplicates and hops are unknown unless the program reports its deliveries'
     [program.spread.hops, program.spread.times],
     [model.spread.hops, model.spread.times],
   );
+  assert.is(program.spread.duplicates, 0);
+});
+
+test('with faults, a program delivers like flood, and each of its instances is closed', () => {
+  const graph = randomGraph(4);
+  const join = { nodes: { kind: 'nodes', nodes: [2] }, at: 1e6, over: 0, contact: null };
+  for (const [name, changes, moreInstances] of [
+    ['crash', { outages: [outage([2], 1)] }, 0],
+    ['pause', { outages: [outage([2], 0, 1, { isPause: true })] }, 0],
+    ['recovery', { outages: [outage([2], 1, 1)] }, 0],
+    ['restart', { outages: [outage([2], 1, 1, { forgets: true })] }, 1],
+    ['late join', { join }, 0],
+  ]) {
+    for (const warmUp of [0, 2e6]) {
+      const { launch, seen } = watchFlooding();
+      const settings = { graph, items: 2, warmUp, faults: { ...NO_FAULTS, ...changes } };
+      const program = playTraced(broadcastOf(createProgramProtocol(launch, undefined), settings));
+      const model = playTraced(broadcastOf(flood, settings));
+      assert.equal(program.spread.curve, model.spread.curve, name);
+      assert.equal([seen.started, seen.closed], Array(2).fill(graph.nodeCount + moreInstances));
+    }
+  }
+});
+
+test('a program that does not answer read or init fails, however short the run is', () => {
+  const silent = watchFlooding(/read_ok/);
+  assert.throws(() => readDeclaration(silent.launch), /did not answer read with read_ok/);
+  assert.is(silent.seen.closed, 1);
+  for (const [duration, expected] of [
+    [1e6, /node 1 failed .* had not answered init with init_ok when the run ended/],
+    [20e6, /node 1 failed .* did not answer init with init_ok within 10 s/],
+  ]) {
+    const { launch, seen } = watchFlooding(/"src":"n1".*init_ok/);
+    const settings = { graph: randomGraph(4), duration };
+    const configuration = broadcastOf(createProgramProtocol(launch, undefined), settings);
+    assert.throws(() => playTraced(configuration), expected);
+    assert.is(seen.closed, seen.started);
+  }
+});
+
+test('the contact of an initial node has a lower number, so the cluster cannot split', () => {
+  const { launch, seen } = watchFlooding();
+  const protocol = createProgramProtocol(launch, { membership: { views: 'full' } });
+  playTraced(broadcastOf(protocol, { graph: randomGraph(4), items: 0 }));
+  assert.is(seen.inputs.length, randomGraph(4).nodeCount);
+  for (const { node_id, gossip } of seen.inputs) {
+    if (node_id === 'n0') assert.is(gossip.contact, undefined);
+    else assert.ok(Number(gossip.contact.slice(1)) < Number(node_id.slice(1)), node_id);
+  }
+});
+
+test('a program that promises sizes must state them', () => {
+  const protocol = createProgramProtocol(watchFlooding().launch, { reports: ['bytes'] });
+  const configuration = broadcastOf(protocol, { graph: randomGraph(4) });
+  assert.throws(() => playTraced(configuration), /without body\.gossip\.bytes/);
 });
 
 test('sleeping takes virtual time, and randomness depends only on the seed and the run', async () => {
@@ -98,6 +184,11 @@ const FAILURES = [
   ['send("lin-kv", "")', /unknown address "lin-kv".*none of Maelstrom's services/],
   [`send("n0", '"gossip":{"bytes":-1}')`, /invalid body\.gossip\.bytes/],
   [`send("gossip", '"type":"guess"')`, /invalid body\.type/],
+  [`send("c1", '"type":"read_ok"')`, /read_ok without a list named "messages"/],
+  [`send("c1", '"type":"read_ok","messages":[7]')`, /the item 7, which was never broadcast/],
+  [`send("c1", '"type":"read_ok","messages":["0"]')`, /the item "0", which was never/],
+  [`send("gossip", '"type":"deliver","message":7,"from":"n0"')`, /the item 7, which was never/],
+  [`send("c1", '"type":"error","code":10,"text":"no"')`, /answered a request with the error "no"/],
   ['proc_exit(3)', /the program exited with status 3/],
   ['unreachable()', /the program crashed \(unreachable\)/],
   ['while (true) {}', /more than 1,073,741,824 calls and loop iterations without waiting/],
