@@ -1,4 +1,4 @@
-import { readdirSync, statSync } from 'node:fs';
+import { readdirSync, realpathSync, statSync } from 'node:fs';
 import { registerHooks } from 'node:module';
 import { join, parse, resolve } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
@@ -39,10 +39,23 @@ export function openRegistry<Code>(
     const isExecutable = named.has(name) && !isModuleFile(file);
     custom.set(name, {
       file,
-      load: (expected) => loadPluginFile(kind, file, expected, isExecutable),
+      async load(expected) {
+        if (isModuleFile(file)) rejectSecondModule(name, file, directories);
+        return loadPluginFile(kind, file, expected, isExecutable);
+      },
     });
   }
   return createRegistry(kind, custom, fileOfBuiltin);
+}
+
+/** Throws if a folder has another module of this name. Unused modules may share a name, because scripts may read them. */
+function rejectSecondModule(name: string, file: string, directories: readonly string[]): void {
+  for (const other of directories.map((directory) => resolve(directory, `${name}.wasm`))) {
+    if (!isFile(other) || realpathSync(other) === realpathSync(file)) continue;
+    throw inputError(
+      `${file} and ${other} have the same base name, "${name}"; rename one of the files`,
+    );
+  }
 }
 
 /**

@@ -67,7 +67,7 @@ function createInstance(file: string, { onLog }: Environment): Instance {
     fail(new Error(`the program did not start (${cause.message}): use fewer nodes`, { cause })),
   );
   child.on('exit', (code, signal) => {
-    const ended = signal === null ? `exited with code ${code}` : `was killed by ${signal}`;
+    const ended = signal === null ? `exited with status ${code}` : `was killed by ${signal}`;
     const report = () => fail(new Error(`the program ${ended}`));
     // The streams close when all output has been read, unless another process has inherited them.
     child.on('close', report);

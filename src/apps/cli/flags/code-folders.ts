@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import type { CodeFolders } from '../../../simulation/plugins/index.ts';
 import { listFlag } from './flags.ts';
 
@@ -13,7 +14,9 @@ export const PROTOCOLS_FLAG = [
 export const PROGRAMS_FLAG = [
   '--programs <file,…>',
   'allow these programs (.wasm modules or executables) as protocols, each named after its file; not needed if --protocol gives the path',
-  listFlag,
+  // A comma separates two paths, unless it is part of the path of an existing file.
+  (text: string, before: readonly string[] = []) =>
+    existsSync(text) ? [...before, text] : listFlag(text, before),
 ] as const;
 
 /** The parsed values of --strategies, --protocols and --programs. */
@@ -36,11 +39,11 @@ export function codeFolders({ strategies, protocols, programs }: CodeFlags): Cod
  * Returns the flags for custom code as command-line arguments for a child process. STRATEGY_DIR and PROTOCOL_DIR are
  * not included, because the child inherits the environment.
  */
-export function codeArguments({ strategies, protocols, programs }: CodeFlags): string[] {
+export function codeArguments({ strategies, protocols, programs = [] }: CodeFlags): string[] {
   return [
     ...(strategies === undefined ? [] : ['--strategies', strategies]),
     ...(protocols === undefined ? [] : ['--protocols', protocols]),
-    ...(programs === undefined ? [] : ['--programs', programs.join()]),
+    ...programs.flatMap((path) => ['--programs', path]),
   ];
 }
 

@@ -1,12 +1,16 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { Command } from 'commander';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { protocolYaml } from '../../../simulation/programs/process-program.fixture.ts';
 import { floodModule } from '../../../simulation/programs/programs.fixture.ts';
-import { gossip, inFolder } from '../command.fixture.ts';
+import { gossip, gossipWith, inFolder } from '../command.fixture.ts';
+import { codeArguments } from './code-folders.ts';
+import { programOptions } from './program-paths.ts';
 
 const SMALL = '--nodes 5 --items 2 --repetitions 2 --seed 1'.split(' ');
+const FLOOD = await floodModule();
 
 /** Runs a test in a folder with a flooding module at each of these paths. `at` resolves a path in the folder. */
 function withModules(paths: string[], use: (at: (path: string) => string) => Promise<void>) {
@@ -14,7 +18,7 @@ function withModules(paths: string[], use: (at: (path: string) => string) => Pro
     const at = (path: string) => join(folder, path);
     for (const path of paths) {
       mkdirSync(dirname(at(path)), { recursive: true });
-      writeFileSync(at(path), await floodModule());
+      writeFileSync(at(path), FLOOD);
     }
     await use(at);
   });
@@ -74,6 +78,24 @@ test('a missing file and an unusable name are explained', () =>
       assert.is(code, 2);
       assert.match(stderr, expected, stderr);
     }
+  }));
+
+test('two folders may hold modules of one name, unless that name is used', () =>
+  withModules(['a/mine.wasm', 'b/mine.wasm'], async (at) => {
+    const flags = ['plan', ...SMALL, '--protocols', at('a'), '--protocol'];
+    const plan = (name: string) => gossipWith({ PROTOCOL_DIR: at('b') }, ...flags, name);
+    assert.match((await plan('mine')).stderr, 'have the same base name, "mine"');
+    assert.is((await plan('flood')).code, 0);
+  }));
+
+test('--programs accepts a path with a comma, and passes it on whole', () =>
+  withModules(['a,b/mine.wasm', 'x.wasm', 'y.wasm'], async (at) => {
+    const paths = ['a,b/mine.wasm', 'x.wasm', 'y.wasm'].map(at);
+    const parse = (flags: string[]) =>
+      programOptions(new Command()).parse(flags, { from: 'user' }).opts();
+    const given = parse(['--programs', paths[0], '--programs', paths.slice(1).join()]);
+    assert.equal(given.programs, paths);
+    assert.equal(parse(codeArguments(given)).programs, paths);
   }));
 
 test('a study names a module by a path relative to its file, but manifests and resources do not', () =>

@@ -63,6 +63,8 @@ onUnix('an executable needs --live --on processes', () =>
       assert.is(code, 2);
       assert.match(stderr, 'use gossip run --live --on processes');
     }
+    const logged = await gossip(...liveArguments(script, '--log', join(folder, 'a.log')));
+    assert.match(logged.stderr, /--log cannot be combined with --live.*remove --log\. To debug/s);
     const plan = await gossip('plan', ...flags, '--live', '--on', 'processes');
     assert.match(plan.stdout, /an executable has no pilot run.*also runs one process of mine/s);
     assert.equal(await findSurvivors(script), []);
@@ -101,7 +103,7 @@ onUnix('a file that cannot be executed is explained', () =>
       'model.ts': /use --protocols \S+ --protocol model/,
       'locked.sh': /run chmod \+x/,
       'early.sh':
-        /node n0 failed .* exited with code 3\s+Its last lines on stderr:\s+no such module/,
+        /node n0 failed .* exited with status 3\s+Its last lines on stderr:\s+no such module/,
       'chatty.sh': /wrote "hello" to stdout, which is not JSON/,
       'endless.sh': /more than 32 MiB/,
     })) {
@@ -133,7 +135,7 @@ onUnix('no process survives the failure of a node', () =>
     const script = writeScript(folder, 'mine.sh', commands);
     const { code, stderr } = await gossip(...liveArguments(script));
     assert.is(code, 2);
-    assert.match(stderr, /exited with code 4\s+Its last lines on stderr:\s+oops/, stderr);
+    assert.match(stderr, /exited with status 4\s+Its last lines on stderr:\s+oops/, stderr);
     assert.equal(await findSurvivors(script), []);
   }),
 );

@@ -32,8 +32,12 @@ export function checkLivePlans(
     );
   }
   if (log !== undefined || only !== undefined) {
+    const flag = log === undefined ? '--only' : '--log';
+    const instead = plans.some(({ protocol }) => protocol.isExecutable)
+      ? '. To debug an executable, let it write to a file'
+      : ', or remove --live and --on to simulate the run';
     throw inputError(
-      `${log === undefined ? '--only' : '--log'} cannot be combined with --live, because a live run cannot be repeated: remove this flag, or remove --live and --on to simulate the run`,
+      `${flag} cannot be combined with --live, because it only works for simulated runs: remove ${flag}${instead}`,
     );
   }
   if (overlay !== undefined) {

@@ -2,6 +2,7 @@
 import { dirname, join } from 'node:path';
 import { parametersText } from '../../../analysis/compare/samples.ts';
 import { formatCount, inputError, quoted, shellPath } from '../../../base/errors/index.ts';
+import { isModuleFile } from '../../../base/plugins/index.ts';
 import type { SimulationPlan } from '../../../simulation/plan/index.ts';
 import { manifestKey, type RunPlace } from '../../../simulation/storage/index.ts';
 import { DEFAULT_RESULTS } from '../flags/flags.ts';
@@ -99,7 +100,10 @@ export function describeRepeat(
   ];
   const command = [
     `gossip run --from ${shellPath(join(isRemote ? DEFAULT_RESULTS : results, manifestKey(folder)))}`,
-    allowProtocol(protocol.file),
+    // In a folder, a script of the same name would hide a module.
+    isModuleFile(protocol.file)
+      ? `--programs ${shellPath(protocol.file)}`
+      : `--protocols ${shellPath(dirname(protocol.file))}`,
     ...(algorithm.sha256 === null ? [] : [`--strategies ${shellPath(dirname(algorithm.file))}`]),
     `--only ${only.join(',')} --log run-${run}.log`,
   ];
@@ -107,11 +111,4 @@ export function describeRepeat(
     ? `copy ${folder} to ${DEFAULT_RESULTS} with "gossip results export" and "gossip results import", and then `
     : '';
   return `To repeat only this run and write its log, ${first}run\n${command.join(' ')}`;
-}
-
-/** Returns the flag that lets a manifest load a protocol. In a folder, a script of the same name would hide a module. */
-function allowProtocol(file: string): string {
-  // --programs would split a path at its commas.
-  const isProgram = file.endsWith('.wasm') && !file.includes(',');
-  return isProgram ? `--programs ${shellPath(file)}` : `--protocols ${shellPath(dirname(file))}`;
 }
