@@ -210,8 +210,11 @@ export interface TimedListeners {
   readonly onEnd?: (run: TimedRun) => void;
 }
 
-/** Number of events to process before checking whether it is time to yield to the event loop. */
-const SLICE = 4096;
+/**
+ * Limits a slice: the events between two checks of whether it is time to yield to the event loop. Its length adapts,
+ * because an event of a program can take a thousand times as long as one of a built-in protocol.
+ */
+const [MAX_SLICE_EVENTS, SLICE_MS] = [4096, 0.25];
 
 /**
  * Starts one repetition of a timed simulation. The event engine is loaded on demand, so that round-based simulations
@@ -255,12 +258,15 @@ async function runToEnd(
 ): Promise<TimedMeasurements> {
   const run = await startTimedRun(host, repetition, onMessage, onLog);
   try {
-    for (;;) {
+    for (let slice = 1; ; ) {
       if (isYieldDue()) {
         onProgress?.(run.progress());
         await yieldNow(signal);
       }
-      const measured = run.advance(SLICE);
+      const begin = performance.now();
+      const measured = run.advance(slice);
+      const factor = performance.now() - begin < SLICE_MS ? 2 : 0.5;
+      slice = Math.min(Math.ceil(slice * factor), MAX_SLICE_EVENTS);
       if (measured === null) continue;
       onEnd?.(run);
       return measured;
