@@ -47,6 +47,11 @@ interface Envelope {
 type Node = TimedNode<unknown, unknown, unknown, TimedValues>;
 type Step = MessageInitShape<typeof RecordedStepSchema>;
 
+/** Returns the names under which a protocol's messages are shown. Without declared kinds, their content is unknown. */
+export function listKinds({ kinds }: Pick<TimedProtocol, 'kinds'>): readonly string[] {
+  return kinds ?? ['message'];
+}
+
 /**
  * Returns an instrument that wraps a protocol's handlers in order to record a run. It reports all messages and overlay
  * edges to the recorder, and tells the recorder how each copy of an item reached its node.
@@ -55,7 +60,7 @@ export function followCauses(recorder: Recorder): Instrument {
   return (run, program) => {
     const { protocol } = program;
     const { warmUp } = run.time;
-    const kinds = protocol.kinds ?? ['item'];
+    const kinds = listKinds(protocol);
     const delay = createDelay(run.configuration, run.time.network.latency, run.repetition);
     const inFlight = new Map<number, Cause>();
     const states: unknown[] = [];
@@ -131,7 +136,7 @@ export function followCauses(recorder: Recorder): Instrument {
       message.isDialed = traced.transport === 'dialed';
       const isLost = arrives === null;
       cause.due = isLost ? message.left + delay(from, to) : warmUp + Math.round(arrives * 1000);
-      const kind = kinds.indexOf(traced.kind);
+      const kind = protocol.kinds ? kinds.indexOf(traced.kind) : 0;
       message.index = recorder.messages.add(from, to, kind, message.left, cause.due, isLost);
       if (isLost) inFlight.delete(number);
       run.onMessage?.({ ...traced, message: value });

@@ -54,9 +54,10 @@ test('splits a hop into the time in the uplink and on the link', async () => {
   );
   assert.equal(stepsOf(hops[1]), [
     ['TIMER', 7, 'think'],
-    ['UPLINK', 3, 'item'],
-    ['LINK', 50, 'item'],
+    ['UPLINK', 3, 'message'],
+    ['LINK', 50, 'message'],
   ]);
+  assert.equal([messages.kindNames, messages.kinds], [['message'], [0, 0]]);
   assert.equal([hops[1].time, hops[1].before, hops[0].isSource], [60, 0, true]);
   assert.equal(
     [messages.left, messages.arrived, messages.fates],

@@ -25,7 +25,7 @@ import { createDelay } from '../../../../model/time/latency.ts';
 import type { RunOutcome } from '../../../../simulation/record/outcomes.ts';
 import { listEdgeEndpoints } from '../edges.ts';
 import { createYield } from '../yield.ts';
-import { followCauses } from './causes.ts';
+import { followCauses, listKinds } from './causes.ts';
 import { countItems, createRecorder, type Recorder } from './recorder.ts';
 
 /** What to record of a run. */
@@ -196,7 +196,7 @@ function finishRecording(
     isOver ? warmUp + Math.round(reached.duration * 1000) : reached,
     isOver,
   );
-  const kinds = workload.kind === 'exchanges' ? EXCHANGE_KINDS : (timedProtocol!.kinds ?? ['item']);
+  const kinds = workload.kind === 'exchanges' ? EXCHANGE_KINDS : listKinds(timedProtocol!);
   recording.isRunning = !isOver;
   recording.messages!.kindNames = [...kinds];
   recording.network = create(RecordedNetworkSchema, {
