@@ -1,13 +1,14 @@
 // node testing/results/make.ts CHECKOUT FOLDER [GROUP]: creates small results folders of each kind with the code of a
 // checkout. GROUP is rounds (the default), time, membership, live, imports, rules-1, rules-2, no-window, window, study,
-// unconverted, networks or described.
+// unconverted, networks, described or programs.
 // The results are committed (format-1 …), and every later version must list, verify, resume and repeat them
 // (src/apps/cli/earlier-results.test.ts). They are created once for each format, and never again with a later version.
 import { execFileSync, spawnSync } from 'node:child_process';
-import { cpSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { CORRECTED, CORRECTED_STREAMS } from '../../src/apps/cli/corrected.fixture.ts';
+import { moduleFromText } from '../../src/simulation/programs/programs.fixture.ts';
 
 /**
  * Manifests contain the paths of graph and strategy files, so these files are in a folder that no machine uses
@@ -32,6 +33,7 @@ try {
   else if (process.argv[4] === 'unconverted') makeFromNames('unconverted');
   else if (process.argv[4] === 'networks') makeNetworks();
   else if (process.argv[4] === 'described') makeDescribed();
+  else if (process.argv[4] === 'programs') await makePrograms();
   else makeInRounds();
 } finally {
   rmSync(STUDY, { recursive: true });
@@ -155,6 +157,18 @@ function makeNetworks(): void {
 function makeDescribed(): void {
   const flags = 'friends.txt --protocols protocols --protocol described --preset slow';
   play('time-described', ...`${flags} --items 2 --repetitions 2`.split(' '));
+}
+
+/** Binaries are not committed, so this removes the copy of the module. The tests assemble it again from its text. */
+async function makePrograms(): Promise<void> {
+  const text = readFileSync(join(STUDY, 'programs/ring.wat'), 'utf8');
+  writeFileSync(join(STUDY, 'programs/ring.wasm'), await moduleFromText(text));
+  const common = '--nodes 4 --latency 10ms..50ms --items 1 --repetitions 2 --protocol';
+  play('module', ...`${common} programs/ring.wasm`.split(' '));
+  const [simulation] = readdirSync(join(folder, 'module'));
+  rmSync(join(folder, 'module', simulation, '_gossip/_protocols'), { recursive: true });
+  const live = '--live --on processes --processes 1 --duration 1s';
+  play('executable', ...`${common} programs/chain ${live}`.split(' '));
 }
 
 function makeStudy(): void {

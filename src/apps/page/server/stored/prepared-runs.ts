@@ -75,6 +75,8 @@ function codeProblem(
   { manifest, algorithm }: StoredSimulation,
   strategies: Strategies,
 ): string | null {
+  if (manifest!.protocol?.isExecutable)
+    return `${manifest!.spec.protocol} is an executable, which this server never loads, so only the outcomes of its runs are available`;
   const missing = findMissingCode(manifest!, strategies);
   if (missing !== null) {
     const { kind, name, flag, sha256 } = missing;
