@@ -34,6 +34,8 @@ const declaration = `{
 		"suspects": true,
 		"caveats": [
 			{"text": "a suspected member counts as alive, because the library has no event for suspicions", "about": ["agreed_ms"]},
+			{"text": "names have 2 to 5 bytes and there is no metadata, so messages are smaller than those of swim", "about": ["bytes_per_s"]},
+			{"text": "the periodic exchange of member lists begins 30 to 60 s after a node starts, so a warm-up below 60 s leaves out some of its traffic", "about": ["bytes_per_s"], "when": {"warmUp": {"below": 60000}}},
 			{"text": "a long partition never heals, because reconnecting is part of Serf", "when": {"partition": true}}
 		]
 	}
@@ -115,8 +117,8 @@ func start(network *transport, s settings) {
 }
 
 // join makes this node a member. With full views, Gossip assumes that the initial nodes all know each other when the
-// warm-up ends. Random contacts alone could form separate clusters, so every node also joins n0. It does so again when
-// all nodes have started, because gossip about a join can miss a node.
+// warm-up ends. Gossip about a join can miss a node, so every node also joins n0, and does so again when all nodes have
+// started. A node that restarts or joins late does the same, whereas in swim it joins only its contact.
 func join(list *memberlist.Memberlist, contact string) {
 	joinNode := func(name string) {
 		if name == self {
