@@ -15,6 +15,8 @@ import { gossip, inFolder, startGossip } from '../command.fixture.ts';
 /** Windows runs no executables. */
 const onUnix = process.platform === 'win32' ? test.skip : test;
 const INIT_OK = `read -r line; echo '{"dest":"c1","body":{"type":"init_ok"}}'`;
+/** Skips the topology, and answers the first read. */
+const READ_OK = `read -r _; read -r _; echo '{"dest":"c1","body":{"type":"read_ok","messages":[]}}'`;
 
 function liveArguments(script: string, ...more: string[]): string[] {
   const flags = '--nodes 3 --items 2 --repetitions 1 --seed 1 --warm-up 2s --live --on processes';
@@ -131,7 +133,7 @@ onUnix('a restart is a new process', () =>
 
 onUnix('no process survives the failure of a node', () =>
   inFolder({}, async (folder) => {
-    const commands = `${INIT_OK}; case $line in *'"node_id":"n2"'*) echo oops >&2; exit 4 ;; esac; exec sleep 600`;
+    const commands = `${INIT_OK}; case $line in *'"node_id":"n2"'*) echo oops >&2; exit 4 ;; esac; ${READ_OK}; exec sleep 600`;
     const script = writeScript(folder, 'mine.sh', commands);
     const { code, stderr } = await gossip(...liveArguments(script));
     assert.is(code, 2);
