@@ -8,14 +8,19 @@ import { readFileSync } from 'node:fs';
 import { cpus } from 'node:os';
 import { createInterface } from 'node:readline';
 import { buildExample, gossip, report } from '../e2e/programs/examples.ts';
+import { formatCount } from '../src/base/errors/index.ts';
+import type { Launch } from '../src/simulation/programs/program.ts';
 import { compileProgram } from '../src/simulation/programs/wasm-program.ts';
 import { temporaryFolder } from '../testing/temporary-folder.ts';
 
 const MAX_CPU_RATIO = 2.5;
 const MAX_MEMORY_MIB = 2048;
 const MAX_GROWTH = 1.2;
-/** The number of items before the measurement, in which V8 optimizes the module, and during it. */
-const [WARM_UP_ITEMS, ITEMS] = [3000, 5000];
+/** The size of the cluster in the broadcast challenges of Gossip Glomers. */
+const CLUSTER_NODES = 25;
+const PAIRS = 3;
+/** The number of items, over all nodes, before the measurement, while V8 optimizes the module, and during it. */
+const [WARM_UP_ITEMS, ITEMS] = [2500, 7500];
 const NEIGHBORS = ['n1', 'n2', 'n3', 'n4'];
 /** Linux counts CPU time in ticks of this many microseconds. */
 const TICK_US = 10_000;
@@ -39,52 +44,87 @@ function createItems(first: number, count: number): Input[] {
   ]);
 }
 
-const warmUp = [
-  input('c1', { type: 'init', node_id: 'n0', node_ids: ['n0', ...NEIGHBORS] }, 1),
-  input('c1', { type: 'topology', topology: { n0: NEIGHBORS } }, 1),
-  ...createItems(0, WARM_UP_ITEMS),
-];
-const measured = createItems(WARM_UP_ITEMS, ITEMS);
+/** The input of each node: first in the warm-up, then in the measurement. */
+function createInputs(nodes: number): Input[][] {
+  const [warmUp, measured] = [WARM_UP_ITEMS / nodes, ITEMS / nodes];
+  return [
+    [
+      input('c1', { type: 'init', node_id: 'n0', node_ids: ['n0', ...NEIGHBORS] }, 1),
+      input('c1', { type: 'topology', topology: { n0: NEIGHBORS } }, 1),
+      ...createItems(0, warmUp),
+    ],
+    createItems(warmUp, measured),
+  ];
+}
 
 /** Returns the module's CPU time per received message, in microseconds. */
-function measureModule(file: string): number {
-  const instance = compileProgram(readFileSync(file))({
-    random: Math.random,
-    onLog: console.error,
-  });
+function measureModule(launch: Launch, nodes: number): number {
+  const instances = Array.from({ length: nodes }, () =>
+    launch({ random: Math.random, onLog: console.error }),
+  );
   let now = 0;
-  function feed(inputs: readonly Input[]): void {
+  function feed(inputs: readonly Input[]): number {
     for (const { line, responses } of inputs) {
-      now += 100;
-      const { lines } = instance.step(now, line);
-      if (lines.length !== responses) throw new Error(`unexpected response to ${line}: ${lines}`);
+      now += 100 * nodes;
+      for (const instance of instances) {
+        const { lines } = instance.step(now, line);
+        if (lines.length !== responses) throw new Error(`unexpected response to ${line}: ${lines}`);
+      }
     }
+    const { user, system } = process.cpuUsage();
+    return user + system;
   }
-  feed(warmUp);
-  const before = process.cpuUsage();
-  feed(measured);
-  const { user, system } = process.cpuUsage(before);
-  instance.close();
-  return (user + system) / measured.length;
+  const [warmUp, measured] = createInputs(nodes);
+  const before = feed(warmUp);
+  const after = feed(measured);
+  for (const instance of instances) instance.close();
+  return (after - before) / (measured.length * nodes);
 }
 
 /** Returns the executable's CPU time per received message, in microseconds, without that of the process that feeds it. */
-async function measureNative(file: string): Promise<number> {
-  const child = spawn(file, { stdio: ['pipe', 'pipe', 'inherit'] });
-  const output = createInterface(child.stdout)[Symbol.asyncIterator]();
+async function measureNative(file: string, nodes: number): Promise<number> {
+  const children = Array.from({ length: nodes }, () =>
+    spawn(file, { stdio: ['pipe', 'pipe', 'inherit'] }),
+  );
+  const outputs = children.map(({ stdout }) => createInterface(stdout)[Symbol.asyncIterator]());
   async function feed(inputs: readonly Input[]): Promise<number> {
     for (const { line, responses } of inputs) {
-      child.stdin.write(`${line}\n`);
-      for (let count = 0; count < responses; count++) await output.next();
+      for (const [node, { stdin }] of children.entries()) {
+        stdin.write(`${line}\n`);
+        for (let count = 0; count < responses; count++) await outputs[node].next();
+      }
     }
-    const [user, system] = readFileSync(`/proc/${child.pid}/stat`, 'utf8').split(' ').slice(13);
-    return (Number(user) + Number(system)) * TICK_US;
+    return children.reduce((sum, { pid }) => sum + readCpuTime(pid!), 0);
   }
+  const [warmUp, measured] = createInputs(nodes);
   const before = await feed(warmUp);
   const after = await feed(measured);
-  child.stdin.end();
-  await once(child, 'exit');
-  return (after - before) / measured.length;
+  for (const { stdin } of children) stdin.end();
+  await Promise.all(children.map((child) => once(child, 'exit')));
+  return (after - before) / (measured.length * nodes);
+}
+
+/** Returns the CPU time that a process has used, in microseconds. */
+function readCpuTime(pid: number): number {
+  const [user, system] = readFileSync(`/proc/${pid}/stat`, 'utf8').split(' ').slice(13);
+  return (Number(user) + Number(system)) * TICK_US;
+}
+
+/** Measures both builds in turn, and returns the pair with the median ratio. */
+async function compareCpu(
+  launch: Launch,
+  executable: string,
+  nodes: number,
+): Promise<{ ratio: number; text: string }> {
+  const pairs = [];
+  for (let pair = 0; pair < PAIRS; pair++) {
+    const nativeUs = await measureNative(executable, nodes);
+    const moduleUs = measureModule(launch, nodes);
+    const ratio = moduleUs / nativeUs;
+    const text = `CPU per received message, ${formatCount(nodes, 'node')}: ${moduleUs.toFixed(0)} µs as a module, ${nativeUs.toFixed(0)} µs native, ratio ${ratio.toFixed(2)}`;
+    pairs.push({ ratio, text });
+  }
+  return pairs.sort((a, b) => a.ratio - b.ratio)[PAIRS >> 1];
 }
 
 /** Returns the peak resident memory of `gossip run` on one thread, in MiB. */
@@ -101,12 +141,12 @@ function measureMemory(file: string, nodes: number, runs: number): number {
 
 console.log(`${cpus()[0].model}, ${cpus().length} cores, Node ${process.versions.node}`);
 const module = buildExample('broadcast');
-const nativeUs = await measureNative(buildExample('broadcast', 'native'));
-const moduleUs = measureModule(module);
-report(
-  moduleUs / nativeUs <= MAX_CPU_RATIO,
-  `CPU per received message: ${moduleUs.toFixed(0)} µs as a module, ${nativeUs.toFixed(0)} µs native, ratio ${(moduleUs / nativeUs).toFixed(2)} (limit ${MAX_CPU_RATIO})`,
-);
+const executable = buildExample('broadcast', 'native');
+const launch = compileProgram(readFileSync(module));
+// A single node is the best case for the native build: it hardly ever sleeps, and it has the caches to itself.
+console.log((await compareCpu(launch, executable, 1)).text);
+const { ratio, text } = await compareCpu(launch, executable, CLUSTER_NODES);
+report(ratio <= MAX_CPU_RATIO, `${text} (limit ${MAX_CPU_RATIO})`);
 const large = measureMemory(module, 200, 1);
 report(large < MAX_MEMORY_MIB, `peak memory of 200 nodes: ${large} MiB (limit ${MAX_MEMORY_MIB})`);
 const [few, many] = [10, 100].map((runs) => measureMemory(module, 10, runs));
