@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { TIMED_PROTOCOLS } from '../../model/protocols/timed-protocols.ts';
+import { loadWasmProtocol } from '../programs/index.ts';
 import { floodModule } from '../programs/programs.fixture.ts';
 import { checkProtocolFile } from './index.ts';
 import { checkTimedProtocol } from './timed-check.ts';
@@ -12,29 +13,25 @@ const { flood } = TIMED_PROTOCOLS;
 const folder = mkdtempSync(join(tmpdir(), 'gossip-check-'));
 test.after(() => rmSync(folder, { recursive: true }));
 
-async function checkModule(onItem: string) {
-  const file = join(folder, 'mine.wasm');
-  writeFileSync(file, await floodModule(onItem));
-  const findings = await checkProtocolFile(file, 600);
-  return findings.map(({ check, message }) => `${check}: ${message}`).join('\n');
-}
-
 test('accepts a program that draws random numbers and writes to any node', async () => {
   const onItem = `if (random() < 128) send("n1", '"type":"hello"')`;
-  assert.is(await checkModule(onItem), '');
+  const file = join(folder, 'mine.wasm');
+  writeFileSync(file, await floodModule(onItem));
+  assert.equal(await checkProtocolFile(file, 600), []);
 });
 
 for (const [fault, onItem, finding] of [
   ['drops items', 'if (from.startsWith("n")) return', /^delivery: .*list their items in read_ok/],
   ['exits', 'if (item == "3") proc_exit(7)', /^runs: .*status 7/],
   [
-    'passes items on forever',
-    `send(peers[0], '"type":"broadcast","message":' + item + ',"ttl":0'); return`,
+    'passes an item on forever',
+    `if (item == "0") { send(peers[0], '"type":"broadcast","message":0,"ttl":0'); return }`,
     /^ends: .*only the first time that it arrives/,
   ],
 ]) {
   test(`reports a program that ${fault}`, async () => {
-    assert.match(await checkModule(onItem), finding);
+    const findings = checkTimedProtocol(loadWasmProtocol(await floodModule(onItem)), 'mine.wasm');
+    assert.match(findings.map(({ check, message }) => `${check}: ${message}`).join('\n'), finding);
   });
 }
 
