@@ -66,6 +66,8 @@ export interface ProtocolDescription {
   readonly kindLabels?: Readonly<Record<string, string>>;
   /** A plural noun for the protocol's items. Default: "items". */
   readonly itemLabel?: string;
+  /** Whether items have a payload of `node.itemBytes`. If not, answers omit the default item size. Default: true. */
+  readonly payloads?: boolean;
   /** Descriptions of the protocol's counters, by counter name. */
   readonly outcomes?: Readonly<Record<string, CounterDescription>>;
   /**

@@ -46,6 +46,7 @@ export function joinDescriptions(
     caveats: [...(upper?.caveats ?? []), ...lowerCaveats],
     kindLabels: { ...upperLabels, ...Object.fromEntries(lowerLabels) },
     itemLabel: upper?.itemLabel,
+    payloads: upper?.payloads,
     outcomes: { ...upper?.outcomes, ...lower?.outcomes },
     probes: lower?.probes,
     suspects: lower?.suspects,

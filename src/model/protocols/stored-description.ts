@@ -65,6 +65,7 @@ function createSchemas(maxEntries: number, maxLength: number) {
     caveats: list(caveat).optional(),
     kindLabels: byName(text).optional(),
     itemLabel: text.optional(),
+    payloads: flag.optional(),
     outcomes: byName(counter).optional(),
     probes: flag.nullish(),
     suspects: flag.nullish(),

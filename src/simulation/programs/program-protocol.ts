@@ -35,10 +35,6 @@ const PROBE_NODES = 5;
 
 const NO_READ_OK = `the program did not answer read with read_ok within ${INIT_TIMEOUT_MS / 1000} s, so its deliveries would be unknown: answer from the node's own state, without asking other nodes`;
 
-const JSON_SIZES: Caveat = {
-  text: 'a message counts as the size of its line of JSON, and items have no payload',
-};
-
 /**
  * Starts one instance to learn how the program describes itself. Returns undefined for a plain Maelstrom program.
  *
@@ -115,14 +111,21 @@ export function createProgramProtocol(
 ): TimedProtocol {
   const { reports = [], defaults, description, broadcasts: _, ...declared } = declaration ?? {};
   const { caveats = [] }: ProtocolDescription = description ?? {};
+  // A protocol on top of a membership program has its own sizes and payloads.
+  const jsonSizes: Caveat = {
+    text: broadcasts(declaration)
+      ? 'a message counts as the size of its line of JSON, and items have no payload'
+      : 'a membership message counts as the size of its line of JSON',
+  };
   const protocol: Omit<TimedProtocol<ProgramNode, Packet, Timer>, 'publish'> = {
     summary: "a program that follows Maelstrom's node protocol",
     warmUp: WARM_UP_MS,
     description: {
       // A program may probe and suspect members without reporting it, so silence does not mean that there were none.
       ...(declaration?.membership !== undefined && { probes: null, suspects: null }),
+      ...(!reports.includes('bytes') && { payloads: false }),
       ...description,
-      caveats: reports.includes('bytes') ? caveats : [caveats, JSON_SIZES].flat(),
+      caveats: reports.includes('bytes') ? caveats : [caveats, jsonSizes].flat(),
     },
     drawing: { timerName: (timer) => (typeof timer === 'object' ? 'message to itself' : 'timer') },
     ...(needsReads(declaration) && { reportsDuplicates: false }),

@@ -51,7 +51,11 @@ export const TIMED: Kind = {
   statedVariables: (samples) => [
     'protocol',
     'stream_timeout_ms',
-    ...(samples.some(({ timedKind }) => !timedKind!.isWithoutItems) ? ['item_bytes'] : []),
+    ...(samples.some(
+      ({ timedKind }) => !timedKind!.isWithoutItems && timedKind!.description?.payloads !== false,
+    )
+      ? ['item_bytes']
+      : []),
     // The congestion window does not affect items that fit in one segment.
     ...(samples.some(({ settings }) => Number(settings.item_bytes) > SEGMENT_BYTES)
       ? ['streams']

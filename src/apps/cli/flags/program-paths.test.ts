@@ -48,6 +48,15 @@ test('a module that is named by its path is the same simulation as one from --pr
       assert.match(again.stderr, 'skipped 4 of 4 runs');
       assert.is(again.stdout, first.stdout);
     }
+    const explain = async (protocol: string) => {
+      const stored = [...SMALL, '--results', at('results'), '--explain'];
+      return (await gossip('compare', ...stored, '--protocol', protocol)).stdout;
+    };
+    assert.match(await explain(`flood,${path}`), /Fixed: .*item size 200B/);
+    assert.match(
+      await explain(path),
+      /Fixed: protocol mine; latency 50ms; stream timeout 10s; seed/,
+    );
     assert.is((await gossip('compare', ...flags, ...named)).code, 0);
     assert.is((await gossip('plan', ...SMALL, ...named)).code, 0);
   }));

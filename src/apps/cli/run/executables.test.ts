@@ -14,9 +14,8 @@ import { gossip, inFolder, startGossip } from '../command.fixture.ts';
 
 /** Windows runs no executables. */
 const onUnix = process.platform === 'win32' ? test.skip : test;
-const INIT_OK = `read -r line; echo '{"dest":"c1","body":{"type":"init_ok"}}'`;
-/** Skips the topology, and answers the first read. */
-const READ_OK = `read -r _; read -r _; echo '{"dest":"c1","body":{"type":"read_ok","messages":[]}}'`;
+/** Each host process takes about a second to start. */
+const ONE_HOST = ['--processes', '1'];
 
 function liveArguments(script: string, ...more: string[]): string[] {
   const flags = '--nodes 3 --items 2 --repetitions 1 --seed 1 --warm-up 2s --live --on processes';
@@ -124,7 +123,8 @@ onUnix('a restart is a new process', () =>
       'mine.sh',
       `(sleep 2; echo $$ >>"$0.lasted") &${FLOOD_SCRIPT}`,
     );
-    const run = await gossip(...liveArguments(script, '--restart', '1@2s-3s', '--duration', '8s'));
+    const flags = ['--restart', '1@2s-2.5s', '--duration', '6s', ...ONE_HOST];
+    const run = await gossip(...liveArguments(script, ...flags));
     assert.is(run.code, 0, run.stderr);
     assert.is(new Set(readFileSync(`${script}.lasted`, 'utf8').trim().split('\n')).size, 4);
     assert.equal(await findSurvivors(script), []);
@@ -133,38 +133,40 @@ onUnix('a restart is a new process', () =>
 
 onUnix('no process survives the failure of a node', () =>
   inFolder({}, async (folder) => {
-    const commands = `${INIT_OK}; case $line in *'"node_id":"n2"'*) echo oops >&2; exit 4 ;; esac; ${READ_OK}; exec sleep 600`;
+    const exit = 'if [ $id = n2 ]; then echo oops >&2; exit 4; fi';
+    const commands = FLOOD_SCRIPT.replace('peers=', `${exit}; peers=`);
     const script = writeScript(folder, 'mine.sh', commands);
-    const { code, stderr } = await gossip(...liveArguments(script));
-    assert.is(code, 2);
+    const { code, stderr } = await gossip(...liveArguments(script, ...ONE_HOST));
+    assert.is(code, 2, stderr);
     assert.match(stderr, /exited with status 4\s+Its last lines on stderr:\s+oops/, stderr);
     assert.equal(await findSurvivors(script), []);
   }),
 );
 
-for (const [victim, signal] of [
-  ['runner', 'SIGINT'],
-  ['runner', 'SIGKILL'],
-  ['host', 'SIGKILL'],
-] as const) {
-  onUnix(`no process survives ${signal} to the ${victim}`, () =>
-    inFolder({}, async (folder) => {
-      // Only a measured run lasts long enough to reach the second command.
-      const script = writeScript(
-        folder,
-        'mine.sh',
-        `(sleep 2; echo $PPID >"$0.host") &${FLOOD_SCRIPT}`,
-      );
-      const { child, ended } = startGossip(...liveArguments(script, '--retries', '0'));
-      const readHost = () =>
-        existsSync(`${script}.host`) && +readFileSync(`${script}.host`, 'utf8');
-      while (!readHost() && child.exitCode === null) await sleep(50);
-      assert.ok(readHost());
-      process.kill(victim === 'host' ? +readHost() : child.pid!, signal);
-      assert.is.not((await ended).code, 0);
-      assert.equal(await findSurvivors(script), []);
-    }),
-  );
+function killDuringRun(victim: 'runner' | 'host', signal: NodeJS.Signals): Promise<void> {
+  return inFolder({}, async (folder) => {
+    // Only a measured run lasts long enough to reach the second command.
+    const script = writeScript(
+      folder,
+      'mine.sh',
+      `(sleep 2; echo $PPID >"$0.host") &${FLOOD_SCRIPT}`,
+    );
+    const { child, ended } = startGossip(...liveArguments(script, '--retries', '0', ...ONE_HOST));
+    const readHost = () => existsSync(`${script}.host`) && +readFileSync(`${script}.host`, 'utf8');
+    while (!readHost() && child.exitCode === null) await sleep(50);
+    assert.ok(readHost());
+    process.kill(victim === 'host' ? +readHost() : child.pid!, signal);
+    assert.is.not((await ended).code, 0);
+    assert.equal(await findSurvivors(script), [], `${signal} to the ${victim}`);
+  });
 }
+
+onUnix('no process survives Ctrl-C, or a kill of the runner or a host', async () => {
+  await Promise.all([
+    killDuringRun('runner', 'SIGINT'),
+    killDuringRun('runner', 'SIGKILL'),
+    killDuringRun('host', 'SIGKILL'),
+  ]);
+});
 
 test.run();
