@@ -54,6 +54,7 @@ jobs:
         with: { cluster_name: gossip }
       - if: env.CLUSTER == 'true'
         run: |
+          npm ci
           testing/kubernetes/images gossip
           echo "KUBECONFIG=$HOME/.kube/config" >>"$GITHUB_ENV"
       - if: matrix.suites != 'storage'

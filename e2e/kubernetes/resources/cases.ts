@@ -8,6 +8,7 @@ const line = ['0 1,', '1,'];
 const keys = (count: number, value: unknown = 'x') =>
   Object.fromEntries(Array.from({ length: count }, (_, index) => [`k${index}`, value]));
 const selects = (matchLabels: unknown) => ({ graphSelector: { matchLabels } });
+const MODULE = { protocol: 'mine', moduleSha256: 'a'.repeat(64) };
 const limits = (cpu: unknown) => ({ pod: { resources: { limits: { cpu } } } });
 
 /** Two values for every field of a Simulation's spec for hosts, except for parallelism. */
@@ -50,6 +51,7 @@ export const VALUES: Record<string, readonly [unknown, unknown]> = {
   ttlSecondsAfterFinished: [60, 0],
   strategies: ['mine', 'others'],
   protocols: ['protocols-a', 'protocols-b'],
+  moduleSha256: ['a'.repeat(64), 'b'.repeat(64)],
   protocol: ['push', 'pull'],
   fanOut: [2, 3],
   interest: [
@@ -102,6 +104,7 @@ export const goodGraphs: readonly Good[] = [
 export const goodSimulations: readonly Good[] = [
   ['an algorithm with memory', { algorithm: 'weighted_factor_complex_memory' }],
   ["a user's algorithm", { algorithm: 'mine', strategies: 'mine' }],
+  ['a module with its hash', MODULE],
   ['a selector alone', {}],
   ['live runs on hosts', { live: true, deployment: 'hosts' }],
   ['a name of 63 characters', {}, 'x'.repeat(63)],
@@ -274,6 +277,18 @@ export const badSimulations: readonly Bad[] = [
   ['a label that is none', { pod: { labels: { a: 'x y' } } }, /spec\.pod\.labels\.a: /],
   ['a quantity that is none', limits('many'), /spec\.pod\.resources\.limits\.cpu: /],
   ['a negative quantity', limits(-1), /spec\.pod\.resources\.limits\.cpu: /],
+  [
+    'a hash without a protocol',
+    { ...MODULE, protocol: undefined },
+    /spec\.moduleSha256: .*it is valid only with "protocol"/,
+  ],
+  [
+    'a hash with a ConfigMap of protocols',
+    { ...MODULE, protocols: 'mine' },
+    /spec\.moduleSha256: .*without "protocols"/,
+  ],
+  ['a short hash', { ...MODULE, moduleSha256: 'abc' }, /spec\.moduleSha256: .*at least 64/],
+  ['a hash in uppercase', { ...MODULE, moduleSha256: 'A'.repeat(64) }, /spec\.moduleSha256: /],
   ['a ConfigMap without a name', { strategies: '' }, /spec\.strategies: /],
 ];
 

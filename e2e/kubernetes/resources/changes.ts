@@ -13,14 +13,16 @@ export function changes(): void {
   report('every field has test values here', without);
 
   const firsts = Object.entries(VALUES).map(([field, [first]]) => [field, first]);
-  const { parallelism, nodes, ...hosts } = Object.fromEntries(firsts);
+  const { parallelism, nodes, moduleSha256, ...hosts } = Object.fromEntries(firsts);
   const { nodesPerHost, tls, ...memory } = { ...hosts, parallelism, deployment: 'memory' };
   const generated = { nodes, graphSelector: undefined, suspend: true };
-  for (const [name, spec] of Object.entries({ bare: {}, hosts, memory, generated })) {
+  const module = { protocol: 'mine', moduleSha256 };
+  for (const [name, spec] of Object.entries({ bare: {}, hosts, memory, generated, module })) {
     attempt(['create', '-f', '-'], simulation(spec, name));
   }
   for (const [field, [first, second]] of Object.entries(immutable)) {
-    const full = { parallelism: 'memory', nodes: 'generated' }[field] ?? 'hosts';
+    const full =
+      { parallelism: 'memory', nodes: 'generated', moduleSha256: 'module' }[field] ?? 'hosts';
     const tries = [patch(full, field, { op: 'replace', value: second })];
     if (field !== 'graphSelector') {
       tries.push(patch(full, field, { op: 'remove' }));
