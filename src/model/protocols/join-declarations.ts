@@ -71,6 +71,7 @@ export function joinCosts(upper: ProtocolCost = {}, lower: ProtocolCost = {}): P
     ...(lower.externalBytes && { externalBytes: sum(upper.externalBytes, lower.externalBytes) }),
     ...(lower.cpu && {
       cpu: {
+        load: sum(upper.cpu?.load, lower.cpu.load),
         start: sum(upper.cpu?.start, lower.cpu.start),
         event: Math.max(upper.cpu?.event ?? 0, lower.cpu.event),
       },
