@@ -55,7 +55,7 @@ jobs:
       - if: env.CLUSTER == 'true'
         run: |
           npm ci
-          testing/kubernetes/images gossip
+          PROGRAMS=1 testing/kubernetes/images gossip
           echo "KUBECONFIG=$HOME/.kube/config" >>"$GITHUB_ENV"
       - if: matrix.suites != 'storage'
         run: bash .ci/run ${{ matrix.suites }}
