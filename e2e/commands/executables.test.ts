@@ -3,14 +3,14 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { gossip, inFolder, startGossip } from '../../src/apps/cli/command.fixture.ts';
 import {
   FLOOD_SCRIPT,
   findSurvivors,
   protocolYaml,
   readPids,
   writeScript,
-} from '../../../simulation/programs/process-program.fixture.ts';
-import { gossip, inFolder, startGossip } from '../command.fixture.ts';
+} from '../../src/simulation/programs/process-program.fixture.ts';
 
 /** Windows runs no executables. */
 const onUnix = process.platform === 'win32' ? test.skip : test;
