@@ -29,7 +29,7 @@ import { wordingOf } from '../compare/answers/rows.ts';
 import { mainOutcomes } from '../compare/kinds/main-outcomes.ts';
 import { lateText } from '../compare/late-runs.ts';
 import { defaultStatistic } from '../compare/statistic.ts';
-import { summarizeSamples } from '../compare/summarize.ts';
+import { estimateIn, summarizeSamples } from '../compare/summarize.ts';
 import {
   type LiveOutcome,
   type LivePart,
@@ -69,7 +69,7 @@ export function liveAnswer(summary: LiveSummary): Answer {
       ),
       ...warnings('late', late),
     ],
-    parts.map(createLiveTable),
+    parts.map((part, index) => createLiveTable(part, rows[index])),
     [
       ...context('settings', summary.settingsLine),
       ...context('hosts', ...hostSentences(summary, false)),
@@ -103,7 +103,7 @@ function describeMainOutcome({ row, sample }: LivePart): string | false {
   );
 }
 
-function createLiveTable(part: LivePart): Table {
+function createLiveTable(part: LivePart, summary: Parameters<typeof estimateIn>[0]): Table {
   const { row, shown } = part;
   const column = (
     id: string,
@@ -127,6 +127,12 @@ function createLiveTable(part: LivePart): Table {
           null,
           runs < row.runs ? [`${runs} of ${row.runs} runs`] : [],
         );
+  function measuredCell({ measured, measuredRuns }: LiveOutcome, name: OutcomeName): Cell {
+    const cell = meanCell(measured, measuredRuns, name);
+    if (measured === null || !estimateIn(summary, name)?.isLowerBound) return cell;
+    const [number, ...remarks] = cell.lines;
+    return textCell(`≥${number}`, remarks, null);
+  }
   const columns: ColumnSpec<OutcomeName>[] = [
     {
       id: 'outcome',
@@ -136,11 +142,7 @@ function createLiveTable(part: LivePart): Table {
       cell: (name) => textCell(OUTCOME[name].heading, [], name),
     },
     {
-      ...column(
-        'measured',
-        (outcome, name) => meanCell(outcome.measured, outcome.measuredRuns, name),
-        'the mean over the runs',
-      ),
+      ...column('measured', measuredCell, 'the mean over the runs'),
       ...(row.isLate && { hint: 'late' }),
     },
     column(

@@ -65,6 +65,15 @@ test('very short times come with the reason why they differ from their predictio
     assert.match((await compare(folder)).stdout, 'The prediction leaves out the time that hosts');
   }));
 
+test('the values of runs that ended too early are marked as lower bounds', () =>
+  inFolder({}, async (folder) => {
+    const flags = '--protocol flood --peers 2 --latency 200ms --repetitions 1';
+    await measure(folder, `${TINY} ${flags}`);
+    const { stdout } = await compare(folder);
+    assert.match(stdout, /\ndelivered +≥[\d.]+ %/);
+    assert.match(stdout, '≥: a lower bound');
+  }));
+
 test('one run has a difference without an interval, and datagrams are said to use TCP', () =>
   inFolder({}, async (folder) => {
     await measure(folder, '--nodes 8 --protocol push-pull --seed 1 --repetitions 1');
