@@ -39,7 +39,13 @@ export function isClient(address: string): boolean {
  */
 export function formatRequest(node: number, id: number, body: object | string): string {
   const fields = (typeof body === 'string' ? body : JSON.stringify(body)).slice(1, -1);
-  return `{"src":"c${node + 1}","dest":"${nodeAddress(node)}","body":{${fields},"msg_id":${id}}}`;
+  return `{"src":"c${node + 1}","dest":"${nodeAddress(node)}","body":{${fields},"msg_id":${id}},"id":${id}}`;
+}
+
+/** Adds the field `id` to a message that lacks it. Maelstrom's network does so too, and some programs require it. */
+export function withId(line: string, id: number): string {
+  const hasId = line.includes('"id"') && Object.hasOwn(JSON.parse(line), 'id');
+  return hasId ? line : `${line.trimEnd().slice(0, -1)},"id":${id}}`;
 }
 
 /** All nodes of a run get the same topology, which can have megabytes, so it is serialized only once. */

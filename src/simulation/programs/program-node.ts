@@ -16,10 +16,11 @@ import {
   REPORT_ADDRESS,
   reportSchema,
   sendOptionsSchema,
+  withId,
 } from './messages.ts';
 import type { Environment, Instance, Launch } from './program.ts';
 
-/** A line on its way to another node. It arrives exactly as the program wrote it. */
+/** A line on its way to another node. It is exactly what the program wrote. */
 export interface Packet {
   readonly line: string;
   readonly kind?: string;
@@ -47,6 +48,9 @@ export interface ProgramNode {
 export const INIT_TIMEOUT_MS = 10_000;
 /** The error for a program that has not answered `init`. */
 export const NO_INIT_OK = `the program did not answer init with init_ok within ${INIT_TIMEOUT_MS / 1000} s: write the reply as one line to stdout, and flush it`;
+/** The advice for a Rust program that has panicked in `thread::spawn`. */
+const NO_THREADS =
+  'A module cannot start threads: use one loop, or build an executable and run it with --live --on processes.';
 /** How many lines of stderr an error shows, and how many characters of each. */
 const [LOG_LINES, LOG_LINE_LENGTH] = [10, 200];
 /** Limits the messages that a node sends to itself at one instant. They take no time, so a loop would never end. */
@@ -65,7 +69,8 @@ export function createLogTail(): Pick<Environment, 'onLog'> & { explain(cause: u
     explain(cause) {
       const tail = lines.map((line) => `\n  ${visibleLine(line)}`).join('');
       const log = tail === '' ? 'It wrote nothing to stderr.' : `Its last lines on stderr:${tail}`;
-      return new NodeFailure(`${(cause as Error).message}\n${log}`, { cause });
+      const hint = tail.includes('failed to spawn thread') ? `\n${NO_THREADS}` : '';
+      return new NodeFailure(`${(cause as Error).message}\n${log}${hint}`, { cause });
     },
   };
 }
@@ -107,8 +112,9 @@ export function createProgramNode(
   let instance: Instance | undefined;
   /** The lines that wait for `init_ok`; null afterward. */
   let held: string[] | null = [];
-  let requests = 0;
-  const request = (body: object | string) => formatRequest(node.id, ++requests, body);
+  let inputs = 0;
+  const request = (body: object | string) => formatRequest(node.id, ++inputs, body);
+  const receive = (line: string) => handle(withId(line, ++inputs));
 
   function onLog(line: string): void {
     log.onLog(line);
@@ -146,7 +152,7 @@ export function createProgramNode(
   }
 
   function timeout(timer: Timer): void {
-    if (typeof timer === 'object') handle(timer.line);
+    if (typeof timer === 'object') receive(timer.line);
     else if (typeof timer === 'number') {
       if (isDue(node, timer)) handle();
     } else if (timer === 'check') {
@@ -181,7 +187,7 @@ export function createProgramNode(
   node.setTimer(isInitial ? (node.random() * node.warmUp) / 2 : 0, 'start');
   return {
     publish: enter((item: number) => handle(request({ type: 'broadcast', message: item }))),
-    receive: enter<string>(handle),
+    receive: enter(receive),
     timeout: enter(timeout),
     end: enter(end),
     close: () => instance?.close(),

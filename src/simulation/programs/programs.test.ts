@@ -36,12 +36,13 @@ const flooding = loadWasmProtocol(floodBytes);
 /** Returns the flooding program without the lines of its output that match `hidden`, and records its use. */
 function watchFlooding(hidden = /^$/) {
   const launchModule = compileProgram(floodBytes);
-  const seen = { started: 0, closed: 0, inputs: [] };
+  const seen = { started: 0, closed: 0, inputs: [], lines: [] };
   const launch: Launch = (environment) => {
     const instance = launchModule(environment);
     seen.started++;
     return {
       step(now, line) {
+        if (line !== undefined) seen.lines.push(line);
         if (line !== undefined) seen.inputs.push(JSON.parse(line).body);
         const step = instance.step(now, line);
         return { ...step, lines: step.lines.filter((text) => !hidden.test(text)) };
@@ -144,6 +145,19 @@ test('the contact of an initial node has a lower number, so the cluster cannot s
   }
 });
 
+test('every message arrives with one id, which is its own if it has one', () => {
+  const { launch, seen } = watchFlooding();
+  const protocol = createProgramProtocol(launch, undefined);
+  const own = '{"id":77,"src":"n0","dest":"n1","body":{"type":"own"}}';
+  const nested = '{"src":"n0","dest":"n1","body":{"type":"nested","id":88}}\r';
+  const publish = (node) => [own, nested].map((line) => node.send(1, { line }, 0));
+  const graph = buildFromEdges(2, Uint32Array.of(0), Uint32Array.of(1)).graph;
+  playTraced(broadcastOf({ ...protocol, publish }, { graph }));
+  assert.ok(seen.lines.includes(own));
+  assert.ok(seen.inputs.some(({ type, id }) => type === 'nested' && id === 88));
+  for (const line of seen.lines) assert.type(JSON.parse(line).id, 'number', line);
+});
+
 test('a program that promises sizes must state them', () => {
   const protocol = createProgramProtocol(watchFlooding().launch, { reports: ['bytes'] });
   const configuration = broadcastOf(protocol, { graph: randomGraph(4) });
@@ -191,6 +205,7 @@ const FAILURES = [
   [`send("c1", '"type":"error","code":10,"text":"no"')`, /answered a request with the error "no"/],
   ['proc_exit(3)', /the program exited with status 3/],
   ['unreachable()', /the program crashed \(unreachable\)/],
+  ['log("failed to spawn thread"); unreachable()', /\nA module cannot start threads/],
   ['while (true) {}', /more than 1,073,741,824 calls and loop iterations without waiting/],
   ['while (true) memory.fill(input, 0, INPUT_BYTES)', /calls and loop iterations without waiting/],
   ['while (true) now()', /more than 1,048,576 system calls without waiting/],
