@@ -127,16 +127,21 @@ async function compareCpu(
   return pairs.sort((a, b) => a.ratio - b.ratio)[PAIRS >> 1];
 }
 
-/** Returns the peak resident memory of `gossip run` on one thread, in MiB. */
-function measureMemory(file: string, nodes: number, runs: number): number {
-  const printPeak =
-    'data:text/javascript,process.on("exit", () => console.log(process.resourceUsage().maxRSS))';
+/** Prints the resident memory of a process that exits, in KiB: at its peak, and after a garbage collection. */
+const PRINT_MEMORY = `data:text/javascript,process.on('exit', () => {
+  gc(); gc(); console.log(process.resourceUsage().maxRSS, process.memoryUsage.rss() / 1024);
+})`;
+
+/** Returns the resident memory of `gossip run` on one thread, in MiB: at its peak, and after its last run. */
+function measureMemory(file: string, nodes: number, runs: number): { peak: number; after: number } {
   const flags = `--nodes ${nodes} --peers 4 --items 2 --repetitions ${runs} --jobs 1 --seed 1`;
   const output = gossip(
     ['run', '--protocol', file, ...flags.split(' '), '--results', temporaryFolder()],
-    [process.execPath, '--import', printPeak, 'bin/gossip.js'],
+    [process.execPath, '--expose-gc', '--import', PRINT_MEMORY, 'bin/gossip.js'],
   );
-  return Math.round(Number(output.trimEnd().split('\n').at(-1)) / 1024);
+  const figures = output.trimEnd().split('\n').at(-1)!.split(' ');
+  const [peak, after] = figures.map((kib) => Math.round(Number(kib) / 1024));
+  return { peak, after };
 }
 
 console.log(`${cpus()[0].model}, ${cpus().length} cores, Node ${process.versions.node}`);
@@ -147,10 +152,11 @@ const launch = compileProgram(readFileSync(module));
 console.log((await compareCpu(launch, executable, 1)).text);
 const { ratio, text } = await compareCpu(launch, executable, CLUSTER_NODES);
 report(ratio <= MAX_CPU_RATIO, `${text} (limit ${MAX_CPU_RATIO})`);
-const large = measureMemory(module, 200, 1);
+const large = measureMemory(module, 200, 1).peak;
 report(large < MAX_MEMORY_MIB, `peak memory of 200 nodes: ${large} MiB (limit ${MAX_MEMORY_MIB})`);
 const [few, many] = [10, 100].map((runs) => measureMemory(module, 10, runs));
+const growth = many.after / few.after;
 report(
-  many / few <= MAX_GROWTH,
-  `peak memory of 10 nodes: ${few} MiB in 10 runs, ${many} MiB in 100 runs, ratio ${(many / few).toFixed(2)} (limit ${MAX_GROWTH})`,
+  growth <= MAX_GROWTH,
+  `memory of 10 nodes: ${few.after} MiB after 10 runs, ${many.after} MiB after 100, ratio ${growth.toFixed(2)} (limit ${MAX_GROWTH}); peaks of ${few.peak} and ${many.peak} MiB`,
 );
