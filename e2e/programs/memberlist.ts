@@ -18,7 +18,9 @@ interface Row {
 // With three crashes at 16 nodes, a run's detection time has a standard deviation of about 10 %. With 30 runs, the
 // standard error of a difference is 2.5 %, so the tolerance is four standard errors.
 const [nodes = '16,64', runs = '30'] = process.argv.slice(2);
-const flags = `--nodes ${nodes} --loss ${LOSSES} --crash 3@2s --latency 5ms --warm-up 12s --duration 20s --repetitions ${runs} --seed 1`;
+// A node that misses both the confirmations of a suspicion and the death waits for its own timeout, which is up to 43 s
+// at 64 nodes. Shorter runs would leave out these slow detections.
+const flags = `--nodes ${nodes} --loss ${LOSSES} --crash 3@2s --latency 5ms --warm-up 12s --duration 50s --repetitions ${runs} --seed 1`;
 const protocols = ['--protocol', `${buildExample('memberlist')},swim`];
 const { graphs }: { graphs: { conditions: { nodes: number }; rows: Row[] }[] } = JSON.parse(
   gossip([
