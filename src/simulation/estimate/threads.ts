@@ -32,27 +32,40 @@ export function threadsThatFit(
   jobs: number,
   getAvailableMemory = getMemoryLimits,
 ): number {
+  rejectTooLarge(plans, getAvailableMemory);
   let threads = jobs;
   for (const plan of plans) {
     const sizes = computeViewSizes(plan);
-    const nodes = Math.max(0, ...plan.graphs.map(({ source }) => source.graph.nodeCount));
-    // Skip the heap check for a live run, because its nodes run in other processes.
-    const heap = plan.spec.live ? undefined : estimateRunHeap(plan);
     const external = guessExternalBytes(plan, sizes);
+    if (sizes === undefined && external === 0) continue;
     const bytesWith = (count: number) =>
-      (sizes ? viewBytes(sizes, nodes, count) : WORKER.process) + count * external;
-    const isLarge = mayExceedHeap(heap) || bytesWith(threads) > ASSUMED_AVAILABLE_BYTES;
-    const room = isLarge ? getAvailableMemory() : { memory: Infinity };
-    const problem = (sizes && findViewsProblem(sizes, nodes, room)) ?? findHeapProblem(heap, room);
-    if (problem !== null) throw inputError(problem, { field: 'spec.nodes', reason: 'DoesNotFit' });
-    if (sizes !== undefined || external > 0) threads = threadsFor(bytesWith, threads, room.memory);
+      (sizes ? viewBytes(sizes, countNodes(plan), count) : WORKER.process) + count * external;
+    if (bytesWith(threads) > ASSUMED_AVAILABLE_BYTES)
+      threads = threadsFor(bytesWith, threads, getAvailableMemory().memory);
   }
   return threads;
 }
 
 /** Throws GossipError `input` if any of these plans has a run that cannot fit on this machine. */
-export function rejectTooLarge(plans: readonly SimulationPlan[]): void {
-  threadsThatFit(plans, 1);
+export function rejectTooLarge(
+  plans: readonly SimulationPlan[],
+  getAvailableMemory = getMemoryLimits,
+): void {
+  for (const plan of plans) {
+    const [sizes, nodes] = [computeViewSizes(plan), countNodes(plan)];
+    // Skip the heap check for a live run, because its nodes run in other processes.
+    const heap = plan.spec.live ? undefined : estimateRunHeap(plan);
+    const isLarge =
+      mayExceedHeap(heap) || (sizes && viewBytes(sizes, nodes) > ASSUMED_AVAILABLE_BYTES);
+    const room = isLarge ? getAvailableMemory() : { memory: Infinity };
+    const problem = (sizes && findViewsProblem(sizes, nodes, room)) ?? findHeapProblem(heap, room);
+    if (problem !== null) throw inputError(problem, { field: 'spec.nodes', reason: 'DoesNotFit' });
+  }
+}
+
+/** Returns the number of nodes of a plan's largest graph. */
+function countNodes({ graphs }: SimulationPlan): number {
+  return Math.max(0, ...graphs.map(({ source }) => source.graph.nodeCount));
 }
 
 /** Estimates the most bytes that a thread holds outside the heap. */
