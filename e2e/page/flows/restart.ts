@@ -40,11 +40,15 @@ export async function restart(stage: Stage): Promise<string[]> {
         '--results',
         stage.results,
       );
+      // The banner lasts only a few seconds, so watch both tabs from before the server is back.
+      const tabs = [page, list.page];
+      const banners = tabs.map((tab) => tab.getByText('Reconnected.').waitFor());
+      void Promise.allSettled(banners);
       served = await serve(flags, { port: served.port });
-      for (const one of [page, list.page]) {
-        await one.bringToFront();
-        await one.getByText('Reconnected.').waitFor();
-        await one.getByText(away).waitFor({ state: 'detached' });
+      for (const [index, tab] of tabs.entries()) {
+        await tab.bringToFront();
+        await banners[index];
+        await tab.getByText(away).waitFor({ state: 'detached' });
       }
       // Changes since then must appear automatically, and requests must work again.
       await list.page.getByRole('link', { name: 'meanwhile-default' }).waitFor();
