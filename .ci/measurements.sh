@@ -27,7 +27,7 @@ suite_bench-live() {
   measure 'a live host beside bare Node' node bench/live.ts
 }
 
-suite bench-programs long 4 go 'a Go program as a module: CPU per message beside its native build, and memory'
+suite bench-programs long 2 go 'a Go program as a module: CPU per message beside its native build, and memory'
 suite_bench-programs() {
   measure 'a Go module beside its native build, 200 nodes, and 100 runs' node bench/programs.ts
 }

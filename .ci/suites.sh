@@ -105,7 +105,7 @@ suite_libraries() {
   check 'the measured cases are within their tolerances, and docs/appendix/real-libraries.md has their numbers' node e2e/real-libraries/check.ts
 }
 
-suite programs all 15 'deno go' 'Go programs as nodes: the real memberlist beside swim, a broadcast in a partition, the same runs on Node and Deno'
+suite programs all 9 'deno go' 'Go programs as nodes: the real memberlist beside swim, a broadcast in a partition, the same runs on Node and Deno'
 suite_programs() {
   check 'the examples are formatted' bash -c '! gofmt -l examples/programs | grep .'
   lines 'a broadcast in Go' node e2e/programs/broadcast.ts
