@@ -55,6 +55,24 @@ onUnix('an executable runs live without a prediction, and only if the command li
   }),
 );
 
+onUnix('the results of a binary executable can be exported and imported', () =>
+  inFolder({}, async (folder) => {
+    // The shell never reads past `exit`, and a zero byte makes the file binary, like a compiled program.
+    const script = writeScript(folder, 'mine', `${FLOOD_SCRIPT}\nexit\n\0`);
+    const [archive, imported] = [join(folder, 'a.tar.gz'), join(folder, 'imported')];
+    for (const command of [
+      liveArguments(script, '--duration', '4s'),
+      ['results', 'export', `${script}-results`, '--output', archive],
+      ['results', 'import', archive, '--results', imported],
+    ]) {
+      const { code, stderr } = await gossip(...command);
+      assert.is(code, 0, stderr);
+    }
+    const copy = join(imported, readdirSync(imported)[0], '_gossip/_protocols/mine');
+    assert.equal(readFileSync(copy), readFileSync(script));
+  }),
+);
+
 onUnix('an executable needs --live --on processes', () =>
   inFolder({}, async (folder) => {
     const script = writeScript(folder, 'mine', FLOOD_SCRIPT);

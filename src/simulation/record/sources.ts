@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
-import { readSources } from '../../base/plugins/index.ts';
+import { isModuleFile, readSources } from '../../base/plugins/index.ts';
 import { toGraphResource } from '../../graph/formats/index.ts';
 import { type GraphSource, numberOf } from '../../graph/index.ts';
 import {
@@ -57,10 +57,15 @@ export async function recordCode(
     const current = [sources.entry, ...sources.imports.values()];
     for (const [key, sha256] of codeObjects(folder, code)) {
       const bytes = current.find((source) => source.sha256 === sha256)?.bytes;
-      const contentType = key.endsWith('.wasm') ? 'application/wasm' : 'text/plain';
-      if (bytes !== undefined) await storage.put(key, bytes, { contentType });
+      if (bytes !== undefined)
+        await storage.put(key, bytes, { contentType: codeContentType(key, bytes) });
     }
   }
+}
+
+function codeContentType(key: string, bytes: Uint8Array): string {
+  if (isModuleFile(key)) return 'application/wasm';
+  return bytes.includes(0) ? 'application/octet-stream' : 'text/plain';
 }
 
 /**

@@ -18,6 +18,7 @@ export {
   gifKey,
   graphKey,
   historyKey,
+  isCodeKey,
   leaseKey,
   leasesPrefix,
   logsFolder,

@@ -148,6 +148,12 @@ export function codeKey(folder: string, { kind, file, imports = {} }: StoredCode
   return [folder, '_gossip', CODE_FOLDERS[kind], ...kept.reverse(), name].join('/');
 }
 
+/** Checks whether a key is in one of the folders that hold a simulation's custom code. */
+export function isCodeKey(key: string): boolean {
+  const [, hidden, folder] = key.split('/');
+  return hidden === '_gossip' && Object.values<string>(CODE_FOLDERS).includes(folder);
+}
+
 /**
  * Returns the SHA-256 of each stored file of custom code, by key. Imports whose paths do not form a valid key are not
  * stored.

@@ -5,6 +5,7 @@ import { resolveRowForm } from '../../../simulation/record/describe-runs.ts';
 import { readTraceFile } from '../../../simulation/record/trace-file.ts';
 import {
   codeObjects,
+  isCodeKey,
   parseBlock,
   parseBlockKey,
   parseRunObject,
@@ -50,7 +51,8 @@ export async function simulationInArchive(
     if (/^[^/]+\/manifest\.json$/.test(key)) {
       checkObjectSize(file, key, size, 'manifest');
       manifest = parseManifest(Buffer.concat(await Array.fromAsync(pieces)), `${file}: ${key}`);
-    } else if (!/\.(gif|png|gz|wasm)$/.test(key)) {
+    } else if (!/\.(gif|png|gz)$/.test(key) && !isCodeKey(key)) {
+      // Code may be a compiled program. `checkObjects` compares it with the hash in the manifest.
       for await (const piece of pieces) {
         if (piece.includes(0)) throw inputError(`${file}: ${JSON.stringify(key)} is not text`);
       }

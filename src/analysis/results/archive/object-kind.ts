@@ -28,7 +28,7 @@ const MIB = 2 ** 20;
 /** Maximum size of each kind of object, in bytes. Objects that are parsed have lower limits. */
 export const MAX_BYTES_BY_KIND = {
   manifest: MAX_MANIFEST_BYTES,
-  // Code may be a WebAssembly module.
+  // Code may be a WebAssembly module or a compiled executable.
   code: 256 * MIB,
   summary: 16 * MIB,
   average: 16 * MIB,
