@@ -108,6 +108,8 @@ const FEATURES: ReadonlyMap<string, 'probes' | 'suspects'> = new Map([
 
 /** The outcomes of a run that reveal whether nodes send probes, raise suspicions and report every copy of an item. */
 interface ObservedRun {
+  readonly hops?: number | null;
+  readonly mean_ms?: number | null;
   readonly false_suspicions?: number;
   readonly first_suspect_ms?: number | null;
   readonly first_dead_ms?: number | null;
@@ -146,37 +148,32 @@ export function isMeaningful(
   );
 }
 
-/** Returns the feature that an outcome requires, if the protocol explicitly declares that it lacks that feature. */
-export function findMissingFeature(
-  timedKind: Partial<TimedKind> | undefined,
-  outcome: string,
-): 'probes' | 'suspects' | undefined {
-  const feature = FEATURES.get(outcome);
-  const isDenied =
-    feature && timedKind?.views === 'full' && timedKind.description?.[feature] === false;
-  return isDenied ? feature : undefined;
-}
+/** What to say if a protocol lacks a feature, or does not report it, and which outcome to ask about instead. */
+const MISSING_FEATURES = {
+  probes: ['has no probes that could fail', 'failed probes', 'false_deaths'],
+  suspects: ['declares members dead without suspecting them first', 'suspicions', 'first_dead_ms'],
+} as const;
 
-/** The outcomes that are known only if a protocol reports each copy of an item, with its sender. */
-const COPY_OUTCOMES = ['duplicates', 'first_duplicates', 'later_duplicates', 'hops', 'max_hops'];
-
-/** Explains that runs lack an outcome because their protocol does not report what it needs; otherwise returns null. */
-export function explainUnreported(
+/** Explains that an outcome needs something that the protocol lacks or does not report; otherwise returns null. */
+export function explainInapplicable(
   { timedKind, runs }: { timedKind?: Partial<TimedKind>; runs: readonly ObservedRun[] },
   outcome: string,
 ): { problem: string; fix: string } | null {
-  const explain = (what: string, other: string) => ({
-    problem: `the protocol does not report ${what}`,
+  const explain = (problem: string, other: string) => ({
+    problem: `the protocol ${problem}`,
     fix: `ask about ${other} instead`,
   });
-  if (COPY_OUTCOMES.includes(outcome) && runs.some((run) => run.duplicates === null)) {
-    return outcome.endsWith('hops')
-      ? explain('the senders of items', 'mean_ms')
-      : explain('duplicates', 'bytes_per_item');
-  }
+  if (/^(first_|later_)?duplicates$/.test(outcome) && runs.some((run) => run.duplicates === null))
+    return explain('does not report duplicates', 'bytes_per_item');
+  if (
+    /^(max_)?hops$/.test(outcome) &&
+    runs.some((run) => run.hops === null && run.mean_ms !== null)
+  )
+    return explain('does not report the senders of items', 'mean_ms');
   const feature = FEATURES.get(outcome);
-  if (feature === undefined || timedKind?.description?.[feature] !== null) return null;
-  return feature === 'probes'
-    ? explain('failed probes', 'false_deaths')
-    : explain('suspicions', 'first_dead_ms');
+  if (feature === undefined) return null;
+  const [lack, unreported, other] = MISSING_FEATURES[feature];
+  const declared = timedKind?.description?.[feature];
+  if (declared === null) return explain(`does not report ${unreported}`, other);
+  return declared === false && timedKind?.views === 'full' ? explain(lack, other) : null;
 }

@@ -23,7 +23,7 @@ import {
 } from '../../simulation/record/outcomes.ts';
 import { outcomesOfProtocol } from '../../simulation/record/timed-outcomes.ts';
 import { hasEndingFault, hasFault } from '../results/faults.ts';
-import { type DescribedRow, explainUnreported, outcomeCaveats } from './protocol-descriptions.ts';
+import { type DescribedRow, explainInapplicable, outcomeCaveats } from './protocol-descriptions.ts';
 import type { ComparedRun, Sample } from './samples.ts';
 import type { Experiment } from './support/claim.ts';
 
@@ -367,11 +367,11 @@ export function outcomeBounds(statistic: Statistic): { min: number; max: number 
  */
 export function checkOutcome(samples: readonly Sample[], statistic: Statistic, flag: string): void {
   if (!valuesIn(samples, statistic).every(Number.isNaN)) return;
-  const unreported = samples
-    .map((sample) => explainUnreported(sample, statistic.outcome))
+  const inapplicable = samples
+    .map((sample) => explainInapplicable(sample, statistic.outcome))
     .find(Boolean);
-  if (unreported)
-    throw inputError(`${flag} ${statistic.name}: ${unreported.problem}: ${unreported.fix}`);
+  if (inapplicable)
+    throw inputError(`${flag} ${statistic.name}: ${inapplicable.problem}: ${inapplicable.fix}`);
   const isUnseen = statistic.outcome === 'reached_all' && listSources(samples).has('reached_all');
   const why = isUnseen
     ? `${explainUnknownReach()}; use reached`

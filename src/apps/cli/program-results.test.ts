@@ -98,6 +98,30 @@ test('duplicates and hops that a program does not report are empty, and decide n
     assert.match(stderr, '--minimize hops: the protocol does not report the senders of items');
   }));
 
+/** Returns a custom protocol that floods, and reports the sender `from` with each copy. */
+const flooding = (from: string, reportsDuplicates: boolean) => `export default {
+  summary: 'floods',
+  reportsDuplicates: ${reportsDuplicates},
+  start() {},
+  publish(node, item) { for (const peer of node.neighbors()) node.send(peer, item, 100); },
+  receive(node, from, item) { if (node.deliver(item, ${from})) this.publish(node, item); },
+};`;
+
+test('unknown senders and unknown duplicates do not imply each other', () =>
+  inFolder({}, async (folder) => {
+    const cases = [
+      ['firsts', flooding('from', false), 'hops', 'duplicates', 'duplicates'],
+      ['nameless', flooding('null', true), 'duplicates', 'hops', 'the senders of items'],
+    ];
+    for (const [name, code, known, unknown, unreported] of cases) {
+      writeFileSync(join(folder, `${name}.js`), code);
+      const flags = [...SMALL, '--protocols', folder, '--results', join(folder, 'results')];
+      const ask = ['compare', ...flags, '--protocol', `${name},flood`, '--repetitions', '10'];
+      assert.not.match(await output(...ask, '--minimize', known), 'does not report');
+      assert.match(await output(...ask, '--minimize', unknown), `does not report ${unreported}`);
+    }
+  }));
+
 test('a membership program has no suspicions unless it declares that it reports them', async () => {
   const membership = { views: 'full' };
   const declarations = [

@@ -6,7 +6,7 @@
 
 import { mean } from '../../../base/statistics/index.ts';
 import { percentText } from '../../answer/format.ts';
-import { explainUnreported, findMissingFeature } from '../protocol-descriptions.ts';
+import { explainInapplicable } from '../protocol-descriptions.ts';
 import { type Claim, type Experiment, MISS_TOLERANCE, type Objection } from './claim.ts';
 import { deliveredWord, findCutShort, missingShare } from './cut-short.ts';
 import { activeShare, findDilutedFault, findIdleTail } from './dilution.ts';
@@ -72,15 +72,8 @@ function findLateness({ timedKind, runs }: Experiment): Objection | null {
  * suspicions, but that should not make it the best in a ranking.
  */
 function findInapplicable(experiment: Experiment, { outcome }: Claim): Objection | null {
-  const unreported = explainUnreported(experiment, outcome);
-  if (unreported !== null) return { reason: 'not-applicable', ...unreported };
-  const feature = findMissingFeature(experiment.timedKind, outcome);
-  if (feature === undefined) return null;
-  const [problem, other] =
-    feature === 'probes'
-      ? ['the protocol has no probes that could fail', 'false_deaths']
-      : ['the protocol declares members dead without suspecting them first', 'first_dead_ms'];
-  return { reason: 'not-applicable', problem, fix: `ask about ${other} instead` };
+  const explanation = explainInapplicable(experiment, outcome);
+  return explanation && { reason: 'not-applicable', ...explanation };
 }
 
 /**

@@ -108,6 +108,7 @@ export function createRecorder(
         hops: copies.hops.map((hop) => ({ ...hop, time: ms(hop.time) })),
         duplicates: copies.duplicates.map(ms),
         hasUnknownSenders: copies.hasUnknownSenders(),
+        hasUnknownDuplicates: timedProtocol?.reportsDuplicates === false,
         edges: edges.changes.until(end, ms),
         outages: listOutages(faults, joiners).until(end, ms),
         ...(beliefs && {

@@ -70,7 +70,7 @@ function createItemProgress({ recording, hopOf, deliveries }: Scene): Progress {
         'duplicate',
       );
       const share = `${count(reached)} of ${formatCount(receivers, 'receiver')}`;
-      const text = recording.hasUnknownSenders ? share : `${share}, ${duplicates}`;
+      const text = recording.hasUnknownDuplicates ? share : `${share}, ${duplicates}`;
       return { figure: percent(reached, receivers), text };
     },
   };

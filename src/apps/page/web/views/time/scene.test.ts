@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { TIMED_PROTOCOLS } from '../../../../../model/protocols/timed-protocols.ts';
 import { loadWasmProtocol } from '../../../../../simulation/programs/index.ts';
 import { floodModule } from '../../../../../simulation/programs/programs.fixture.ts';
 import { NO_GRAPH, simulateWith } from '../../../../library/simulate-with.ts';
@@ -121,6 +122,15 @@ test('shows neither duplicates nor paths if senders are unknown', async () => {
   const textOf = (shown) => createSceneProgress(shown, 0).at(length, new Uint8Array(30)).text;
   assert.is(textOf(scene), '29 of 29 receivers');
   assert.match(textOf((await played({ ...options, protocol: 'flood' })).scene), /\d duplicates$/);
+});
+
+test('shows paths but no duplicates if a protocol reports only first copies', async () => {
+  const protocols = { mine: { ...TIMED_PROTOCOLS.flood, reportsDuplicates: false } };
+  const { scene } = await played({ items: 1, peers: 3, protocol: 'mine', protocols });
+  const { hasUnknownSenders, length } = scene.recording;
+  assert.is(hasUnknownSenders, false);
+  const { text } = createSceneProgress(scene, 0).at(length, new Uint8Array(30));
+  assert.is(text, '29 of 29 receivers');
 });
 
 test('counts suspicions only if the recording has some', async () => {
