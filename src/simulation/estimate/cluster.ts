@@ -63,9 +63,7 @@ export function clusterNeeds(sizes: SimulationSizes, deployment: DeploymentSpec)
   const { parallelism = 1, pod } = deployment;
   const isLive = sizes.live !== undefined;
   const nodesPerHost = resolveNodesPerHost({ ...deployment, live: isLive }, largest.nodes);
-  // Before a Simulation is submitted, only its memory outside the heap shows that it has a module.
-  const isModule =
-    deployment.moduleSha256 !== undefined || graphs.some(({ inTime }) => inTime?.externalBytes);
+  const isModule = deployment.moduleSha256 !== undefined;
   const live = isLive
     ? liveResources(largest, nodesPerHost, sizes.named?.views, isModule)
     : undefined;

@@ -1,7 +1,6 @@
-import { basename } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { inputError } from '../../../base/errors/index.ts';
-import { deploymentFor, MODULE_FOLDER } from '../../../simulation/plan/deployment.ts';
+import { deploymentFor } from '../../../simulation/plan/deployment.ts';
 import { withNodes } from '../../../simulation/plan/graphs/nodes-graph.ts';
 import {
   type DeploymentSpec,
@@ -42,6 +41,7 @@ import {
   rejectExtraGraphs,
 } from './graphs.ts';
 import { deleteCommand } from './kubectl.ts';
+import { describeModule, resolveModuleFields, usesModule } from './module.ts';
 import { buildSimulationResource, resolveGraphSelector } from './resources.ts';
 
 /** Where and how to create simulations. */
@@ -234,7 +234,7 @@ function resolveSubmittedDeployment(
   }
   return deploymentFor(plan.spec, {
     ...simulation.deployment,
-    ...(usesModule(planned) && { moduleSha256: resolveModuleHash(planned) }),
+    ...resolveModuleFields(planned),
     ...Object.fromEntries(
       neededCode(planned).map((field) => [
         field,
@@ -255,29 +255,6 @@ function neededCode(planned: PlannedSimulation): CodeField[] {
       simulation.deployment?.[field] === undefined &&
       !(field === 'protocols' && usesModule(planned)),
   );
-}
-
-/** Checks whether the pods must take a simulation's protocol from their image. */
-function usesModule({ simulation, plan }: PlannedSimulation): boolean {
-  return plan.protocol.file.endsWith('.wasm') && simulation.deployment?.protocols === undefined;
-}
-
-/** Returns the hash of a simulation's module. Throws GossipError `input` if its resource states another hash. */
-function resolveModuleHash({ simulation, plan }: PlannedSimulation): string {
-  const { file, sha256 } = plan.protocol;
-  if ((simulation.deployment?.moduleSha256 ?? sha256) === sha256) return sha256!;
-  throw inputError(
-    `${simulation.place}: spec.moduleSha256 differs from the SHA-256 of ${file}, which is ${sha256}: update the field, or remove it`,
-  );
-}
-
-/** Returns a reminder of what the image must contain, if a simulation uses a module. */
-function describeModule(planned: PlannedSimulation): string[] {
-  if (!usesModule(planned)) return [];
-  const { file } = planned.plan.protocol;
-  return [
-    `${file} is not uploaded: the pods' image must contain the same file as ${MODULE_FOLDER}/${basename(file)}`,
-  ];
 }
 
 /** Rejects an existing Simulation that differs from the requested one. Throws GossipError `input`. */
