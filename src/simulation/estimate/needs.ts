@@ -18,13 +18,7 @@ import {
   timeOnProcesses,
   timeOnWorkers,
 } from './time.ts';
-import {
-  fewerThreadsText,
-  findViewsProblem,
-  threadsFor,
-  type ViewSizes,
-  viewBytes,
-} from './views.ts';
+import { fewerThreadsText, findViewsProblem, threadsFor, viewBytes } from './views.ts';
 import type { HostSizes } from './work.ts';
 
 /** Where a simulation runs: in memory, on processes of this machine, or in a cluster. */
@@ -96,11 +90,8 @@ export function estimateNeeds(
   const common = { runs, ...(collectEventEstimates(sizes) ?? { rounds }), loops, results };
   if (target.on === 'kubernetes')
     return { ...common, ...inCluster(sizes, target.deployment, limits, rounds) };
-  if (target.on === 'memory' && sizes.views !== undefined) {
-    return { ...common, ...withViews(sizes, sizes.views, Math.min(target.jobs, runs), limits) };
-  }
-  if (target.on === 'memory' && externalBytes(sizes) > 0)
-    return { ...common, ...withExternalMemory(sizes, target.jobs, limits) };
+  if (target.on === 'memory' && (sizes.views !== undefined || externalBytes(sizes) > 0))
+    return { ...common, ...withThreadsThatFit(sizes, target.jobs, runs, limits) };
   const local =
     target.on === 'memory'
       ? inMemory(sizes, target.jobs, rounds)
@@ -140,31 +131,6 @@ function externalBytes({ graphs }: Pick<SimulationSizes, 'graphs'>): number {
   return graphs.reduce((max, { inTime }) => Math.max(max, inTime?.externalBytes ?? 0), 0);
 }
 
-/** Estimates the needs of a protocol with memory outside the heap, which limits the number of threads. */
-function withExternalMemory(sizes: SimulationSizes, jobs: number, limits: Limits) {
-  const wanted = threadsWorthStarting(sizes, jobs);
-  const bytesWith = (threads: number) => estimateTimedBytes(sizes, threads)!;
-  const threads = threadsFor(bytesWith, wanted, limits.memory ?? Infinity);
-  const problems = [
-    findHeapProblem(sizes.heap, limits) ?? [],
-    checkMemoryLimit(bytesWith(threads), limits),
-  ].flat();
-  const notes = [
-    findHeapWarning(sizes.heap, limits) ?? [],
-    threads < wanted && problems.length === 0 ? fewerThreadsText(threads, wanted) : [],
-  ].flat();
-  const time = timeInMemory(sizes, [], threads);
-  return {
-    processes: 0,
-    threads,
-    memory: bytesWith(threads),
-    cluster: null,
-    time,
-    problems,
-    notes,
-  };
-}
-
 /**
  * Returns a warning if a worker pod's memory limit may be too low. The operator computes that limit from the size of
  * the graph alone, but a run needs more memory when many items are in flight at once, or when its nodes hold
@@ -180,22 +146,27 @@ function warnAboutWorkerMemory(sizes: SimulationSizes, { holders }: ClusterNeeds
 }
 
 /**
- * Estimates the needs of a membership protocol that is simulated in a single process. Each thread holds the member
- * lists of its own run, so the available memory limits the number of threads.
+ * Estimates the needs of a protocol with member lists or with memory outside the heap, in a single process. Each thread
+ * holds those of its own run, so the available memory limits the number of threads.
  */
-function withViews(sizes: SimulationSizes, views: ViewSizes, jobs: number, limits: Limits) {
+function withThreadsThatFit(sizes: SimulationSizes, jobs: number, runs: number, limits: Limits) {
+  const { views, heap } = sizes;
   const { nodes } = findLargestSizes(sizes.graphs);
   const external = externalBytes(sizes);
-  const bytesWith = (threads: number) => viewBytes(views, nodes, threads) + threads * external;
-  const threads = threadsFor(bytesWith, jobs, limits.memory ?? Infinity);
+  const wanted = views ? Math.min(jobs, runs) : threadsWorthStarting(sizes, jobs);
+  const bytesWith = (threads: number) =>
+    views
+      ? viewBytes(views, nodes, threads) + threads * external
+      : estimateTimedBytes(sizes, threads)!;
+  const threads = threadsFor(bytesWith, wanted, limits.memory ?? Infinity);
   const problem =
-    findViewsProblem(views, nodes, limits) ??
-    findHeapProblem(sizes.heap, limits) ??
+    (views && findViewsProblem(views, nodes, limits)) ??
+    findHeapProblem(heap, limits) ??
     (external > 0 ? checkMemoryLimit(bytesWith(1), limits)[0] : null) ??
     null;
   const notes = [
-    findHeapWarning(sizes.heap, limits) ?? [],
-    threads < jobs ? fewerThreadsText(threads, jobs) : [],
+    findHeapWarning(heap, limits) ?? [],
+    threads < wanted ? fewerThreadsText(threads, wanted) : [],
   ];
   return {
     processes: 0,

@@ -32,10 +32,10 @@ export function threadsThatFit(
   jobs: number,
   getAvailableMemory = getMemoryLimits,
 ): number {
-  rejectTooLarge(plans, getAvailableMemory);
   let threads = jobs;
   for (const plan of plans) {
     const sizes = computeViewSizes(plan);
+    checkFit(plan, sizes, getAvailableMemory);
     const external = guessExternalBytes(plan, sizes);
     if (sizes === undefined && external === 0) continue;
     const bytesWith = (count: number) =>
@@ -51,16 +51,22 @@ export function rejectTooLarge(
   plans: readonly SimulationPlan[],
   getAvailableMemory = getMemoryLimits,
 ): void {
-  for (const plan of plans) {
-    const [sizes, nodes] = [computeViewSizes(plan), countNodes(plan)];
-    // Skip the heap check for a live run, because its nodes run in other processes.
-    const heap = plan.spec.live ? undefined : estimateRunHeap(plan);
-    const isLarge =
-      mayExceedHeap(heap) || (sizes && viewBytes(sizes, nodes) > ASSUMED_AVAILABLE_BYTES);
-    const room = isLarge ? getAvailableMemory() : { memory: Infinity };
-    const problem = (sizes && findViewsProblem(sizes, nodes, room)) ?? findHeapProblem(heap, room);
-    if (problem !== null) throw inputError(problem, { field: 'spec.nodes', reason: 'DoesNotFit' });
-  }
+  for (const plan of plans) checkFit(plan, computeViewSizes(plan), getAvailableMemory);
+}
+
+function checkFit(
+  plan: SimulationPlan,
+  sizes: ViewSizes | undefined,
+  getAvailableMemory: typeof getMemoryLimits,
+): void {
+  const nodes = countNodes(plan);
+  // Skip the heap check for a live run, because its nodes run in other processes.
+  const heap = plan.spec.live ? undefined : estimateRunHeap(plan);
+  const isLarge =
+    mayExceedHeap(heap) || (sizes && viewBytes(sizes, nodes) > ASSUMED_AVAILABLE_BYTES);
+  const room = isLarge ? getAvailableMemory() : { memory: Infinity };
+  const problem = (sizes && findViewsProblem(sizes, nodes, room)) ?? findHeapProblem(heap, room);
+  if (problem !== null) throw inputError(problem, { field: 'spec.nodes', reason: 'DoesNotFit' });
 }
 
 /** Returns the number of nodes of a plan's largest graph. */
