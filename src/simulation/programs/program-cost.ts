@@ -1,9 +1,10 @@
 /** Measures what a node of a program costs. Languages differ by a factor of 20, so no constant would do. */
 import type { ProtocolCost } from '../../model/protocols/cost.ts';
 import type { TimedValues } from '../../model/protocols/timed-protocol.ts';
-import { type Declaration, formatRequest, nodeAddress } from './messages.ts';
+import { type Declaration, formatRequest, formatTopology, nodeAddress } from './messages.ts';
 import type { Instance, Launch } from './program.ts';
-import { broadcasts } from './program-node.ts';
+import { broadcasts, needsReads } from './program-node.ts';
+import { createProbeRandom } from './program-protocol.ts';
 
 /** The number of starts and of events to time. */
 const [STARTS, EVENTS] = [3, 41];
@@ -34,9 +35,9 @@ function measureCost(
   load: number,
 ): ProtocolCost {
   let instance: Instance | undefined;
-  let [draws, requests, now, deadline, externalBytes] = [0, 0, 0, 0, 0];
+  let [requests, now, deadline, externalBytes] = [0, 0, 0, 0];
 
-  function step(body?: object): void {
+  function step(body?: object | string): void {
     const result = instance!.step(now, body && formatRequest(0, ++requests, body));
     deadline = result.deadline;
     externalBytes = result.memoryBytes ?? 0;
@@ -44,11 +45,11 @@ function measureCost(
 
   function start(): void {
     instance?.close();
-    instance = launch({ random: () => (++draws * Math.SQRT2) % 1, onLog() {} });
+    instance = launch({ random: createProbeRandom(), onLog() {} });
     const gossip = declaration && { parameters, itemBytes: 0 };
     step({ type: 'init', node_id: NODES[0], node_ids: NODES, gossip });
     if (declaration?.membership !== undefined) return;
-    step({ type: 'topology', topology: { [NODES[0]]: [NODES[1]], [NODES[1]]: [NODES[0]] } });
+    step(formatTopology([[1], [0]]));
   }
 
   /** With one neighbor, a new item makes a node read and write about one message, as an average event does. */
@@ -59,7 +60,7 @@ function measureCost(
       return;
     }
     step({ type: 'broadcast', message: item });
-    if (!declaration?.reports?.includes('deliveries')) step({ type: 'read' });
+    if (needsReads(declaration)) step({ type: 'read' });
   }
 
   const begin = performance.now();

@@ -48,9 +48,6 @@ export interface ProgramNode {
 export const INIT_TIMEOUT_MS = 10_000;
 /** The error for a program that has not answered `init`. */
 export const NO_INIT_OK = `the program did not answer init with init_ok within ${INIT_TIMEOUT_MS / 1000} s: write the reply as one line to stdout, and flush it`;
-/** The advice for a Rust program that has panicked in `thread::spawn`. */
-const NO_THREADS =
-  'A module cannot start threads: use one loop, or build an executable and run it with --live --on processes.';
 /** How many lines of stderr an error shows, and how many characters of each. */
 const [LOG_LINES, LOG_LINE_LENGTH] = [10, 200];
 /** Limits the messages that a node sends to itself at one instant. They take no time, so a loop would never end. */
@@ -69,8 +66,7 @@ export function createLogTail(): Pick<Environment, 'onLog'> & { explain(cause: u
     explain(cause) {
       const tail = lines.map((line) => `\n  ${visibleLine(line)}`).join('');
       const log = tail === '' ? 'It wrote nothing to stderr.' : `Its last lines on stderr:${tail}`;
-      const hint = tail.includes('failed to spawn thread') ? `\n${NO_THREADS}` : '';
-      return new NodeFailure(`${(cause as Error).message}\n${log}${hint}`, { cause });
+      return new NodeFailure(`${(cause as Error).message}\n${log}`, { cause });
     },
   };
 }

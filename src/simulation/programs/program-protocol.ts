@@ -57,16 +57,19 @@ export async function awaitDeclaration(launch: Launch): Promise<Declaration | un
   }
 }
 
+/** Returns the random numbers of an instance that is discarded. Any sequence will do, as long as it is not constant. */
+export function createProbeRandom(): () => number {
+  let draws = 0;
+  return () => (++draws * Math.SQRT2) % 1;
+}
+
 /**
  * Steps an instance until it has answered `init` and, if it must, `read`. Yields the time of the next step, in
  * microseconds since the start.
  */
 function* probe(launch: Launch): Generator<number, Declaration | undefined> {
   const log = createLogTail();
-  let draws = 0;
-  // The instance is discarded, so any sequence will do, as long as it is not constant.
-  const random = () => (++draws * Math.SQRT2) % 1;
-  const instance = launch({ random, onLog: log.onLog });
+  const instance = launch({ random: createProbeRandom(), onLog: log.onLog });
   let [now, requests] = [0, 0];
   const step = (body?: object | string) =>
     instance.step(now, body === undefined ? undefined : formatRequest(0, ++requests, body));

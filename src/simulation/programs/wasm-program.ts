@@ -13,6 +13,9 @@ const BUILD_HINT =
   'build it for WASI preview 1, with GOOS=wasip1 GOARCH=wasm for Go or --target wasm32-wasip1 for Rust';
 const BUSY_HINT =
   'virtual time passes only while a program sleeps or waits for input, so look for a busy loop';
+/** The advice for a Rust program that has panicked in `thread::spawn`. */
+const NO_THREADS =
+  'A module cannot start threads: use one loop, or build an executable and run it with --live --on processes.';
 
 /**
  * Compiles a module, without running it.
@@ -68,7 +71,11 @@ function createInstance(
 ): Instance {
   let lines: string[] = [];
   const stdout = createLineSplitter((line) => lines.push(line));
-  const stderr = createLineSplitter(onLog);
+  let hint = '';
+  const stderr = createLineSplitter((line) => {
+    if (line.includes('failed to spawn thread')) hint = `\n${NO_THREADS}`;
+    onLog(line);
+  });
   /** What the current step has used. */
   const used = { systemCalls: 0, outputBytes: 0 };
   let view: DataView = new DataView(new ArrayBuffer(0));
@@ -134,9 +141,10 @@ function createInstance(
       fuel.value = PROGRAM_LIMITS.fuel;
       try {
         run();
-      } catch (error) {
+      } catch (cause) {
         stderr.flush();
-        throw explainFailure(error as Error, fuel.value < 0, memory.buffer.byteLength);
+        const problem = describeFailure(cause as Error, fuel.value < 0, memory.buffer.byteLength);
+        throw new Error(problem + hint, { cause });
       }
       const growth = system.memory().byteLength - countedBytes;
       countedBytes += growth;
@@ -152,11 +160,9 @@ function createInstance(
   };
 }
 
-function explainFailure(cause: Error, isOutOfFuel: boolean, memoryBytes: number): Error {
+function describeFailure(cause: Error, isOutOfFuel: boolean, memoryBytes: number): string {
   if (isOutOfFuel) {
-    return new Error(
-      `the program made more than ${formatCount(PROGRAM_LIMITS.fuel, 'call or loop iteration', 'calls and loop iterations')} without waiting: ${BUSY_HINT}`,
-    );
+    return `the program made more than ${formatCount(PROGRAM_LIMITS.fuel, 'call or loop iteration', 'calls and loop iterations')} without waiting: ${BUSY_HINT}`;
   }
   // Traps and stack overflows have their own error classes; the errors of system calls and limits do not.
   const what = cause.name === 'Error' ? cause.message : `the program crashed (${cause.message})`;
@@ -164,7 +170,7 @@ function explainFailure(cause: Error, isOutOfFuel: boolean, memoryBytes: number)
   // A program learns of the limit through a failed allocation, and usually exits then.
   const memory =
     used < limit / 4 ? '' : `, using ${Math.round(used)} of at most ${limit} MiB of memory`;
-  return new Error(what + memory, { cause });
+  return what + memory;
 }
 
 /** The memory of all open instances in this thread, in bytes. */
