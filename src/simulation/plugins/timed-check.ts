@@ -1,5 +1,6 @@
 /** Checks a timed protocol by running it on small graphs, with and without faults, and monitoring its handlers. */
 import { GossipError, nearest } from '../../base/errors/index.ts';
+import { isModuleFile } from '../../base/plugins/index.ts';
 import type { Membership } from '../../engine/events/measurements.ts';
 import { createTimedRun } from '../../engine/events/run.ts';
 import { type Graph, graphFromEdges } from '../../graph/index.ts';
@@ -123,6 +124,22 @@ const MEMBERSHIP_CASES: readonly Case[] = [
   ...CASES.filter(({ faults }) => faults !== undefined),
 ];
 
+/** How a protocol in TypeScript fixes a finding: with the methods of `node`. */
+const NODE_FIXES = {
+  forward: 'only if node.deliver returns true',
+  deliver: 'call node.deliver',
+  contact: 'node.contact',
+  afterFaults: "that the protocol's defaults() returns",
+};
+type Fixes = typeof NODE_FIXES;
+/** A program has messages instead of methods. */
+const PROGRAM_FIXES: Fixes = {
+  forward: 'only the first time that it arrives',
+  deliver: 'list their items in read_ok, or report each delivery',
+  contact: 'the contact in init',
+  afterFaults: 'that the program declares in defaults',
+};
+
 /**
  * Runs a protocol in each case, with its default parameters and with each preset. An empty result means that the
  * protocol satisfies the `TimedProtocol` contract, as far as these cases show. A membership protocol without `publish`
@@ -139,10 +156,10 @@ export function checkTimedProtocol(
 ): TimedFinding[] {
   const findings = new Map<string, TimedFinding>();
   const used = new Set<string>();
+  const fixes = isModuleFile(file) ? PROGRAM_FIXES : NODE_FIXES;
   const add = (key: string, check: TimedRule, message: string, testCase: string) => {
     const isHarmless = check === 'message changed';
-    const text = file.endsWith('.wasm') ? withProgramFix(message) : message;
-    if (!findings.has(key)) findings.set(key, { check, testCase, message: text, isHarmless });
+    if (!findings.has(key)) findings.set(key, { check, testCase, message, isHarmless });
   };
   for (const name of Object.keys(protocol.counters ?? {}).filter((counter) =>
     isReservedColumn(counter, isMembership(protocol)),
@@ -170,7 +187,7 @@ export function checkTimedProtocol(
         add(rule, rule, message, `${testCase.name}, ${preset}`);
       const configuration = createConfiguration(spied, file, settings, testCase);
       // Skip the remaining cases after a failed run, because they would fail in the same way.
-      isComplete &&= runCase(configuration, { report, onProgress }, used);
+      isComplete &&= runCase(configuration, { report, onProgress }, used, fixes);
       onProgress?.();
     }
   }
@@ -272,6 +289,7 @@ function runCase(
   configuration: HostConfiguration,
   { report: onProblem, onProgress }: Pick<Observer, 'report' | 'onProgress'>,
   used: Set<string>,
+  fixes: Fixes,
 ): boolean {
   const protocol = configuration.timedProtocol!;
   const { faults, graph, time } = configuration;
@@ -297,14 +315,14 @@ function runCase(
     if (!broken.has('deterministic')) finish();
     if (membership !== undefined && (faults === undefined || faults === MEMBERSHIP_FAULTS)) {
       const views = Array.from({ length: graph.nodeCount }, (_, node) => run.viewOf(node));
-      const problem = findViewsProblem(views, membership, end - QUIET_SECONDS);
+      const problem = findViewsProblem(views, membership, end - QUIET_SECONDS, fixes);
       if (problem !== null) report('views', problem);
     }
     if (faults !== undefined) return true;
     if (isEchoing() && echoesWithoutClocks(configuration, onProgress)) {
       report(
         'ends',
-        `nodes still answer each other's messages ${QUIET_SECONDS - 1} s after the last timer fired; forward an item only if node.deliver returns true`,
+        `nodes still answer each other's messages ${QUIET_SECONDS - 1} s after the last timer fired; forward an item ${fixes.forward}`,
       );
     } else if (
       spread.delivered < spread.pairs &&
@@ -313,7 +331,7 @@ function runCase(
     ) {
       report(
         'delivery',
-        `even without faults, only ${spread.delivered} of the ${spread.pairs} expected deliveries happen, although timers keep firing for ${BUSY_SECONDS - ITEMS + 1} s after the last item; nodes must call node.deliver, and forward items until every node has them`,
+        `even without faults, only ${spread.delivered} of the ${spread.pairs} expected deliveries happen, although timers keep firing for ${BUSY_SECONDS - ITEMS + 1} s after the last item; nodes must ${fixes.deliver}, and forward items until every node has them`,
       );
     }
     return true;
@@ -356,21 +374,6 @@ function echoesWithoutClocks(configuration: HostConfiguration, onProgress?: () =
   return isEchoing();
 }
 
-/** The fixes that name methods of `node`, each with its counterpart for a program, which has messages instead. */
-const PROGRAM_FIXES = [
-  ['only if node.deliver returns true', 'only the first time that it arrives'],
-  ['call node.deliver', 'list their items in read_ok, or report each delivery'],
-  ['join through node.contact', 'join through the contact in init'],
-  ["that the protocol's defaults() returns", 'that the program declares in defaults'],
-] as const;
-
-function withProgramFix(message: string): string {
-  return PROGRAM_FIXES.reduce(
-    (text, [fix, counterpart]) => text.replace(fix, counterpart),
-    message,
-  );
-}
-
 /**
  * Checks the nodes' membership views at the end of a run. Returns a description of the problem, or null if the views
  * are correct.
@@ -381,12 +384,13 @@ function findViewsProblem(
   views: readonly (number[] | null)[],
   { falseDeaths, isWhole, overlay }: Membership,
   seconds: number,
+  fixes: Fixes,
 ): string | null {
   const staleNode = views.findIndex((view) => view?.some((peer) => views[peer] === null));
   if (staleNode !== -1) {
-    return `node ${staleNode} has a crashed node in its view, although timers ran for ${seconds} s; nodes must declare an unresponsive peer dead within the afterFaults time that the protocol's defaults() returns`;
+    return `node ${staleNode} has a crashed node in its view, although timers ran for ${seconds} s; nodes must declare an unresponsive peer dead within the afterFaults time ${fixes.afterFaults}`;
   }
-  const fix = 'nodes must join through node.contact, and mark their peers as alive';
+  const fix = `nodes must join through ${fixes.contact}, and mark their peers as alive`;
   if (!isWhole && overlay !== null) {
     return `the views connect only ${overlay.largestPart} of ${overlay.nodes} nodes; ${fix}`;
   }

@@ -125,7 +125,7 @@ export function watchProtocol(
       const problem = `the nodes create more than ${MAX_EVENTS_PER_SECOND.toLocaleString('en-US')} messages or timers within one simulated second`;
       report(
         'ends',
-        `${problem}; forward an item only if node.deliver returns true, and do not repeat a timer with a delay of 0`,
+        `${problem}; forward an item only the first time that it arrives, and do not repeat a timer with a delay of 0`,
       );
       throw new Error(problem);
     }
