@@ -1,4 +1,4 @@
-import { readdirSync, realpathSync, statSync } from 'node:fs';
+import { readdirSync, statSync } from 'node:fs';
 import { registerHooks } from 'node:module';
 import { join, parse, resolve } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
@@ -7,7 +7,7 @@ import { inputError, nearest } from '../errors/index.ts';
 import { withDefaultSignals } from '../runtime/default-signals.ts';
 import { toRecord } from '../schema/record.ts';
 import { type ExpectedCode, findMismatch, fingerprint } from './hashes.ts';
-import { findProgramFiles, isModuleFile } from './named-programs.ts';
+import { checkSameFile, findProgramFiles, isModuleFile } from './named-programs.ts';
 import {
   createRegistry,
   type Plugin,
@@ -50,12 +50,8 @@ export function openRegistry<Code>(
 
 /** Throws if a folder has another module of this name. Unused modules may share a name, because scripts may read them. */
 function rejectSecondModule(name: string, file: string, directories: readonly string[]): void {
-  for (const other of directories.map((directory) => resolve(directory, `${name}.wasm`))) {
-    if (!isFile(other) || realpathSync(other) === realpathSync(file)) continue;
-    throw inputError(
-      `${file} and ${other} have the same base name, "${name}"; rename one of the files`,
-    );
-  }
+  for (const other of directories.map((directory) => resolve(directory, `${name}.wasm`)))
+    if (isFile(other)) checkSameFile(file, other);
 }
 
 /**
@@ -78,7 +74,7 @@ export function findPluginFiles(
     for (const entry of listDirectory(directory, noun)) {
       const { name: base, ext } = parse(entry);
       const file = join(directory, entry);
-      const isModule = ext === '.wasm' && fromWasm !== undefined && isName(base);
+      const isModule = isModuleFile(file) && fromWasm !== undefined && isName(base);
       if (isModule && !Object.hasOwn(builtin, base) && isFile(file)) modules.set(base, file);
       if (!['.ts', '.js', '.mjs'].includes(ext) || !isFile(file)) continue;
       const reserved = whyReserved?.(base);

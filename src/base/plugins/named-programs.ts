@@ -45,15 +45,19 @@ export function findProgramFiles(
     if (Object.hasOwn(builtin, name))
       throw inputError(`${path}: ${name} is a built-in ${noun}; give the file another name`);
     const other = files.get(name) ?? others.get(name);
-    if (other !== undefined && realpathSync(other) !== realpathSync(path)) {
-      throw inputError(
-        `${path} and ${other} have the same base name, "${name}"; rename one of the files`,
-      );
-    }
+    if (other !== undefined) checkSameFile(path, other);
     if (!isModuleFile(path)) checkExecutable(path, noun);
     files.set(name, resolve(path));
   }
   return files;
+}
+
+/** Throws GossipError `input` unless two paths with the same base name lead to the same file. */
+export function checkSameFile(path: string, other: string): void {
+  if (realpathSync(path) === realpathSync(other)) return;
+  throw inputError(
+    `${path} and ${other} have the same base name, "${parse(path).name}"; rename one of the files`,
+  );
 }
 
 function checkFile(path: string): void {

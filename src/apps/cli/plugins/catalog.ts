@@ -3,6 +3,7 @@
  * the manual.
  */
 import { GossipError } from '../../../base/errors/index.ts';
+import { isModuleFile } from '../../../base/plugins/index.ts';
 import { amountText, durationText } from '../../../base/schema/units.ts';
 import type { LoadedProtocol } from '../../../model/protocols/index.ts';
 import type { Protocol } from '../../../model/protocols/protocol.ts';
@@ -67,7 +68,7 @@ export async function listProtocols(
     try {
       rows.push(describeProtocol(await protocols.load(name)));
     } catch (error) {
-      if (!(error instanceof GossipError && protocols.fileOf(name).endsWith('.wasm'))) throw error;
+      if (!(error instanceof GossipError && isModuleFile(protocols.fileOf(name)))) throw error;
       warn(`${name} is not listed: ${error.message}`);
     }
   }

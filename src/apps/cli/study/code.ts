@@ -38,6 +38,7 @@ export function openStudyCode(
       );
     }
     programs.push(...paths);
+    // Open the code after each path, so that an error has the place of that path. This only lists files.
     try {
       strategies = openCustomCode({ ...flags, programs });
     } catch (cause) {
