@@ -10,7 +10,7 @@ import { inputError, shellPath } from '../../../base/errors/index.ts';
 import { describeOutdated } from '../../../simulation/plan/index.ts';
 import { openStorage } from '../../../simulation/storage/index.ts';
 import { listFlag } from '../flags/flags.ts';
-import { exitCodeOf, onSignals } from '../terminal/interruption.ts';
+import { withInterruption } from '../terminal/interruption.ts';
 import { notice } from '../terminal/print.ts';
 
 /** The description of the argument that names stored results. */
@@ -50,16 +50,7 @@ export async function runInterruptible(
   done: (code: number) => void,
   action: (signal: AbortSignal) => Promise<number>,
 ): Promise<void> {
-  const interruption = onSignals();
-  try {
-    done(await action(interruption.signal));
-  } catch (error) {
-    if (!interruption.signal.aborted) throw error;
-    console.error('gossip: interrupted');
-    done(exitCodeOf(interruption.signal));
-  } finally {
-    interruption.stop();
-  }
+  done(await withInterruption(action));
 }
 
 /**

@@ -16,7 +16,7 @@ import {
 import { manifestKey, openStorageToWrite } from '../../../simulation/storage/index.ts';
 import { DEFAULT_RESULTS } from '../flags/flags.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
-import { exitCodeOf, onSignals } from '../terminal/interruption.ts';
+import { withInterruption } from '../terminal/interruption.ts';
 import { notice } from '../terminal/print.ts';
 import { type WatchedRuns, watchRuns } from '../terminal/progress.ts';
 import { answerSettings, printAnswer, printResults } from './answer.ts';
@@ -24,7 +24,6 @@ import { openCountdown } from './live.ts';
 import { planFromFlags } from './plan-from-flags.ts';
 import { isNewMeasurement, resumePlans, type SimulationRequest } from './resume.ts';
 import { describeRepeat, describeRun, type SelectedRun, selectRun } from './select-run.ts';
-import { observeRun } from './trace.ts';
 
 /** Returns the settings for the host processes that run these plans, or null to run them in memory. */
 export type ProcessSettingsResolver = (
@@ -168,6 +167,10 @@ export async function runPlanned(
   );
 }
 
+/** Most commands write neither a trace nor a log, so this code is loaded on demand. */
+const observeRun: typeof import('./trace.ts').observeRun = async (...parameters) =>
+  (await import('./trace.ts')).observeRun(...parameters);
+
 /** Simulates the run of --only, without storing it, and returns the exit code. Throws the error of the run. */
 async function runOnly(
   selected: SelectedRun,
@@ -178,19 +181,13 @@ async function runOnly(
     throw inputError(
       '--only stores no results, so there is nothing to resume: replace --resume with --seed',
     );
-  const { signal, stop } = onSignals();
-  try {
+  return withInterruption(async (signal) => {
     const measurer = createMeasurer({ ...betweenness, jobs: flags.jobs, signal, notice });
     const failure = await observeRun(selected, flags, { measurer, notice, signal });
     if (failure !== null) throw failure;
     notice(`${describeRun(selected)} ended without an error; its seed is ${selected.plan.seed}`);
     return 0;
-  } catch (error) {
-    if (signal.aborted) return exitCodeOf(signal);
-    throw error;
-  } finally {
-    stop();
-  }
+  });
 }
 
 const SAME_COMMAND = 'To continue, run the same command again.';

@@ -52,3 +52,19 @@ export function onSignals(onDeadline = () => console.error('gossip: interrupted'
 export function exitCodeOf({ reason }: AbortSignal): number {
   return 128 + constants.signals[reason as 'SIGINT' | 'SIGTERM'];
 }
+
+/** Runs an action that stops gracefully on Ctrl-C. Returns its exit code, or that of the signal that stopped it. */
+export async function withInterruption(
+  action: (signal: AbortSignal) => Promise<number>,
+): Promise<number> {
+  const { signal, stop } = onSignals();
+  try {
+    return await action(signal);
+  } catch (error) {
+    if (!signal.aborted) throw error;
+    console.error('gossip: interrupted');
+    return exitCodeOf(signal);
+  } finally {
+    stop();
+  }
+}
