@@ -7,10 +7,11 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { cpus } from 'node:os';
 import { createInterface } from 'node:readline';
-import { buildExample, gossip, report } from '../e2e/programs/examples.ts';
+import { buildExample, gossip } from '../e2e/programs/examples.ts';
 import { formatCount } from '../src/base/errors/index.ts';
 import type { Launch } from '../src/simulation/programs/program.ts';
 import { compileProgram } from '../src/simulation/programs/wasm-program.ts';
+import { exitCode, report } from '../testing/report.ts';
 import { temporaryFolder } from '../testing/temporary-folder.ts';
 
 const MAX_CPU_RATIO = 2.5;
@@ -151,12 +152,16 @@ const launch = compileProgram(readFileSync(module));
 // A single node is the best case for the native build: it hardly ever sleeps, and it has the caches to itself.
 console.log((await compareCpu(launch, executable, 1)).text);
 const { ratio, text } = await compareCpu(launch, executable, CLUSTER_NODES);
-report(ratio <= MAX_CPU_RATIO, `${text} (limit ${MAX_CPU_RATIO})`);
+report(text, ratio <= MAX_CPU_RATIO ? [] : [`the limit is ${MAX_CPU_RATIO}`]);
 const large = measureMemory(module, 200, 1).peak;
-report(large < MAX_MEMORY_MIB, `peak memory of 200 nodes: ${large} MiB (limit ${MAX_MEMORY_MIB})`);
+report(
+  `peak memory of 200 nodes: ${large} MiB`,
+  large < MAX_MEMORY_MIB ? [] : [`the limit is ${MAX_MEMORY_MIB} MiB`],
+);
 const [few, many] = [10, 100].map((runs) => measureMemory(module, 10, runs));
 const growth = many.after / few.after;
 report(
-  growth <= MAX_GROWTH,
-  `memory of 10 nodes: ${few.after} MiB after 10 runs, ${many.after} MiB after 100, ratio ${growth.toFixed(2)} (limit ${MAX_GROWTH}); peaks of ${few.peak} and ${many.peak} MiB`,
+  `memory of 10 nodes: ${few.after} MiB after 10 runs, ${many.after} MiB after 100, ratio ${growth.toFixed(2)}; peaks of ${few.peak} and ${many.peak} MiB`,
+  growth <= MAX_GROWTH ? [] : [`the limit of the ratio is ${MAX_GROWTH}`],
 );
+process.exitCode = exitCode();

@@ -1,8 +1,9 @@
 // node e2e/programs/broadcast.ts: checks that the Go broadcast delivers every item after a partition, and that a seed
 // gives the same runs on both runtimes and with any number of threads. Needs Go and deno.
 import { DENO, NODE } from '../../testing/played-files.ts';
+import { exitCode, report } from '../../testing/report.ts';
 import { temporaryFolder } from '../../testing/temporary-folder.ts';
-import { buildExample, gossip, report } from './examples.ts';
+import { buildExample, gossip } from './examples.ts';
 
 const RUNS = 4;
 /** The last item is published at 4 s, and the partition ends at 8 s. */
@@ -24,13 +25,21 @@ function run(runtime: readonly string[], jobs: number): string {
 const expected = run(NODE, 1);
 const rows: { delivered: number; max_ms: number }[] = JSON.parse(expected);
 report(
-  rows.length === RUNS && rows.every(({ delivered }) => delivered === 1),
-  `every node receives every item: delivered is ${rows.map(({ delivered }) => delivered)}`,
+  'every node receives every item',
+  rows.length === RUNS && rows.every(({ delivered }) => delivered === 1)
+    ? []
+    : [`delivered is ${rows.map(({ delivered }) => delivered)} in ${RUNS} runs`],
 );
 report(
-  rows.every((row) => row.max_ms >= MIN_WAIT_MS),
-  `the partition holds back the items: max_ms is ${rows.map((row) => row.max_ms)}`,
+  'the partition holds back the items',
+  rows.flatMap(({ max_ms }) => (max_ms >= MIN_WAIT_MS ? [] : `max_ms is ${max_ms}`)),
 );
-report(run(NODE, 2) === expected, 'Node gives the same rows with 2 threads as with 1');
-report(run(DENO, 1) === expected, 'Deno gives the same rows with 1 thread');
-report(run(DENO, 2) === expected, 'Deno gives the same rows with 2 threads');
+for (const [what, runtime, jobs] of [
+  ['Node gives the same rows with 2 threads as with 1', NODE, 2],
+  ['Deno gives the same rows with 1 thread', DENO, 1],
+  ['Deno gives the same rows with 2 threads', DENO, 2],
+] as const) {
+  const actual = run(runtime, jobs);
+  report(what, actual === expected ? [] : actual.split('\n'));
+}
+process.exitCode = exitCode();

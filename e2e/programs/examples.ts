@@ -29,9 +29,3 @@ export function gossip(words: readonly string[], [program, ...start] = NODE): st
     stdio: ['ignore', 'pipe', 'pipe'],
   });
 }
-
-/** Prints the line that `.ci/run` counts as one check. A failure also sets the exit code. */
-export function report(isMet: boolean, text: string): void {
-  console.log(`${isMet ? 'ok  ' : 'FAIL'} ${text}`);
-  if (!isMet) process.exitCode = 1;
-}

@@ -1,8 +1,9 @@
 // node e2e/programs/memberlist.ts [NODES [RUNS]]: runs the real hashicorp/memberlist beside swim, in one
 // `gossip compare`, and checks that both detect crashes equally fast. Needs Go.
 import type { Interval } from '../../src/base/statistics/index.ts';
+import { exitCode, report } from '../../testing/report.ts';
 import { temporaryFolder } from '../../testing/temporary-folder.ts';
-import { buildExample, gossip, report } from './examples.ts';
+import { buildExample, gossip } from './examples.ts';
 
 /** The largest accepted difference between the mean detection times, as a share of memberlist's. */
 const TOLERANCE = 0.1;
@@ -45,18 +46,19 @@ for (const nodeCount of nodes.split(',').map(Number)) {
     );
     const place = `${nodeCount} nodes, loss ${loss}`;
     report(
-      real.detected.mean === 1 && model.detected.mean === 1,
       `${place}: share of detected crashes is ${real.detected.mean} with memberlist, ${model.detected.mean} with swim`,
+      real.detected.mean === 1 && model.detected.mean === 1 ? [] : ['both must be 1'],
     );
     for (const outcome of OUTCOMES) {
       const difference = model[outcome].mean / real[outcome].mean - 1;
       report(
-        Math.abs(difference) <= TOLERANCE,
         `${place}: ${outcome} is ${format(real[outcome])} with memberlist, ${format(model[outcome])} with swim (${(100 * difference).toFixed(1)} %)`,
+        Math.abs(difference) <= TOLERANCE ? [] : [`the tolerance is ${100 * TOLERANCE} %`],
       );
     }
   }
 }
+process.exitCode = exitCode();
 
 /** Formats a mean with half the width of its 95 % confidence interval, if there are enough runs for one. */
 function format({ mean, interval }: Row['outcomes'][string]): string {
