@@ -1,6 +1,5 @@
 import type { Command } from 'commander';
 import { inputError, toFlag } from '../../../base/errors/index.ts';
-import { resolveModuleFields } from '../../../cluster/kubernetes/submit/module.ts';
 import { deploymentFor } from '../../../simulation/plan/deployment.ts';
 import type { DeploymentSpec } from '../../../simulation/plan/index.ts';
 import { type PlannedSimulation, rejectTimedOnHosts } from '../../../simulation/plan/index.ts';
@@ -100,13 +99,11 @@ export function deploymentFlags(flags: KubernetesFlags): DeploymentSpec {
  * simulation cannot run in that deployment.
  */
 export function resolveDeployment(
-  planned: PlannedSimulation,
+  { plan, simulation }: PlannedSimulation,
   flags: KubernetesFlags,
 ): DeploymentSpec {
-  const { plan, simulation } = planned;
   const deployment = deploymentFor(plan.spec, {
     ...simulation.deployment,
-    ...resolveModuleFields(planned),
     ...deploymentFlags(flags),
   });
   if (deployment.deployment !== 'memory') {

@@ -1,6 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { getMemoryLimits } from '../../../base/runtime/memory.ts';
 import { validatePlansForProcesses } from '../../../cluster/index.ts';
+import { resolveModuleFields } from '../../../cluster/kubernetes/submit/module.ts';
 import {
   computeSimulationSizes,
   type ExecutionTarget,
@@ -35,7 +36,10 @@ export function resolvePlacements(
   if (flags.on === 'kubernetes') {
     return requested.map((planned) => ({
       plan: planned.plan,
-      way: { on: 'kubernetes', deployment: resolveDeployment(planned, flags) },
+      way: {
+        on: 'kubernetes',
+        deployment: { ...resolveDeployment(planned, flags), ...resolveModuleFields(planned) },
+      },
     }));
   }
   const plans = requested.map(({ plan }) => plan);
