@@ -55,7 +55,7 @@ onUnix('an executable runs live without a prediction, and only if the command li
   }),
 );
 
-onUnix('the results of a binary executable can be exported and imported', () =>
+onUnix('the results of a binary executable can be exported, imported and repeated', () =>
   inFolder({}, async (folder) => {
     // The shell never reads past `exit`, and a zero byte makes the file binary, like a compiled program.
     const script = writeScript(folder, 'mine', `${FLOOD_SCRIPT}\nexit\n\0`);
@@ -63,13 +63,17 @@ onUnix('the results of a binary executable can be exported and imported', () =>
     for (const command of [
       liveArguments(script, '--duration', '4s'),
       ['results', 'export', `${script}-results`, '--output', archive],
-      ['results', 'import', archive, '--results', imported],
     ]) {
       const { code, stderr } = await gossip(...command);
       assert.is(code, 0, stderr);
     }
-    const copy = join(imported, readdirSync(imported)[0], '_gossip/_protocols/mine');
-    assert.equal(readFileSync(copy), readFileSync(script));
+    const { stderr } = await gossip('results', 'import', archive, '--results', imported);
+    assert.match(stderr, 'chmod +x');
+    const [, file, repeat] = /chmod \+x (\S+) && gossip (.*)/.exec(stderr)!;
+    chmodSync(file, 0o755);
+    const repeated = await gossip(...repeat.split(' '), '--results', join(folder, 'again'));
+    assert.is(repeated.code, 0, repeated.stderr);
+    assert.equal(readFileSync(file), readFileSync(script));
   }),
 );
 

@@ -38,14 +38,21 @@ function ignoreClosedPipe(error: NodeJS.ErrnoException): void {
 /** Prints how to run the custom code of an imported simulation. Such code never runs unless the user asks for it. */
 function printCodeAdvice(place: string, manifest: Manifest): void {
   const codes = listCustomCode(manifest);
-  const folders = codes.flatMap((code) => [code.flag, dirname(codeKey(place, code))]);
-  const words = ['gossip', 'run', '--from', manifestKey(place), ...folders];
+  const program = manifest.protocol?.isExecutable && codes.find(({ kind }) => kind === 'protocol');
+  const flags = codes.flatMap((code) =>
+    code === program
+      ? ['--on', 'processes', '--programs', codeKey(place, code)]
+      : [code.flag, dirname(codeKey(place, code))],
+  );
+  const run = ['gossip', 'run', '--from', manifestKey(place), ...flags].map(shellWord).join(' ');
+  // An import never makes a file executable.
+  const command = program ? `chmod +x ${shellWord(codeKey(place, program))} && ${run}` : run;
   for (const code of codes) {
     const { kind, sha256, flag } = code;
     const file = codeKey(place, code);
     const how = existsSync(file)
-      ? `review ${file}${code.imports ? ' and its imports' : ''}, then run it with\n  ${words.map(shellWord).join(' ')}`
-      : `to run it, review the code, then set ${flag} to the folder that contains the code`;
+      ? `review ${file}${code.imports ? ' and its imports' : ''}, then run it with\n  ${command}`
+      : `to run it, review the code, then set ${code === program ? '--programs to its file' : `${flag} to the folder that contains the code`}`;
     notice(`the simulation has a custom ${kind}, which was not run (SHA-256 ${sha256}): ${how}`);
   }
 }
