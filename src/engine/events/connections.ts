@@ -25,6 +25,7 @@ import { LOST, type Network, TIMED_OUT } from '../../model/time/network.ts';
 import type { NetworkSettings } from '../../model/time/settings.ts';
 import { hold, type Scheduler, scheduleAction } from './scheduler.ts';
 import type { Outgoing, Uplinks } from './uplinks.ts';
+import { type ConnectionWait, createStopwatch, type Stopwatch, type Wait } from './waits.ts';
 
 /**
  * Simulates the connections that need a congestion window. A connection is tracked here only once it has carried a
@@ -56,10 +57,13 @@ export interface ConnectionContext {
   readonly network: Network;
   /** Null if upload bandwidth is unlimited. */
   readonly uplinks: Uplinks | null;
+  /** Whether to measure what messages wait for. */
+  readonly measuresWaits?: boolean;
   /**
    * Called when a message has left its node. `arrival` is the arrival time, or negative if the message never arrives.
+   * With `measuresWaits`, a message that arrives comes with its waits so far.
    */
-  onSent(outgoing: Outgoing, arrival: number): void;
+  onSent(outgoing: Outgoing, arrival: number, waits?: readonly Wait[]): void;
   /** Reports that a message times out at `time`. */
   onTimeout(from: number, to: number, time: number): void;
 }
@@ -94,6 +98,8 @@ interface Connection {
   stalledSince: number | null;
   /** The multiplier of the retransmission timeout (RTO), which doubles with each consecutive timeout. */
   backoff: number;
+  /** Null unless waits are measured. */
+  readonly stopwatch: Stopwatch | null;
   close(): void;
 }
 
@@ -157,6 +163,9 @@ export function createConnections(context: ConnectionContext): Connections {
       lastSent: event.time,
       stalledSince: null,
       backoff: 1,
+      stopwatch: context.measuresWaits
+        ? createStopwatch(isDialed ? 'handshake' : 'window', event.time)
+        : null,
       close() {
         hold(scheduler, -connection.writes.length);
         connection.writes.length = 0;
@@ -225,6 +234,13 @@ function countTransmitted({ writes }: Connection): number {
   return first === -1 ? writes.length : first;
 }
 
+/** Returns what an open connection waits for, after it has started all flights that it can. */
+function findWait(connection: Connection): ConnectionWait {
+  if (isInUplink(connection)) return 'uplink';
+  const hasNewData = countTransmitted(connection) < connection.writes.length;
+  return hasNewData && connection.stalledSince === null ? 'window' : 'retransmission';
+}
+
 function enqueue(
   { scheduler }: ConnectionContext,
   connection: Connection,
@@ -256,6 +272,7 @@ function enqueue(
   if (isLast) writes.push(write);
   else writes.splice(place, 0, write);
   hold(scheduler, 1);
+  connection.stopwatch?.start(outgoing, scheduler.queue.event.time);
 }
 
 function startFlights(context: ConnectionContext, connection: Connection): void {
@@ -263,7 +280,7 @@ function startFlights(context: ConnectionContext, connection: Connection): void 
   const { from, to, writes } = connection;
   while (freeWindow(connection) > 0 && !isInUplink(connection)) {
     const write = writes.find(hasUnsent);
-    if (write === undefined) return;
+    if (write === undefined) break;
     const segments = Math.min(freeWindow(connection), write.unsent);
     write.unsent -= segments;
     write.hasStarted = true;
@@ -292,12 +309,14 @@ function startFlights(context: ConnectionContext, connection: Connection): void 
       segments * (SEGMENT_BYTES + HEADER_BYTES) - (flight.hasLastSegment ? write.spare : 0);
     context.uplinks.addFlight(from, to, bytes, () => {
       onFlightSent(context, connection, flight);
+      connection.stopwatch?.switchTo(findWait(connection), event.time);
       // This callback runs while the uplink is releasing its entries, and nothing may be added to the uplink during
       // that time. So start the next flight in a separate event.
       if (freeWindow(connection) > 0 && writes.some(hasUnsent))
         wakeAt(context, connection, event.time);
     });
   }
+  connection.stopwatch?.switchTo(findWait(connection), event.time);
 }
 
 /**
@@ -312,6 +331,7 @@ function onFlightSent(context: ConnectionContext, connection: Connection, flight
   connection.lastSent = now;
   flight.write.missing -= flight.segments - flight.lost;
   flight.write.hasLeft ||= flight.hasLastSegment;
+  if (flight.hasLastSegment) connection.stopwatch?.markSent(flight.write.outgoing, now);
 
   if (flight.lost === flight.segments) {
     connection.stalledSince ??= now;
@@ -333,7 +353,8 @@ function onFlightSent(context: ConnectionContext, connection: Connection, flight
   while (writes.length > 0 && writes[0].missing === 0) {
     const { outgoing } = writes.shift()!;
     hold(context.scheduler, -1);
-    context.onSent(outgoing, context.network.complete(from, to, outgoing.transport, now));
+    const arrival = context.network.complete(from, to, outgoing.transport, now);
+    context.onSent(outgoing, arrival, connection.stopwatch?.stop(outgoing, now));
   }
   if (isDialed && writes.length === 0) connection.close();
   else wakeAt(context, connection, flight.due);

@@ -13,6 +13,7 @@ import type { LogEntry, TracedMessage, Traffic } from './measurements.ts';
 import { RECEIVE, type Scheduler, schedule, UNREACHABLE } from './scheduler.ts';
 import { createTrafficMeter } from './traffic.ts';
 import { createUplinks, type Outgoing } from './uplinks.ts';
+import { listNetworkWaits, type Wait } from './waits.ts';
 
 /** The state that all components of a run share. Times are microseconds since the nodes started. */
 export interface RunContext {
@@ -21,6 +22,11 @@ export interface RunContext {
   readonly repetition: number;
   readonly faults: TimedFaults;
   readonly onMessage?: (message: TracedMessage) => void;
+  /**
+   * Called before `onMessage` for a message that arrives. Until `onMessage` returns, `listWaits` splits the time from
+   * the sending of that message until its arrival.
+   */
+  readonly onWaits?: (listWaits: () => Wait[]) => void;
   readonly onLog?: (entry: LogEntry) => void;
   /** Only in a live run. */
   readonly hosting?: Hosting;
@@ -83,7 +89,7 @@ export function createPost(
   scheduler: Scheduler,
   incarnations: Uint32Array,
 ): Post {
-  const { configuration, time, repetition, faults, onMessage, hosting } = run;
+  const { configuration, time, repetition, faults, onMessage, onWaits, hosting } = run;
   const { event } = scheduler.queue;
   const { nodeCount } = configuration.graph;
   const { warmUp } = time;
@@ -99,18 +105,24 @@ export function createPost(
     scheduler,
     network,
     uplinks,
+    measuresWaits: onWaits !== undefined,
     onSent,
     onTimeout,
   });
   /** Stream messages larger than this are split into segments. */
   const maxWholeBytes = hasWindow(streams) ? SEGMENT_BYTES : Infinity;
   let isOver = false;
+  /** The waits of the message that is leaving, if they were measured on its connection. */
+  let connectionWaits: readonly Wait[] | undefined;
 
   function onSent(
     { from, to, transport, message, bytes, kind, sent }: Outgoing,
     arrival: number,
+    waits?: readonly Wait[],
   ): void {
+    connectionWaits = waits;
     leave(arrival, from, to, transport, message, bytes, kind, sent);
+    connectionWaits = undefined;
   }
 
   function onTimeout(from: number, to: number, when: number): void {
@@ -144,16 +156,22 @@ export function createPost(
     const ms = (at: number) => (at - warmUp) / 1000;
     const arrives = arrival < 0 || faults.isCrashed(to, arrival) ? null : ms(arrival);
     const times = { sent: ms(sent), left: ms(event.time), arrives };
+    if (arrives !== null) onWaits?.(() => listWaits(from, to, transport, sent, arrival));
     onMessage!({ ...times, from, to, transport, kind: kinds[kind] ?? 'item', bytes, message });
   }
 
-  function findKindIndex(message: unknown): number {
-    const kind = (message as { readonly kind?: string } | null)?.kind;
-    const index = kind === undefined || kinds.length === 0 ? 0 : kinds.indexOf(kind);
-    if (index !== -1) return index;
-    throw new Error(
-      `a message has the kind ${kind}, which is not listed in the "kinds" field of the protocol`,
-    );
+  function listWaits(
+    from: number,
+    to: number,
+    transport: Transport,
+    sent: number,
+    arrival: number,
+  ): Wait[] {
+    const left = event.time;
+    // A connection makes its handshake before it sends segments, so its waits include the handshake.
+    const passage = network.retrace(from, to, left, transport === 'dialed' && !connectionWaits);
+    const before = connectionWaits ?? [['uplink', left - sent]];
+    return [...before, ...listNetworkWaits(left, passage, arrival)];
   }
 
   function throwInvalidSend(from: number, to: number, bytes: number): never {
@@ -169,7 +187,7 @@ export function createPost(
       if (to >>> 0 !== to || to >= nodeCount || to === from || !isSize(bytes))
         throwInvalidSend(from, to, bytes);
       const message = typeof original === 'number' ? original : copyMessage(original);
-      const kind = typeof original === 'number' ? 0 : findKindIndex(original);
+      const kind = typeof original === 'number' ? 0 : findKindIndex(original, kinds);
       if (isOver) return;
       const sent = event.time;
       const needsWindow =
@@ -203,6 +221,15 @@ export function createPost(
       return { ...end(when), ...(backlogBytes > 0 && { backlogBytes }) };
     },
   };
+}
+
+function findKindIndex(message: unknown, kinds: readonly string[]): number {
+  const kind = (message as { readonly kind?: string } | null)?.kind;
+  const index = kind === undefined || kinds.length === 0 ? 0 : kinds.indexOf(kind);
+  if (index !== -1) return index;
+  throw new Error(
+    `a message has the kind ${kind}, which is not listed in the "kinds" field of the protocol`,
+  );
 }
 
 function isSize(bytes: number): boolean {

@@ -23,6 +23,19 @@ export const LOST = -1;
 /** Returned instead of an arrival time if a message on a stream is not delivered within the stream timeout. */
 export const TIMED_OUT = -2;
 
+/** The stages by which a message reached its receiver. All but `latency` are points in time. */
+export interface Passage {
+  /** When its stream was open. */
+  readonly opened: number;
+  /** When the packet that got through was sent, and when it arrived. */
+  readonly sent: number;
+  readonly arrived: number;
+  /** The part of that packet's time that is not jitter. */
+  readonly latency: number;
+  /** When all earlier messages of its stream had arrived too. */
+  readonly released: number;
+}
+
 /** The links between the nodes. Calls must be made in chronological order. */
 export interface Network {
   /**
@@ -41,6 +54,12 @@ export interface Network {
    * never completes.
    */
   handshake(from: number, to: number, time: number): number;
+  /**
+   * Returns how the message of the latest call to `travel` or `complete` arrived. It must not have been lost.
+   *
+   * @param hasHandshake whether that call was `travel` with the transport `dialed`
+   */
+  retrace(from: number, to: number, time: number, hasHandshake: boolean): Passage;
   /** Returns the round-trip time between two nodes, for use in modeling their congestion window. */
   roundTrip(from: number, to: number): number;
   /** Whether a packet sent at `time` is lost because of a partition or a crashed receiver. */
@@ -53,6 +72,9 @@ export interface Network {
 
 /** Linux's initial timeout for the reply to a handshake, in microseconds. It doubles with each retry. */
 const FIRST_HANDSHAKE_WAIT = 1_000_000;
+
+/** The places of the times that the links keep for `retrace`. */
+const [OPENED, SENT, ARRIVED, RELEASED] = [0, 1, 2, 3];
 
 /** Creates the network for a repetition (counted from 1). */
 export function createNetwork(...given: Parameters<typeof createLinks>): Network {
@@ -110,10 +132,14 @@ function createLinks(
    */
   const lastBySlot = new Float64Array(graph.neighbors.length);
   const lastByPair = new Map<number, number>();
+  const latest = new Float64Array(4);
 
   function drawArrival(from: number, to: number, time: number): number {
     const extra = jitter === 0 ? 0 : Math.round(-jitter * log(1 - drawJitter(from)));
-    return time + delay(from, to) + extra;
+    const arrival = time + delay(from, to) + extra;
+    latest[SENT] = time;
+    latest[ARRIVED] = latest[RELEASED] = arrival;
+    return arrival;
   }
 
   /** Returns the arrival time of a single packet, or `LOST`. */
@@ -162,6 +188,7 @@ function createLinks(
     const last = Math.max(time, slot === -1 ? (lastByPair.get(pair) ?? 0) : lastBySlot[slot]);
     if (slot === -1) lastByPair.set(pair, last);
     else lastBySlot[slot] = last;
+    latest[RELEASED] = last;
     return last;
   }
 
@@ -170,6 +197,7 @@ function createLinks(
     const deadline = time + streamTimeout;
     if (transport === 'dialed') {
       const opened = sendWithRetries(from, to, time, deadline, true);
+      latest[OPENED] = opened;
       return opened < 0 ? opened : sendWithRetries(from, to, opened, deadline, false);
     }
     const arrival = sendWithRetries(from, to, time, deadline, false);
@@ -184,6 +212,13 @@ function createLinks(
       return transport === 'stream' ? inOrder(from, to, arrival) : arrival;
     },
     handshake: (from, to, time) => sendWithRetries(from, to, time, time + streamTimeout, true),
+    retrace: (from, to, time, hasHandshake) => ({
+      opened: hasHandshake ? latest[OPENED] : time,
+      sent: latest[SENT],
+      arrived: latest[ARRIVED],
+      latency: delay(from, to),
+      released: latest[RELEASED],
+    }),
     roundTrip,
     isBlocked: (from, to, time) =>
       faults.isCut(from, to, time, false) || faults.isCrashed(to, time + delay(from, to)),
@@ -201,6 +236,11 @@ function createIdealLinks(delay: Delay, roundTrip: Delay): Network {
       (transport === 'dialed' ? handshake(from, to, time) : time) + delay(from, to),
     complete: (from, to, _, time) => time + delay(from, to),
     handshake,
+    retrace(from, to, time, hasHandshake) {
+      const sent = hasHandshake ? handshake(from, to, time) : time;
+      const latency = delay(from, to);
+      return { opened: sent, sent, latency, arrived: sent + latency, released: sent + latency };
+    },
     roundTrip,
     isBlocked: () => false,
     isLossy: () => false,
