@@ -17,6 +17,7 @@ import { MAX_NODE_TABLE_LENGTH, TOO_LONG } from '../graph/node-data/node-table.t
 import { faultSpec, untilSpec } from './faults/fault-spec.ts';
 import { AGGREGATES } from './node/aggregate.ts';
 import { SCHEDULES } from './schedule/schedule.ts';
+import { TABLE_FILE } from './time/latency-list.ts';
 import { regionsSpec, SHIPPED_REGIONS } from './time/regions.ts';
 import {
   DEFAULT_ITEM_BYTES,
@@ -120,9 +121,6 @@ const MAX_LABEL_KEY_LENGTH = 317;
 
 /** The maximum length of the `source` string. */
 export const MAX_SOURCE_LENGTH = 10_000;
-
-/** Matches file names whose extension indicates a table, such as .csv or .xlsx. */
-export const TABLE_FILE = /\.(csv|tsv|txt|md|xlsx|gz)$/i;
 
 /**
  * Returns a short name for a node table or latency table, such as table:3fa9c1d2, for use in result rows and

@@ -7,6 +7,7 @@ import {
   mixedDecimalMarksMessage,
   THOUSANDS,
 } from '../formats/tables/cells.ts';
+import type { Table } from '../formats/tables/table.ts';
 import {
   type FileContext,
   readColumns,
@@ -35,15 +36,14 @@ const NODE_TABLE: TableKind = {
  */
 export async function readNodeTables(
   values: unknown,
-  { pathOf, onRead, warn }: FileContext,
+  { pathOf, open, onRead, warn }: FileContext,
 ): Promise<Map<string, string>> {
   const tables = new Map<string, string>();
   for (const value of [values].flat()) {
     if (typeof value !== 'string' || value.includes('\n')) continue;
     const file = pathOf(value);
-    const cells = await withTableFile(file, NODE_TABLE, warn, (table) =>
-      readColumns(table, NODE_TABLE),
-    );
+    const read = (table: Table) => readColumns(table, NODE_TABLE);
+    const cells = await withTableFile(file, NODE_TABLE, warn, read, open);
     rejectTotalsRow(cells);
     const { columns, lines, countColumn, nodeCount } = createNodeTable(
       withDecimalPoints(cells, warn),

@@ -7,6 +7,7 @@ import {
   inputError,
   joinErrors,
   MAX_ERRORS,
+  quoted,
 } from '../../base/errors/index.ts';
 import { isGraphFile, type Reading } from '../../graph/formats/index.ts';
 import { readChunks, readChunksFromBytes } from '../../graph/formats/read-chunks.ts';
@@ -82,6 +83,22 @@ export async function parseResources(
   }
   if (errors.length > 0) throw joinErrors(errors);
   return toResources(found);
+}
+
+/**
+ * Returns a function that opens files in memory by name, and throws GossipError `input` for any other name. Their total
+ * size after decompression is limited to `maxBytes` bytes.
+ */
+export function openInMemory(
+  files: readonly NamedBytes[],
+  maxBytes: number,
+): (name: string) => AsyncGenerator<Uint8Array> {
+  const left = { bytes: maxBytes };
+  return (name) => {
+    const file = files.find((candidate) => candidate.name === name);
+    if (file === undefined) throw inputError(`no table named ${quoted(name)} was uploaded`);
+    return limitTotalBytes(name, readChunksFromBytes(name, file.content), left, maxBytes);
+  };
 }
 
 /** Yields the chunks unchanged, and throws once the total size of all files exceeds the limit. */

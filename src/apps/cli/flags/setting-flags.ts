@@ -12,10 +12,10 @@ import {
   type SettingName,
   type SimulationSpec,
   settingsWhere,
-  TABLE_FILE,
   unwrapSchema,
 } from '../../../model/settings.ts';
 import { parseParameterValue } from '../../../model/strategies/parameters.ts';
+import { splitLatencies } from '../../../model/time/latency-list.ts';
 import type { LatencyReading } from '../../../simulation/plan/latency/meaning.ts';
 import { TOPICS, type Topic } from '../help/topics.ts';
 import { FAULT_FLAGS } from './fault-flags.ts';
@@ -257,23 +257,6 @@ function withRanges(text: string): string[] {
     if (typeof range !== 'string') return range.map(String);
     throw new InvalidArgumentError(`${range[0].toUpperCase()}${range.slice(1)}.`);
   });
-}
-
-/**
- * Matches the start of a latency value. It is used to find where regions:A,B,C ends in a comma-separated list: items
- * that do not match are further region names.
- */
-const LATENCY = /^-?[\d.]+ ?[a-zµμ]*(\.\.|$)|^(\d+[hms]){2}|^(edges|regions)(:|$)|^distance$|^$/i;
-
-/** Splits a list of latencies, keeping regions:A,B,C together as one item. */
-function splitLatencies(text: string): string[] {
-  const values: string[] = [];
-  for (const item of listFlag(text)) {
-    const isLatency = LATENCY.test(item) || TABLE_FILE.test(item);
-    const isRegion = values.at(-1)?.startsWith('regions:') && !isLatency;
-    values.push(isRegion ? `${values.pop()},${item}` : item);
-  }
-  return values;
 }
 
 /** Parses the values of a strategy parameter. The result is always an array, even for a single value. */

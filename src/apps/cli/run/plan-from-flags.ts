@@ -9,7 +9,7 @@ import { createNodeNames } from '../../../graph/node-names.ts';
 import { parseSelection } from '../../../model/faults/selection.ts';
 import type { Strategies } from '../../../model/strategies/index.ts';
 import { LISTABLE_SETTINGS, planCombinations } from '../../../simulation/plan/combinations.ts';
-import { nodesName } from '../../../simulation/plan/graphs/nodes-graph.ts';
+import { nameWithoutGraph } from '../../../simulation/plan/graphs/nodes-graph.ts';
 import {
   isYaml,
   type PlannedSimulation,
@@ -141,14 +141,8 @@ function createDefaultSimulation(
   [first]: readonly string[],
   { name, nodes, nodeTable }: RunFlags,
 ): SimulationSource {
-  if (first === undefined) {
-    // If --nodes or --node-table has several values, use a generic base name. Each simulation later gets a suffix for
-    // its value.
-    const [value, ...more] = [nodes ?? nodeTable!].flat();
-    const derivedName =
-      typeof value === 'number' ? nodesName(value) : nameFromGraphFile(basename(value));
-    return plainSimulation(name ?? (more.length > 0 ? 'gossip' : derivedName), COMMAND_LINE);
-  }
+  if (first === undefined)
+    return plainSimulation(name ?? nameWithoutGraph([nodes ?? nodeTable].flat()), COMMAND_LINE);
   const nameFrom =
     isYaml(first) || statSync(first).isDirectory() ? nameFromFile : nameFromGraphFile;
   return plainSimulation(name ?? nameFrom(basename(resolve(first))), COMMAND_LINE);

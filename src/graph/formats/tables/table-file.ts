@@ -22,6 +22,8 @@ export interface TableKind {
 export interface FileContext {
   /** Resolves a file name given in a setting to a path. */
   pathOf(text: string): string;
+  /** Returns the bytes of a file that is not on disk. If it is set, no file is read from disk. */
+  open?(file: string): AsyncGenerator<Uint8Array>;
   /** Receives a one-line summary of each file that was read. */
   onRead(line: string): void;
   warn(text: string): void;
@@ -46,8 +48,9 @@ export async function withTableFile<Result>(
   { form, isHeader }: TableKind,
   warn: (text: string) => void,
   read: (table: Table) => Promise<Result>,
+  open = readChunks,
 ): Promise<Result> {
-  const chunks = readChunks(file);
+  const chunks = open(file);
   try {
     const { first, stream } = await peek(chunks, 4);
     const isSheet = isZip(joinBytes(first));

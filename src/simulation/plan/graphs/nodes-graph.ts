@@ -4,6 +4,7 @@
  */
 
 import { formatCount, inputError } from '../../../base/errors/index.ts';
+import { nameFromGraphFile } from '../../../graph/formats/name.ts';
 import { complete, generate, toGraphSource } from '../../../graph/generators/index.ts';
 import type { Graph, GraphSource } from '../../../graph/index.ts';
 import { parseNodeTable, tableLabels } from '../../../graph/node-data/node-table.ts';
@@ -35,6 +36,17 @@ const MAX_COMPLETE_NODES = Math.sqrt(MAX_NEIGHBORS);
 /** Returns the name of the generated graph. It is the same for all protocols, so that their runs can be compared. */
 export function nodesName(nodes: number): string {
   return `${nodes}-nodes`;
+}
+
+/**
+ * Returns the default name of a simulation without a graph, from its values of `nodes` or else of `nodeTable`. With
+ * several values, the name is generic, and each simulation later gets a suffix for its value.
+ */
+export function nameWithoutGraph([value, ...more]: readonly unknown[]): string {
+  if (value === undefined || more.length > 0) return 'gossip';
+  return typeof value === 'number'
+    ? nodesName(value)
+    : nameFromGraphFile(`${value}`.replace(/^.*[/\\]/s, ''));
 }
 
 /**

@@ -67,14 +67,14 @@ export async function readLatencyTables(
     // The planner reports malformed durations.
     if (!SETTINGS.latency.schema.safeParse(text).success) continue;
     const file = context.pathOf(text);
-    if (!existsSync(file)) {
+    if (context.open === undefined && !existsSync(file)) {
       throw inputError(
         `latency: ${quoted(text)} is not a file, and is not in one of the forms "50ms", "10ms..150ms", "edges", "edges:NAME", "distance", "regions" or "regions:A,B,C"`,
         { field: 'spec.latency' },
       );
     }
     const read = (table: Table) => readRegions(table, reading, context);
-    tables.set(text, await withTableFile(file, LATENCY_TABLE, context.warn, read));
+    tables.set(text, await withTableFile(file, LATENCY_TABLE, context.warn, read, context.open));
   }
   return tables;
 }
