@@ -20,23 +20,19 @@ export type { ComparedSeries } from './compared-series.ts';
 export { type Comparison, type ComparisonRequest, compare, splitByKind } from './comparison.ts';
 export { resolveBaseline } from './groups.ts';
 export { withoutLate } from './late-runs.ts';
-export { comparisonMessage, trendMessage } from './message.ts';
+export { answerMessage, comparisonMessage, trendMessage } from './message.ts';
 export {
   buildCompletedSamples,
   buildPlannedSamples,
   buildSamples,
   type DescribedSample,
-  describeSample,
   parametersText,
   type Sample,
-  type SampledSimulation,
 } from './samples.ts';
 export { explainMissingOutcome, hasFaultsFor, parseStatistic } from './statistic.ts';
 export {
   type RunsSummary,
   roundsOf,
-  type SummarizedRun,
   summarize,
-  summarizedRun,
 } from './summarize.ts';
 export { computeTrendLayout } from './trend/trend.ts';

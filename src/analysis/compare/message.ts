@@ -1,6 +1,7 @@
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import { inputError } from '../../base/errors/index.ts';
 import type {
+  GetAnswerRequest,
   Question as QuestionMessage,
   SpeedUpSchema,
 } from '../../base/gen/gossip/v1/simulation_pb.ts';
@@ -13,19 +14,21 @@ import {
   type Table,
 } from '../answer/answer.ts';
 import { shareText } from '../answer/format.ts';
-import { createComparisonAnswer } from './answers/comparison.ts';
+import { createComparisonAnswer, createComparisonAnswers } from './answers/comparison.ts';
+import { subjectOf } from './combination.ts';
 import type { ComparedRow } from './compared-graph.ts';
 import { compare, compareByRounds, withoutFlags } from './comparison.ts';
 import { type Conditions, conditionsKey } from './conditions.ts';
 import type { Contrast } from './contrast.ts';
 import { distinguish, withoutContained } from './distinguish/distinguish.ts';
 import { defaultBaseline } from './groups.ts';
-import type { DescribedSample, Sample } from './samples.ts';
-import { parseStatistic, STATISTIC_OUTCOMES, valuesIn } from './statistic.ts';
+import { kindOf, kindOfRows } from './kinds/index.ts';
+import type { Sample } from './samples.ts';
+import { listStatistics } from './statistic.ts';
 import { hasRumors } from './summarize.ts';
-import { type Question, statisticFor } from './trend/trend.ts';
+import { type Question, statisticFor, type Trend } from './trend/trend.ts';
 
-export type { DescribedSample, Sample };
+export type { Sample };
 
 /**
  * Ranks samples by rounds for a SimulationService response, with the same texts and numbers as `gossip compare`. Used
@@ -82,21 +85,106 @@ export function comparisonMessage(samples: readonly Sample[], requestedBaseline:
     };
   });
   const answer = createComparisonAnswer(comparison);
-  // The web UI shows neither the tables that summarize several graphs nor the detail columns (priority 4), so drop
-  // both.
+  // The response has neither the tables that summarize several graphs nor the detail columns (priority 4).
   const tables = answer.tables
     .slice(comparison.series.length)
     .map((table) => selectColumns(table, ({ priority }) => priority <= 3));
   return {
     comparison,
     baseline: baseline + 1,
-    ...answerMessage(answer, tables),
+    ...textsMessage(answer, tables),
     contestants: entries,
   };
 }
 
+/** The maximum number of requirements of a request. */
+const MAX_REQUIREMENTS = 16;
+
 /**
- * Answers a question for a SimulationService response, like `gossip compare --outcome`.
+ * Answers a question for a SimulationService response, like `gossip compare`.
+ *
+ * @param chosen the sample that the request names as its baseline, if any
+ * @param measured the values of `by`, if it is a graph measure
+ * @returns the fields of GetAnswerResponse that depend on the runs, and the comparison itself
+ * @throws GossipError `input` if the runs cannot answer the question
+ */
+export function answerMessage(
+  samples: readonly Sample[],
+  { question, require, minimize, details }: GetAnswerRequest,
+  chosen?: Sample,
+  measured?: Question['measured'],
+) {
+  if (require.length > MAX_REQUIREMENTS)
+    throw inputError(
+      `require: the list has ${require.length} entries. Use at most ${MAX_REQUIREMENTS}`,
+    );
+  // Of several samples with the baseline's algorithm or protocol, the first becomes the baseline.
+  const ordered = samples.toSorted((a, b) => Number(b === chosen) - Number(a === chosen));
+  const comparison = withoutFlags(() =>
+    compare(ordered, {
+      ...toQuestion(question, measured),
+      require: require.length > 0 ? require : undefined,
+      minimize: minimize || undefined,
+      details,
+      baseline: chosen && subjectOf(chosen, kindOf(chosen).rowSubject),
+      preferred: chosen,
+    }),
+  );
+  const { trend, graphs } = comparison;
+  const ofKind = samples.filter((sample) => kindOf(sample) === kindOfRows({ graphs }));
+  return {
+    comparison,
+    answers: createComparisonAnswers(comparison).map((answer) => JSON.stringify(answer)),
+    question: trend ? questionMessage(trend) : { outcome: kindOf(ofKind[0]).speedOf(ofKind) },
+    ...choicesMessage(samples),
+  };
+}
+
+function toQuestion(
+  request: Pick<QuestionMessage, 'outcome' | 'by' | 'panels'> | undefined,
+  measured: Question['measured'],
+): Question {
+  const panels = request?.panels.length ? request.panels : undefined;
+  return { outcome: request?.outcome || undefined, by: request?.by || undefined, panels, measured };
+}
+
+function questionMessage({ statistic, by, ofPanels }: Trend) {
+  return {
+    outcome: statistic.name,
+    by: wellFormed(by?.name ?? ''),
+    panels: ofPanels.map(({ name }) => wellFormed(name)),
+  };
+}
+
+/** Returns the outcomes and variables that a question about these samples can name. */
+function choicesMessage(samples: readonly Sample[]) {
+  const families = Map.groupBy(samples, ({ conditions }) => conditions.origin?.family);
+  const hasSeveralGraphs = [...families.values()].some(
+    (family) => new Set(family.map(({ conditions }) => conditions.sha256)).size > 1,
+  );
+  const kinds = [...Map.groupBy(samples, kindOf).values()];
+  const variables = [
+    ...kinds.flatMap((ofKind) => distinguish(withoutContained(ofKind)).variables),
+    ...(hasSeveralGraphs ? [{ name: 'graph', label: 'graph' }] : []),
+  ];
+  const outcomes = new Map(kinds.flatMap(listStatistics).map((found) => [found.name, found]));
+  return {
+    outcomes: [...outcomes.values()].map(({ name, label, kind, unit, lessIsBetter }) => ({
+      name: wellFormed(name),
+      label: wellFormed(label.replace(/^mean /, '')),
+      isShare: kind === 'share',
+      unit: wellFormed(unit),
+      isMoreBetter: lessIsBetter === false,
+    })),
+    variables: [...new Map(variables.map(({ name, label }) => [name, label]))].map(
+      ([name, label]) => ({ name: wellFormed(name), label: wellFormed(label) }),
+    ),
+    hasSeveralGraphs,
+  };
+}
+
+/**
+ * Like `answerMessage`, but always computes a trend, like `gossip compare --outcome`.
  *
  * @param measured the values of `by`, if it is a graph measure
  * @returns the fields of GetTrendResponse except the figure, and the comparison itself
@@ -109,54 +197,29 @@ export function trendMessage(
 ) {
   const comparison = withoutFlags(() =>
     compare(samples, {
+      ...toQuestion(request, measured),
       // Naming an outcome guarantees that the comparison has a trend.
       outcome: request?.outcome || statisticFor(samples).name,
-      by: request?.by || undefined,
-      panels: request?.panels.length ? request.panels : undefined,
-      measured,
     }),
   );
-  const trend = comparison.trend!;
   const answer = createComparisonAnswer(comparison);
   const [table] = answer.tables;
-  const families = Map.groupBy(samples, ({ conditions }) => conditions.origin?.family);
-  const hasSeveralGraphs = [...families.values()].some(
-    (familySamples) => new Set(familySamples.map(({ conditions }) => conditions.sha256)).size > 1,
-  );
-  const variables = [
-    ...distinguish(withoutContained(samples)).variables,
-    ...(hasSeveralGraphs ? [{ name: 'graph', label: 'graph' }] : []),
-  ];
   return {
     comparison,
-    question: {
-      outcome: trend.statistic.name,
-      by: wellFormed(trend.by?.name ?? ''),
-      panels: trend.ofPanels.map(({ name }) => wellFormed(name)),
-    },
-    ...answerMessage(answer, [table]),
+    question: questionMessage(comparison.trend!),
+    ...textsMessage(answer, [table]),
     table: {
       title: wellFormed(table.title),
       head: table.columns.map(headText).map(wellFormed),
       isNumber: table.columns.map(({ type }) => type === 'number'),
       rows: table.rows.map((cells) => ({ cells: cells.map(({ text }) => wellFormed(text)) })),
     },
-    outcomes: STATISTIC_OUTCOMES.map((name) => parseStatistic(name))
-      .filter((statistic) => !valuesIn(samples, statistic).every(Number.isNaN))
-      .map(({ name, label, kind }) => ({
-        name,
-        label: label.replace(/^mean /, ''),
-        isShare: kind === 'share',
-      })),
-    variables: [...new Map(variables.map(({ name, label }) => [name, label]))].map(
-      ([name, label]) => ({ name: wellFormed(name), label: wellFormed(label) }),
-    ),
-    hasSeveralGraphs,
+    ...choicesMessage(samples),
   };
 }
 
-/** Returns the texts of an answer, with a caption for the tables that the web UI shows. */
-function answerMessage(answer: Answer, tables: readonly Table[]) {
+/** Returns the texts of an answer, with a caption for some of its tables. */
+function textsMessage(answer: Answer, tables: readonly Table[]) {
   return {
     answer: [...answer.headline, ...listNoteTexts(answer, 'finding')].map(wellFormed),
     problems: listNoteTexts(answer, 'warning').map(wellFormed),

@@ -118,7 +118,7 @@ type SampledRun = Pick<PartialRunRow, 'graph' | 'execution'> &
   Partial<Pick<PartialRunRow, 'factor' | 'prior_partner_factor' | 'weighting_param_a'>>;
 
 /** Describes the sample that a run belongs to. Without a manifest, the parameters are read from the run. */
-export function describeSample(
+function describeSample(
   { folder, algorithm, manifest }: SampledSimulation,
   knows: Knowledge | null,
   run: SampledRun,

@@ -191,9 +191,6 @@ function findSource({ outcome, subject }: Statistic): Pick<Source, 'read'> & Par
   return source ?? { read: (run) => run[outcome as OutcomeName] };
 }
 
-/** The names of the round-based outcomes that statistics can summarize. */
-export const STATISTIC_OUTCOMES: readonly string[] = [...ROUND_SOURCES.keys()];
-
 /** Samples or plans, reduced to the field that determines which outcomes exist. */
 export type Kinds = readonly Pick<Sample, 'timedKind'>[];
 
@@ -219,6 +216,13 @@ function listSources(kinds: Kinds): Map<string, Source> {
       ),
     ),
   ]);
+}
+
+/** Returns the default statistic of each outcome for which at least one run of these samples has a value. */
+export function listStatistics(samples: readonly Sample[]): Statistic[] {
+  return [...listSources(samples)]
+    .map(([name, source]) => createMean(name, source))
+    .filter((statistic) => !valuesIn(samples, statistic).every(Number.isNaN));
 }
 
 /** Returns the default statistic of an outcome: its mean, or its rate. */

@@ -14,7 +14,7 @@ import { defaultStatistic, outcomeIn, parseStatistic, statisticName } from './st
 import type { Experiment } from './support/claim.ts';
 
 /** The fields of a run that a summary needs. */
-export type SummarizedRun = Pick<PartialRunRow, 'num_rounds' | 'converged' | 'exchanges'> &
+type SummarizedRun = Pick<PartialRunRow, 'num_rounds' | 'converged' | 'exchanges'> &
   Partial<Pick<PartialRunRow, OutcomeName>>;
 
 const SUMMARIZED = kindOf().summarized([]);
@@ -259,14 +259,6 @@ export function knownMean(...[row, name]: Parameters<typeof estimateIn>) {
 /** Returns the mean share of (item, node) pairs that timed runs delivered. Returns 1 for round-based runs. */
 export function deliveredShare({ estimates }: Pick<RunsSummary, 'estimates'>): number {
   return estimates.delivered?.value ?? 1;
-}
-
-/** Returns only the fields of a run that a summary needs, to save memory. */
-export function summarizedRun(run: SummarizedRun): SummarizedRun {
-  const { num_rounds, converged, exchanges, cut_off } = run;
-  const outcomes: Record<string, number | null | undefined> = {};
-  for (const { name } of SUMMARIZED) outcomes[name] = run[name];
-  return { num_rounds, converged, exchanges, cut_off, ...outcomes };
 }
 
 /** Returns a run's rounds, or Infinity if it stopped at the round limit. */

@@ -376,9 +376,14 @@ export interface PageFigure {
  * results by graph measure.
  */
 export function pageFigures(comparison: Comparison, figureData: FigureData): PageFigure[] {
-  const { answers, overviews, rankings } = createFigures(comparison, figureData);
-  const others = rankings.flat().filter(({ name }) => /-(curves|measures)$/.test(name));
-  return [...answers, ...overviews, ...others].map((figure) => ({
+  const figures = partsWithFigures(comparison, figureData).flatMap(
+    ({ figures: { answers, overviews, rankings } }) => [
+      ...answers,
+      ...overviews,
+      ...rankings.flat().filter(({ name }) => /-(curves|measures)$/.test(name)),
+    ],
+  );
+  return figures.map((figure) => ({
     title: figure.title,
     caption: figure.caption,
     wide: drawn(figure, false),

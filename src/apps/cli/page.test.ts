@@ -18,16 +18,15 @@ import {
   SimulationService,
 } from '../../base/gen/gossip/v1/simulation_pb.ts';
 import { openStrategies } from '../../simulation/plugins/index.ts';
+import { TIMED_OUTCOME_LIST } from '../../simulation/record/outcomes.ts';
 import { openStorage } from '../../simulation/storage/index.ts';
+import { reader } from '../page/server/stored/reading.fixture.ts';
 import { exportedHandlers } from '../page/web/offline/handlers.ts';
 import { runsCsv } from '../page/web/views/simulations/runs-csv.ts';
 import { asStored, gossip, graphYaml, inFolder, KARATE } from './command.fixture.ts';
 import { gatherExportData, openSource } from './page/gather.ts';
 
 const PROTOCOLS = fileURLToPath(new URL('../../../examples/protocols', import.meta.url));
-const TIMED = fileURLToPath(
-  new URL('../../../testing/results/format-2/time-flood', import.meta.url),
-);
 const SERVER = create(GetServerResponseSchema, { version: '1.2.3', storage: 'exported page' });
 
 /** Returns clients for a results folder and for its exported page, and the names of the simulation folders. */
@@ -36,15 +35,15 @@ async function exportOf(results: string) {
   const storage = await openStorage(results, {}, { notice: () => {}, signal });
   const strategies = openStrategies();
   const source = openSource({ storage, strategies, signal, notice: () => {} });
-  const { simulations } = await source.client.listSimulations({});
-  const folders = simulations.map(({ folder }) => folder);
-  const exported = await gatherExportData(source, SERVER, folders, signal);
+  const { simulations, timed } = await source.client.listSimulations({});
+  const folders = [...simulations, ...timed].map(({ folder }) => folder);
+  const exported = await gatherExportData(source, SERVER, folders, signal, assert.unreachable);
   const handlers = exportedHandlers(JSON.parse(JSON.stringify(exported)));
   const transport = createRouterTransport(({ service }) => {
     service(SimulationService, handlers);
   });
   return {
-    stored: source.client,
+    stored: reader(storage),
     offline: createClient(SimulationService, transport),
     folders,
     exported,
@@ -215,6 +214,39 @@ test('an exported page replays other protocols and clocks, but no custom code', 
     assert.match(stderr, 'cannot be exported, because the protocol hear-twice is not built in');
   }));
 
+test('an exported page gives the same answers and recordings of timed runs as a server', () =>
+  inFolder({}, async (folder) => {
+    const all =
+      '--nodes 16 --latency regions --upload 20Mbit --crash 1@1s --items 2 --duration 9s --repetitions 2 --seed 1';
+    const results = await run(
+      folder,
+      ...all.split(' '),
+      '--protocol',
+      'push-pull,gossipsub,flood+swim',
+    );
+    const { stored, offline, folders } = await exportOf(results);
+    const asked = {
+      contestants: folders.map((folder) => ({ folder })),
+      details: true,
+      withoutFigures: true,
+    };
+    assert.equal(await offline.getAnswer(asked), await stored.getAnswer(asked));
+    assert.is(folders.length, 3);
+    for (const folder of folders) {
+      const place = { folder, graph: '16-nodes', execution: 1, run: 2 };
+      const served = await stored.getRecording({ place });
+      // An exported page does not compute the protocol's own counters, which the web UI does not show.
+      for (const name of Object.keys(served.recording.outcomes))
+        if (!TIMED_OUTCOME_LIST.some((outcome) => outcome.name === name))
+          delete served.recording.outcomes[name];
+      assert.equal(await offline.getRecording({ place }), served);
+      assert.equal(
+        await offline.getTimedSimulation({ folder }),
+        await stored.getTimedSimulation({ folder }),
+      );
+    }
+  }));
+
 async function partsOf(parts: AsyncIterable<Parameters<typeof toJson>[1]>) {
   const all = [];
   for await (const part of parts) all.push(toJson(ReadHistoryResponseSchema, part as never));
@@ -280,15 +312,21 @@ test('describes each of very many executions once, without comparing them', () =
     const { signal } = new AbortController();
     const storage = await openStorage(results, {}, { notice: () => {}, signal });
     const strategies = openStrategies();
-    const { client, openRun } = openSource({ storage, strategies, signal, notice: () => {} });
+    const { client, ...source } = openSource({ storage, strategies, signal, notice: () => {} });
     const [{ folder: only }] = (await client.listSimulations({})).simulations;
     const compared: number[] = [];
     const compareSimulations: typeof client.compareSimulations = (asked) => {
       compared.push(asked.contestants!.length);
       return client.compareSimulations(asked);
     };
-    const counted = { client: { ...client, compareSimulations }, openRun };
-    const { contestants } = await gatherExportData(counted, SERVER, [only], signal);
+    const counted = { client: { ...client, compareSimulations }, ...source };
+    const { contestants } = await gatherExportData(
+      counted,
+      SERVER,
+      [only],
+      signal,
+      assert.unreachable,
+    );
     assert.equal(
       compared,
       factors.map(() => 1),
@@ -324,10 +362,6 @@ test('reports what cannot be exported, and writes no file', () =>
         /large-default-\w+ has runs on the graph large with 20001 nodes, but an exported page supports at most 20000/,
       ],
       [[results, 'other', '--output', output], /there is no simulation other in /],
-      [
-        [TIMED, '--output', output],
-        /page cannot show timed simulations \(\S+\): to view them, run gossip serve/,
-      ],
       [[folder, '--output', output], /there is no simulation in /],
       [[results], /required option '--output <file>' not specified/],
     ];

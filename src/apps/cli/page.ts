@@ -6,7 +6,6 @@ import type { ResultsLocation } from '../../analysis/results/index.ts';
 import { formatCount, inputError } from '../../base/errors/index.ts';
 import { GetServerResponseSchema } from '../../base/gen/gossip/v1/simulation_pb.ts';
 import { VERSION } from '../../base/runtime/index.ts';
-import { timedKindOf } from '../../simulation/plan/index.ts';
 import { writeAtomically } from '../../simulation/storage/index.ts';
 import { offlineFolder, playgroundFolder } from '../page/server/index.ts';
 import { type CodeFlags, PROTOCOLS_FLAG, STRATEGIES_FLAG } from './flags/code-folders.ts';
@@ -84,7 +83,7 @@ async function exportPage(
   { output, ...flags }: ExportFlags,
   signal: AbortSignal,
 ): Promise<void> {
-  const folders = await findExportableFolders(location, names);
+  const folders = await findFolders(location, names);
   const source = openSource({
     storage: location.storage,
     strategies: openCustomCode(flags),
@@ -95,7 +94,7 @@ async function exportPage(
     version: VERSION.gossip,
     storage: 'exported page',
   });
-  const exported = await gatherExportData(source, server, folders, signal);
+  const exported = await gatherExportData(source, server, folders, signal, notice);
   const parts = await readParts(await offlineFolder(notice), 'offline');
   const document = exportedDocument(exported, parts);
   const bytes = Buffer.byteLength(document);
@@ -110,26 +109,12 @@ async function exportPage(
   console.log(`${output}: ${count}, ${formatCount(runs, 'run')}, ${megabytes(bytes)}`);
 }
 
-/**
- * Returns the folders of the named simulations (default: all), without duplicates. Omits timed simulations, which an
- * exported page cannot show.
- */
-async function findExportableFolders(
-  location: ResultsLocation,
-  names: readonly string[],
-): Promise<string[]> {
+/** Returns the folders of the named simulations (default: all), without duplicates. */
+async function findFolders(location: ResultsLocation, names: readonly string[]): Promise<string[]> {
   const folders = new Set<string>();
-  const timedFolders = new Set<string>();
   for (const name of names.length === 0 ? [undefined] : names) {
-    for (const { folder, manifest } of await simulationsNamed(location, name)) {
-      (timedKindOf(manifest) === undefined ? folders : timedFolders).add(folder);
-    }
+    for (const { folder } of await simulationsNamed(location, name)) folders.add(folder);
   }
-  if (timedFolders.size === 0) return [...folders];
-  const which = timedFolders.size === 1 ? [...timedFolders][0] : `${timedFolders.size} simulations`;
-  const text = `an exported page cannot show timed simulations (${which}): to view them, run gossip serve, gossip results or gossip compare`;
-  if (folders.size === 0) throw inputError(text);
-  notice(text);
   return [...folders];
 }
 

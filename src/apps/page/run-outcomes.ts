@@ -36,6 +36,6 @@ export function outcomeFields(
  */
 export function outcomeIn(run: Run, name: OutcomeName): number | null {
   const field = FIELDS.get(name);
-  const value = field === undefined ? run.outcomes[name] : run[field.localName as keyof Run];
+  const value = run.outcomes[name] ?? (field && run[field.localName as keyof Run]);
   return value === undefined ? null : Number(value);
 }

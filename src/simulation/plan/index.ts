@@ -32,7 +32,6 @@ export {
   timedKindOf,
 } from './manifest.ts';
 export { drawMeasurement, isDrawnMeasurement } from './measurement.ts';
-export { withoutOrderNotice } from './notices.ts';
 export type { Overrides } from './overrides.ts';
 export {
   executionAt,
@@ -72,6 +71,7 @@ export { isYaml, unusedReading } from './read-file.ts';
 export {
   findFiles,
   type NamedBytes,
+  openInMemory,
   parseResources,
   type Resources,
   readDocuments,

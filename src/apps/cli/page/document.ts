@@ -20,22 +20,15 @@ export interface PageParts {
  */
 export function exportedDocument(exported: Exported, parts: PageParts): string {
   const data = gzipSync(JSON.stringify(exported), { level: 9 }).toString('base64');
-  return renderDocument(
-    parts,
-    `<script type="text/plain" id="${EXPORTED_ID}">${data}</script>`,
-    [],
-  );
+  return renderDocument(parts, `<script type="text/plain" id="${EXPORTED_ID}">${data}</script>`);
 }
 
-/**
- * Returns the playground as one HTML document. Its Content-Security-Policy also allows workers from blob: URLs, so that
- * the script can start workers from its own source text.
- */
+/** Returns the playground as one HTML document, with the same policy. */
 export function playgroundDocument(parts: PageParts): string {
-  return renderDocument(parts, '', ['worker-src blob:']);
+  return renderDocument(parts, '');
 }
 
-function renderDocument(parts: PageParts, data: string, allowed: readonly string[]): string {
+function renderDocument(parts: PageParts, data: string): string {
   const script = escapeForScript(parts.script);
   const licenses = escapeForScript(parts.licenses);
   // The font is embedded in the file and loads immediately, so there is no need for a fallback font.
@@ -49,7 +42,8 @@ function renderDocument(parts: PageParts, data: string, allowed: readonly string
     `style-src '${computeCspHash(style)}'`,
     'img-src data: blob:',
     'font-src data:',
-    ...allowed,
+    // The script starts workers from its own source text.
+    'worker-src blob:',
     "connect-src 'none'",
     "base-uri 'none'",
     "form-action 'none'",

@@ -1,33 +1,27 @@
 import { create, toJson } from '@bufbuild/protobuf';
 import {
-  type Client,
   Code,
   ConnectError,
   createClient,
   createRouterTransport,
   type Interceptor,
 } from '@connectrpc/connect';
-import {
-  type DescribedSample,
-  describeSample,
-  type SampledSimulation,
-} from '../../../analysis/compare/index.ts';
 import { GossipError, inputError } from '../../../base/errors/index.ts';
 import {
   ComparedSchema,
   type GetServerResponse,
   GetServerResponseSchema,
   GetSimulationResponseSchema,
+  GetTimedSimulationResponseSchema,
   GraphPictureSchema,
   MeasureGraphResponseSchema,
   type Run,
-  RunPlaceSchema,
   RunSchema,
   SimulationService,
 } from '../../../base/gen/gossip/v1/simulation_pb.ts';
 import type { HostConfiguration } from '../../../model/index.ts';
-import { parseManifest } from '../../../simulation/plan/index.ts';
-import { type OpenRun, runHandlers } from '../../page/replay/index.ts';
+import { parseManifest, timedKindOf } from '../../../simulation/plan/index.ts';
+import { executionMessage } from '../../page/server/stored/compare.ts';
 import { openStoredReader, type StoredReaderOptions } from '../../page/server/stored/index.ts';
 import type {
   Exported,
@@ -39,13 +33,7 @@ import type {
 import { findReplayProblem, serializeSetup } from '../../page/web/offline/replay-setup.ts';
 
 /** The service that provides the exported simulations. */
-interface ExportSource {
-  readonly client: Pick<
-    Client<typeof SimulationService>,
-    'getSimulation' | 'listRuns' | 'getGraph' | 'getMeasure' | 'measureGraph' | 'compareSimulations'
-  >;
-  readonly openRun: OpenRun;
-}
+type ExportSource = ReturnType<typeof openSource>;
 
 /** Maximum number of nodes per graph, so that a browser can replay a run without noticeable delay. */
 const MAX_NODES = 20_000;
@@ -61,13 +49,15 @@ const MEASURES = ['degree', 'betweenness', 'eigenvector', 'hubScore'] as const;
  * Collects all data that a page needs to show these simulations and replay their runs without a server.
  *
  * @param folders the folders of the simulations
+ * @param notice is told of each timed simulation of which the page gets only the outcomes
  * @throws GossipError `input` if a simulation cannot be exported; ConnectError if its results cannot be read
  */
 export async function gatherExportData(
-  { client, openRun }: ExportSource,
+  { client, prepare, loadCandidate }: ExportSource,
   server: GetServerResponse,
   folders: readonly string[],
   signal: AbortSignal,
+  notice: (text: string) => void,
 ): Promise<Exported> {
   let runCount = 0;
   let weightCount = 0;
@@ -78,10 +68,15 @@ export async function gatherExportData(
   for (const folder of folders) {
     signal.throwIfAborted();
     const response = await client.getSimulation({ folder });
-    checkExportable(folder, response.manifest, response.graphs);
+    if (response.manifest === '') {
+      throw inputError(
+        `${folder} has no manifest, so its seed is unknown and its runs cannot be replayed: select other simulations`,
+      );
+    }
     const manifest = parseManifest(Buffer.from(response.manifest), `${folder}/manifest.json`);
-    const { maxRounds } = manifest.spec;
-    const simulation = { folder, algorithm: response.simulation!.algorithm, manifest };
+    const { maxRounds = 0, regions, nodes } = manifest.spec;
+    const timedKind = timedKindOf(manifest);
+    if (!timedKind) checkSize(folder, response.graphs);
     const runs = await allRuns(folder);
     runCount += runs.length;
     if (runCount > MAX_RUNS) {
@@ -90,18 +85,16 @@ export async function gatherExportData(
       );
     }
     const replays: ExportedExecution[] = [];
-    for (const first of firstRuns(runs)) {
-      const { graph, execution, run } = first;
-      const { replay } = await openRun(create(RunPlaceSchema, { folder, graph, execution, run }));
-      if ('problem' in replay) {
-        throw inputError(`${folder} cannot be replayed on ${graph}: ${replay.problem}`);
-      }
-      const host = replay.configuration;
-      const problem = findReplayProblem(host);
-      if (problem !== null) {
-        throw inputError(
-          `${folder} cannot be exported, because ${problem}: select other simulations, or use gossip serve`,
-        );
+    const problems = new Set<string>();
+    for (const { graph, execution } of firstRuns(runs)) {
+      const place = { folder, graph, execution };
+      candidates.push(await describeCandidate(place));
+      const size = response.graphs.find(({ name }) => name === graph)!.nodes;
+      const host = await findHost(prepare, place, size, timedKind !== undefined);
+      if ('problem' in host) {
+        problems.add(host.problem);
+        replays.push({ graph, execution, maxRounds, setup: host });
+        continue;
       }
       weightCount += host.weights?.length ?? 0;
       if (weightCount > MAX_WEIGHTS) {
@@ -109,15 +102,26 @@ export async function gatherExportData(
           'these simulations have too many neighbor weights to fit in one HTML file: select fewer simulations',
         );
       }
-      const on = await addGraph(folder, graph, host);
-      replays.push({ graph, execution, on, maxRounds: maxRounds!, setup: serializeSetup(host) });
-      candidates.push(await describeCandidate(simulation, first));
+      const on = await addGraph(folder, graph, host, nodes !== undefined);
+      replays.push({ graph, execution, on, maxRounds, setup: serializeSetup(host) });
     }
+    for (const problem of problems)
+      notice(
+        `the file has only the outcomes of ${folder}, because ${problem}: to watch its runs, use gossip serve`,
+      );
     simulations.push({
       folder,
       told: toJson(GetSimulationResponseSchema, response),
       runs: runs.map((run) => toJson(RunSchema, run)),
       plays: replays,
+      ...(timedKind && {
+        timed: toJson(
+          GetTimedSimulationResponseSchema,
+          await client.getTimedSimulation({ folder }),
+        ),
+        timedKind,
+        regions: regions?.names,
+      }),
     });
   }
   return {
@@ -143,19 +147,33 @@ export async function gatherExportData(
     return all;
   }
 
-  /** Returns the index of a graph in `graphs`, adding the graph if it is new. */
-  async function addGraph(folder: string, name: string, host: HostConfiguration): Promise<number> {
-    const { graph: picture } = await client.getGraph({ folder, graph: name });
+  /**
+   * Returns the index of a graph in `graphs`, adding the graph if it is new. Timed runs are drawn without a stored
+   * layout or the measures of nodes. If they were given only a number of nodes, their graph has no measures at all.
+   */
+  async function addGraph(
+    folder: string,
+    name: string,
+    host: HostConfiguration,
+    isGenerated: boolean,
+  ): Promise<number> {
+    const isTimed = host.time !== undefined;
+    const { graph: picture } = await client.getGraph({
+      folder,
+      graph: name,
+      withoutLayout: isTimed,
+    });
     const json = toJson(GraphPictureSchema, picture!);
     const key = JSON.stringify([json, host.graphWords]);
     if (!graphIndexByKey.has(key)) {
       const measures: Record<string, number[] | string> = {};
-      for (const measure of MEASURES) measures[measure] = await measured(folder, name, measure);
+      for (const measure of isTimed ? [] : MEASURES)
+        measures[measure] = await measured(folder, name, measure);
       graphIndexByKey.set(key, graphs.length);
-      const whole = toJson(
-        MeasureGraphResponseSchema,
-        await client.measureGraph({ folder, graph: name }),
-      );
+      const whole =
+        isTimed && isGenerated
+          ? {}
+          : toJson(MeasureGraphResponseSchema, await client.measureGraph({ folder, graph: name }));
       graphs.push({ picture: json, measures, whole });
     }
     return graphIndexByKey.get(key)!;
@@ -173,36 +191,49 @@ export async function gatherExportData(
     }
   }
 
-  /**
-   * Returns the data that the page needs to compare one execution with others. `graph` and `execution` select the
-   * execution, and all its runs are included.
-   */
-  async function describeCandidate(
-    simulation: SampledSimulation,
-    { graph, execution }: Run,
-  ): Promise<ExportedCandidate> {
-    const candidate = { folder: simulation.folder, graph, execution };
-    const answer = await client.compareSimulations({ contestants: [candidate] });
-    const [alone] = answer.contestants;
-    const knows = (alone.knows || null) as DescribedSample['knows'];
-    return {
-      alone: toJson(ComparedSchema, alone),
-      sample: describeSample(simulation, knows, candidate),
-    };
+  /** Returns the data that the page needs to compare one execution with others. */
+  async function describeCandidate(place: Place): Promise<ExportedCandidate> {
+    const candidate = await loadCandidate(place);
+    const { sample } = candidate;
+    const alone = sample.timedKind
+      ? create(ComparedSchema, executionMessage(candidate))
+      : (await client.compareSimulations({ contestants: [place] })).contestants[0];
+    return { alone: toJson(ComparedSchema, alone), sample };
   }
 }
 
-/** Rejects a simulation that cannot be exported. Throws GossipError `input`. */
-function checkExportable(
+/** One execution on one graph. */
+type Place = Parameters<ExportSource['prepare']>[0];
+
+/** Returns the configuration that replays an execution. If there is none, a timed one gets the reason instead. */
+async function findHost(
+  prepare: ExportSource['prepare'],
+  place: Place,
+  nodes: number,
+  isTimed: boolean,
+): Promise<HostConfiguration | { problem: string }> {
+  if (nodes > MAX_NODES) return { problem: `it has more than ${MAX_NODES} nodes` };
+  const prepared = await prepare(place).catch((error) => {
+    if (isTimed && error instanceof ConnectError) return { problem: error.rawMessage };
+    throw error;
+  });
+  if ('problem' in prepared) {
+    if (isTimed) return prepared;
+    throw inputError(`${place.folder} cannot be replayed on ${place.graph}: ${prepared.problem}`);
+  }
+  const problem = findReplayProblem(prepared.host);
+  if (problem === null) return prepared.host;
+  if (isTimed) return { problem };
+  throw inputError(
+    `${place.folder} cannot be exported, because ${problem}: select other simulations, or use gossip serve`,
+  );
+}
+
+/** Rejects a simulation with a graph that is too large. Throws GossipError `input`. */
+function checkSize(
   folder: string,
-  manifest: string,
   graphs: readonly { readonly name: string; readonly nodes: number }[],
 ): void {
-  if (manifest === '') {
-    throw inputError(
-      `${folder} has no manifest, so its seed is unknown and its runs cannot be replayed: select other simulations`,
-    );
-  }
   const large = graphs.find(({ nodes }) => nodes > MAX_NODES);
   if (large === undefined) return;
   throw inputError(
@@ -223,14 +254,18 @@ function firstRuns(runs: readonly Run[]): Run[] {
  * process.
  */
 export function openSource(options: Omit<StoredReaderOptions, 'graphs' | 'ended'>) {
-  const { handlers, openRun } = openStoredReader({ ...options, graphs: new Map(), ended: () => 0 });
+  const { handlers, prepare, loadCandidate } = openStoredReader({
+    ...options,
+    graphs: new Map(),
+    ended: () => 0,
+  });
   const transport = createRouterTransport(
     ({ service }) => {
-      service(SimulationService, { ...handlers, ...runHandlers({ open: openRun }) });
+      service(SimulationService, handlers);
     },
     { router: { interceptors: [asConnectErrors] } },
   );
-  return { client: createClient(SimulationService, transport), openRun };
+  return { client: createClient(SimulationService, transport), prepare, loadCandidate };
 }
 
 /**

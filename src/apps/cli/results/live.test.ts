@@ -170,7 +170,7 @@ test('counters and parameters may have the names of live columns, unless the run
     );
   }));
 
-test('a page is not exported of live results', () =>
+test('a page of live results has only their outcomes, and says so', () =>
   inFolder({}, async (folder) => {
     const { code, stderr } = await gossip(
       'page',
@@ -179,11 +179,8 @@ test('a page is not exported of live results', () =>
       '--output',
       join(folder, 'page.html'),
     );
-    assert.is(code, 2);
-    assert.match(
-      stderr,
-      /page cannot show timed simulations \(\S+\): to view them, run gossip serve/,
-    );
+    assert.is(code, 0);
+    assert.match(stderr, /only the outcomes of \S+, because its runs are live: .* gossip serve/);
   }));
 
 test.run();

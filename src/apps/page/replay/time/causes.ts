@@ -9,7 +9,7 @@ import { type RecordedStepSchema, StepKind } from '../../../../base/gen/gossip/v
 import { toRecord } from '../../../../base/schema/record.ts';
 import type { Instrument } from '../../../../engine/events/driver.ts';
 import type { TracedMessage } from '../../../../engine/events/measurements.ts';
-import type { RunContext } from '../../../../engine/events/post.ts';
+import type { Wait } from '../../../../engine/events/waits.ts';
 import type {
   TimedNode,
   TimedProtocol,
@@ -31,7 +31,7 @@ interface Cause {
   readonly name: string;
   /** When the message arrives or the timer expires. A node that is down at that time handles the event later. */
   due: number;
-  readonly message?: { readonly to: number; left: number; index: number; isDialed: boolean };
+  readonly message?: { readonly to: number; index: number; waits: readonly Wait[] };
 }
 
 /**
@@ -66,6 +66,7 @@ export function followCauses(recorder: Recorder): Instrument {
     const states: unknown[] = [];
     let [lastCauseId, now] = [0, 0];
     let current: Cause;
+    let listWaits: () => Wait[];
     let instrumented: { -readonly [Name in keyof Node]: Node[Name] };
 
     const before = () => (recorder.followsHops(now) ? current : null);
@@ -74,7 +75,7 @@ export function followCauses(recorder: Recorder): Instrument {
       const post = (send: Node['send']) => (to: number, value: unknown, bytes: number) => {
         const { kind }: { kind?: string } = toRecord(value);
         const name = protocol.kinds ? (kind ?? kinds[0]) : kinds[0];
-        const message = { to, left: 0, index: -1, isDialed: false };
+        const message = { to, index: -1, waits: [] };
         inFlight.set(++lastCauseId, {
           before: before(),
           begin: now,
@@ -132,13 +133,13 @@ export function followCauses(recorder: Recorder): Instrument {
       const { from, to, left, arrives } = traced;
       const cause = inFlight.get(number)!;
       const message = cause.message!;
-      message.left = warmUp + Math.round(left * 1000);
-      message.isDialed = traced.transport === 'dialed';
+      const departure = warmUp + Math.round(left * 1000);
       const isLost = arrives === null;
-      cause.due = isLost ? message.left + delay(from, to) : warmUp + Math.round(arrives * 1000);
+      cause.due = isLost ? departure + delay(from, to) : warmUp + Math.round(arrives * 1000);
       const kind = protocol.kinds ? kinds.indexOf(traced.kind) : 0;
-      message.index = recorder.messages.add(from, to, kind, message.left, cause.due, isLost);
+      message.index = recorder.messages.add(from, to, kind, departure, cause.due, isLost);
       if (isLost) inFlight.delete(number);
+      else if (recorder.followsHops(cause.due)) message.waits = listWaits();
       run.onMessage?.({ ...traced, message: value });
     }
 
@@ -154,7 +155,7 @@ export function followCauses(recorder: Recorder): Instrument {
         const { message, name } = current.message ? current : (current.before ?? current);
         return message && (received.get(`${from} ${node} ${name}`) ?? -1);
       },
-      steps: (since) => traceSteps(current, since, now, run, delay),
+      steps: (since) => traceSteps(current, since, now, run.time.network.jitter > 0, delay),
     });
 
     const { start, timeout, unreachable, reachable, end } = protocol;
@@ -191,7 +192,7 @@ export function followCauses(recorder: Recorder): Instrument {
       end: end && ((node) => handle(node, 'end', (instrumented) => protocol.end!(instrumented))),
     };
     return [
-      { ...run, onMessage },
+      { ...run, onMessage, onWaits: (list) => (listWaits = list) },
       { ...program, protocol: wrapped },
     ];
   };
@@ -205,7 +206,7 @@ function traceSteps(
   last: Cause,
   since: number,
   now: number,
-  run: RunContext,
+  hasJitter: boolean,
   delay: (from: number, to: number) => number,
 ): Step[] {
   const steps: Step[] = [];
@@ -224,29 +225,27 @@ function traceSteps(
       continue;
     }
     const link = { node, peer: message.to, name };
-    const why = delayCause(run, message.isDialed);
-    add(message.left + delay(node, message.to), { ...link, kind: StepKind.DELAY, cause: why });
-    add(message.left, { ...link, kind: StepKind.LINK });
-    add(begin, { ...link, kind: StepKind.UPLINK });
+    let reached = due;
+    for (const [wait, duration] of message.waits.toReversed()) {
+      reached -= duration;
+      if (wait === 'link') add(reached + delay(node, message.to), { ...link, ...STEPS.measured });
+      // Without jitter, an earlier message can be slower only because it was lost.
+      add(reached, { ...link, ...STEPS[wait === 'order' && !hasJitter ? 'earlierLoss' : wait] });
+    }
   }
   return steps.reverse();
 }
 
-/**
- * Returns a text that lists all possible reasons why a message in this run can take longer than the link latency. The
- * network model does not report which of these reasons applies to a given message.
- */
-function delayCause({ configuration, time, faults }: RunContext, isDialed: boolean): string {
-  const { jitter, streams, measured } = time.network;
-  const isLossy = streams !== 'reliable' && (configuration.faults?.loss ?? 0) > 0;
-  const canRetransmit =
-    time.workload.kind === 'broadcast' && (isLossy || faults.hasOutages || faults.hasPartitions);
-  const causes = [
-    measured && 'the latency measured between the hosts',
-    isDialed && 'the handshake',
-    jitter > 0 && 'jitter',
-    canRetransmit && 'a retransmission of this or an earlier message',
-    faults.hasSlowNodes && 'a slow receiver',
-  ];
-  return causes.filter(Boolean).join(' or ');
-}
+/** The step that shows each wait. `measured` is the real latency that the prediction of a live run adds to a link. */
+const STEPS: Readonly<Record<Wait[0] | 'measured' | 'earlierLoss', Step>> = {
+  link: { kind: StepKind.LINK },
+  uplink: { kind: StepKind.UPLINK },
+  window: { kind: StepKind.WINDOW },
+  retransmission: { kind: StepKind.RETRANSMISSION },
+  earlierLoss: { kind: StepKind.RETRANSMISSION, cause: 'an earlier message' },
+  handshake: { kind: StepKind.DELAY, cause: 'the handshake' },
+  jitter: { kind: StepKind.DELAY, cause: 'jitter' },
+  order: { kind: StepKind.DELAY, cause: 'an earlier message of its stream' },
+  receiver: { kind: StepKind.DELAY, cause: 'a slow receiver' },
+  measured: { kind: StepKind.DELAY, cause: 'the latency measured between the hosts' },
+};

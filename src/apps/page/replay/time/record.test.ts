@@ -8,7 +8,7 @@ import { graphFromEdges } from '../../../../graph/index.ts';
 import { TIMED_PROTOCOLS } from '../../../../model/protocols/timed-protocols.ts';
 import { TIMED_OUTCOME_LIST } from '../../../../simulation/record/outcomes.ts';
 import { NO_GRAPH, simulateWith } from '../../../library/simulate-with.ts';
-import { recordRun, recordTrace } from './record.ts';
+import { createTraceRecorder, recordRun } from './record.ts';
 
 const { flood, gossipsub, plumtree } = TIMED_PROTOCOLS;
 const line = (nodes) => {
@@ -82,6 +82,36 @@ test('follows a pulled item back to the heartbeat that announced it', async () =
   ]);
 });
 
+/** Returns the time by kind of step that an item takes over one link with 50 ms of latency. */
+async function waitsOf(changes, repetition = 1) {
+  const { hops } = await recordRun(
+    broadcastOf(flood, { graph: line(2), streams: 'tcp', ...changes }),
+    repetition,
+  );
+  const waits = {};
+  for (const [kind, duration] of stepsOf(hops[1])) waits[kind] = (waits[kind] ?? 0) + duration;
+  return waits;
+}
+
+test('names the congestion window or the uplink, whichever holds a large item back', async () => {
+  // The window starts at 10 segments and doubles, so 70 segments need two more round trips.
+  assert.equal(await waitsOf({ itemBytes: 90_000 }), { WINDOW: 200, LINK: 50 });
+  const { UPLINK, WINDOW = 0 } = await waitsOf({ itemBytes: 90_000, upload: 1e5 });
+  // The payload takes 7.2 s, and the headers of its segments up to 5 % more.
+  assert.ok(UPLINK >= 7200 && UPLINK < 7560 && WINDOW === 0, `${UPLINK} and ${WINDOW}`);
+});
+
+test('names a retransmission only for a lost packet, and jitter only with jitter', async () => {
+  const kinds = new Set();
+  for (let repetition = 1; repetition <= 12; repetition++) {
+    const { LINK, ...others } = await waitsOf({ faults: { loss: 0.4, outages: [] } }, repetition);
+    assert.is(LINK, 50);
+    kinds.add(`${Object.keys(others)}`);
+  }
+  assert.equal([...kinds].sort(), ['', 'RETRANSMISSION']);
+  assert.equal(Object.keys(await waitsOf({ jitter: 5000 })), ['LINK', 'DELAY']);
+});
+
 test('in any run, steps add up to the times of deliveries, and counts are those of the row', () =>
   fc.assert(
     fc.asyncProperty(
@@ -98,6 +128,7 @@ test('in any run, steps add up to the times of deliveries, and counts are those 
         latency: fc.constantFrom('0', '10ms..150ms', 'regions'),
         jitter: fc.constantFrom(undefined, '5ms'),
         upload: fc.constantFrom(undefined, '100kbit'),
+        itemSize: fc.constantFrom(undefined, '4kB', '30kB'),
         seed: fc.nat(),
         faults: fc.constantFrom(
           undefined,
@@ -107,6 +138,8 @@ test('in any run, steps add up to the times of deliveries, and counts are those 
         ),
       }),
       async (options) => {
+        // SWIM's items must fit into a datagram.
+        if (options.protocol === 'swim') options.itemSize = undefined;
         const isExchange = /pull/.test(options.protocol);
         const workload = isExchange
           ? { start: 'source' }
@@ -233,7 +266,9 @@ test('has the beliefs from which the times of a detection follow', async () => {
 test('reads a live run from its trace, also while it goes on', async () => {
   const configuration = broadcastOf(flood, { graph: line(6) });
   const { trace, spread } = playOnHosts(configuration);
-  const { hops, items, messages, isLive } = await recordTrace(configuration, 1, trace);
+  const follow = () => createTraceRecorder(configuration, 1, trace.hosts, { item: 1 });
+  const whole = await follow()(trace);
+  const { hops, items, messages, isLive } = whole;
   assert.equal(
     [isLive, items[0].last, hops.map(({ before }) => before)],
     [true, spread.times.max, [undefined, 0, 1, 2, 3, 4]],
@@ -243,14 +278,13 @@ test('reads a live run from its trace, also while it goes on', async () => {
     hops.slice(1).map(({ time }) => time),
   );
   assert.ok(messages.fates.every((fate) => fate === MessageFate.FIRST_COPY));
-  const facts = trace.facts.map((piece) => piece.subarray(0, 6 * 4));
-  const early = await recordTrace(
-    configuration,
-    1,
-    { ...trace, facts, until: 70_000 },
-    { item: 1 },
-  );
+  const [all] = trace.facts;
+  const [first, rest] = [all.slice(0, 6 * 4), all.slice(6 * 4)];
+  const recorder = follow();
+  const early = await recorder({ ...trace, facts: [first], until: 70_000 });
   assert.equal([early.items[0].reached, early.begin + early.length, early.outcomes], [1, 70, {}]);
+  // A piece that was read is not read again.
+  assert.equal(await recorder({ ...trace, facts: [first.fill(Number.NaN), rest] }), whole);
 });
 
 test('refuses an item that the run lacks, and edges that are no nodes', async () => {

@@ -4,10 +4,7 @@
  */
 import { create } from '@bufbuild/protobuf';
 import { inputError } from '../../../../base/errors/index.ts';
-import {
-  RecordedNetworkSchema,
-  type Recording,
-} from '../../../../base/gen/gossip/v1/recording_pb.ts';
+import { type Recording, RecordingSchema } from '../../../../base/gen/gossip/v1/recording_pb.ts';
 import { EXCHANGE_KINDS } from '../../../../engine/events/exchanges.ts';
 import type { TimedMeasurements } from '../../../../engine/events/measurements.ts';
 import { createTimedRun } from '../../../../engine/events/run.ts';
@@ -26,7 +23,7 @@ import type { RunOutcome } from '../../../../simulation/record/outcomes.ts';
 import { listEdgeEndpoints } from '../edges.ts';
 import { createYield } from '../yield.ts';
 import { followCauses, listKinds } from './causes.ts';
-import { countItems, createRecorder, type Recorder } from './recorder.ts';
+import { countItems, createRecorder, type Recorder, type RecordingFields } from './recorder.ts';
 
 /** What to record of a run. */
 export interface RecordOptions {
@@ -59,11 +56,16 @@ const MAX_EVENTS = 2 ** 25;
  * @throws GossipError `input` if there is no such item, the run is too long, or a handler throws. If the signal aborts,
  * throws its reason.
  */
-export async function recordRun(
+export async function recordRun(...given: Parameters<typeof recordFields>): Promise<Recording> {
+  return create(RecordingSchema, await recordFields(...given));
+}
+
+/** Like `recordRun`, but returns a plain object. A worker that calls only this function needs no protobuf runtime. */
+export async function recordFields(
   configuration: HostConfiguration,
   repetition: number,
   options: RecordOptions = {},
-): Promise<Recording> {
+): Promise<RecordingFields> {
   const recorder = createRecorder(
     configuration,
     repetition,
@@ -87,39 +89,45 @@ export async function recordRun(
 }
 
 /**
- * Builds the recording of a live run from its trace. The run may still be in progress.
+ * Returns the recording of a live run from its trace. While the run is in progress, call it again with the longer
+ * trace: only the new facts are processed. After it has thrown, it must not be called again.
  *
- * @throws GossipError `input` if there is no such item, or if the trace contains an impossible event. If the signal
- * aborts, throws its reason.
+ * @throws GossipError `input` if the trace contains an impossible event. If the signal aborts, throws its reason.
  */
-export async function recordTrace(
+export type TraceRecorder = (trace: Trace | TraceSoFar) => Promise<Recording>;
+
+/**
+ * Creates the recorder for the trace of one live run.
+ *
+ * @param hosts the hosts of that trace
+ * @throws GossipError `input` if there is no such item
+ */
+export function createTraceRecorder(
   configuration: HostConfiguration,
   repetition: number,
-  trace: Trace | TraceSoFar,
+  hosts: Parameters<typeof withMeasuredLatencies>[1],
   options: RecordOptions = {},
-): Promise<Recording> {
-  // While the run is in progress, default to item 0, which means the whole run. A single item would finish spreading
-  // too quickly to watch.
-  const item = resolveItem(configuration, options.item ?? ('until' in trace ? 0 : undefined));
+): TraceRecorder {
+  const item = resolveItem(configuration, options.item);
   const recorder = createRecorder(configuration, repetition, item);
-  const addMessages = followFacts(
-    withMeasuredLatencies(configuration, trace.hosts),
-    repetition,
-    recorder,
-  );
+  const measured = withMeasuredLatencies(configuration, hosts);
+  const addMessages = followFacts(measured, repetition, recorder);
   const judge = createJudge(configuration, repetition, 1, recorder);
   const yieldIfDue = createYield(options.signal);
-  for (const piece of trace.facts) {
-    addMessages(piece);
-    if (piece.length > 0) judge.add(0, piece, piece.at(-WIDTH)!);
-    await yieldIfDue();
-  }
-  judge.add(0, new Float64Array(0), 'until' in trace ? trace.until : Infinity);
-  const reached = 'until' in trace ? trace.until : judge.end(trace);
-  return {
-    ...finishRecording(configuration, recorder, reached, options),
-    edgesName: '',
-    isLive: true,
+  let [pieces, until] = [0, -Infinity];
+  return async (trace) => {
+    while (pieces < trace.facts.length) {
+      const piece = trace.facts[pieces++];
+      addMessages(piece);
+      if (piece.length > 0) judge.add(0, piece, piece.at(-WIDTH)!);
+      await yieldIfDue();
+    }
+    // Requests can overtake each other, so a trace can be shorter than an earlier one.
+    until = Math.max(until, 'until' in trace ? trace.until : Infinity);
+    judge.add(0, new Float64Array(0), until);
+    const reached = 'until' in trace ? until : judge.end(trace);
+    const fields = finishRecording(configuration, recorder, reached, options);
+    return create(RecordingSchema, { ...fields, edgesName: '', isLive: true });
   };
 }
 
@@ -188,7 +196,7 @@ function finishRecording(
   recorder: Recorder,
   reached: TimedMeasurements | number,
   { names, regions, outcomes = [] }: RecordOptions,
-): Recording {
+): RecordingFields {
   const { network, warmUp, workload } = time!;
   const { latency } = network;
   const isOver = typeof reached !== 'number';
@@ -199,7 +207,7 @@ function finishRecording(
   const kinds = workload.kind === 'exchanges' ? EXCHANGE_KINDS : listKinds(timedProtocol!);
   recording.isRunning = !isOver;
   recording.messages!.kindNames = [...kinds];
-  recording.network = create(RecordedNetworkSchema, {
+  recording.network = {
     names: Array.from({ length: graph.nodeCount }, (_, node) => names?.[node] ?? `${node}`),
     ...listEdgeEndpoints(graph),
     ...(latency.kind === 'regions' && {
@@ -213,7 +221,8 @@ function finishRecording(
       latitudes: Array.from(latency.latitudes),
       longitudes: Array.from(latency.longitudes),
     }),
-  });
+  };
+  recording.outcomes = {};
   for (const { name, of } of isOver ? outcomes : []) {
     const value = of(reached as never);
     if (value !== null) recording.outcomes[name] = value;

@@ -3,12 +3,11 @@
  * trace of a live run. All times are microseconds since the nodes started; `end` converts them to the milliseconds that
  * a Recording uses.
  */
-import { create, type MessageInitShape } from '@bufbuild/protobuf';
+import type { MessageInitShape } from '@bufbuild/protobuf';
 import {
   MessageFate,
   type RecordedHopSchema,
-  type Recording,
-  RecordingSchema,
+  type RecordingSchema,
 } from '../../../../base/gen/gossip/v1/recording_pb.ts';
 import { createAgreement } from '../../../../engine/events/agreement.ts';
 import { BELIEFS, UNKNOWN } from '../../../../engine/events/beliefs.ts';
@@ -19,6 +18,9 @@ import type { HostConfiguration } from '../../../../model/index.ts';
 import { hasFullViews, isMembership } from '../../../../model/protocols/timed-protocol.ts';
 import { createTimedFaults, type TimedFaults } from '../../../../model/time/faults.ts';
 import { createChanges, createEdges, createMessages, type Edges, type Messages } from './lists.ts';
+
+/** The fields of a Recording, as a plain object. */
+export type RecordingFields = Omit<MessageInitShape<typeof RecordingSchema>, '$typeName'>;
 
 type Hop = MessageInitShape<typeof RecordedHopSchema> & { node: number; time: number };
 
@@ -45,8 +47,8 @@ export interface Recorder extends Edges {
   followsHops(time: number): boolean;
   /** Sets the explainer. Must be called before any node reports that it has received a copy of an item. */
   explainBy(explainer: Explainer): void;
-  /** Returns the recording of the run up to this time, without its network and outcomes. */
-  end(time: number, isOver: boolean): Recording;
+  /** Returns the recording of the run up to this time, without its network and outcomes. It can then go on. */
+  end(time: number, isOver: boolean): RecordingFields;
 }
 
 /** Returns the number of items that a run has. */
@@ -98,7 +100,7 @@ export function createRecorder(
           : computeShownDuration(first, copies.hops, copies.duplicates);
       const end = Math.max(first, Math.min(now, first + wanted));
       const joiners = Array.from(faults.goneAt.keys()).filter((node) => !faults.isFounder(node));
-      return create(RecordingSchema, {
+      return {
         items,
         item,
         edgesName,
@@ -114,7 +116,7 @@ export function createRecorder(
         ...(beliefs && {
           beliefs: { hasFullViews: isFull, joiners, changes: beliefs.until(end, ms) },
         }),
-      });
+      };
     },
   };
 }

@@ -7,7 +7,6 @@ import {
   RunPlaceSchema,
 } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { startThread } from '../../../../base/runtime/index.ts';
-import type { RunRow } from '../../../../simulation/storage/index.ts';
 import { runMessage } from '../stored/messages.ts';
 import { createNotifier, type Notifier } from './notifier.ts';
 import type { PreparedGraph, PreparedSimulation } from './prepare.ts';
@@ -54,6 +53,13 @@ const FINAL_STATES: Readonly<Record<JobResult['state'], JobState>> = {
   failed: JobState.FAILED,
 };
 
+/** Returns the fields of the message Job that are known before the simulation starts. */
+export function describeJob(prepared: PreparedSimulation) {
+  const { name, folder, algorithm, runs } = prepared;
+  const graphs = prepared.graphs.map(({ source }) => source.name);
+  return { name, folder, algorithm, graphs, runs, isTimed: prepared.timedOutcomes !== undefined };
+}
+
 /**
  * Creates a queued job.
  *
@@ -65,7 +71,7 @@ export function createJob(
   { onChange, notice }: JobEvents,
 ): ServerJob {
   const id = randomUUID();
-  const { name, folder, algorithm, graphs, runs } = prepared;
+  const { folder, graphs, timedOutcomes } = prepared;
   const notifier = createNotifier();
   const roundBuffer = createRoundBuffer();
   const recent = createRecentRuns();
@@ -108,22 +114,18 @@ export function createJob(
         changed();
         break;
       case 'rows':
-        recent.add(event.rows);
+        recent.add(event.rows.map((row) => runMessage(row, timedOutcomes)));
         changed();
     }
   }
 
   function message(before: number): JobMessage {
     return {
+      ...describeJob(prepared),
       id,
-      name,
-      folder,
-      algorithm,
-      graphs: graphs.map(({ source }) => source.name),
       state,
       before: state === JobState.WAITING ? before : 0,
       finished: recent.count,
-      runs,
       problem,
     };
   }
@@ -227,7 +229,7 @@ type RunMessage = ReturnType<typeof runMessage>;
 
 /** The most recently finished runs of a job. Each reader keeps track of its own position in the list. */
 interface RecentRuns {
-  add(rows: readonly RunRow[]): void;
+  add(finished: readonly RunMessage[]): void;
   /** The total number of finished runs, including runs that were dropped from the list. */
   readonly count: number;
   /** Returns the runs from index `from` on, except those that were already dropped from the list. */
@@ -242,8 +244,8 @@ function createRecentRuns(): RecentRuns {
   let runs: RunMessage[] = [];
   let dropped = 0;
   return {
-    add(rows) {
-      for (const row of rows) runs.push(runMessage(row));
+    add(finished) {
+      for (const run of finished) runs.push(run);
       if (runs.length < 2 * RECENT_RUNS) return;
       dropped += runs.length - RECENT_RUNS;
       runs = runs.slice(-RECENT_RUNS);

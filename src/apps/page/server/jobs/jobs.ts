@@ -15,9 +15,15 @@ import {
   storedGraphs,
   type UploadedFile,
 } from './admission.ts';
-import { createJob, type FollowMessage, type JobMessage, type ServerJob } from './job.ts';
+import {
+  createJob,
+  describeJob,
+  type FollowMessage,
+  type JobMessage,
+  type ServerJob,
+} from './job.ts';
 import { createNotifier } from './notifier.ts';
-import type { PreparedSimulation } from './prepare.ts';
+import { formatResources, type PreparedSimulation, type PrepareRequest } from './prepare.ts';
 import { createPreparePool, type PreparePool } from './prepare-pool.ts';
 
 /** The options for starting simulations. */
@@ -42,6 +48,17 @@ interface StartRequest {
   readonly examples: readonly string[];
   readonly graphs: readonly Pick<GetGraphRequest, 'folder' | 'graph'>[];
   readonly onlyCheck: boolean;
+  readonly settings?: string;
+  readonly tables?: readonly UploadedFile[];
+}
+
+/** The fields of a StartSimulationsResponse. */
+interface StartResponse {
+  readonly jobs: JobMessage[];
+  readonly warnings: string[];
+  readonly read: string[];
+  readonly seconds: number;
+  readonly resources?: string;
 }
 
 /** The fields of a PreviewGraphRequest. */
@@ -67,7 +84,7 @@ export interface Jobs {
    * @throws ConnectError InvalidArgument with one `Problem` per error, ResourceExhausted if the request exceeds the
    * server's limits, or Unavailable during shutdown
    */
-  start(request: StartRequest): Promise<{ jobs: JobMessage[]; warnings: string[]; read: string[] }>;
+  start(request: StartRequest): Promise<StartResponse>;
   /**
    * Reads or generates a graph without starting a simulation. It loads the graph in the same way as `start`, and throws
    * the same errors.
@@ -114,7 +131,7 @@ const BYTES_PER_VALUE = 17;
  * of them run at the same time, each in its own thread.
  */
 export function createJobs(options: JobsOptions): Jobs {
-  const { limits, notice } = options;
+  const { limits, notice, results, environment, strategies, protocols } = options;
   // Leave one core free for serving requests.
   const threads = Math.max(1, availableParallelism() - 1);
   const preparing = createPreparePool();
@@ -144,10 +161,7 @@ export function createJobs(options: JobsOptions): Jobs {
     return jobs.find((job) => job.folder === folder && !job.isOver());
   }
 
-  function add(prepared: PreparedSimulation): ServerJob {
-    const nodes = Math.max(...prepared.graphs.map(({ source }) => source.graph.nodeCount));
-    const isLarge = nodes * prepared.maxRounds * BYTES_PER_VALUE > MAX_HISTORY_BYTES;
-    const { results, environment, strategies, protocols } = options;
+  function add(prepared: PreparedSimulation, started: string): ServerJob {
     const job = createJob(
       prepared,
       {
@@ -157,8 +171,8 @@ export function createJobs(options: JobsOptions): Jobs {
         strategies,
         protocols,
         jobs: threads,
-        history: isLarge ? 'none' : null,
-        timestamp: timestamp(new Date()),
+        history: hasLargeHistory(prepared) ? 'none' : null,
+        timestamp: started,
       },
       { onChange: notifier.notify, notice },
     );
@@ -199,25 +213,28 @@ export function createJobs(options: JobsOptions): Jobs {
     list,
     graphs,
     ended: () => ended,
-    async start({ files, examples, graphs: stored, onlyCheck }) {
+    async start(request) {
       throwIfStopped();
-      const prepared = await preparing.prepare({
-        files: checkedFiles(files),
-        examples,
-        graphs: await storedGraphs(stored, options.graphOf),
-        strategies: options.strategies,
-        protocols: options.protocols,
-        jobs: threads,
-      });
+      const prepared = await preparing.prepare(await toPrepareRequest(request, options, threads));
       const { simulations, warnings, read } = accepted(prepared);
       throwIfStopped();
       const added = simulations.filter(
         (simulation) => findDuplicate(simulation) === undefined,
       ).length;
       enforceLimits(limits, simulations, Math.max(0, waiting().length + added - freeSlots()));
-      const notes = { warnings: [...warnings], read: [...read] };
-      if (onlyCheck) return { jobs: simulations.map(toCheckedJobMessage), ...notes };
-      const started = simulations.map((simulation) => findDuplicate(simulation) ?? add(simulation));
+      const seconds = simulations.reduce((sum, simulation) => sum + simulation.seconds, 0);
+      const notes = { warnings: [...warnings], read: [...read], seconds };
+      if (request.onlyCheck)
+        return {
+          jobs: simulations.map(describeJob),
+          ...notes,
+          resources: describeResources(request, simulations),
+        };
+      // A common timestamp marks simulations as those of one command.
+      const now = timestamp(new Date());
+      const started = simulations.map(
+        (simulation) => findDuplicate(simulation) ?? add(simulation, now),
+      );
       advanceQueue();
       return { jobs: started.map((job) => job.message(countJobsAhead(job))), ...notes };
     },
@@ -258,6 +275,39 @@ export function createJobs(options: JobsOptions): Jobs {
   };
 }
 
+function hasLargeHistory({ graphs, maxRounds, timedOutcomes }: PreparedSimulation): boolean {
+  const nodes = Math.max(...graphs.map(({ source }) => source.graph.nodeCount));
+  return !timedOutcomes && nodes * maxRounds * BYTES_PER_VALUE > MAX_HISTORY_BYTES;
+}
+
+async function toPrepareRequest(
+  { files, examples, graphs, settings, tables = [] }: StartRequest,
+  { graphOf, strategies, protocols }: JobsOptions,
+  jobs: number,
+): Promise<PrepareRequest> {
+  // The limits on uploads apply to files and tables together.
+  const checked = checkedFiles([...files, ...tables]);
+  return {
+    files: checked.slice(0, files.length),
+    tables: checked.slice(files.length),
+    graphs: await storedGraphs(graphs, graphOf),
+    settings,
+    examples,
+    strategies,
+    protocols,
+    jobs,
+  };
+}
+
+/** Returns StartSimulationsResponse.resources. With tables, it would repeat them in each simulation. */
+function describeResources(
+  { settings, tables = [] }: StartRequest,
+  simulations: readonly PreparedSimulation[],
+): string {
+  const isShort = tables.length === 0 && simulations.every(({ graphs }) => graphs.length === 1);
+  return settings && isShort ? formatResources(simulations) : '';
+}
+
 /** Polls for live runs until the returned timer is cleared, and calls `changed` whenever the list of runs changes. */
 function poll(findLive: FindLive, changed: () => void) {
   const live = {
@@ -270,17 +320,6 @@ function poll(findLive: FindLive, changed: () => void) {
     }, POLL_INTERVAL_MS),
   };
   return live;
-}
-
-/** Returns the `Job` message for a simulation that was validated but not started. */
-function toCheckedJobMessage({
-  name,
-  folder,
-  algorithm,
-  graphs,
-  runs,
-}: PreparedSimulation): JobMessage {
-  return { name, folder, algorithm, graphs: graphs.map(({ source }) => source.name), runs };
 }
 
 /**

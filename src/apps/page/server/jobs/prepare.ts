@@ -1,25 +1,36 @@
+import { stringify } from 'yaml';
 import { GossipError, inputError } from '../../../../base/errors/index.ts';
+import { getMemoryLimits } from '../../../../base/runtime/memory.ts';
 import { type GraphSource, shareGraph } from '../../../../graph/index.ts';
+import {
+  computeSimulationSizes,
+  estimateNeeds,
+  type Needs,
+} from '../../../../simulation/estimate/index.ts';
 import { announceBetweenness, countRuns } from '../../../../simulation/index.ts';
 import {
   type NamedBytes,
+  openInMemory,
   type PlannedSimulation,
   parseResources,
-  planResources,
   rejectDuplicateNames,
   type SimulatedGraph,
   type SimulationPlan,
   type SimulationSource,
   summarizeReadGraphs,
-  withoutOrderNotice,
 } from '../../../../simulation/plan/index.ts';
 import { openProtocols, openStrategies } from '../../../../simulation/plugins/index.ts';
+import { listRunOutcomes } from '../../../../simulation/record/create-record.ts';
 import { exampleFile } from './examples.ts';
 import { type Problem, requestProblem, toProblems } from './problems.ts';
+import { planWithSettings } from './settings.ts';
 
 /** The input for preparing simulations. */
 export interface PrepareRequest {
   readonly files: readonly NamedBytes[];
+  /** `settings` and `tables` are as in StartSimulationsRequest. */
+  readonly settings?: string;
+  readonly tables?: readonly NamedBytes[];
   /** The names of the built-in examples to include. */
   readonly examples: readonly string[];
   /** Graphs of stored simulations. */
@@ -51,6 +62,10 @@ export interface PreparedSimulation {
   readonly algorithm: string;
   readonly runs: number;
   readonly maxRounds: number;
+  /** The names of the outcomes of a timed simulation. Absent for a simulation in rounds. */
+  readonly timedOutcomes?: readonly string[];
+  /** The estimated time that it takes in one thread. */
+  readonly seconds: number;
 }
 
 export type Preparation =
@@ -81,46 +96,59 @@ export async function prepare(request: PrepareRequest): Promise<Preparation> {
     const { graphs, simulations, warnings } = await parseResources(files, MAX_UNPACKED_BYTES);
     const resources = { graphs: [...graphs, ...request.graphs], simulations };
     rejectDuplicateNames(resources.graphs);
-    if (simulations.length === 0)
-      throw inputError('these files contain no Simulation resource, so there is nothing to run');
+    const { settings = '', tables = [] } = request;
     const strategies = openStrategies(request.strategies, openProtocols(request.protocols));
-    const planning = await planResources({ resources, strategies, maxBytes: MAX_UNPACKED_BYTES });
+    const notices = new Set(warnings);
+    const readTables: string[] = [];
+    const planning = await planWithSettings(
+      settings,
+      { resources, strategies, maxBytes: MAX_UNPACKED_BYTES },
+      {
+        pathOf: (name) => name,
+        open: openInMemory(tables, MAX_UNPACKED_BYTES),
+        onRead: (line) => readTables.push(line),
+        warn: (text) => notices.add(text),
+      },
+    );
     const problems = planning.problems.flatMap(({ error, simulation }) =>
       toProblems(error, simulation?.place),
     );
-    const notices = new Set(planning.warnings);
-    const uploaded = graphs.filter(({ file }) => request.files.some(({ name }) => name === file));
-    const read = summarizeReadGraphs(
-      uploaded,
-      planning.planned.map(({ plan }) => plan),
-    );
-    const isUploaded = uploaded.length === resources.graphs.length;
-    for (const { simulation, plan } of planning.planned) {
+    for (const warning of planning.warnings) notices.add(warning);
+    const prepared = planning.planned.map((planned) => {
+      const { simulation, plan } = planned;
+      const sizes = computeSimulationSizes(plan);
+      const needs = estimateNeeds(sizes, { on: 'memory', jobs: 1 }, getMemoryLimits());
       const error =
-        checkNotTimed(plan) ??
+        checkTimed(plan, needs) ??
         checkMeasureDuration(plan, request.jobs, (text) => notices.add(text));
       if (error !== null) problems.push(...toProblems(error, simulation.place));
-      for (const warning of isUploaded ? withoutOrderNotice(plan).warnings : plan.warnings)
-        notices.add(warning);
-    }
-    if (problems.length > 0) return { problems };
-    return {
-      simulations: planning.planned.map(toPreparedSimulation),
-      warnings: [...warnings, ...notices],
-      read,
-    };
+      for (const warning of plan.warnings) notices.add(warning);
+      return toPreparedSimulation(planned, needs);
+    });
+    if (problems.length > 0)
+      return {
+        problems: [
+          ...new Map(problems.map((problem) => [JSON.stringify(problem), problem])).values(),
+        ],
+      };
+    const uploaded = graphs.filter(({ file }) => request.files.some(({ name }) => name === file));
+    const plans = planning.planned.map(({ plan }) => plan);
+    const read = [...summarizeReadGraphs(uploaded, plans), ...readTables];
+    return { simulations: prepared, warnings: [...notices], read };
   } catch (error) {
     if (!(error instanceof GossipError)) throw error;
     return { problems: toProblems(error) };
   }
 }
 
-/** Returns an error if the plan is for a timed simulation, which the web UI cannot start. Otherwise returns null. */
-function checkNotTimed({ name, timedKind }: SimulationPlan): GossipError | null {
-  if (timedKind === undefined) return null;
-  return inputError(
-    `${name} is a timed simulation, which the web UI can show but not start: start it with the command gossip run`,
-  );
+/** Returns an error if a timed simulation cannot run in the memory of this server. Otherwise returns null. */
+function checkTimed(
+  { name, spec, timedKind }: SimulationPlan,
+  { problems }: Needs,
+): GossipError | null {
+  if (spec.live)
+    return inputError(`${name} is live, so it needs hosts: start it with the command gossip run`);
+  return timedKind && problems.length > 0 ? inputError(problems[0], { field: 'spec.nodes' }) : null;
 }
 
 /** Returns an error if computing betweenness for the plan's graphs would take too long. Otherwise returns null. */
@@ -143,7 +171,10 @@ function checkMeasureDuration(
   return null;
 }
 
-function toPreparedSimulation({ simulation, plan }: PlannedSimulation): PreparedSimulation {
+function toPreparedSimulation(
+  { simulation, plan }: PlannedSimulation,
+  { time }: Needs,
+): PreparedSimulation {
   const { name, folder, algorithm, maxRounds, seed } = plan;
   return {
     simulation,
@@ -158,7 +189,23 @@ function toPreparedSimulation({ simulation, plan }: PlannedSimulation): Prepared
     algorithm: algorithm.name,
     runs: countRuns([plan]),
     maxRounds,
+    timedOutcomes: plan.timedKind && listRunOutcomes(plan).map(({ name }) => name),
+    seconds: time.total,
   };
+}
+
+/** Writes prepared simulations as a YAML file of Simulation resources. Each must have one graph. */
+export function formatResources(simulations: readonly PreparedSimulation[]): string {
+  const documents = simulations.map(({ simulation: { name, spec }, graphs }) => {
+    const graphSelector = spec.nodes ? undefined : { matchLabels: { name: graphs[0].source.name } };
+    const isEmpty = (value: unknown) => JSON.stringify(value) === '{}';
+    const fields = Object.entries({ ...spec, graphSelector }).filter(
+      ([, value]) => !isEmpty(value),
+    );
+    const resource = { apiVersion: 'gossip.io/v1', kind: 'Simulation', metadata: { name } };
+    return stringify({ ...resource, spec: Object.fromEntries(fields) }, { lineWidth: 0 });
+  });
+  return documents.join('---\n');
 }
 
 function toSharedSource(source: GraphSource): GraphSource {

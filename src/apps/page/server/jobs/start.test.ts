@@ -61,12 +61,11 @@ test('a check lists the simulations of files, including compressed ones', async 
   assert.is(again.jobs[0].folder, folder);
 });
 
-test('refuses a Simulation in time, and names the command that plays it', async () => {
-  for (const field of ['protocol: flood', 'live: true']) {
-    const yaml = file('late.yaml', simulationYaml('late', 'triangle', field));
-    const [{ text }] = await problems(started, TRIANGLE, yaml);
-    assert.match(text, /late is a timed simulation.* gossip run$/);
-  }
+test('accepts a timed Simulation, but names the command for a live one', async () => {
+  const yaml = (field: string) => file('late.yaml', simulationYaml('late', 'triangle', field));
+  assert.ok((await check(started, TRIANGLE, yaml('protocol: flood'))).jobs[0].isTimed);
+  const [{ text }] = await problems(started, TRIANGLE, yaml('live: true'));
+  assert.match(text, /late is live.* gossip run$/);
 });
 
 test('reports all errors of a Simulation with file, line and field', async () => {

@@ -3,7 +3,6 @@ import type { MessageInitShape } from '@bufbuild/protobuf';
 import {
   buildSamples,
   comparisonMessage,
-  describeSample,
   roundsOf,
   type Sample,
   summarize,
@@ -27,7 +26,7 @@ const MAX_CANDIDATES = 16;
 /** The maximum number of runs per candidate. It is limited because the web UI draws a dot for each run. */
 const MAX_RUNS = 20_000;
 /**
- * Limits on the amount of data in a trend. They are needed because the server computes trends on its main thread, and
+ * Limits on the amount of data in an answer or a trend. They are needed because the server computes these on its main thread, and
  * other requests must wait during that computation.
  */
 const TREND_LIMITS = { contestants: 500, samples: 2000, runs: 200_000 };
@@ -48,7 +47,7 @@ export interface LoadedCandidate {
  * has too many candidates.
  */
 export interface CandidateLoader {
-  /** Returns one entry for each requested candidate. */
+  /** Returns one entry for each requested candidate. All must be in rounds. */
   loadForRanking(
     request: Pick<CompareSimulationsRequest, 'contestants' | 'baseline'>,
   ): Promise<LoadedCandidate[]>;
@@ -56,7 +55,9 @@ export interface CandidateLoader {
    * Returns one entry for each selected pair of execution and graph, without duplicates. A candidate that does not name
    * a graph selects all executions of its simulation on all graphs.
    */
-  loadForTrend(candidates: readonly Contestant[]): Promise<LoadedCandidate[]>;
+  loadAll(candidates: readonly Contestant[]): Promise<LoadedCandidate[]>;
+  /** Returns one execution on one graph. */
+  load(candidate: Pick<Contestant, 'folder' | 'graph' | 'execution'>): Promise<LoadedCandidate>;
 }
 
 /**
@@ -69,10 +70,13 @@ export function createCandidateLoader(
   loadRows: LoadRows,
   findKnowledge: (algorithm: string) => Promise<Knowledge | null>,
 ): CandidateLoader {
-  async function enter(candidate: Contestant): Promise<LoadedCandidate> {
+  async function load(
+    candidate: Pick<Contestant, 'folder' | 'graph' | 'execution'>,
+    kind?: 'rounds',
+  ): Promise<LoadedCandidate> {
     const { folder, graph } = candidate;
     const execution = candidate.execution || 1;
-    const simulation = await find(folder);
+    const simulation = await find(folder, kind);
     checkGraphExists(simulation, graph);
     const runs: PartialRunRow[] = [];
     for await (const row of loadRows(simulation, graph)) {
@@ -85,7 +89,7 @@ export function createCandidateLoader(
       throw missing(`${folder} has no finished run of execution ${execution} on ${graph}`);
     }
     const knows = await findKnowledge(simulation.algorithm);
-    return { simulation, graph, sample: { ...describeSample(simulation, knows, runs[0]), runs } };
+    return { simulation, graph, sample: buildSamples(simulation, knows, runs)[0] };
   }
 
   async function loadAllExecutions(folder: string): Promise<LoadedCandidate[]> {
@@ -94,20 +98,21 @@ export function createCandidateLoader(
     const rows = await collectAll(loadRows(simulation, null));
     if (rows.length === 0) throw missing(`${folder} has no finished run`);
     const samples = buildSamples(simulation, await findKnowledge(simulation.algorithm), rows);
-    return samples.map((sample) => ({ simulation, graph: sample.conditions.graph, sample }));
+    return samples.map((sample) => ({ simulation, graph: sample.runs[0].graph, sample }));
   }
 
   return {
+    load,
     async loadForRanking({ contestants, baseline }) {
       checkCandidateCount(contestants, MAX_CANDIDATES);
       if (baseline > contestants.length) {
         throw invalid(`baseline: ${baseline} is out of range. Use 0 to ${contestants.length}`);
       }
       const loaded: LoadedCandidate[] = [];
-      for (const candidate of contestants) loaded.push(await enter(candidate));
+      for (const candidate of contestants) loaded.push(await load(candidate, 'rounds'));
       return loaded;
     },
-    async loadForTrend(candidates) {
+    async loadAll(candidates) {
       checkCandidateCount(candidates, TREND_LIMITS.contestants);
       const loaded = new Map<string, LoadedCandidate>();
       let runs = 0;
@@ -115,7 +120,7 @@ export function createCandidateLoader(
         const { folder, graph } = candidate;
         for (const entry of graph === ''
           ? await loadAllExecutions(folder)
-          : [await enter(candidate)]) {
+          : [await load(candidate)]) {
           const key = JSON.stringify([folder, entry.graph, entry.sample.execution]);
           if (!loaded.has(key)) runs += entry.sample.runs.length;
           loaded.set(key, entry);
@@ -144,11 +149,11 @@ function checkTrendSize(samples: number, runs: number): void {
 }
 
 /** Implements SimulationService.compareSimulations. */
-export function compareSimulations(enter: CandidateLoader) {
+export function compareSimulations(loader: CandidateLoader) {
   return async (
     request: CompareSimulationsRequest,
   ): Promise<MessageInitShape<typeof CompareSimulationsResponseSchema>> => {
-    const loaded = await enter.loadForRanking(request);
+    const loaded = await loader.loadForRanking(request);
     // Let other tasks run first, because the comparison blocks the event loop for a while.
     await setImmediate();
     const samples = loaded.map(({ sample }) => sample);
@@ -163,24 +168,33 @@ export function compareSimulations(enter: CandidateLoader) {
   };
 }
 
-/** Returns the response fields of a candidate that do not depend on the other candidates. */
-function toCandidateMessage({ simulation, graph, sample }: LoadedCandidate) {
-  const { execution, runs, seed } = sample;
+/** Returns the response fields of a candidate in rounds that do not depend on the other candidates. */
+function toCandidateMessage(candidate: LoadedCandidate) {
+  const { execution, runs, conditions } = candidate.sample;
   const rounds = runs.map(roundsOf);
+  return {
+    ...executionMessage(candidate),
+    runs: runs.map(({ run }) => run),
+    rounds: runs.map((run) => run.num_rounds!),
+    converged: runs.map((run) => run.converged),
+    summary: summaryMessage(candidate.graph, execution, summarize(runs)),
+    quartiles: rounds.every(Number.isFinite) ? QUARTILES.map((q) => quantile(rounds, q)) : [],
+    furtherRuns: conditions.furtherRuns,
+  };
+}
+
+/** Returns the fields of the message Compared that say what a candidate is. */
+export function executionMessage({ simulation, graph, sample }: LoadedCandidate) {
+  const { execution, seed } = sample;
   return {
     contestant: { folder: simulation.folder, graph, execution },
     name: wellFormed(simulation.name),
     algorithm: wellFormed(simulation.algorithm),
     parameters: wellFormed(sample.parameters),
     seed: seed === null ? undefined : BigInt(seed),
-    runs: runs.map(({ run }) => run),
-    rounds: runs.map((run) => run.num_rounds!),
-    converged: runs.map((run) => run.converged),
-    summary: summaryMessage(graph, execution, summarize(runs)),
-    quartiles: rounds.every(Number.isFinite) ? QUARTILES.map((q) => quantile(rounds, q)) : [],
-    furtherRuns: sample.conditions.furtherRuns,
     fields: fieldsMessage(simulation, { graph, execution }),
     faults: describeFaults(simulation.manifest?.spec.faults),
     knows: sample.knows ?? '',
+    isTimed: sample.timedKind !== undefined,
   };
 }

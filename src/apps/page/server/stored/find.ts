@@ -7,7 +7,7 @@ import { failedPrecondition, invalid, missing } from './rpc-errors.ts';
 
 /**
  * Finds a stored simulation by its folder name. Throws ConnectError if the name is invalid, if the simulation does not
- * exist, or if it is not of the kind that the caller expects: round-based (the default) or timed.
+ * exist, or if it is not of the given kind: round-based or timed.
  */
 export type FindSimulation = (
   folder: string,
@@ -34,14 +34,14 @@ export function createFindSimulation(storage: Storage, ended: () => number): Fin
     weigh: () => 1,
     age: CACHE_TTL_MS,
   });
-  return async (folder, kind = 'rounds') => {
+  return async (folder, kind) => {
     checkFolderName(folder);
     const simulation = await found.get(`${ended()} ${folder}`, () => find(storage, folder));
     const isTimed = timedKindOf(simulation.manifest) !== undefined;
-    if (isTimed === (kind === 'time')) return simulation;
+    if (kind === undefined || isTimed === (kind === 'time')) return simulation;
     throw failedPrecondition(
       isTimed
-        ? `${folder} is a timed simulation, but this request needs a round-based simulation: watch it from the overview page, or run gossip results or gossip compare`
+        ? `${folder} is a timed simulation, but this request needs a round-based simulation: open it from the overview page`
         : `${folder} is a round-based simulation, but this request needs a timed simulation: open it from the overview page`,
     );
   };

@@ -1,7 +1,13 @@
+import { fileURLToPath } from 'node:url';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { memoryStorage, publishedObjects } from '../../../../analysis/results/storage.fixture.ts';
-import { csvRecords, runsCsvKey, type Storage } from '../../../../simulation/storage/index.ts';
+import {
+  createDirectoryStorage,
+  csvRecords,
+  runsCsvKey,
+  type Storage,
+} from '../../../../simulation/storage/index.ts';
 import { asStored, gossip } from '../../../cli/command.fixture.ts';
 import { runsCsv } from '../../web/views/simulations/runs-csv.ts';
 import { inResults, playInto, reader } from './reading.fixture.ts';
@@ -83,6 +89,24 @@ test('the CSV of mixed simulations is that of gossip results', () =>
     const downloaded = await runsCsv(reader(storage), folders.sort().map(all));
     assert.is(downloaded, stdout);
   }));
+
+test('timed runs download as gossip results exports them', async () => {
+  for (const name of [
+    'time-swim',
+    'time-gossipsub',
+    'time-mean',
+    'time-selections',
+    'live-flood',
+  ]) {
+    const path = fileURLToPath(
+      new URL(`../../../../../testing/results/format-2/${name}`, import.meta.url),
+    );
+    const client = reader(createDirectoryStorage(path));
+    const [{ folder }] = (await client.listSimulations({})).timed;
+    const { stdout } = await gossip('results', `${path}/${folder}`, '--format', 'csv');
+    assert.is(await runsCsv(client, [all(folder)]), stdout, name);
+  }
+});
 
 test('runs of the published system have the known columns', async () => {
   const folder = 'sim-wf-18946627-0e7d-45dd-8abb-66cb11d4e211';

@@ -1,11 +1,10 @@
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import pMap from 'p-map';
-import {
-  parametersText,
-  type SummarizedRun,
-  summarize,
-  summarizedRun,
-} from '../../../../analysis/compare/index.ts';
+import { createTable, selectColumns } from '../../../../analysis/answer/answer.ts';
+import type { OutcomeRow } from '../../../../analysis/compare/answers/columns.ts';
+import { wordingOf } from '../../../../analysis/compare/answers/rows.ts';
+import { buildSamples, parametersText } from '../../../../analysis/compare/index.ts';
+import { summarizeSamples } from '../../../../analysis/compare/summarize.ts';
 import { readRecords, type StoredSimulation } from '../../../../analysis/results/index.ts';
 import type {
   ExecutionSchema,
@@ -14,15 +13,14 @@ import type {
   GraphSummarySchema,
 } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { createCache } from '../../../../base/runtime/cache.ts';
-import { type Column, describeRuns } from '../../../../simulation/index.ts';
-import type { Connection } from '../../../../simulation/plan/graphs/connection.ts';
+import { type Column, describeRuns, listLeadingColumns } from '../../../../simulation/index.ts';
+import type { Manifest } from '../../../../simulation/plan/index.ts';
 import { absentCell, tidyRow, tidyRuns } from '../../../../simulation/record/tidy-runs.ts';
 import {
   csvRecords,
   type DescribedRow,
   manifestKey,
   type PartialRunRow,
-  RUN_COLUMNS,
   runsCsvLine,
   type Storage,
 } from '../../../../simulation/storage/index.ts';
@@ -54,10 +52,14 @@ export function getSimulation(
     const summaries: ReturnType<typeof summaryMessage>[] = [];
     const executions = new Map(manifestExecutions(simulation));
     const { columns, tidyColumns, cellsOf } = createRunCells(simulation);
-    for await (const { first, runs } of groupRows(loadRows(simulation, null))) {
+    const rows: OutcomeRow[] = [];
+    for await (const runs of groupRows(loadRows(simulation, null))) {
+      const [first] = runs;
       const { graph, execution } = first;
-      const summary = summaryMessage(graph, execution, summarize(runs));
-      summaries.push({ ...summary, ...cellsOf(first) });
+      const [sample] = buildSamples(simulation, null, runs);
+      const row = { ...sample, ...summarizeSamples([sample]) };
+      rows.push(row);
+      summaries.push({ ...summaryMessage(graph, execution, row), ...cellsOf(first) });
       if (!executions.has(execution)) {
         executions.set(execution, { execution, parameters: formatRunParameters(first) });
       }
@@ -75,6 +77,10 @@ export function getSimulation(
       summaries,
       columns,
       tidyColumns,
+      outcomes:
+        rows.length === 0
+          ? ''
+          : JSON.stringify(createTable('', wordingOf(rows[0]).columns(rows), rows)),
       curve: await firstCurve(storage, simulation),
     };
   }
@@ -90,25 +96,22 @@ export function getSimulation(
     return { name: wellFormed(name), nodes: nodeCount, edges: edgeCount, sha256: found.sha256 };
   }
 
-  return async ({ folder }: GetSimulationRequest): Promise<Response> => {
+  return async ({ folder, isBrief }: GetSimulationRequest): Promise<Response> => {
     const simulation = await find(folder);
-    return answers.get(simulationCacheKey(simulation), () => answer(simulation));
+    const whole = await answers.get(simulationCacheKey(simulation), () => answer(simulation));
+    if (!isBrief) return whole;
+    const { graphs, curve, outcomes } = whole;
+    const main = outcomes && selectColumns(JSON.parse(outcomes), ({ priority }) => priority === 1);
+    return { graphs, curve, outcomes: main && JSON.stringify(main, withoutDefinition) };
   };
 }
 
-function graphSummary({
-  name,
-  nodes,
-  edges,
-  sha256,
-  connection,
-}: {
-  connection?: Connection;
-  name: string;
-  nodes: number;
-  edges: number;
-  sha256: string;
-}): GraphSummary {
+const withoutDefinition = (key: string, value: unknown) =>
+  key === 'definition' ? undefined : value;
+
+function graphSummary(graph: Manifest['graphs'][number]): GraphSummary {
+  const { name, nodes, edges, sha256 } = graph;
+  const connection = 'connection' in graph ? graph.connection : undefined;
   return {
     name: wellFormed(name),
     nodes: uint32(nodes),
@@ -129,27 +132,18 @@ function* manifestExecutions(simulation: StoredSimulation): Generator<[number, E
   }
 }
 
-/** Runs of one execution on one graph. */
-interface Group {
-  readonly first: PartialRunRow;
-  readonly runs: SummarizedRun[];
-}
-
-/**
- * Groups sorted rows by graph and execution. To save memory, it holds only the current group, and keeps only those
- * fields of each row that a summary needs.
- */
-async function* groupRows(rows: ReturnType<LoadRows>): AsyncGenerator<Group> {
-  let group: Group | null = null;
+/** Groups sorted rows by graph and execution. To save memory, it holds only the current group. */
+async function* groupRows(rows: ReturnType<LoadRows>): AsyncGenerator<PartialRunRow[]> {
+  let group: PartialRunRow[] = [];
   for await (const row of rows) {
-    const { graph, execution } = row;
-    if (group === null || group.first.graph !== graph || group.first.execution !== execution) {
-      if (group !== null) yield group;
-      group = { first: row, runs: [] };
+    const [first = row] = group;
+    if (first.graph !== row.graph || first.execution !== row.execution) {
+      yield group;
+      group = [];
     }
-    group.runs.push(summarizedRun(row));
+    group.push(row);
   }
-  if (group !== null) yield group;
+  if (group.length > 0) yield group;
 }
 
 /** The parameters that the original Python implementation stores with each run. */
@@ -213,18 +207,19 @@ function downsample(points: readonly number[]): number[] {
  */
 function createRunCells({ manifest }: StoredSimulation) {
   const description = manifest && describeRuns(manifest);
+  const leading = listLeadingColumns([manifest]);
   const tidy = tidyRuns([manifest]);
   const further = [...tidy.described, ...tidy.appended];
   const columnNames = (columns: readonly Column[]) => columns.map(({ name }) => name);
   // Round-trip the row through CSV, so that numbers are formatted exactly as in the file.
   const formatCells = (row: DescribedRow, columns: readonly Column[]) => {
-    const [cells] = csvRecords(runsCsvLine(row, [...RUN_COLUMNS, ...columnNames(columns)]));
+    const [cells] = csvRecords(runsCsvLine(row, [...leading, ...columnNames(columns)]));
     return cells!.map(wellFormed);
   };
   return {
-    columns: [...RUN_COLUMNS, ...columnNames(tidy.described)].map(wellFormed),
+    columns: [...leading, ...columnNames(tidy.described)].map(wellFormed),
     tidyColumns: [
-      ...RUN_COLUMNS.map((name) => ({ name })),
+      ...leading.map((name) => ({ name })),
       ...further.map((column) => ({
         name: wellFormed(column.name),
         absent: `${absentCell(column) ?? ''}`,

@@ -11,7 +11,7 @@ import { createKnowledgeLookup } from '../../../../model/strategies/index.ts';
 import { createFeedReader, type FeedReader } from '../../../../simulation/record/live-feed.ts';
 import type { Storage } from '../../../../simulation/storage/index.ts';
 import type { OpenRun } from '../../replay/index.ts';
-import { compareSimulations, createCandidateLoader } from './compare.ts';
+import { type CandidateLoader, compareSimulations, createCandidateLoader } from './compare.ts';
 import { createFindSimulation } from './find.ts';
 import { createPreviewGraph, getGraph, getMeasure, measureGraph } from './get-graph.ts';
 import { getSimulation } from './get-simulation.ts';
@@ -19,9 +19,9 @@ import { createGraphAnalyzer, createGraphWorker } from './graph-analyzer.ts';
 import { listStrategies } from './list-strategies.ts';
 import { listRuns, listSimulations } from './lists.ts';
 import { createOpenRun } from './open-run.ts';
-import { createPrepareRuns } from './prepared-runs.ts';
+import { createPrepareRuns, type Prepared } from './prepared-runs.ts';
+import { createMeasureCandidate, getAnswer, getTrend } from './report/get-answer.ts';
 import { getReport } from './report/get-report.ts';
-import { createMeasureCandidate, getTrend } from './report/get-trend.ts';
 import { createRowLoader } from './rows.ts';
 import { createGraphLoader } from './stored-graphs.ts';
 import { getRecording, getTimedSimulation } from './timed.ts';
@@ -51,6 +51,7 @@ interface StoredReader {
     | 'getSimulation'
     | 'listRuns'
     | 'compareSimulations'
+    | 'getAnswer'
     | 'getTrend'
     | 'getReport'
     | 'getGraph'
@@ -61,6 +62,9 @@ interface StoredReader {
     | 'getRecording'
   >;
   readonly openRun: OpenRun;
+  /** Returns the setup with which the runs of an execution are replayed. */
+  prepare(place: Parameters<CandidateLoader['load']>[0]): Promise<Prepared>;
+  readonly loadCandidate: CandidateLoader['load'];
   readonly liveRuns: FeedReader['list'];
   /** Draws and measures a graph that is not stored, for PreviewGraph. */
   preview(source: GraphSource): Promise<MessageInitShape<typeof PreviewGraphResponseSchema>>;
@@ -90,6 +94,7 @@ export function openStoredReader(options: StoredReaderOptions): StoredReader {
       getSimulation: getSimulation(storage, find, loadRows, loadGraph),
       listRuns: listRuns(find, loadRows),
       compareSimulations: compareSimulations(candidateLoader),
+      getAnswer: getAnswer(candidateLoader, measure),
       getTrend: getTrend(candidateLoader, measure),
       getReport: getReport(storage, candidateLoader, measure, signal),
       getGraph: getGraph(find, loadGraph, analyzer),
@@ -100,6 +105,11 @@ export function openStoredReader(options: StoredReaderOptions): StoredReader {
       getRecording: getRecording(storage, find, loadRows, loadGraph, prepareRuns, feeds),
     },
     openRun: createOpenRun(storage, find, loadGraph, prepareRuns),
+    async prepare({ folder, graph, execution }) {
+      const simulation = await find(folder);
+      return prepareRuns(simulation, await loadGraph(simulation, graph), execution);
+    },
+    loadCandidate: candidateLoader.load,
     liveRuns: feeds.list,
     preview: createPreviewGraph(analyzer),
     graphOf: async (folder, graph) => (await loadGraph(await find(folder), graph)).source,

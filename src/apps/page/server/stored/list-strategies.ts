@@ -3,64 +3,114 @@ import * as z from 'zod';
 import { GossipError } from '../../../../base/errors/index.ts';
 import type {
   ListStrategiesResponseSchema,
+  ProtocolChoiceSchema,
   StrategyChoiceSchema,
 } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { MEMORY_CODES } from '../../../../cluster/host/converters/index.ts';
 import { readingSpec } from '../../../../graph/formats/index.ts';
 import { findRoundsSchema, TIMED_ONLY_FAULTS } from '../../../../model/faults/fault-spec.ts';
-import { appliesIn, namesWhere } from '../../../../model/settings.ts';
+import { JOINED_PROTOCOLS } from '../../../../model/protocols/protocols.ts';
+import { writtenValue } from '../../../../model/protocols/timed-parameters.ts';
+import { isMembership, isTimedProtocol } from '../../../../model/protocols/timed-protocol.ts';
+import { appliesIn, resolveDefault, settingsWhere } from '../../../../model/settings.ts';
 import { describeStrategy, type Strategies } from '../../../../model/strategies/index.ts';
+import { SHIPPED_REGIONS } from '../../../../model/time/regions.ts';
+import { LISTABLE_SETTINGS } from '../../../../simulation/plan/combinations.ts';
 import { simulationSpec } from '../../../../simulation/plan/index.ts';
 
-type Choice = MessageInitShape<typeof StrategyChoiceSchema>;
-
 /**
- * Implements SimulationService.listStrategies. Skips invalid custom strategies.
+ * Implements SimulationService.listStrategies. Skips invalid custom strategies and protocols.
  *
- * @param notice receives the errors of skipped strategies
+ * @param notice receives the errors of those that are skipped
  */
 export function listStrategies(strategies: Strategies, notice: (text: string) => void) {
+  const { protocols } = strategies;
   let answer: Promise<MessageInitShape<typeof ListStrategiesResponseSchema>> | null = null;
 
-  async function loadChoice(name: string): Promise<Choice | null> {
-    try {
-      const { summary, knows, parameters, memory } = await describeStrategy(strategies, name);
-      const schema = { type: 'object', properties: parameters, additionalProperties: false };
-      const parametersSchema = JSON.stringify(schema);
-      return { name, summary, knows, parametersSchema, memory: MEMORY_CODES[memory] };
-    } catch (error) {
+  async function loadStrategy(
+    name: string,
+  ): Promise<MessageInitShape<typeof StrategyChoiceSchema>> {
+    const { summary, knows, parameters, memory } = await describeStrategy(strategies, name);
+    return {
+      name,
+      summary,
+      knows,
+      parametersSchema: toSchema(parameters),
+      memory: MEMORY_CODES[memory],
+    };
+  }
+
+  async function loadProtocol(
+    name: string,
+  ): Promise<MessageInitShape<typeof ProtocolChoiceSchema>> {
+    const { protocol } = await protocols.load(name);
+    const { summary } = protocol;
+    if (!isTimedProtocol(protocol)) return { name, summary, kind: 'exchange', usesAlgorithm: true };
+    // The protocol checks the values, since it also accepts durations and words such as "true".
+    const parameters = Object.entries(protocol.parameters ?? {}).map(([key, parameter]) => [
+      key,
+      { description: parameter.description, default: writtenValue(parameter, parameter.default) },
+    ]);
+    return {
+      name,
+      summary,
+      kind: isMembership(protocol) ? 'membership' : 'broadcast',
+      parametersSchema: toSchema(Object.fromEntries(parameters)),
+      presets: Object.keys(protocol.presets ?? {}),
+      usesAlgorithm: protocol.picks === true,
+    };
+  }
+
+  async function loadValid<T>(names: readonly string[], load: (name: string) => Promise<T>) {
+    const skip = (error: unknown) => {
       if (!(error instanceof GossipError)) throw error;
       notice(error.message);
       return null;
-    }
+    };
+    const loaded = await Promise.all(names.map((name) => load(name).catch(skip)));
+    return loaded.filter((choice) => choice !== null);
+  }
+
+  async function list() {
+    return {
+      strategies: await loadValid(strategies.names(), loadStrategy),
+      protocols: await loadValid([...protocols.names(), ...JOINED_PROTOCOLS], loadProtocol),
+      specSchema: specSchema(),
+      readingSchema: JSON.stringify(z.toJSONSchema(readingSpec, { io: 'input' })),
+      regions: [...SHIPPED_REGIONS.names],
+    };
   }
 
   return () => {
-    answer ??= Promise.all(strategies.names().map(loadChoice)).then((choices) => ({
-      strategies: choices.filter((choice) => choice !== null),
-      specSchema: specSchema(),
-      readingSchema: JSON.stringify(z.toJSONSchema(readingSpec, { io: 'input' })),
-    }));
+    answer ??= list();
     return answer;
   };
 }
 
+function toSchema(properties: object): string {
+  return JSON.stringify({ type: 'object', properties, additionalProperties: false });
+}
+
 /**
- * Returns the JSON schema of a Simulation's spec. Settings that apply only to timed simulations are marked with
- * `x-in-time`, so that the web UI's form for new simulations can omit them.
+ * Returns the JSON schema of a Simulation's spec, with the annotations of ListStrategiesResponse.spec_schema. What
+ * applies only to timed simulations is also marked with `x-in-time`.
  */
 function specSchema(): string {
   const schema = z.toJSONSchema(simulationSpec, {
     io: 'input',
-    // The time of a fault can be given as a round number or as a duration. The web UI's form supports only round
-    // numbers, so remove the duration from the schema.
     override({ zodSchema, jsonSchema }) {
       if (findRoundsSchema(zodSchema) === undefined) return;
-      Object.assign(jsonSchema, jsonSchema.anyOf?.[0], { anyOf: undefined });
+      Object.assign(jsonSchema, jsonSchema.anyOf?.[0], { anyOf: undefined, 'x-duration': true });
     },
   });
-  for (const name of namesWhere((setting) => !appliesIn(setting, 'rounds'))) {
-    Object.assign(schema.properties![name], { 'x-in-time': true });
+  for (const [name, setting] of settingsWhere(() => true)) {
+    Object.assign(schema.properties![name], {
+      'x-modes': setting.modes,
+      'x-dimension': setting.dimension,
+      'x-in-time': !appliesIn(setting, 'rounds') || undefined,
+      'x-list': LISTABLE_SETTINGS.some((listable) => listable === name) || undefined,
+      'x-default': setting.defaultText === undefined ? resolveDefault(setting) : undefined,
+    });
   }
   for (const path of TIMED_ONLY_FAULTS) {
     const field = ['faults', ...path].reduce(

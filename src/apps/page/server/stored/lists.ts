@@ -8,14 +8,13 @@ import type {
   ListSimulationsResponseSchema,
 } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { createCache } from '../../../../base/runtime/cache.ts';
-import { timedKindOf } from '../../../../simulation/plan/index.ts';
 import {
   compareKeys,
   type PartialRunRow,
   type Storage,
 } from '../../../../simulation/storage/index.ts';
 import { checkGraphExists, type FindSimulation } from './find.ts';
-import { runMessage, simulationMessage, wellFormed } from './messages.ts';
+import { listTimedOutcomes, runMessage, simulationMessage, wellFormed } from './messages.ts';
 import type { LoadRows } from './rows.ts';
 import { invalid } from './rpc-errors.ts';
 
@@ -53,7 +52,8 @@ async function pageAfter(storage: Storage, after: string | null, size: number): 
     if (simulations.length + timed.length === size) {
       return { ...page(), nextPageToken: pageToken([last]) };
     }
-    (timedKindOf(simulation.manifest) ? timed : simulations).push(simulationMessage(simulation));
+    const message = simulationMessage(simulation);
+    (message.isTimed ? timed : simulations).push(message);
     last = simulation.folder;
   }
   return page();
@@ -83,6 +83,7 @@ export function listRuns(find: FindSimulation, loadRows: LoadRows) {
     const place = parsePageToken(request.pageToken, PLACE);
     const simulation = await find(request.folder);
     if (request.graph !== '') checkGraphExists(simulation, request.graph);
+    const timedOutcomes = listTimedOutcomes(simulation);
     const isAfter = filterAfter(simulation.graphs, place);
     const runs: ReturnType<typeof runMessage>[] = [];
     let last: PartialRunRow | null = null;
@@ -92,7 +93,7 @@ export function listRuns(find: FindSimulation, loadRows: LoadRows) {
       if (runs.length === size) {
         return { runs, nextPageToken: pageToken([last!.graph, last!.execution, last!.run]) };
       }
-      runs.push(runMessage(row));
+      runs.push(runMessage(row, timedOutcomes));
       last = row;
     }
     return { runs };

@@ -11,6 +11,8 @@ import type {
   SummarySchema,
 } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { AGGREGATE_CODES, SCHEDULE_CODES } from '../../../../cluster/host/converters/index.ts';
+import { timedKindOf } from '../../../../simulation/plan/index.ts';
+import { listRunOutcomes } from '../../../../simulation/record/create-record.ts';
 import type { PartialRunRow } from '../../../../simulation/storage/index.ts';
 import { outcomeFields } from '../../run-outcomes.ts';
 import { describeFaults } from './fault-texts.ts';
@@ -42,6 +44,8 @@ export function simulationMessage(
     schedule: SCHEDULE_CODES[schedule as keyof typeof SCHEDULE_CODES],
     fields: fieldsMessage(simulation),
     faults: describeFaults(manifest?.spec.faults),
+    isTimed: timedKindOf(manifest) !== undefined,
+    isWithoutGraph: manifest?.spec.nodes !== undefined,
   };
 }
 
@@ -65,10 +69,26 @@ export function fieldsMessage(
   );
 }
 
-/** Converts a row of runs.csv to its protobuf message. */
-export function runMessage(row: PartialRunRow): MessageInitShape<typeof RunSchema> {
+/** Returns the names of the outcomes of a timed simulation, or undefined for a simulation in rounds. */
+export function listTimedOutcomes({ manifest }: StoredSimulation): string[] | undefined {
+  const timedKind = timedKindOf(manifest);
+  return timedKind && listRunOutcomes({ spec: manifest!.spec, timedKind }).map(({ name }) => name);
+}
+
+/**
+ * Converts a row of runs.csv to its protobuf message.
+ *
+ * @param timedOutcomes for a timed run, the names of its outcomes
+ */
+export function runMessage(
+  row: PartialRunRow,
+  timedOutcomes?: readonly string[],
+): MessageInitShape<typeof RunSchema> {
+  const isTimedOutcome = (cell: [string, unknown]): cell is [string, number] =>
+    typeof cell[1] === 'number' && timedOutcomes!.includes(cell[0]);
+  const cells = timedOutcomes && Object.entries(row).filter(isTimedOutcome);
   return {
-    ...outcomeFields(row),
+    ...(cells ? { outcomes: Object.fromEntries(cells) } : outcomeFields(row)),
     graph: wellFormed(row.graph),
     execution: uint32(row.execution),
     run: uint32(row.run),

@@ -75,7 +75,7 @@ export function createOpenRun(
   }
 
   return async (requested) => {
-    const simulation = await find(requested.folder);
+    const simulation = await find(requested.folder, 'rounds');
     checkGraphExists(simulation, requested.graph);
     checkRunExists(simulation, requested);
     return simulation.manifest === null

@@ -269,7 +269,7 @@ test('reports a damaged runs.csv', async () => {
   assert.match(said, /^results\/.*runs\.csv, line 1\b/);
 });
 
-test('lists simulations in time apart, and says where to see them', () =>
+test('lists timed simulations apart, and refuses only the requests for rounds', () =>
   inResults(async (storage) => {
     const spec = { protocol: 'flood', items: 1, randomInitialization: undefined };
     const timed = (await playInto(storage, 'default', { spec })).plan.folder;
@@ -280,12 +280,22 @@ test('lists simulations in time apart, and says where to see them', () =>
       [simulations.map(({ folder }) => folder), problems, inTime, listed[0].folder],
       [[plan.folder], [], 1, timed],
     );
-    for (const call of [client.getSimulation, client.listRuns]) {
-      assert.match(
-        await refused(call({ folder: timed }), Code.FailedPrecondition),
-        'gossip results',
-      );
-    }
+    const details = await client.getSimulation({ folder: timed });
+    const { columns, rows } = JSON.parse(details.outcomes);
+    assert.equal(
+      [details.simulation!.isTimed, columns[0].id, rows[0][0].value],
+      [true, 'delivered', 1],
+    );
+    const brief = await client.getSimulation({ folder: timed, isBrief: true });
+    assert.equal(
+      [brief.manifest, JSON.parse(brief.outcomes).columns.map(({ id }) => id)],
+      ['', ['delivered', 'mean_ms', 'p99_ms', 'bytes_per_s']],
+    );
+    assert.is((await client.listRuns({ folder: timed })).runs[5].outcomes.delivered, 1);
+    const ranking = client.compareSimulations({
+      contestants: [{ folder: timed, graph: 'karate' }],
+    });
+    assert.match(await refused(ranking, Code.FailedPrecondition), 'is a timed simulation');
   }));
 
 test('returns strategies with summaries and parameters', async () => {

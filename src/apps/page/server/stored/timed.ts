@@ -28,7 +28,7 @@ import type { RunOutcome } from '../../../../simulation/record/outcomes.ts';
 import { openTrace } from '../../../../simulation/run/live.ts';
 import type { Storage } from '../../../../simulation/storage/index.ts';
 import { traceKey } from '../../../../simulation/storage/layout.ts';
-import { recordRun, recordTrace } from '../../replay/time/record.ts';
+import { createTraceRecorder, recordRun, type TraceRecorder } from '../../replay/time/record.ts';
 import { checkGraphExists, type FindSimulation } from './find.ts';
 import { fieldsMessage, simulationMessage, uint32, wellFormed } from './messages.ts';
 import { checkRunExists, describeRunPlace, toRunPlace } from './open-run.ts';
@@ -97,6 +97,8 @@ const MAX_CACHED = 2_000_000;
  */
 const REPLAY_CONCURRENCY = 2;
 const MAX_MEMBERS = 3000;
+/** The maximum number of recorders that are kept for one live run in progress. */
+const MAX_FOLLOWED = 4;
 
 /** Implements SimulationService.getRecording. */
 export function getRecording(
@@ -112,6 +114,12 @@ export function getRecording(
     most: MAX_CACHED,
     weigh: ({ messages, network }) => messages!.left.length + network!.names.length,
   });
+
+  /**
+   * The recorders of live runs in progress, by item. They are kept with the first piece of the run's feed, so a run that
+   * starts over gets new ones, and they are freed with the feed.
+   */
+  const inProgress = new WeakMap<Float64Array, Map<number, TraceRecorder>>();
 
   async function record(
     simulation: StoredSimulation,
@@ -144,13 +152,37 @@ export function getRecording(
     const outcomes = outcomesIn(simulation, predicted);
     const regions = manifest.spec.regions?.names.map(wellFormed);
     const options = { item, outcomes, regions, signal, names: listNodeNames(graph) };
-    if (!isOver) return recordTrace(host, requested.run, soFar!, options);
+    if (!isOver) {
+      const { facts, hosts } = soFar!;
+      const recorders = inProgress.get(facts[0]) ?? new Map<number, TraceRecorder>();
+      // By default, show the whole run, because a single item would finish spreading too quickly to watch.
+      const shown = item ?? 0;
+      // Several callers share the recorder, so no caller's signal may stop it.
+      const recorder =
+        recorders.get(shown) ??
+        createTraceRecorder(host, requested.run, hosts, {
+          ...options,
+          item: shown,
+          signal: undefined,
+        });
+      if (recorders.size === MAX_FOLLOWED && !recorders.has(shown)) recorders.clear();
+      inProgress.set(facts[0], recorders.set(shown, recorder));
+      return recorder(soFar!).catch((error) => {
+        recorders.delete(shown);
+        throw error;
+      });
+    }
     const facts = createFactList();
     const head = host.time!.isLive && (await openTrace(storage, place, nodeCount, facts));
     if (head && predicted)
       return recordRun(withMeasuredLatencies(host, head.hosts), requested.run, options);
     const recording = await (head
-      ? recordTrace(host, requested.run, { ...head, facts: facts.take() }, options)
+      ? createTraceRecorder(
+          host,
+          requested.run,
+          head.hosts,
+          options,
+        )({ ...head, facts: facts.take() })
       : recordRun(host, requested.run, options));
     const other = outcomes.find(
       ({ name }) => !matchesStored(recording.outcomes[name], getCell(row ?? {}, name)),

@@ -1,5 +1,6 @@
 import type { JsonValue } from '@bufbuild/protobuf';
-import type { DescribedSample } from '../../../../analysis/compare/message.ts';
+import type { Sample } from '../../../../analysis/compare/message.ts';
+import type { TimedKind } from '../../../../simulation/record/timed-outcomes.ts';
 
 /**
  * The JSON data embedded in an exported page: SimulationService responses in protobuf's JSON format, and the input
@@ -34,26 +35,27 @@ export interface ExportedSimulation {
   /** A `Run` message for each finished run. */
   readonly runs: readonly JsonValue[];
   readonly plays: readonly ExportedExecution[];
+  /** For a timed simulation, a `GetTimedSimulationResponse` message. */
+  readonly timed?: JsonValue;
+  /** For a timed simulation, what its outcomes depend on, and the names of its regions. */
+  readonly timedKind?: TimedKind;
+  readonly regions?: readonly string[];
 }
 
 /** The input for replaying the runs of one execution on one graph. */
 export interface ExportedExecution {
   readonly graph: string;
   readonly execution: number;
-  /** The index of the execution's graph in `graphs`. */
-  readonly on: number;
+  /** The index of the execution's graph in `graphs`. Absent if the runs cannot be replayed. */
+  readonly on?: number;
   readonly maxRounds: number;
-  /** The run setup, serialized by `serializeSetup`. */
-  readonly setup: string;
+  /** The run setup, serialized by `serializeSetup`, or why the runs of a timed simulation cannot be replayed. */
+  readonly setup: string | { readonly problem: string };
 }
 
 /** A candidate for comparisons: one execution on one graph. */
 export interface ExportedCandidate {
   /** A `Compared` message, without the fields that depend on the other candidates. */
   readonly alone: JsonValue;
-  /**
-   * The other data that a comparison needs about this candidate. It does not include the runs, which are stored in
-   * `ExportedSimulation`.
-   */
-  readonly sample: DescribedSample;
+  readonly sample: Sample;
 }

@@ -1,6 +1,7 @@
 import { fromJson } from '@bufbuild/protobuf';
 import { Code, ConnectError, type ServiceImpl } from '@connectrpc/connect';
 import {
+  answerMessage,
   comparisonMessage,
   type Sample,
   trendMessage,
@@ -12,20 +13,19 @@ import {
   type Contestant,
   GetServerResponseSchema,
   GetSimulationResponseSchema,
+  GetTimedSimulationResponseSchema,
   type GraphMeasure,
   type GraphPicture,
   GraphPictureSchema,
   MeasureGraphResponseSchema,
-  type Question,
-  type Run,
   type RunPlace,
   RunSchema,
   type SimulationService,
 } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { type Graph, graphFromEdges } from '../../../../graph/index.ts';
-import { OUTCOMES } from '../../../../simulation/record/outcomes.ts';
+import { recordedOutcomes } from '../../../../simulation/record/outcomes.ts';
 import { createReplay, type OpenedRun, openReplay, runHandlers } from '../../replay/index.ts';
-import { outcomeIn } from '../../run-outcomes.ts';
+import { recordRun } from '../../replay/time/record.ts';
 import type { Exported } from './exported.ts';
 import { deserializeSetup } from './replay-setup.ts';
 
@@ -42,14 +42,12 @@ const missing = (text: string) => new ConnectError(text, Code.NotFound);
 export function exportedHandlers(
   exported: Exported,
 ): Partial<ServiceImpl<typeof SimulationService>> {
-  const simulations = exported.simulations.map(({ folder, told, runs, plays }) => ({
-    folder,
-    plays,
+  const simulations = exported.simulations.map(({ told, runs, ...rest }) => ({
+    ...rest,
     told: fromJson(GetSimulationResponseSchema, told),
     runs: runs.map((run) => fromJson(RunSchema, run)),
   }));
   const pictures = exported.graphs.map(({ picture }) => fromJson(GraphPictureSchema, picture));
-  const candidates = exported.contestants.map(({ alone }) => fromJson(ComparedSchema, alone));
 
   function findSimulation(folder: string) {
     const found = simulations.find((simulation) => simulation.folder === folder);
@@ -66,17 +64,31 @@ export function exportedHandlers(
     const found = findSimulation(folder).plays.find(
       (entry) => entry.graph === graph && (execution ?? entry.execution) === entry.execution,
     );
-    if (found !== undefined) return found;
+    if (typeof found?.setup === 'object') {
+      throw new ConnectError(
+        `this file has only the outcomes of ${folder}, because ${found.setup.problem}: to watch its runs, use gossip serve`,
+        Code.FailedPrecondition,
+      );
+    }
+    if (found !== undefined) return { ...found, on: found.on!, setup: found.setup };
     throw missing(
       `${folder} has no finished run on ${graph}${execution === undefined ? '' : ` of execution ${execution}`}`,
     );
   }
 
+  async function loadHost(place: RunPlace, isTimed: boolean) {
+    const { on, setup, maxRounds } = findExecution(place);
+    const picture = pictures[on];
+    const host = await deserializeSetup(setup, toGraph(picture));
+    if (isTimed === (host.time !== undefined)) return { host, picture, maxRounds };
+    throw missing(
+      `${place.folder} is ${isTimed ? 'not ' : ''}a timed simulation: open it from the overview page`,
+    );
+  }
+
   async function open(place: RunPlace): Promise<OpenedRun> {
-    const exportedExecution = findExecution(place);
-    const picture = pictures[exportedExecution.on];
-    const host = await deserializeSetup(exportedExecution.setup, toGraph(picture));
-    const replay = createReplay({ host, maxRounds: exportedExecution.maxRounds }, place.run);
+    const { host, picture, maxRounds } = await loadHost(place, false);
+    const replay = createReplay({ host, maxRounds }, place.run);
     const row = findSimulation(place.folder).runs.find(
       ({ graph, execution, run }) =>
         graph === place.graph && execution === place.execution && run === place.run,
@@ -84,43 +96,19 @@ export function exportedHandlers(
     return openReplay(replay, picture.names, row?.rounds ?? null);
   }
 
-  function findCandidateIndex({ folder, graph, execution }: Contestant): number {
-    const index = candidates.findIndex(
-      ({ contestant }) =>
-        contestant?.folder === folder &&
-        contestant.graph === graph &&
-        contestant.execution === (execution || 1),
-    );
-    if (index >= 0) return index;
-    throw missing(`${folder} has no finished run of execution ${execution || 1} on ${graph}`);
-  }
-
-  function sampleAt(index: number): Sample {
-    const { folder, execution } = exported.contestants[index].sample;
-    const { graph } = candidates[index].contestant!;
-    const runs = findSimulation(folder).runs.filter(
-      (run) => run.graph === graph && run.execution === execution,
-    );
-    return { ...exported.contestants[index].sample, runs: runs.map(comparedRun) };
-  }
-
-  /**
-   * Returns the indices of all candidates that one entry of a trend request selects. An entry that does not name a
-   * graph selects all candidates of its simulation.
-   */
-  function selectCandidateIndices(requested: Contestant): number[] {
-    if (requested.graph !== '') return [findCandidateIndex(requested)];
-    const { folder } = findSimulation(requested.folder);
-    return candidates.flatMap(({ contestant }, at) => (contestant?.folder === folder ? at : []));
-  }
-
   return {
     ...runHandlers({ open }),
+    ...comparisonHandlers(exported),
     getServer: () => fromJson(GetServerResponseSchema, exported.server),
     listSimulations({ pageSize, pageToken }) {
       const page = paginate(simulations, pageSize || DEFAULT_SIMULATIONS_PER_PAGE, pageToken);
+      const all = page.items.map(({ told }) => told.simulation!);
+      const timed = all.filter(({ isTimed }) => isTimed);
+      const inRounds = all.filter(({ isTimed }) => !isTimed);
       return {
-        simulations: page.items.flatMap(({ told }) => told.simulation ?? []),
+        simulations: inRounds,
+        timed,
+        inTime: timed.length,
         nextPageToken: page.nextPageToken,
       };
     },
@@ -133,32 +121,25 @@ export function exportedHandlers(
       const { items, nextPageToken } = paginate(runs, pageSize || DEFAULT_RUNS_PER_PAGE, pageToken);
       return { runs: items, nextPageToken };
     },
-    compareSimulations({ contestants: requested, baseline }) {
-      if (requested.length === 0) {
-        throw new ConnectError('contestants: specify at least one', Code.InvalidArgument);
-      }
-      if (baseline > requested.length) {
-        throw new ConnectError(
-          `baseline: ${baseline} is out of range. Use 0 to ${requested.length}`,
-          Code.InvalidArgument,
-        );
-      }
-      const indices = requested.map(findCandidateIndex);
-      const { comparison: _, ...response } = comparisonMessage(indices.map(sampleAt), baseline);
-      return {
-        ...response,
-        contestants: indices.map((index, place) => {
-          const { $typeName: _, ...alone } = candidates[index];
-          return { ...alone, ...response.contestants[place] };
-        }),
-      };
+    getTimedSimulation({ folder }) {
+      const { timed } = findSimulation(folder);
+      if (timed === undefined) throw missing(`${folder} is not a timed simulation`);
+      return fromJson(GetTimedSimulationResponseSchema, timed);
     },
-    getTrend: ({ contestants: requested, question }) =>
-      computeTrend(
-        exported,
-        [...new Set(requested.flatMap(selectCandidateIndices))].map(sampleAt),
-        question,
-      ),
+    async getRecording({ place, item }, { signal }) {
+      if (place === undefined)
+        throw new ConnectError('place: specify a folder and a graph', Code.InvalidArgument);
+      const { host, picture } = await loadHost({ ...place, execution: place.execution || 1 }, true);
+      const { timedKind, regions } = findSimulation(place.folder);
+      const options = {
+        item,
+        signal,
+        regions,
+        names: picture.names,
+        outcomes: recordedOutcomes(timedKind!),
+      };
+      return { recording: await recordRun(host, place.run || 1, options).catch(throwInvalid) };
+    },
     getGraph: ({ folder, graph }) => ({ graph: pictures[findExecution({ folder, graph }).on] }),
     getMeasure({ folder, graph, measure }) {
       const { on } = findExecution({ folder, graph });
@@ -184,24 +165,92 @@ export function exportedHandlers(
   };
 }
 
+/** Implements the methods that compare simulations. */
+function comparisonHandlers(exported: Exported): Partial<ServiceImpl<typeof SimulationService>> {
+  const candidates = exported.contestants.map(({ alone }) => fromJson(ComparedSchema, alone));
+
+  function findCandidateIndex({ folder, graph, execution }: Contestant): number {
+    const index = candidates.findIndex(
+      ({ contestant }) =>
+        contestant?.folder === folder &&
+        contestant.graph === graph &&
+        contestant.execution === (execution || 1),
+    );
+    if (index >= 0) return index;
+    throw missing(`${folder} has no finished run of execution ${execution || 1} on ${graph}`);
+  }
+
+  const sampleAt = (index: number): Sample => exported.contestants[index].sample;
+
+  /**
+   * Returns the indices of all candidates that one entry of a request selects. An entry that does not name a
+   * graph selects all candidates of its simulation.
+   */
+  function selectCandidateIndices(requested: Contestant): number[] {
+    if (requested.graph !== '') return [findCandidateIndex(requested)];
+    const { folder } = requested;
+    if (!exported.simulations.some((simulation) => simulation.folder === folder))
+      throw missing(`this file has no simulation ${folder}`);
+    return candidates.flatMap(({ contestant }, at) => (contestant?.folder === folder ? at : []));
+  }
+
+  return {
+    compareSimulations({ contestants: requested, baseline }) {
+      if (requested.length === 0) {
+        throw new ConnectError('contestants: specify at least one', Code.InvalidArgument);
+      }
+      if (baseline > requested.length) {
+        throw new ConnectError(
+          `baseline: ${baseline} is out of range. Use 0 to ${requested.length}`,
+          Code.InvalidArgument,
+        );
+      }
+      const indices = requested.map(findCandidateIndex);
+      const { comparison: _, ...response } = comparisonMessage(indices.map(sampleAt), baseline);
+      return {
+        ...response,
+        contestants: indices.map((index, place) => {
+          const { $typeName: _, ...alone } = candidates[index];
+          return { ...alone, ...response.contestants[place] };
+        }),
+      };
+    },
+    getAnswer(request) {
+      const { contestants, baseline, question } = request;
+      const indices = [...new Set(contestants.flatMap(selectCandidateIndices))];
+      const samples = indices.map(sampleAt);
+      const named = baseline && sampleAt(findCandidateIndex(baseline));
+      const chosen = samples.find((sample) => sample === named);
+      const measured = collectMeasureValues(exported, samples, question?.by ?? '');
+      const response = respond(() => answerMessage(samples, request, chosen, measured));
+      return { ...response, executions: indices.map((index) => candidates[index]) };
+    },
+    getTrend({ contestants, question }) {
+      const samples = [...new Set(contestants.flatMap(selectCandidateIndices))].map(sampleAt);
+      const measured = collectMeasureValues(exported, samples, question?.by ?? '');
+      return respond(() => trendMessage(samples, question, measured));
+    },
+  };
+}
+
 function toGraph({ names, sources, targets }: GraphPicture): Graph {
   return graphFromEdges(names.length, Uint32Array.from(sources), Uint32Array.from(targets));
 }
 
-/** Implements GetTrend, without a figure: an exported page does not include the code that draws it. */
-function computeTrend(
-  exported: Exported,
-  samples: readonly Sample[],
-  question: Question | undefined,
-) {
+/** Returns the response of a comparison. It has no figures: an exported page lacks the code that draws them. */
+function respond<Response>(compare: () => Response & { comparison: unknown }) {
   try {
-    const measured = collectMeasureValues(exported, samples, question?.by ?? '');
-    const { comparison: _, ...response } = trendMessage(samples, question, measured);
+    const { comparison: _, ...response } = compare();
     return response;
   } catch (error) {
-    if (!(error instanceof GossipError)) throw error;
-    throw new ConnectError(error.message, Code.InvalidArgument);
+    throwInvalid(error);
   }
+}
+
+function throwInvalid(error: unknown): never {
+  throw error instanceof GossipError
+    ? new ConnectError(error.message, Code.InvalidArgument)
+    : error;
 }
 
 /**
@@ -214,26 +263,17 @@ function collectMeasureValues(
   by: string,
 ) {
   const values = new Map<string | null, number | null>();
-  for (const { folder, conditions } of samples) {
+  for (const { folder, conditions, graph: name = conditions.graph } of samples) {
     if (values.has(conditions.sha256)) continue;
     const { plays } = simulations.find((simulation) => simulation.folder === folder)!;
-    const { on } = plays.find(({ graph }) => graph === conditions.graph)!;
+    const { on } = plays.find(({ graph }) => graph === name)!;
+    if (on === undefined) return undefined;
     const { measures } = fromJson(MeasureGraphResponseSchema, graphs[on].whole);
     const found = measures.find(({ name }) => columnName(name) === columnName(by));
     if (found === undefined) return undefined;
     values.set(conditions.sha256, found.value ?? null);
   }
   return values;
-}
-
-/** Converts a `Run` message to the row format that comparisons use. */
-function comparedRun(message: Run): Sample['runs'][number] {
-  const outcomes = OUTCOMES.flatMap(({ name, exists }) => {
-    const value = outcomeIn(message, name);
-    return value === null && exists ? [] : [[name, value]];
-  });
-  const { run, converged, value = null } = message;
-  return { run, converged, value, ...Object.fromEntries(outcomes) };
 }
 
 /** Returns one page of items. A page token is the index of the page's first item. */

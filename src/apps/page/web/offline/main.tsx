@@ -5,6 +5,8 @@ import { render } from 'preact';
 import { SimulationService } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { App } from '../app.tsx';
 import { createSimulationClient } from '../calls/client.ts';
+import LayoutWorker from '../graph/layout/layout.worker.ts?worker&inline';
+import { setLayoutWorker } from '../graph/layout/start-worker.ts';
 import icon from '../icon.svg?inline';
 import { showStoredTheme } from '../theme.tsx';
 import { exportedHandlers } from './handlers.ts';
@@ -15,6 +17,7 @@ link.rel = 'icon';
 link.href = icon;
 document.head.append(link);
 showStoredTheme();
+setLayoutWorker(() => new LayoutWorker());
 const app = document.getElementById('app')!;
 try {
   const packed = document.getElementById(EXPORTED_ID)?.textContent ?? '';

@@ -4,16 +4,17 @@
  */
 import { type Graph, numberOf } from '../../../../graph/index.ts';
 import type { HostConfiguration } from '../../../../model/index.ts';
-import { BUILTIN_PROTOCOLS } from '../../../../model/protocols/index.ts';
+import { createProtocols } from '../../../../model/protocols/protocols.ts';
 import type { NodeCode } from '../../../../model/setup.ts';
 import { loadSetup, parseSetup, toSetup } from '../../../../model/setup.ts';
 
 /** Returns why an exported page cannot replay the runs of this configuration, or null if it can. */
-export function findReplayProblem({ behavior }: HostConfiguration): string | null {
-  if (behavior === undefined) return null;
-  const { protocol } = behavior.origin;
-  if (protocol.sha256 !== null) return `the protocol ${protocol.name} is not built in`;
-  return behavior.createLearner === null ? null : 'its algorithm learns from exchanges';
+export function findReplayProblem({ behavior, time }: HostConfiguration): string | null {
+  if (time?.isLive) return 'its runs are live';
+  const protocol =
+    time?.workload.kind === 'broadcast' ? time.workload.protocol : behavior?.origin.protocol;
+  if (protocol?.sha256) return `the protocol ${protocol.name} is not built in`;
+  return behavior?.createLearner ? 'its algorithm learns from exchanges' : null;
 }
 
 /** Serializes the setup of a configuration that an exported page can replay. */
@@ -26,6 +27,7 @@ export function serializeSetup(configuration: HostConfiguration): string {
   const listed = start.kind === 'numbers' ? { kind: 'values', values: numbers() } : start;
   return JSON.stringify({ ...setup, start: listed }, (_, value) => {
     if (value instanceof Float64Array) return { float64: Array.from(value) };
+    if (value instanceof Uint32Array) return { uint32: Array.from(value) };
     return value === Infinity ? { infinite: true } : value;
   });
 }
@@ -34,13 +36,14 @@ export function serializeSetup(configuration: HostConfiguration): string {
 export function deserializeSetup(text: string, graph: Graph): Promise<HostConfiguration> {
   const setup = JSON.parse(text, (_, value) => {
     if (value?.float64 !== undefined) return Float64Array.from(value.float64);
+    if (value?.uint32 !== undefined) return Uint32Array.from(value.uint32);
     return value?.infinite ? Infinity : value;
   });
   return loadSetup(parseSetup({ ...setup, graph }), BUILTIN);
 }
 
 const BUILTIN: NodeCode = {
-  loadProtocol: async ({ name }) => BUILTIN_PROTOCOLS[name as keyof typeof BUILTIN_PROTOCOLS],
+  loadProtocol: async ({ name }) => (await createProtocols().load(name)).protocol,
   loadStrategy: () =>
     Promise.reject(new Error('an exported page cannot load the code of strategies')),
 };

@@ -12,7 +12,7 @@ import type { Message, UnknownEnum } from "@bufbuild/protobuf";
  * Describes the file gossip/v1/recording.proto.
  */
 export const file_gossip_v1_recording: GenFile = /*@__PURE__*/
-  fileDesc("Chlnb3NzaXAvdjEvcmVjb3JkaW5nLnByb3RvEglnb3NzaXAudjEi2AQKCVJlY29yZGluZxIrCgduZXR3b3JrGAEgASgLMhouZ29zc2lwLnYxLlJlY29yZGVkTmV0d29yaxImCgVpdGVtcxgCIAMoCzIXLmdvc3NpcC52MS5SZWNvcmRlZEl0ZW0SDAoEaXRlbRgDIAEoDRINCgViZWdpbhgEIAEoARIOCgZsZW5ndGgYBSABKAESLQoIbWVzc2FnZXMYBiABKAsyGy5nb3NzaXAudjEuUmVjb3JkZWRNZXNzYWdlcxIkCgRob3BzGAcgAygLMhYuZ29zc2lwLnYxLlJlY29yZGVkSG9wEhIKCmR1cGxpY2F0ZXMYCCADKAISEgoKZWRnZXNfbmFtZRgJIAEoCRIpCgVlZGdlcxgKIAEoCzIaLmdvc3NpcC52MS5SZWNvcmRlZENoYW5nZXMSKwoHb3V0YWdlcxgLIAEoCzIaLmdvc3NpcC52MS5SZWNvcmRlZENoYW5nZXMSKwoHYmVsaWVmcxgMIAEoCzIaLmdvc3NpcC52MS5SZWNvcmRlZEJlbGllZnMSDwoHaXNfbGl2ZRgNIAEoCBI0CghvdXRjb21lcxgOIAMoCzIiLmdvc3NpcC52MS5SZWNvcmRpbmcuT3V0Y29tZXNFbnRyeRISCgppc19ydW5uaW5nGA8gASgIEhsKE2hhc191bmtub3duX3NlbmRlcnMYECABKAgSHgoWaGFzX3Vua25vd25fZHVwbGljYXRlcxgRIAEoCBovCg1PdXRjb21lc0VudHJ5EgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoAToCOAEijQEKD1JlY29yZGVkTmV0d29yaxINCgVuYW1lcxgBIAMoCRIPCgdzb3VyY2VzGAIgAygNEg8KB3RhcmdldHMYAyADKA0SDwoHcmVnaW9ucxgEIAMoCRIRCglyZWdpb25fb2YYBSADKA0SEQoJbGF0aXR1ZGVzGAYgAygCEhIKCmxvbmdpdHVkZXMYByADKAIiQAoMUmVjb3JkZWRJdGVtEhEKCXJlY2VpdmVycxgBIAEoDRIPCgdyZWFjaGVkGAIgASgNEgwKBGxhc3QYAyABKAEivwEKEFJlY29yZGVkTWVzc2FnZXMSDwoHc2VuZGVycxgBIAMoDRIRCglyZWNlaXZlcnMYAiADKA0SDAoEbGVmdBgDIAMoAhIPCgdhcnJpdmVkGAQgAygCEg0KBWtpbmRzGAUgAygNEiUKBWZhdGVzGAYgAygOMhYuZ29zc2lwLnYxLk1lc3NhZ2VGYXRlEhIKCmtpbmRfbmFtZXMYByADKAkSEwoGY3V0X2F0GAggASgBSACIAQFCCQoHX2N1dF9hdCKUAQoLUmVjb3JkZWRIb3ASDAoEbm9kZRgBIAEoDRIMCgR0aW1lGAIgASgBEhMKBmJlZm9yZRgDIAEoDUgAiAEBEhEKCWlzX3NvdXJjZRgEIAEoCBIOCgZjb3VudHMYBSABKAgSJgoFc3RlcHMYBiADKAsyFy5nb3NzaXAudjEuUmVjb3JkZWRTdGVwQgkKB19iZWZvcmUifAoMUmVjb3JkZWRTdGVwEiEKBGtpbmQYASABKA4yEy5nb3NzaXAudjEuU3RlcEtpbmQSEAoIZHVyYXRpb24YAiABKAESDAoEbm9kZRgDIAEoDRIMCgRwZWVyGAQgASgNEgwKBG5hbWUYBSABKAkSDQoFY2F1c2UYBiABKAkibgoPUmVjb3JkZWRDaGFuZ2VzEg0KBXRpbWVzGAEgAygBEg0KBW5vZGVzGAIgAygNEg0KBXBlZXJzGAMgAygNEg4KBnZhbHVlcxgEIAMoDRITCgZjdXRfYXQYBSABKAFIAIgBAUIJCgdfY3V0X2F0ImcKD1JlY29yZGVkQmVsaWVmcxIWCg5oYXNfZnVsbF92aWV3cxgBIAEoCBIPCgdqb2luZXJzGAIgAygNEisKB2NoYW5nZXMYAyABKAsyGi5nb3NzaXAudjEuUmVjb3JkZWRDaGFuZ2VzKnsKC01lc3NhZ2VGYXRlEhwKGE1FU1NBR0VfRkFURV9VTlNQRUNJRklFRBAAEhoKFk1FU1NBR0VfRkFURV9EVVBMSUNBVEUQARIbChdNRVNTQUdFX0ZBVEVfRklSU1RfQ09QWRACEhUKEU1FU1NBR0VfRkFURV9MT1NUEAMqjwEKCFN0ZXBLaW5kEhkKFVNURVBfS0lORF9VTlNQRUNJRklFRBAAEhIKDlNURVBfS0lORF9MSU5LEAESFAoQU1RFUF9LSU5EX1VQTElOSxACEhMKD1NURVBfS0lORF9USU1FUhADEhMKD1NURVBfS0lORF9ERUxBWRAEEhQKEFNURVBfS0lORF9PVVRBR0UQBWIGcHJvdG8z");
+  fileDesc("Chlnb3NzaXAvdjEvcmVjb3JkaW5nLnByb3RvEglnb3NzaXAudjEi2AQKCVJlY29yZGluZxIrCgduZXR3b3JrGAEgASgLMhouZ29zc2lwLnYxLlJlY29yZGVkTmV0d29yaxImCgVpdGVtcxgCIAMoCzIXLmdvc3NpcC52MS5SZWNvcmRlZEl0ZW0SDAoEaXRlbRgDIAEoDRINCgViZWdpbhgEIAEoARIOCgZsZW5ndGgYBSABKAESLQoIbWVzc2FnZXMYBiABKAsyGy5nb3NzaXAudjEuUmVjb3JkZWRNZXNzYWdlcxIkCgRob3BzGAcgAygLMhYuZ29zc2lwLnYxLlJlY29yZGVkSG9wEhIKCmR1cGxpY2F0ZXMYCCADKAISEgoKZWRnZXNfbmFtZRgJIAEoCRIpCgVlZGdlcxgKIAEoCzIaLmdvc3NpcC52MS5SZWNvcmRlZENoYW5nZXMSKwoHb3V0YWdlcxgLIAEoCzIaLmdvc3NpcC52MS5SZWNvcmRlZENoYW5nZXMSKwoHYmVsaWVmcxgMIAEoCzIaLmdvc3NpcC52MS5SZWNvcmRlZEJlbGllZnMSDwoHaXNfbGl2ZRgNIAEoCBI0CghvdXRjb21lcxgOIAMoCzIiLmdvc3NpcC52MS5SZWNvcmRpbmcuT3V0Y29tZXNFbnRyeRISCgppc19ydW5uaW5nGA8gASgIEhsKE2hhc191bmtub3duX3NlbmRlcnMYECABKAgSHgoWaGFzX3Vua25vd25fZHVwbGljYXRlcxgRIAEoCBovCg1PdXRjb21lc0VudHJ5EgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoAToCOAEijQEKD1JlY29yZGVkTmV0d29yaxINCgVuYW1lcxgBIAMoCRIPCgdzb3VyY2VzGAIgAygNEg8KB3RhcmdldHMYAyADKA0SDwoHcmVnaW9ucxgEIAMoCRIRCglyZWdpb25fb2YYBSADKA0SEQoJbGF0aXR1ZGVzGAYgAygCEhIKCmxvbmdpdHVkZXMYByADKAIiQAoMUmVjb3JkZWRJdGVtEhEKCXJlY2VpdmVycxgBIAEoDRIPCgdyZWFjaGVkGAIgASgNEgwKBGxhc3QYAyABKAEivwEKEFJlY29yZGVkTWVzc2FnZXMSDwoHc2VuZGVycxgBIAMoDRIRCglyZWNlaXZlcnMYAiADKA0SDAoEbGVmdBgDIAMoAhIPCgdhcnJpdmVkGAQgAygCEg0KBWtpbmRzGAUgAygNEiUKBWZhdGVzGAYgAygOMhYuZ29zc2lwLnYxLk1lc3NhZ2VGYXRlEhIKCmtpbmRfbmFtZXMYByADKAkSEwoGY3V0X2F0GAggASgBSACIAQFCCQoHX2N1dF9hdCKUAQoLUmVjb3JkZWRIb3ASDAoEbm9kZRgBIAEoDRIMCgR0aW1lGAIgASgBEhMKBmJlZm9yZRgDIAEoDUgAiAEBEhEKCWlzX3NvdXJjZRgEIAEoCBIOCgZjb3VudHMYBSABKAgSJgoFc3RlcHMYBiADKAsyFy5nb3NzaXAudjEuUmVjb3JkZWRTdGVwQgkKB19iZWZvcmUifAoMUmVjb3JkZWRTdGVwEiEKBGtpbmQYASABKA4yEy5nb3NzaXAudjEuU3RlcEtpbmQSEAoIZHVyYXRpb24YAiABKAESDAoEbm9kZRgDIAEoDRIMCgRwZWVyGAQgASgNEgwKBG5hbWUYBSABKAkSDQoFY2F1c2UYBiABKAkibgoPUmVjb3JkZWRDaGFuZ2VzEg0KBXRpbWVzGAEgAygBEg0KBW5vZGVzGAIgAygNEg0KBXBlZXJzGAMgAygNEg4KBnZhbHVlcxgEIAMoDRITCgZjdXRfYXQYBSABKAFIAIgBAUIJCgdfY3V0X2F0ImcKD1JlY29yZGVkQmVsaWVmcxIWCg5oYXNfZnVsbF92aWV3cxgBIAEoCBIPCgdqb2luZXJzGAIgAygNEisKB2NoYW5nZXMYAyABKAsyGi5nb3NzaXAudjEuUmVjb3JkZWRDaGFuZ2VzKnsKC01lc3NhZ2VGYXRlEhwKGE1FU1NBR0VfRkFURV9VTlNQRUNJRklFRBAAEhoKFk1FU1NBR0VfRkFURV9EVVBMSUNBVEUQARIbChdNRVNTQUdFX0ZBVEVfRklSU1RfQ09QWRACEhUKEU1FU1NBR0VfRkFURV9MT1NUEAMqwwEKCFN0ZXBLaW5kEhkKFVNURVBfS0lORF9VTlNQRUNJRklFRBAAEhIKDlNURVBfS0lORF9MSU5LEAESFAoQU1RFUF9LSU5EX1VQTElOSxACEhMKD1NURVBfS0lORF9USU1FUhADEhMKD1NURVBfS0lORF9ERUxBWRAEEhQKEFNURVBfS0lORF9PVVRBR0UQBRIUChBTVEVQX0tJTkRfV0lORE9XEAYSHAoYU1RFUF9LSU5EX1JFVFJBTlNNSVNTSU9OEAdiBnByb3RvMw");
 
 /**
  * A part of a run in time: the spread of one item, or the whole run. Times are in milliseconds, and count from `begin`.
@@ -328,7 +328,8 @@ export type RecordedHop = Message<"gossip.v1.RecordedHop"> & {
   counts: boolean;
 
   /**
-   * How the time since the hop before was spent, in order. They add up to that time.
+   * How the time since the hop before was spent, in order. They add up to that time. A message that is sent in
+   * segments has one step each for all its time in the congestion window, the uplink and retransmissions.
    *
    * @generated from field: repeated gossip.v1.RecordedStep steps = 6;
    */
@@ -378,7 +379,8 @@ export type RecordedStep = Message<"gossip.v1.RecordedStep"> & {
   name: string;
 
   /**
-   * For a delay, what can have caused it, such as "jitter or a retransmission".
+   * For a delay, what caused it, such as "jitter". For a retransmission, "an earlier message" if the message was not
+   * lost itself, but arrived before an earlier message of its stream.
    *
    * @generated from field: string cause = 6;
    */
@@ -538,7 +540,7 @@ export const StepKind = {
   TIMER: 3,
 
   /**
-   * What a message takes beyond the latency.
+   * Any other delay of a message.
    *
    * @generated from enum value: STEP_KIND_DELAY = 4;
    */
@@ -550,6 +552,20 @@ export const StepKind = {
    * @generated from enum value: STEP_KIND_OUTAGE = 5;
    */
   OUTAGE: 5,
+
+  /**
+   * A message waits until the congestion window of its stream has room.
+   *
+   * @generated from enum value: STEP_KIND_WINDOW = 6;
+   */
+  WINDOW: 6,
+
+  /**
+   * A message waits until a lost packet is sent again.
+   *
+   * @generated from enum value: STEP_KIND_RETRANSMISSION = 7;
+   */
+  RETRANSMISSION: 7,
 } as const;
 
 /**

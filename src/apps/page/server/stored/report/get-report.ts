@@ -6,6 +6,7 @@ import { measureCompared } from '../../../../../analysis/report/measured.ts';
 import { readRecords } from '../../../../../analysis/results/index.ts';
 import { shellWord } from '../../../../../base/errors/index.ts';
 import type {
+  Contestant,
   GetReportRequest,
   GetReportResponseSchema,
 } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
@@ -14,7 +15,7 @@ import type { RunCurve, Storage } from '../../../../../simulation/storage/index.
 import { yielding } from '../../../replay/index.ts';
 import type { CandidateLoader, LoadedCandidate } from '../compare.ts';
 import { tooLarge } from '../rpc-errors.ts';
-import { answerTrend, figureMessage, type MeasureCandidate } from './get-trend.ts';
+import { computeAnswer, computeTrend, figureMessage, type MeasureCandidate } from './get-answer.ts';
 
 /** The input of the thread that writes a report. */
 export interface ReportWork extends Pick<ReportData, 'measures' | 'command'> {
@@ -51,14 +52,18 @@ export function getReport(
   const enqueue = pLimit(1);
 
   async function write(request: GetReportRequest): Promise<ReportWorkResult> {
-    const { contestants, baseline, question } = request;
-    const loaded = await (question
-      ? candidateLoader.loadForTrend(contestants)
+    const { contestants, baseline, question, answerTo } = request;
+    const loaded = await (answerTo || question
+      ? candidateLoader.loadAll(answerTo?.contestants ?? contestants)
       : candidateLoader.loadForRanking(request));
-    const samples = loaded.map(({ sample }) => sample);
-    const { comparison } = question
-      ? await answerTrend(loaded, question, measure)
-      : comparisonMessage(samples, baseline);
+    const { comparison } = answerTo
+      ? await computeAnswer(loaded, answerTo, measure)
+      : question
+        ? await computeTrend(loaded, question, measure)
+        : comparisonMessage(
+            loaded.map(({ sample }) => sample),
+            baseline,
+          );
     const work: ReportWork = {
       comparison,
       curves: await readCurves(storage, loaded),
@@ -118,31 +123,37 @@ async function readCurves(storage: Storage, loaded: readonly LoadedCandidate[]):
  * command cannot select individual executions. If the request selects individual executions, the returned commands
  * start and open the web UI instead.
  */
-function formatReproduceCommand(
-  { contestants, baseline, question }: GetReportRequest,
-  { trend }: Comparison,
-) {
-  const { by = '', panels = [] } = question ?? {};
-  const choices = Object.entries({
-    outcome: trend?.statistic.name,
-    by,
-    panels: panels.join(),
-  }).flatMap(([name, value]) => (value ? [[name, value]] : []));
-  if (contestants.every(({ graph }) => graph === '')) {
+function formatReproduceCommand(request: GetReportRequest, { trend }: Comparison): string {
+  const { contestants, question, baseline, require, minimize, details } = request.answerTo ?? {
+    ...request,
+    question: request.question && { ...request.question, outcome: trend?.statistic.name },
+    baseline: request.question ? undefined : request.contestants[request.baseline - 1],
+    require: [],
+    minimize: '',
+    details: false,
+  };
+  const choices = [
+    ['outcome', question?.outcome],
+    ['by', question?.by],
+    ['panels', question?.panels.join()],
+    ...require.map((limit) => ['require', limit]),
+    ['minimize', minimize],
+  ].filter((choice): choice is string[] => Boolean(choice[1]));
+  if (baseline === undefined && contestants.every(({ graph }) => graph === '')) {
     const words = [
       ...new Set(contestants.map(({ folder }) => `RESULTS/${folder}`)),
+      ...(details ? ['--details'] : []),
       ...choices.flatMap(([name, value]) => [`--${name}`, value]),
     ];
     return `gossip compare ${words.map((word) => shellWord(word)).join(' ')} --report report.html`;
   }
-  const names = contestants.map(({ folder, graph, execution }) =>
-    (graph === '' ? [folder] : [folder, graph, execution || 1]).map(encodeURIComponent).join('/'),
-  );
+  const toParam = ({ folder, graph, execution }: Contestant) =>
+    (graph === '' ? [folder] : [folder, graph, execution || 1]).map(encodeURIComponent).join('/');
   const params = [
-    ...names.map((name) => `with=${name}`),
+    ...contestants.map((contestant) => `with=${toParam(contestant)}`),
     ...choices.map(([name, value]) => `${name}=${encodeURIComponent(value)}`),
+    ...(baseline ? [`baseline=${toParam(baseline)}`] : []),
+    ...(request.answerTo ? [`details=${Number(details)}`] : []),
   ];
-  if (baseline > 0 && !question) params.push(`baseline=${names[baseline - 1]}`);
-  const link = `http://localhost:8080/#/${question ? 'trend' : 'compare'}?${params.join('&')}`;
-  return `gossip serve --results RESULTS\nopen ${shellWord(link)}`;
+  return `gossip serve --results RESULTS\nopen ${shellWord(`http://localhost:8080/#/compare?${params.join('&')}`)}`;
 }

@@ -1,5 +1,5 @@
-/** Creates a layout worker. Null in an exported page, which contains precomputed node positions. */
-export let createLayoutWorker: (() => Worker) | null = null;
+/** Creates a layout worker. Each entry point sets it, because a single HTML file must contain its worker. */
+export let createLayoutWorker: () => Worker;
 
 /** Sets how layout workers are created. */
 export function setLayoutWorker(create: () => Worker): void {

@@ -24,10 +24,9 @@ interface SettlingPicture {
  * `graph` is empty.
  */
 export function usePicture(folder: string, graph: string): SettlingPicture {
-  const withoutLayout = createLayoutWorker !== null;
   const { value: response, error } = useCall(
     'getGraph',
-    folder === '' || graph === '' ? null : { folder, graph, withoutLayout },
+    folder === '' || graph === '' ? null : { folder, graph, withoutLayout: true },
   );
   const value = response?.graph;
   const [settled, setSettled] = useState<Omit<SettlingPicture, 'error'> & { of: unknown }>();
@@ -61,7 +60,7 @@ export function layOut(
   rough: LayoutRequest['rough'],
   onStep: (step: LayoutStep) => void,
 ): () => void {
-  const worker = createLayoutWorker!();
+  const worker = createLayoutWorker();
   const prefersReducedMotion = matchMedia('(prefers-reduced-motion: reduce)').matches;
   worker.onmessage = ({ data }: MessageEvent<LayoutStep>) => {
     if (data.isOver) worker.terminate();

@@ -1,7 +1,9 @@
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { create } from '@bufbuild/protobuf';
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { capitalized } from '../../../../../analysis/answer/format.ts';
-import type { Recording } from '../../../../../base/gen/gossip/v1/recording_pb.ts';
+import { RecordingSchema } from '../../../../../base/gen/gossip/v1/recording_pb.ts';
 import { microseconds } from '../../../../../base/schema/units.ts';
+import type { RecordingFields } from '../../../replay/time/recorder.ts';
 import { useWork } from '../../work/use-work.ts';
 import { TimedFigure } from '../time/figure.tsx';
 import type { TimedRequest } from './run-timed.ts';
@@ -24,10 +26,14 @@ export function FirstRun({
   const requests = played.every(({ rows }) => rows.length > 0)
     ? createRecordingRequests(played)
     : [];
-  const all = useWork<Recording>(start, requests);
+  const all = useWork<RecordingFields>(start, requests);
   const problem = all.find((work) => work.problem !== undefined)?.problem;
-  const sides = all.flatMap(({ found }, at) =>
-    found ? { label: capitalized(played[at].label), recording: found } : [],
+  const recordings = useMemo(
+    () => all.map(({ found }) => found && create(RecordingSchema, found)),
+    [all[0]?.found, all[1]?.found],
+  );
+  const sides = recordings.flatMap((recording, at) =>
+    recording ? { label: capitalized(played[at].label), recording } : [],
   );
   // Restart the animation when it first scrolls into view. A long answer can push the animation off the screen, where
   // it could end before the user sees it.

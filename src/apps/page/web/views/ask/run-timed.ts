@@ -1,8 +1,8 @@
-import type { Recording } from '../../../../../base/gen/gossip/v1/recording_pb.ts';
 import type { HostConfiguration } from '../../../../../model/index.ts';
 import type { TimedOptions } from '../../../../library/options.ts';
 import { simulateNodes } from '../../../../library/simulate-with.ts';
-import { recordRun } from '../../../replay/time/record.ts';
+import { recordFields } from '../../../replay/time/record.ts';
+import type { RecordingFields } from '../../../replay/time/recorder.ts';
 
 /** One side of a comparison: one of the simulations that answer a question. */
 export interface Side {
@@ -36,7 +36,7 @@ export async function runTimedRequest(
   return (await simulateNodes(options, () => {}, onProgress)).rows;
 }
 
-async function recordFirst(options: Side['options']): Promise<Recording> {
+async function recordFirst(options: Side['options']): Promise<RecordingFields> {
   // Call `simulateNodes` only to obtain the run configuration. That function passes the configuration to its callback
   // before it executes any run, so the callback aborts the simulation.
   const planning = new AbortController();
@@ -49,5 +49,5 @@ async function recordFirst(options: Side['options']): Promise<Recording> {
   const { workload } = host.time!;
   // Record an item from the middle of the run: Plumtree floods its first item, so that item is not representative.
   const item = workload.kind === 'broadcast' ? Math.ceil(workload.items / 2) : undefined;
-  return recordRun(host, 1, { item });
+  return recordFields(host, 1, { item });
 }

@@ -7,6 +7,7 @@ import { buildCompletedSamples, compare } from '../../../../../analysis/compare/
 import { memoryStorage, ownObjects } from '../../../../../analysis/results/storage.fixture.ts';
 import { graphFromEdges } from '../../../../../graph/index.ts';
 import type { Storage } from '../../../../../simulation/storage/index.ts';
+import { gossip } from '../../../../cli/command.fixture.ts';
 import { inResults, karate, playInto, reader, refused } from '../reading.fixture.ts';
 
 /** Plays 18 simulations, which are more than a ranking can have. */
@@ -72,7 +73,42 @@ test('a trend has the defaults, answer and table of gossip compare, and its repo
     const { html } = await client.getReport({ contestants: few, question: { by: 'loss' } });
     assert.match(
       parseHTML(html).document.querySelector('pre')!.textContent!,
-      /#\/trend\?with=.*&outcome=rounds&by=loss'$/,
+      /#\/compare\?with=.*&outcome=rounds&by=loss'$/,
+    );
+  }));
+
+test('an answer about timed runs is that of gossip compare, and so is its report', () =>
+  inResults(async (storage) => {
+    const flags =
+      '--nodes 20 --protocol flood,gossipsub --loss 0,0.05 --items 2 --repetitions 6 --seed 1';
+    await gossip('run', ...flags.split(' '), '--results', storage.describe());
+    const client = reader(storage);
+    const contestants = (await client.listSimulations({})).timed.map(({ folder }) => ({ folder }));
+    for (const [request, args] of [
+      [{}, []],
+      [{ details: true, require: ['p99_ms<=900'] }, ['--details', '--require', 'p99_ms<=900']],
+      [{ question: { outcome: 'duplicates' } }, ['--outcome', 'duplicates']],
+    ]) {
+      const { answers, executions } = await client.getAnswer({
+        contestants,
+        ...request,
+        withoutFigures: true,
+      });
+      const { stdout } = await gossip('compare', storage.describe(), ...args, '--format', 'json');
+      const { headline, tables } = JSON.parse(stdout).answer;
+      const answer = JSON.parse(answers[0]);
+      assert.equal([answer.headline, answer.tables, executions.length], [headline, tables, 4]);
+    }
+    const { html } = await client.getReport({
+      answerTo: { contestants, require: ['p99_ms<=900'] },
+    });
+    assert.match(
+      parseHTML(html).document.querySelector('pre').textContent,
+      "--require 'p99_ms<=900' --report",
+    );
+    assert.match(
+      await refused(client.getAnswer({ contestants, require: ['p99'] }), Code.InvalidArgument),
+      /^require/,
     );
   }));
 

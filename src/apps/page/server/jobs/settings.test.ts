@@ -1,0 +1,82 @@
+import { Code } from '@connectrpc/connect';
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { JobState } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { KARATE } from '../../../cli/command.fixture.ts';
+import { ended, file, openJobs, refused } from './jobs.fixture.ts';
+
+const started = openJobs({ limits: { nodes: 50, runs: 10, atOnce: 1, waiting: 3 } });
+test.after(() => started.end());
+
+const FLOOD = { nodes: 10, protocol: 'flood', items: 1, repetitions: 2, seed: 1 };
+const check = (settings: object, ...tables: ReturnType<typeof file>[]) =>
+  started.client.startSimulations({
+    settings: JSON.stringify({ ...FLOOD, ...settings }),
+    tables,
+    onlyCheck: true,
+  });
+
+test('runs a timed simulation, and reports the outcomes of its runs', async () => {
+  const { jobs, seconds } = await started.client.startSimulations({
+    settings: JSON.stringify(FLOOD),
+  });
+  assert.ok(seconds > 0);
+  const { state, finished, isTimed } = await ended(started, jobs[0].id);
+  assert.equal([state, finished, isTimed], [JobState.FINISHED, 2, true]);
+});
+
+test('the resources of a check are the same simulations', async () => {
+  const { jobs, resources } = await check({
+    protocol: ['flood', 'gossipsub'],
+    'faults.loss': [0, 0.1],
+  });
+  const again = await started.client.startSimulations({
+    files: [file('all.yaml', resources)],
+    onlyCheck: true,
+  });
+  assert.is(jobs.length, 4);
+  assert.equal(
+    again.jobs.map(({ folder }) => folder),
+    jobs.map(({ folder }) => folder),
+  );
+});
+
+test('the limits of the server cover timed simulations', async () => {
+  for (const [settings, text] of [
+    [{ nodes: 51 }, /has 51 nodes: at most 50/],
+    [{ repetitions: 11 }, /has 11 runs .*: at most 10/],
+    [{ seed: [1, 2, 3, 4, 5] }, /^4 simulations would be queued: at most 3/],
+  ] as const) {
+    const error = await refused(check(settings));
+    assert.is(error.code, Code.ResourceExhausted);
+    assert.match(error.text, text);
+  }
+});
+
+test('reads only uploaded tables, never a file of the server', async () => {
+  const { read } = await check({ latency: 'rtt.csv' }, file('rtt.csv', 'from,to,rtt_ms\na,b,40\n'));
+  assert.match(read[0], /^rtt.csv: /);
+  for (const field of ['latency', 'nodeTable'])
+    assert.match((await refused(check({ [field]: KARATE }))).text, 'was uploaded');
+  const [problem] = (
+    await refused(check({ latency: 'a.csv' }, file('a.csv', 'from,to,ms\na,b,-4\n')))
+  ).problems;
+  assert.equal([problem.file, problem.line], ['a.csv', 2]);
+});
+
+test('names the setting that is wrong', async () => {
+  for (const [settings, field, text] of [
+    [{ jitter: 'much' }, 'spec.jitter', /duration|unit/],
+    [{ 'faults.crash': { count: 1, at: 3 } }, 'spec.faults.crash.at', /3s|unit|duration/],
+    [{ protocol: './program.wasm' }, 'spec.protocol', /protocol/],
+    [{ name: '../x' }, 'metadata.name', /^the name /],
+    [{ speed: 3 }, '', /"speed" is not a setting/],
+    [{ seed: Array.from({ length: 257 }, (_, at) => at) }, '', /257 combinations: at most 256/],
+  ] as const) {
+    const [problem] = (await refused(check(settings))).problems;
+    assert.is(problem.field, field, problem.text);
+    assert.match(problem.text, text);
+  }
+});
+
+test.run();
