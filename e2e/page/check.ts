@@ -27,6 +27,7 @@ import { broadcastQuestion, crashQuestion } from './flows/questions.ts';
 import { readingOnly, token } from './flows/reading-only.ts';
 import { restart } from './flows/restart.ts';
 import { node, scrub, scrubExchanges } from './flows/scrub.ts';
+import { broadcastTask, crashTask } from './flows/tasks.ts';
 import { timedBeliefs, timedItems, timedLive } from './flows/time.ts';
 import { trend } from './flows/trend.ts';
 import { waiting } from './flows/waiting.ts';
@@ -52,6 +53,8 @@ const FLOWS: Readonly<Record<string, (stage: Stage) => Promise<readonly string[]
   'time: times and counts are those of the stored rows, and paths add up': timedItems,
   'time: beliefs about a crashed node are those of the stored row': timedBeliefs,
   'time: a live run appears as it happens, and then beside its prediction': timedLive,
+  'task: from a latency table to the cheapest broadcast, also in an export': broadcastTask,
+  'task: from a latency table to the cheapest failure detector, also in an export': crashTask,
   'words: titles, rumors, the axis of a ranking and the form are for people': words,
   'compare: the numbers are those of gossip compare, and runs go in step': compare,
   'trend: one click shows what a study asks, as gossip compare does, also in an export': trend,
@@ -64,7 +67,7 @@ const FLOWS: Readonly<Record<string, (stage: Stage) => Promise<readonly string[]
   'hostile graph: it is played, and names of nodes are text': hostileGraph,
   'waiting: views say that they are loading, and long names fit': waiting,
   'restart: the page says that the server is away, and goes on by itself': restart,
-  'first view: under 300 kB, from this server alone, under a strict policy': firstView,
+  'first view: under 180 kB, from this server alone, under a strict policy': firstView,
   'read file: controls say how to read a dropped file, and a line says what was read': readFile,
   'question of a crash: by keyboard and without permission, as its command prints': crashQuestion,
   'question of broadcasts: protocols and two meshes, as its commands print': broadcastQuestion,

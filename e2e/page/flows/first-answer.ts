@@ -26,7 +26,7 @@ export async function firstAnswer(stage: Stage): Promise<string[]> {
       await answer.getByRole('row', { name: /baseline/ }).waitFor();
       await answer.getByRole('link', { name: /round 0/ }).waitFor();
       wrong.push(...(await lookAt(tab, 'overview')));
-      await answer.getByRole('link', { name: 'Compare run by run' }).click();
+      await answer.getByRole('link', { name: 'Open the comparison' }).click();
       await page.locator('.contestant .says').nth(1).waitFor();
       await page.getByRole('link', { name: 'New simulation' }).click();
       await page.getByText('What if messages are lost?').click();

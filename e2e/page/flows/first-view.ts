@@ -3,7 +3,7 @@ import type { Page } from 'playwright-core';
 import type { Stage } from '../stage.ts';
 
 /** Maximum number of transferred bytes, with compression. */
-const MAX = 300_000;
+const MAX = 180_000;
 /** Maximum cumulative layout shift: half of what https://web.dev/articles/cls calls good. */
 const MAX_SHIFT = 0.05;
 

@@ -12,9 +12,6 @@ import { folderOf } from '../stored.ts';
 
 const REPETITIONS = 30;
 
-/** JSON output of `gossip run` for the simulations that the form also started. */
-export const reportFile = ({ folder }: Pick<Stage, 'folder'>) => join(folder, 'report.json');
-
 export function form(stage: Stage): Promise<string[]> {
   return inTab(stage, `${stage.url}#/start?graph=example/karate`, async (tab) => {
     const { page } = tab;
@@ -43,10 +40,10 @@ export function form(stage: Stage): Promise<string[]> {
     const path = join(stage.folder, 'form.yaml');
     await writeFile(path, file);
     const fileCommand = `gossip run examples/karate.yaml ${path}`;
-    wrong.push(...(await playsTheSame(stage, fileCommand, () => false)));
-    // The command uses all graphs of its files. Results do not depend on how graphs were selected.
+    // The file selects its graph by name, and the form uses all its graphs. Results do not depend on that.
     const isManifest = (key: string) => key.endsWith('/manifest.json');
-    wrong.push(...(await playsTheSame(stage, command, isManifest)));
+    wrong.push(...(await playsTheSame(stage, fileCommand, isManifest)));
+    wrong.push(...(await playsTheSame(stage, command, () => false)));
     return wrong;
   });
 }
@@ -91,9 +88,8 @@ async function playsTheSame(
 ): Promise<string[]> {
   const results = await mkdtemp(join(stage.folder, 'played-'));
   const gossip = `'${process.execPath}' bin/gossip.js`;
-  const line = `${command.replace(/^gossip/, gossip)} --format json --results '${results}'`;
-  const { stdout } = await promisify(exec)(line);
-  await writeFile(reportFile(stage), stdout);
+  const line = `${command.replace(/^gossip/, gossip)} --results '${results}'`;
+  await promisify(exec)(line);
   const wrong: string[] = [];
   for (const name of CLUBS) {
     const folder = await folderOf(stage.results, name);

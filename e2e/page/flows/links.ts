@@ -41,12 +41,8 @@ export async function comparisonLinked(stage: Stage): Promise<string[]> {
     await page.getByText('run 3', { exact: true }).first().waitFor();
     await page.getByRole('button', { name: 'Next round' }).click();
     await page.getByRole('button', { name: 'Next round' }).click();
-    await page.getByLabel('Curve').selectOption('distinct');
-    await page.getByLabel('Curve').selectOption('holding');
-    await page
-      .getByRole('img', { name: /on karate$/ })
-      .first()
-      .waitFor();
+    await page.getByRole('combobox', { name: 'Curve' }).selectOption('distinct');
+    await page.getByRole('combobox', { name: 'Curve' }).selectOption('holding');
     await written(page, ['run=3', 'round=2', 'curve=holding']);
     return samePage(stage, page);
   });

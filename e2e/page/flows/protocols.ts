@@ -101,6 +101,7 @@ function unaryCalls([first, second]: readonly string[]): Record<string, Json> {
     GetSimulation: { folder: first },
     ListRuns: { folder: second },
     CompareSimulations: { contestants: [graph, { ...graph, folder: second }] },
+    GetAnswer: { contestants: [{ folder: first }, { folder: second }], withoutFigures: true },
     GetGraph: graph,
     GetMeasure: { ...graph, measure: 'betweenness' },
     MeasureGraph: { ...graph, measures: ['density'] },

@@ -38,7 +38,17 @@ export async function crashQuestion(stage: Stage): Promise<string[]> {
       await answer(page, /^Among 5 nodes/);
       await page.goto(`${served.url}#/ask?nodes=20&loss=30&preset=local&suspicionMult=4,1`);
       await answer(page, /^With a suspicion multiplier of 1 instead of 4/);
-      return [...wrong, ...(await differences(stage, page))];
+      wrong.push(...(await differences(stage, page)));
+      const [asked] = await page.locator('pre.command').allTextContents();
+      await page
+        .getByRole('link', { name: /^Refine and store/ })
+        .first()
+        .click();
+      const refined = await page.getByRole('region', { name: 'Command line' }).innerText();
+      const flags = (command: string) => `${command.trim().split(' --').sort()}`;
+      return flags(refined) === flags(asked)
+        ? wrong
+        : [...wrong, `the form has ${refined}, not ${asked}`];
     });
   } finally {
     await served.stop();

@@ -74,7 +74,7 @@ export async function timedItems(stage: Stage): Promise<string[]> {
   const [row, other] = [await rowOf(results, 'gossipsub'), await rowOf(results, 'plumtree')];
   return served(stage, results, async (tab) => {
     const { page } = tab;
-    const link = page.getByRole('link', { name: /^Gossipsub.*5 % loss/ });
+    const link = page.getByRole('row', { name: /Gossipsub/ }).getByRole('link');
     await link.waitFor();
     const wrong = await lookAt(tab, 'time-overview');
     await press(page, link);
@@ -138,7 +138,7 @@ export async function timedBeliefs(stage: Stage): Promise<string[]> {
   const row = await rowOf(results, 'nodes');
   return served(stage, results, async (tab) => {
     const { page } = tab;
-    await press(page, page.getByRole('link', { name: /^SWIM/ }));
+    await press(page, page.getByRole('row', { name: /SWIM/ }).getByRole('link'));
     const wrong: string[] = [];
     const stages = {
       'first suspected': 'first_suspect_ms',

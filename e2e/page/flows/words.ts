@@ -106,8 +106,7 @@ function measure(): string[] {
 async function form(tab: Tab): Promise<string[]> {
   const { page } = tab;
   await page.getByText(/Each simulation uses its own seed/).waitFor();
-  await page.getByText('More settings', { exact: true }).click();
-  const wrong = await forMachines(page, 'form :is(label, legend, summary, p.quiet)');
+  const wrong = await forMachines(page, 'form :is(label, legend, summary)');
   const fields = await page
     .locator('.filled .field')
     .evaluateAll((all) =>
@@ -117,12 +116,14 @@ async function form(tab: Tab): Promise<string[]> {
     );
   for (const [label, hint] of fields) {
     const isPath = /^(Faults|Until|Interest|Clock) /.test(label);
-    const isSentence = /^[A-Z0-9](\S* ){3}.*\.$/.test(hint) && !/[a-z][A-Z]|in time|`/.test(hint);
+    const isSentence =
+      /^[A-Z0-9](\S* ){3}.*\.$/.test(hint) && !/[a-z][A-Z]|\w_\w|in time|`/.test(hint);
     if (isPath || !isSentence) wrong.push(`the form says ${label}: ${hint}`);
   }
   // Churn needs both lengths.
-  await page.getByLabel('Mean rounds up').fill('20');
-  await page.getByLabel('Mean rounds down').fill('2');
+  await page.locator('summary').getByText('Churn', { exact: true }).click();
+  await page.getByLabel('Mean time up').fill('20');
+  await page.getByLabel('Mean time down').fill('2');
   await page.getByLabel('Also run without faults').check();
   await page.locator('.jobs-to-be li').nth(1).waitFor();
   return [...wrong, ...(await lookAt(tab, 'settings'))];

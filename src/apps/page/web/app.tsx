@@ -25,7 +25,6 @@ const VIEWS: Readonly<Record<Exclude<ViewName, 'ask'>, PageView>> = {
   run: lazyView(() => import('./views/run/index.tsx')),
   time: lazyView(() => import('./views/time/index.tsx')),
   compare: lazyView(() => import('./views/compare/index.tsx')),
-  trend: lazyView(() => import('./views/trend/index.tsx')),
   start: lazyView(() => import('./views/start/index.tsx')),
   hosts: lazyView(() => import('./views/hosts/index.tsx')),
 };
@@ -35,7 +34,6 @@ const TITLES: Readonly<Record<ViewName, string>> = {
   run: 'Run',
   time: 'Timed run',
   compare: 'Compare',
-  trend: 'Outcome by setting',
   start: 'New simulation',
   hosts: 'Hosts',
   ask: 'Questions',

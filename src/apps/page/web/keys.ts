@@ -31,7 +31,8 @@ export function useKeyHelp(group: KeyGroup): void {
 export function isHandledElsewhere(event: KeyboardEvent): boolean {
   if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return true;
   const { target } = event;
-  if (!(target instanceof Element)) return false;
+  // Shortcuts stay active on the slider of a timeline, so that the arrow keys take the same steps there.
+  if (!(target instanceof Element) || target.matches('.timeline [type=range]')) return false;
   return target.closest('input, select, textarea, dialog, [contenteditable]') !== null;
 }
 

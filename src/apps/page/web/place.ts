@@ -2,7 +2,7 @@ import type { ComponentType } from 'preact';
 import { useCallback, useEffect, useRef, useState } from 'preact/hooks';
 
 /** The views. Each has a folder in views/. */
-const VIEWS = ['simulations', 'run', 'time', 'compare', 'trend', 'start', 'hosts', 'ask'] as const;
+const VIEWS = ['simulations', 'run', 'time', 'compare', 'start', 'hosts', 'ask'] as const;
 
 export type ViewName = (typeof VIEWS)[number];
 
@@ -18,7 +18,9 @@ export type PageView = ComponentType<Pick<PagePlace, 'params'>>;
 /** Parses a URL's fragment, such as "#/run?simulation=club-1a2b3c4d&graph=karate&round=2". */
 export function parsePlace(fragment: string): PagePlace {
   const [, name = '', query = ''] = /^#?\/?([a-z]*)(?:\?(.*))?$/s.exec(fragment) ?? [];
-  const view = VIEWS.find((known) => known === name) ?? 'simulations';
+  // Released links to the route `trend` have the parameters of the view `compare`.
+  const view =
+    name === 'trend' ? 'compare' : (VIEWS.find((known) => known === name) ?? 'simulations');
   return { view, params: new URLSearchParams(query) };
 }
 

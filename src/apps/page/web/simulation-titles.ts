@@ -52,7 +52,7 @@ const NOTABLE_SETTINGS = new Map(
  * Matches the names of minor fields, most of which are derived from other fields. A title mentions a minor field only
  * if the title would otherwise be identical to that of another simulation.
  */
-const MINOR_FIELDS =
+export const MINOR_FIELDS =
   /^(graph .*|redraw|tolerance|max_rounds|measure_decimals|betweenness_sample|warm_up_ms|max_duration_ms|stream_timeout_ms|measurement)$/;
 
 /**
@@ -104,6 +104,7 @@ function buildTitles(
     const mentioned = main.filter((name) => {
       const value = valueIn(simulation, name);
       if (name === 'protocol' && isTimedProtocol(simulation)) return false;
+      if (name.startsWith('item') && simulation.fields.items === '0') return false;
       if (value === NONE && !NOTABLE_SETTINGS.has(name)) return false;
       const apart = differencesBySubject.get(subject)!;
       return shouldMention(name, value) ?? apart.get(name) ?? differing.has(name);
@@ -149,7 +150,7 @@ function differs(all: readonly Titled[], name: string): boolean {
  * such field to whether titles should mention it. Titles omit a field whose value is determined by another field. For
  * example, `dLow` follows from `d`, and all parameters follow from a preset.
  */
-function findDifferingFields(
+export function findDifferingFields(
   siblings: readonly Titled[],
   names: readonly string[],
 ): Map<string, boolean> {
@@ -204,11 +205,11 @@ export function nameText(name: string): string {
 
 /**
  * Adapts a text that was written for the command line to the web UI. It formats snake_case names as words, and shortens
- * long seeds. The values of command-line flags are left unchanged, because users must type them exactly.
+ * long seeds. The values of flags, and limits such as p99_ms<=500, are left unchanged, because users must type them exactly.
  */
 export function humanizeText(text: string): string {
   return text
-    .replaceAll(/(?<![\w/=-]|--[\w-]+ )[a-z]\w*_\w+/gi, nameText)
+    .replaceAll(/(?<![\w/=-]|--[\w-]+ )[a-z]\w*_\w+(?![\w:]*[<>])/gi, nameText)
     .replaceAll(/(?<!-)\bseed (\d+)/g, (_, seed) => [...seedTexts([BigInt(seed)]).values()][0]);
 }
 

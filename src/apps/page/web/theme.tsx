@@ -1,4 +1,5 @@
 import { useState } from 'preact/hooks';
+import { Select } from './select.tsx';
 
 /** The color themes; `system` follows the operating system. */
 const THEMES = ['system', 'light', 'dark'] as const;
@@ -48,23 +49,17 @@ const NAMES: Readonly<Record<Theme, string>> = { system: 'System', light: 'Light
 /** A dropdown that selects the color theme. */
 export function ThemeSwitch() {
   const [chosen, setChosen] = useState(storedTheme);
+  function choose(theme: string) {
+    chooseTheme(theme as Theme);
+    setChosen(theme as Theme);
+  }
   return (
-    <label class="theme">
-      <span class="unseen">Theme</span>
-      <select
-        value={chosen}
-        onChange={({ currentTarget }) => {
-          const theme = currentTarget.value as Theme;
-          chooseTheme(theme);
-          setChosen(theme);
-        }}
-      >
-        {THEMES.map((theme) => (
-          <option key={theme} value={theme}>
-            {NAMES[theme]}
-          </option>
-        ))}
-      </select>
-    </label>
+    <Select
+      label="Theme"
+      isLabelHidden
+      value={chosen}
+      options={Object.entries(NAMES)}
+      onChange={choose}
+    />
   );
 }

@@ -10,8 +10,6 @@ export interface StoredSimulations {
   readonly simulations: readonly Simulation[];
   /** Messages about folders that could not be read. */
   readonly problems: readonly string[];
-  /** The timed simulations. They are not included in `simulations`. */
-  readonly timed: readonly Simulation[];
   /** Whether all simulations are loaded. */
   readonly isComplete: boolean;
   readonly error: string | undefined;
@@ -20,7 +18,6 @@ export interface StoredSimulations {
 const INITIAL_STATE: StoredSimulations = {
   simulations: [],
   problems: [],
-  timed: [],
   isComplete: false,
   error: undefined,
 };
@@ -51,9 +48,8 @@ export function useSimulations(): StoredSimulations {
         pageToken = page.nextPageToken;
         read = {
           ...read,
-          simulations: [...read.simulations, ...page.simulations],
+          simulations: [...read.simulations, ...page.simulations, ...page.timed],
           problems: [...read.problems, ...page.problems],
-          timed: [...read.timed, ...page.timed],
           isComplete: pageToken === '',
         };
         const now = read;

@@ -3,7 +3,7 @@ import type { SimulationClient } from './client.ts';
 import { tokenHeaders } from './token.ts';
 
 /**
- * Starts simulations and navigates to them. A single simulation opens in the run view. Several simulations open in the
+ * Starts simulations and navigates to them. A single simulation in rounds opens in the run view. Others open in the
  * list, preselected for comparison.
  *
  * @throws ConnectError if the server rejects the request
@@ -14,7 +14,7 @@ export async function startAndNavigate(
 ): Promise<void> {
   const { jobs } = await client.startSimulations(request, { headers: tokenHeaders() });
   goTo(
-    jobs.length === 1
+    jobs.length === 1 && !jobs[0].isTimed
       ? placeLink('run', { job: jobs[0].id })
       : placeLink('simulations', { with: jobs.map(({ folder }) => folder) }),
   );

@@ -1,5 +1,5 @@
 import type { MessageInitShape } from '@bufbuild/protobuf';
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import type { Recording } from '../../../../base/gen/gossip/v1/recording_pb.ts';
 import type {
   GetRecordingRequestSchema,
@@ -8,30 +8,13 @@ import type {
 } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import type { Titled } from '../simulation-titles.ts';
 import { useClient } from './client.ts';
-import { errorText, useRequest } from './use-request.ts';
+import { errorText, type RequestState, useRetainedRequest } from './use-request.ts';
 
 /** One execution of a timed simulation on one graph. */
 export interface TimedExecution extends Titled {
   readonly folder: string;
   readonly about: GetTimedSimulationResponse;
   readonly summary: TimedSummary;
-}
-
-/** The state of a request that keeps its previous response until the next response arrives. */
-interface RetainedRequestState<T> {
-  readonly value: T | undefined;
-  readonly error: string | undefined;
-  readonly isPending: boolean;
-}
-
-function useRetainedRequest<T>(
-  send: (signal: AbortSignal) => Promise<T>,
-  about: readonly unknown[],
-): RetainedRequestState<T> {
-  const { value, error, isPending } = useRequest(send, about);
-  const last = useRef(value);
-  if (!isPending) last.current = value;
-  return { value: last.current, error, isPending };
 }
 
 /**
@@ -41,7 +24,7 @@ function useRetainedRequest<T>(
 export function useExecutions(
   folders: readonly string[],
   version: string,
-): RetainedRequestState<TimedExecution[]> {
+): RequestState<TimedExecution[]> {
   const client = useClient();
   return useRetainedRequest(
     async (signal) => {
@@ -82,7 +65,7 @@ export interface LabeledRecordingRequest {
 export function useRecordings(
   first: LabeledRecordingRequest | undefined,
   second: LabeledRecordingRequest | undefined,
-): RetainedRequestState<{
+): RequestState<{
   sides: { label: string; recording: Recording }[];
   subject: string;
   problem?: string;

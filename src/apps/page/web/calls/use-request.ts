@@ -1,5 +1,5 @@
 import { type CallOptions, Code, ConnectError } from '@connectrpc/connect';
-import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { type SimulationClient, useClient } from './client.ts';
 import { useConnection, whileVisible } from './connection.ts';
 import { retrying } from './retrying.ts';
@@ -59,6 +59,16 @@ export function useRequest<T>(
     return () => controller.abort();
   }, [version, ...about]);
   return known;
+}
+
+/** Like `useRequest`, but keeps the previous response until the next one arrives. */
+export function useRetainedRequest<T>(
+  ...request: Parameters<typeof useRequest<T>>
+): RequestState<T> {
+  const state = useRequest(...request);
+  const last = useRef(state.value);
+  if (!state.isPending) last.current = state.value;
+  return { ...state, value: last.current };
 }
 
 /** The names of the client's unary (non-streaming) methods. */

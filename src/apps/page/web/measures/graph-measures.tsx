@@ -59,7 +59,7 @@ export default function GraphMeasures({ folder, graph, isTime = true }: GraphMea
 }
 
 /** Requests measures of a graph. An empty list requests all measures, and null sends no request. */
-export function useMeasures(folder: string, graph: string, measures: readonly string[] | null) {
+function useMeasures(folder: string, graph: string, measures: readonly string[] | null) {
   return useCall('measureGraph', measures && { folder, graph, measures: [...measures] });
 }
 

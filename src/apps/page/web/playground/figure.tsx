@@ -2,14 +2,12 @@ import { useEffect, useState } from 'preact/hooks';
 import { emptyHistory, type HistoryPlace, useHistories } from '../calls/history.ts';
 import { createCameraLink } from '../graph/camera.ts';
 import { usePicture } from '../graph/layout/use-picture.ts';
-import { useRunKeys } from '../views/run/playback/run-keys.ts';
+import { RunTimeline } from '../views/run/playback/run-timeline.tsx';
 import { START } from '../views/run/playback/stepping.ts';
 import { Stage } from '../views/run/stage/stage.tsx';
 import { type PairedRun, usePair } from '../views/run/stage/use-pair.ts';
-import { Timeline } from '../views/run/timeline/timeline.tsx';
 import type { Experiment, SideResult } from './experiment.ts';
 
-const NOOP = () => {};
 const EMPTY = emptyHistory();
 
 interface FigureProps {
@@ -42,12 +40,11 @@ export function Figure({ game, communities = false }: FigureProps) {
   });
   const [named, move] = useState(START);
   const pair = usePair(game.graph.names, [runs[0], runs[1]], named, move);
-  useRunKeys(pair.moments, { search: NOOP, leave: NOOP });
   const [link] = useState(createCameraLink);
   const isReady = picture !== undefined && pair.track !== null && histories[0].isWhole;
   useEffect(() => {
     const prefersReducedMotion = matchMedia('(prefers-reduced-motion: reduce)').matches;
-    if (isReady && !prefersReducedMotion) pair.moments.playback.toggle();
+    if (isReady && !prefersReducedMotion) pair.moments.clock.play(0);
   }, [isReady]);
   const [selected, select] = useState<number | null>(null);
   const { track, beside } = pair;
@@ -72,7 +69,7 @@ export function Figure({ game, communities = false }: FigureProps) {
             ),
         )}
       </div>
-      <Timeline moments={pair.moments} runs={pair.runs} text={track.text} />
+      <RunTimeline moments={pair.moments} runs={pair.runs} text={track.text} />
     </div>
   );
 }

@@ -1,4 +1,5 @@
 import { useState } from 'preact/hooks';
+import { Select } from '../select.tsx';
 import { formatSubject } from '../simulation-titles.ts';
 import type { ExperimentChoices, GraphChoices } from './experiment.ts';
 import { Figure } from './figure.tsx';
@@ -95,17 +96,16 @@ function Choice<T extends string>({
   value: T;
   onChange: (value: T) => void;
 }) {
+  const options = Object.entries<{ readonly title: string }>(all).map(
+    ([name, { title }]) => [name, title] as const,
+  );
   return (
-    <label>
-      {label}
-      <select value={value} onChange={(event) => onChange(event.currentTarget.value as T)}>
-        {Object.entries<{ readonly title: string }>(all).map(([name, { title }]) => (
-          <option key={name} value={name}>
-            {title}
-          </option>
-        ))}
-      </select>
-    </label>
+    <Select
+      label={label}
+      value={value}
+      options={options}
+      onChange={(name) => onChange(name as T)}
+    />
   );
 }
 

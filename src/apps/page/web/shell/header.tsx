@@ -13,7 +13,6 @@ export function Header({ view, onHelp }: { view: ViewName; onHelp: () => void })
   ];
   if (state !== 'none') links.push(['ask', 'Questions'], ['start', 'New simulation']);
   if ((server?.hosts.length ?? 0) > 0) links.push(['hosts', 'Hosts']);
-  const current = view === 'trend' ? 'compare' : view;
   return (
     <header>
       <a class="brand" href={placeLink('simulations')}>
@@ -22,7 +21,7 @@ export function Header({ view, onHelp }: { view: ViewName; onHelp: () => void })
       </a>
       <nav aria-label="Views">
         {links.map(([name, title]) => (
-          <a key={name} href={placeLink(name)} aria-current={current === name ? 'page' : undefined}>
+          <a key={name} href={placeLink(name)} aria-current={view === name ? 'page' : undefined}>
             {title}
           </a>
         ))}

@@ -15,8 +15,11 @@ import {
   findClaimProblem,
   type Measure,
 } from './measures.ts';
-import type { SideResults } from './words.ts';
+import { isRanked, type SideResults } from './words.ts';
 import './bars.css';
+
+/** A side that is not ranked may stretch the axis by at most this factor. A longer bar is cut off. */
+const MAX_STRETCH = 1.5;
 
 /**
  * A bar chart with one bar for each outcome of each compared simulation (side). Each bar starts at 0, and shows the
@@ -26,8 +29,13 @@ export function Bars({ chart, played }: { chart: Chart; played: readonly SideRes
   const lines = chart.measures.flatMap((measure) =>
     played.map((side, at) => ({ measure, side, at, found: estimate(side.rows, measure) })),
   );
-  const max = Math.max(...lines.map(({ found }) => found?.interval?.high ?? found?.value ?? 0));
-  const place = (value: number) => `${(100 * Math.max(0, value)) / (max || 1)}%`;
+  // The interval of a rate of 0 is only a bound on what the runs could have missed, so it is not drawn.
+  const intervalOf = (found: Estimate | null) => (found?.value ? found.interval : null);
+  const reach = (some: typeof lines) =>
+    Math.max(0, ...some.map(({ found }) => intervalOf(found)?.high ?? found?.value ?? 0));
+  const ofRanked = reach(lines.filter(({ side }) => isRanked(side)));
+  const max = ofRanked > 0 && reach(lines) > MAX_STRETCH * ofRanked ? ofRanked : reach(lines);
+  const place = (value: number) => `${(100 * Math.min(max, Math.max(0, value))) / (max || 1)}%`;
   const marks = ticks(0, max, 3);
   const last = marks.at(-1)!;
   const { digits, symbol } = chooseNotation(last, chart.measures[0]);
@@ -43,16 +51,7 @@ export function Bars({ chart, played }: { chart: Chart; played: readonly SideRes
           >
             <th scope="row">{capitalized(measure.caption ?? side.label)}</th>
             <td class="bar">
-              {found !== null && <span class="length" style={{ width: place(found.value) }} />}
-              {found?.interval && (
-                <span
-                  class="spread"
-                  style={{
-                    left: place(found.interval.low),
-                    right: `calc(100% - ${place(found.interval.high)})`,
-                  }}
-                />
-              )}
+              <Bar value={found?.value ?? 0} interval={intervalOf(found)} max={max} place={place} />
             </td>
             <td class="number">
               <b>{numberText(side, measure, found)}</b>
@@ -76,6 +75,28 @@ export function Bars({ chart, played }: { chart: Chart; played: readonly SideRes
         </tr>
       </tbody>
     </table>
+  );
+}
+
+interface BarProps extends Pick<Estimate, 'value' | 'interval'> {
+  /** The end of the axis. */
+  readonly max: number;
+  /** Returns the position of a value on the axis, as a CSS percentage. */
+  readonly place: (value: number) => string;
+}
+
+function Bar({ value, interval, max, place }: BarProps) {
+  if (value > max) return <span class="length beyond" title="Longer than the axis" />;
+  return (
+    <>
+      <span class="length" style={{ width: place(value) }} />
+      {interval && (
+        <span
+          class="spread"
+          style={{ left: place(interval.low), right: `calc(100% - ${place(interval.high)})` }}
+        />
+      )}
+    </>
   );
 }
 

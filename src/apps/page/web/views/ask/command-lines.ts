@@ -1,22 +1,42 @@
 import { toFlag } from '../../../../../base/errors/index.ts';
 import type { TimedOptions } from '../../../../library/options.ts';
+import { placeLink } from '../../place.ts';
 import type { Trial } from './questions.ts';
 
+/** Returns the shell commands that reproduce a trial's results. */
+export function formatTrialCommands(trial: Trial): string[] {
+  return listCommandOptions(trial).map(formatRunCommand);
+}
+
+/** Returns a link to the form New simulation for each of those commands. */
+export function listFormLinks(trial: Trial): string[] {
+  return listCommandOptions(trial).map(({ faults, parameters = {}, ...options }) => {
+    const named = Object.entries(parameters).map(([name, value]) => [`parameter.${name}`, value]);
+    return placeLink('start', {
+      ...options,
+      ...Object.fromEntries(named),
+      'faults.loss': faults?.loss,
+      'faults.crash.count': faults?.crash?.count,
+      'faults.crash.at': faults?.crash?.at,
+    });
+  });
+}
+
 /**
- * Returns the shell commands that reproduce a trial's results.
+ * Returns the options of each command.
  *
  * If two values of a setting are compared, each value gets its own command. A single command with a list of both values
  * would run both simulations with the warm-up and duration that the slower simulation needs. The command's runs would
  * then differ from the runs that the web UI shows.
  */
-export function formatTrialCommands({ sides, change }: Trial): string[] {
+function listCommandOptions({ sides, change }: Trial): TimedOptions[] {
   const all = sides.map(({ options }) => options);
-  if (change !== undefined || all.length === 1) return all.map(formatRunCommand);
+  if (change !== undefined || all.length === 1) return all;
   // Use one command with a list of protocols. Given such a list, `gossip run` passes each protocol only the options
   // that the protocol uses. The command also configures push-pull to spread a rumor, so the options `start` and
   // `redraw` can be left out.
   const { start: _, redraw: __, ...shared }: TimedOptions = Object.assign({}, ...all);
-  return [formatRunCommand({ ...shared, protocol: all.map(({ protocol }) => protocol).join() })];
+  return [{ ...shared, protocol: all.map(({ protocol }) => protocol).join() }];
 }
 
 function formatRunCommand({

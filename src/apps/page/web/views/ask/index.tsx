@@ -1,10 +1,10 @@
-import { useState } from 'preact/hooks';
 import { capitalized } from '../../../../../analysis/answer/format.ts';
-import { copyText } from '../../copy.ts';
+import { CopyButton } from '../../copy.tsx';
 import { goTo, linkWith, type PageView, placeLink, useInUrl } from '../../place.ts';
+import { Select } from '../../select.tsx';
 import { useTitle } from '../../title.ts';
 import { Bars } from './bars.tsx';
-import { formatTrialCommands } from './command-lines.ts';
+import { formatTrialCommands, listFormLinks } from './command-lines.ts';
 import { Commands } from './commands.tsx';
 import { Controls } from './controls.tsx';
 import { FirstRun } from './first-run.tsx';
@@ -99,9 +99,16 @@ function QuestionView({ name, params }: { name: Name; params: URLSearchParams })
           Bars show means over the runs. Once five runs have finished, the bars also show 95 %
           confidence intervals. {question.notes(trial.sides).join(' ')}
         </p>
+        <p class="row">
+          {listFormLinks(trial).map((link, at, { length }) => (
+            <a key={link} class="button" href={link}>
+              Refine and store{length > 1 && `: ${trial.sides[at].label}`}
+            </a>
+          ))}
+        </p>
         <div class="row">
           <h2>The same numbers in a terminal</h2>
-          <Copy key={commands} text={commands} />
+          <CopyButton key={commands} text={commands} />
         </div>
         <Commands trial={trial} />
       </section>
@@ -130,35 +137,17 @@ function Watch({ played, params }: { played: readonly SideResults[]; params: URL
         <h2 id="watch">Watch the first run</h2>
         {hasChoice &&
           PROTOCOL_PARAMS.map((place, at) => (
-            <select
+            <Select
               key={place}
-              aria-label={`Protocol of the ${place} picture`}
-              value={shown[at].options.protocol}
-              onChange={(event) => select(place, event.currentTarget.value)}
-            >
-              {played.map(({ label, options: { protocol } }) => (
-                <option key={protocol} value={protocol}>
-                  {capitalized(label)}
-                </option>
-              ))}
-            </select>
+              label={`Protocol of the ${place} picture`}
+              isLabelHidden
+              value={shown[at].options.protocol!}
+              options={played.map(({ label, options }) => [options.protocol!, capitalized(label)])}
+              onChange={(protocol) => select(place, protocol)}
+            />
           ))}
       </div>
       <FirstRun start={startWorker} played={shown} />
     </section>
-  );
-}
-
-function Copy({ text }: { text: string }) {
-  const [status, setStatus] = useState('');
-  return (
-    <>
-      <button type="button" onClick={() => copyText(text).then(setStatus)}>
-        Copy
-      </button>
-      <span role="status" class="quiet">
-        {status}
-      </span>
-    </>
   );
 }

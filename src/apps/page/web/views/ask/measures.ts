@@ -4,6 +4,10 @@
  */
 
 import {
+  bonferroniLevel,
+  differenceProbability,
+} from '../../../../../analysis/compare/contrast.ts';
+import {
   estimate as estimateRuns,
   measuredPart,
 } from '../../../../../analysis/compare/estimate.ts';
@@ -11,7 +15,12 @@ import { defaultStatistic, type Statistic } from '../../../../../analysis/compar
 import type { Experiment, Objection } from '../../../../../analysis/compare/support/claim.ts';
 import { exceedsUplink } from '../../../../../analysis/compare/support/scope.ts';
 import { findObjection } from '../../../../../analysis/compare/support/support.ts';
-import { type Interval, mean, meanInterval } from '../../../../../base/statistics/index.ts';
+import {
+  type Interval,
+  MIN_VALUES_FOR_INTERVAL,
+  mean,
+  pairedMeans,
+} from '../../../../../base/statistics/index.ts';
 import { OUTCOME } from '../../../../../simulation/record/outcomes.ts';
 import type { TimedRow } from '../../../../library/simulation.ts';
 
@@ -137,8 +146,8 @@ export function completeShare(rows: readonly TimedRow[]): number {
 
 /**
  * Compares an outcome between two sets of runs. If the difference is statistically significant, returns the mean of
- * `rows` divided by the mean of `base`. Otherwise returns null. The test is paired, because runs with the same number
- * have the same seed.
+ * `rows` divided by the mean of `base`. Otherwise returns null. The test is that of `gossip compare`.
+ * It is paired, because runs with the same number have the same seed.
  *
  * @param comparisons the total number of comparisons. The 5 % significance level is divided by this number (Bonferroni
  * correction).
@@ -151,8 +160,8 @@ export function significantRatio(
 ): number | null {
   const [values, baseValues] = [columnValues(rows, name), columnValues(base, name)];
   if (values.length < rows.length || baseValues.length < base.length) return null;
-  const differences = values.map((value, run) => value - baseValues[run]);
-  const interval = meanInterval(differences, 1 - 0.05 / comparisons);
-  if (interval === null || (interval.low <= 0 && interval.high >= 0)) return null;
+  if (values.length < MIN_VALUES_FOR_INTERVAL) return null;
+  if (differenceProbability(pairedMeans(values, baseValues)) >= bonferroniLevel(comparisons))
+    return null;
   return mean(values) / mean(baseValues);
 }

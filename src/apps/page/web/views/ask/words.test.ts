@@ -5,13 +5,13 @@ import { broadcastWords, crashWords, type SideResults } from './words.ts';
 
 type Columns = Record<string, number | null | readonly number[]>;
 
-/** Returns a side whose runs have these values: one for all, or one for each. */
-function side(protocol: string, columns: Columns, runs = 5): SideResults {
+/** Returns a side whose runs have these values: one for all, or a list that repeats. */
+function side(protocol: string, columns: Columns, runs = 10): SideResults {
   const rows = Array.from({ length: runs }, (_, run) =>
     Object.fromEntries(
       Object.entries(columns).map(([name, value]) => [
         name,
-        Array.isArray(value) ? value[run] : value,
+        Array.isArray(value) ? value[run % value.length] : value,
       ]),
     ),
   );
@@ -23,7 +23,7 @@ const spread = (
   p99_ms: Columns[string],
   bytes_per_item: number,
   delivered = 1,
-  runs = 5,
+  runs = 10,
 ) => side(protocol, { p99_ms, bytes_per_item, delivered }, runs);
 const swim = (columns: Columns) =>
   side('swim', {

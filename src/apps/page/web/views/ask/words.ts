@@ -24,6 +24,9 @@ export interface SideResults extends Side {
   readonly rows: readonly TimedRow[];
 }
 
+/** Whether a side takes part in a ranking of protocols. Push-pull has another workload than the broadcasts. */
+export const isRanked = ({ options }: Side): boolean => options.protocol !== 'push-pull';
+
 /** The text of an answer. */
 export interface AnswerText {
   readonly headline: string;
@@ -114,7 +117,7 @@ export function broadcastWords(results: readonly SideResults[], change?: string)
     const [headline, ...details] = sideTexts(results);
     return { headline, details };
   }
-  const ranked = results.filter(({ options }) => options.protocol !== 'push-pull');
+  const ranked = results.filter(isRanked);
   const unranked = results.filter((side) => !ranked.includes(side));
   const details = sideTexts(ranked);
   const complete = ranked.filter(isComplete);

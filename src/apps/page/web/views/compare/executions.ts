@@ -2,8 +2,7 @@ import { formatCount } from '../../../../../base/errors/index.ts';
 import type { Compared } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import type { HistoryPlace } from '../../calls/history.ts';
 import { seriesStyle } from '../../charts/colors.ts';
-import { placeLink } from '../../place.ts';
-import { selectedParam } from '../simulations/selection.ts';
+import { selectedParam, watchLink } from '../simulations/selection.ts';
 import { createExecutionLabels, findRunResult } from './words.ts';
 
 /** The display data for one execution of a simulation on one graph. */
@@ -35,20 +34,13 @@ export function toShownExecutions(all: readonly Compared[], run: number): ShownE
       standingAt(round, ended?.last ?? null, ended?.converged ?? false);
     return {
       compared,
-      key: selectedParam({ folder, graph, execution }),
+      key: selectedParam(place),
       label: labels[index],
       ...seriesStyle(index),
       place,
       last: ended?.last ?? null,
       standing,
-      runLink: (round) =>
-        placeLink('run', {
-          simulation: folder,
-          graph,
-          execution,
-          run,
-          round: standing(round).round,
-        }),
+      runLink: (round) => `${watchLink(place, false, run)}&round=${standing(round).round}`,
     };
   });
 }

@@ -1,113 +1,141 @@
-import { useCall } from '../../calls/use-request.ts';
 import './compare.css';
-import { useRef } from 'preact/hooks';
-import { Answer } from '../../answer/answer-line.tsx';
+import { useMemo, useRef } from 'preact/hooks';
+import type { Answer } from '../../../../../analysis/answer/answer.ts';
+import { Conclusions, Tables } from '../../answer/answer.tsx';
+import { useClient } from '../../calls/client.ts';
+import { useCall } from '../../calls/use-request.ts';
+import { CsvButton } from '../../charts/download-button.tsx';
 import { Name } from '../../name.tsx';
 import { goTo, linkWith, type PageView, placeLink } from '../../place.ts';
-import { MAX_COMPARED, parseSelected } from '../simulations/selection.ts';
-import { Add } from './add.tsx';
-import { Comparison } from './comparison.tsx';
-import { parseExecutionList, withAppended, without } from './list.ts';
-import { ReportFigures } from './report.tsx';
+import { formatSubject } from '../../simulation-titles.ts';
+import { runsCsv } from '../simulations/runs-csv.ts';
+import { MAX_RANKED, parseSelections } from '../simulations/selection.ts';
+import { ExecutionList } from './execution-list.tsx';
+import { QuestionChoices } from './question.tsx';
+import { Report, ReportFigures, type ReportProps, ServerFigure } from './report.tsx';
+import { hasQuestion, parseRequest } from './request.ts';
+import { Requirements } from './requirements.tsx';
+import { RunByRun } from './run-by-run.tsx';
 import { Suggestions } from './suggestions.tsx';
-import { listSharedSettings } from './words.ts';
+import { listDistinctGraphs, listSharedSettings } from './words.ts';
 
-/**
- * The view that compares algorithms. Its URL parameters are:
- * - `with`: each execution, as "folder/graph/execution";
- * - `baseline`: the execution that the others are compared with;
- * - `run` and `round`: the selected moment.
- */
+/** Compares any simulations. `parseRequest` describes its URL parameters; `run` and `round` select a moment. */
 const Compare: PageView = ({ params }) => {
-  const list = parseExecutionList(params);
-  // The server numbers the executions from 1. If the URL names no baseline, the number is 0, which tells the server to
-  // choose the baseline.
-  const baseline = list.indexOf(params.get('baseline') ?? '') + 1;
-  const request = useCall(
-    'compareSimulations',
-    list.length === 0 ? null : { contestants: list.map(parseSelected), baseline },
-  );
-  const before = useRef(request.value);
-  if (!request.isPending) before.current = request.value;
-  // The previous response stays visible until the next one arrives.
-  const answer = request.value ?? (request.isPending ? before.current : undefined);
-  const graph = list.length === 0 ? null : parseSelected(list[0]).graph;
-  const change = (changed: string[]) => goTo(linkWith('compare', params, { with: changed }));
-  const all = answer?.contestants ?? [];
-  const shared = listSharedSettings(all).join(' · ');
+  const list = parseSelections(params);
+  const request = parseRequest(params);
+  const { value, error, isPending } = useCall('getAnswer', list.length === 0 ? null : request);
+  // The last response stays visible until the next one arrives. If a question fails, it still fills the dropdowns.
+  const last = useRef({ list: '', request, value });
+  if (value !== undefined) last.current = { list: list.join('\n'), request, value };
+  const isKept = last.current.list === list.join('\n') || (isPending && list.length > 0);
+  const response = isKept ? last.current.value : undefined;
+  const change = (changes: Parameters<typeof linkWith>[2]) =>
+    goTo(linkWith('compare', params, changes));
   return (
-    <div class="compare" aria-busy={request.isPending}>
+    <div class="compare" aria-busy={isPending}>
       <div class="row between">
         <h1>Compare</h1>
-        {list.length > 0 && (
-          <a class="other-view" href={placeLink('trend', { with: list })}>
-            Outcome by setting
-          </a>
-        )}
-        <Suggestions view="compare" list={list} />
+        <a class="selection" href={placeLink('simulations', { with: list })}>
+          {list.length === 0 ? 'Select simulations' : 'Change the selection'}
+        </a>
+        <Suggestions list={list} />
       </div>
-      {request.error !== undefined && (
-        <ComparisonError
-          error={request.error}
-          list={list}
-          onRemove={(gone) => change(without(list, gone))}
-        />
-      )}
-      {list.length > 0 && all.length === 0 && request.isPending && <p class="quiet">Comparing…</p>}
-      {answer && all.length > 0 && (
+      {response !== undefined && (
         <>
-          {shared !== '' && <p class="quiet">In all runs: {shared}</p>}
-          <Answer {...answer} />
-          <Comparison
-            executions={all}
-            baseline={answer.baseline - 1}
-            caption={answer.caption}
-            params={params}
-          >
-            <ReportFigures key={list.join('\n')} {...answer} />
-          </Comparison>
+          <QuestionChoices asked={request} told={response} onChange={change} />
+          <Requirements asked={request} outcomes={response.outcomes} onChange={change} />
         </>
       )}
-      {list.length < MAX_COMPARED && (
-        <details class="adding" open={list.length === 1}>
-          <summary>{list.length === 0 ? 'Select executions' : 'Add another'}</summary>
-          <Add list={list} graph={graph} onAdd={(also) => change(withAppended(list, also))} />
-        </details>
+      {error !== undefined && (
+        <div class="notice">
+          <p class="wrong" role="alert">
+            {error}
+          </p>
+          {hasQuestion(request) ? (
+            <a href={placeLink('compare', { with: list })}>Use the default choices</a>
+          ) : (
+            <Selections list={list} onChange={(kept) => change({ with: kept })} />
+          )}
+        </div>
+      )}
+      {list.length > 0 && response === undefined && isPending && <p class="quiet">Comparing…</p>}
+      {response !== undefined && error === undefined && (
+        <Answered request={last.current.request} response={response} params={params} />
       )}
     </div>
   );
 };
 
-/** Shows why a comparison failed, and lets the user remove executions from it. */
-function ComparisonError({
-  error,
-  list,
-  onRemove,
-}: {
-  error: string;
-  list: readonly string[];
-  onRemove: (execution: string) => void;
-}) {
+interface AnsweredProps extends ReportProps {
+  readonly params: URLSearchParams;
+}
+
+function Answered({ request, response, params }: AnsweredProps) {
+  const client = useClient();
+  const { executions, figures } = response;
+  const answers = useMemo(
+    (): Answer[] => response.answers.map((text) => JSON.parse(text)),
+    [response],
+  );
+  const shared = useMemo(() => listSharedSettings(executions).join(' · '), [executions]);
+  const [figure, ...otherFigures] = figures;
+  const names = new Set([...listDistinctGraphs(executions), ...executions.map(formatSubject)]);
+  const title = `compare-${[...names].slice(0, 4).join('-')}`;
+  const places = request.contestants.map((place) =>
+    place.graph ? place : { ...place, execution: 0 },
+  );
+  const isRanked = executions.length <= MAX_RANKED && !executions.some(({ isTimed }) => isTimed);
   return (
-    <div class="notice">
-      <p class="wrong" role="alert">
-        {error}
-      </p>
-      <ul>
-        {list.map((execution) => (
-          <li key={execution} class="row">
-            <Name text={execution} />
-            <button
-              type="button"
-              aria-label={`Remove ${execution}`}
-              onClick={() => onRemove(execution)}
-            >
-              Remove
-            </button>
-          </li>
-        ))}
-      </ul>
-    </div>
+    <>
+      {shared !== '' && <p class="quiet">In all runs: {shared}</p>}
+      <div class="finding">
+        <div>
+          {answers.map((answer, index) => (
+            <Conclusions key={index} answer={answer} />
+          ))}
+          <p class="row">
+            <Report title={title} request={request} />
+            <CsvButton
+              label="Download all runs as CSV"
+              title={`${title}-runs`}
+              fetchText={() => runsCsv(client, places)}
+            />
+          </p>
+        </div>
+        {figure && <ServerFigure figure={figure} />}
+      </div>
+      {isRanked && !hasQuestion(request) && (
+        <RunByRun executions={executions} params={params} title={title} />
+      )}
+      {answers.map((answer, index) => (
+        <Tables key={index} answer={answer} />
+      ))}
+      {otherFigures.map((other) => (
+        <ServerFigure key={other.title} figure={other} />
+      ))}
+      <ExecutionList executions={executions} params={params} />
+      <ReportFigures key={JSON.stringify(request)} request={request} response={response} />
+    </>
+  );
+}
+
+/** Lets the user remove the selections that make a comparison fail. */
+function Selections({ list, onChange }: { list: string[]; onChange: (kept: string[]) => void }) {
+  return (
+    <ul>
+      {list.map((selection) => (
+        <li key={selection} class="row">
+          <Name text={selection} />
+          <button
+            type="button"
+            aria-label={`Remove ${selection}`}
+            onClick={() => onChange(list.filter((other) => other !== selection))}
+          >
+            Remove
+          </button>
+        </li>
+      ))}
+    </ul>
   );
 }
 

@@ -1,50 +1,41 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type {
-  CompareSimulationsResponse,
+  GetAnswerResponse,
   ReportFigure,
 } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { type SimulationClient, useClient } from '../../calls/client.ts';
+import { useClient } from '../../calls/client.ts';
 import { useServer } from '../../calls/server.ts';
 import { useCall } from '../../calls/use-request.ts';
 import { download, fileName } from '../../charts/download.ts';
 import { DownloadButton } from '../../charts/download-button.tsx';
 import { humanizeText } from '../../simulation-titles.ts';
+import type { AnswerRequest } from './request.ts';
 
-type ReportProps = Pick<CompareSimulationsResponse, 'contestants' | 'baseline'>;
+/** A request, and the server's answer to it. */
+export interface ReportProps {
+  readonly request: AnswerRequest;
+  readonly response: GetAnswerResponse;
+}
 
 /** A button that downloads an HTML report, shown only if the server offers reports. `title` names the file. */
-export function Report({
-  title,
-  request,
-}: {
-  title: string;
-  request: Parameters<SimulationClient['getReport']>[0];
-}) {
+export function Report({ title, request }: { title: string; request: AnswerRequest }) {
   const client = useClient();
   const { value: server } = useServer();
   if (!server?.hasReports) return null;
   async function fetchFile() {
-    const { html } = await client.getReport(request);
+    const { html } = await client.getReport({ answerTo: request });
     download(`${fileName(title)}.html`, new Blob([html], { type: 'text/html' }));
   }
   return <DownloadButton label="Download report" fetchFile={fetchFile} />;
 }
 
 /**
- * If a comparison has at most this many runs, the section with the report's figures starts expanded, and the figures
- * are requested immediately.
+ * Shows the figures that only the report has: the progress curves of all runs, and an outcome plotted against graph
+ * measures. The server must read every run to draw them, so they are requested when the user expands the section.
  */
-const MAX_AUTO_LOAD_RUNS = 500;
-
-/**
- * Shows the figures of the report: the progress curves of all runs, and the number of rounds plotted against graph
- * measures. The server must read every run to draw these figures. So if there are many runs, the figures are requested
- * only when the user expands the section.
- */
-export function ReportFigures(compared: ReportProps) {
+export function ReportFigures(props: ReportProps) {
   const { value: server } = useServer();
-  const runs = compared.contestants.reduce((sum, { runs }) => sum + runs.length, 0);
-  const [isOpen, setOpen] = useState(runs <= MAX_AUTO_LOAD_RUNS);
+  const [isOpen, setOpen] = useState(false);
   if (!server?.hasReports) return null;
   return (
     <details
@@ -53,18 +44,20 @@ export function ReportFigures(compared: ReportProps) {
       onToggle={(event) => setOpen(event.currentTarget.open)}
     >
       <summary>Curves of all runs</summary>
-      {isOpen && <Figures {...compared} />}
+      {isOpen && <Figures {...props} />}
     </details>
   );
 }
 
-function Figures({ contestants, baseline }: ReportProps) {
-  const candidates = contestants.flatMap(({ contestant }) => contestant ?? []);
-  const { value, error } = useCall('getReport', { contestants: candidates, baseline });
+function Figures({ request, response }: ReportProps) {
+  const { value, error } = useCall('getReport', { answerTo: request });
   if (error !== undefined) return <p class="wrong">{error}</p>;
   if (value === undefined) return <p class="quiet">Loading…</p>;
-  if (value.figures.length === 0) return <p class="quiet">These runs have no stored curves.</p>;
-  return value.figures.map((figure) => <ServerFigure key={figure.title} figure={figure} />);
+  const figures = value.figures.filter(
+    ({ title }) => !response.figures.some((shown) => shown.title === title),
+  );
+  if (figures.length === 0) return <p class="quiet">These runs have no stored curves.</p>;
+  return figures.map((figure) => <ServerFigure key={figure.title} figure={figure} />);
 }
 
 /** Shows the wide or the narrow version of a server-rendered figure, whichever fits the available width. */
@@ -80,7 +73,10 @@ export function ServerFigure({
       </figcaption>
       <Svg kind="wide" label={title} text={wide} />
       <Svg kind="narrow" label={title} text={narrow} />
-      <p class="quiet small">{caption}</p>
+      <details class="quiet small">
+        <summary>About this figure</summary>
+        {caption}
+      </details>
     </figure>
   );
 }
@@ -94,7 +90,7 @@ function Svg({ kind, label, text }: { kind: string; label: string; text: string 
     const texts = parsed.createTreeWalker(parsed, NodeFilter.SHOW_TEXT);
     while (texts.nextNode()) {
       const { currentNode: node } = texts;
-      if (node.parentElement?.closest('text'))
+      if (node.parentElement?.closest('text') && !/[<>]/.test(node.nodeValue!))
         node.nodeValue = node.nodeValue!.replaceAll('_', ' ');
     }
     box.current!.replaceChildren(parsed.documentElement);

@@ -2,6 +2,7 @@ import { useEffect, useMemo } from 'preact/hooks';
 import { useConnection } from '../../calls/connection.ts';
 import { useSimulations } from '../../calls/simulations.ts';
 import { goTo, placeLink } from '../../place.ts';
+import { Select } from '../../select.tsx';
 import {
   createGroupLink,
   describeGroupConditions,
@@ -13,13 +14,7 @@ import {
  * Suggests groups of stored simulations that can be compared. If the user has not selected any executions, it navigates
  * to the comparison of the most recent group.
  */
-export function Suggestions({
-  view,
-  list,
-}: {
-  view: 'compare' | 'trend';
-  list: readonly string[];
-}) {
+export function Suggestions({ list }: { list: readonly string[] }) {
   const { simulations, isComplete, error } = useSimulations();
   const { state } = useConnection();
   const groups = useMemo(() => groupSimulations(simulations), [simulations]);
@@ -37,7 +32,7 @@ export function Suggestions({
     return (
       <div class="nothing">
         <p class="answer-text">Nothing to compare yet.</p>
-        <p>A comparison needs two strategies that ran on the same graph with the same seed.</p>
+        <p>Run two protocols, strategies or settings on the same graph with the same seed.</p>
         {state !== 'none' && (
           <p>
             <a
@@ -52,19 +47,12 @@ export function Suggestions({
     );
   }
   if (groups.length < 2) return null;
-  const chosen = links.indexOf(placeLink(view, { with: list }));
+  const chosen = placeLink('compare', { with: list });
+  const options = groups.map(
+    (group, at) => [links[at], groupTitle(group, apart.get(group))] as const,
+  );
+  if (!links.includes(chosen)) options.unshift([chosen, 'Your selection']);
   return (
-    <select
-      aria-label="Comparison"
-      value={`${chosen}`}
-      onChange={({ currentTarget }) => goTo(links[Number(currentTarget.value)])}
-    >
-      {chosen < 0 && <option value="-1">Your selection</option>}
-      {groups.map((group, index) => (
-        <option key={links[index]} value={`${index}`}>
-          {groupTitle(group, apart.get(group))}
-        </option>
-      ))}
-    </select>
+    <Select label="Comparison" isLabelHidden value={chosen} options={options} onChange={goTo} />
   );
 }

@@ -1,17 +1,12 @@
-import { create, type MessageInitShape } from '@bufbuild/protobuf';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { Aggregate } from '../../../../../base/gen/gossip/v1/host_pb.ts';
-import { SpeedUpSchema, SummarySchema } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import {
   createExecutionLabels,
-  explainMissingT99,
   findRunResult,
   holdingText,
   listSharedSettings,
   pairingText,
-  runsText,
-  speedUpText,
 } from './words.ts';
 
 interface Given {
@@ -104,28 +99,6 @@ test('labels are as short as uniqueness allows', () => {
   ]);
 });
 
-test('returns a speed-up with its interval, or the reason why it is missing', () => {
-  assert.is(speedUpText({ unpaired: '' }), '1');
-  const speedUp = (given: MessageInitShape<typeof SpeedUpSchema>) =>
-    speedUpText({ unpaired: '', speedUp: create(SpeedUpSchema, given) });
-  assert.is(speedUp({ ratio: 1.369, interval: { low: 1.3, high: 1.43 } }), '1.37 (1.30 to 1.43)');
-  assert.is(speedUp({ ratio: 0.5 }), '0.50');
-  assert.is(speedUp({ ratio: 1, sameRuns: true }), 'identical runs');
-  assert.is(speedUpText({ unpaired: 'its start is source' }), 'not compared: its start is source');
-});
-
-test('the caption explains an empty t99', () => {
-  const told = (figures: MessageInitShape<typeof SummarySchema>) => [
-    { summary: create(SummarySchema, { runs: 30, converged: 30, ...figures }) },
-  ];
-  assert.equal(explainMissingT99(told({})), []);
-  assert.equal(explainMissingT99(told({ t99: 3, maxLoad: 2 })), []);
-  assert.match(
-    explainMissingT99(told({ maxLoad: 2 }))[0],
-    'The mean of t99 is not shown if, in at least one run,',
-  );
-});
-
 test('warns about several graphs and about executions that cannot be compared', () => {
   assert.is(pairingText([contestant({}), contestant({ folder: 'b-1' })]), null);
   assert.match(
@@ -155,11 +128,6 @@ test('describes the values of nodes for minimum and for mean', () => {
     holdingText(figures, { nodes: 1000, levels: [], final: 50.25, aggregate: Aggregate.MEAN }),
     '12 of 1,000 nodes within the tolerance of 50.25, spread 1.5',
   );
-});
-
-test('counts runs that did not converge', () => {
-  assert.is(runsText(2000, 2000), '2,000');
-  assert.is(runsText(30, 21), '9 of 30 not converged (14.7 to 49.4 %)');
 });
 
 test('a rumor is known, and has no values', () => {

@@ -1,4 +1,3 @@
-import { formatValue, PLAIN, SAME_RUNS, shareText } from '../../../../../analysis/answer/format.ts';
 import { formatCount } from '../../../../../base/errors/index.ts';
 import { Aggregate } from '../../../../../base/gen/gossip/v1/host_pb.ts';
 import type {
@@ -50,32 +49,6 @@ function toTitled(compared: Named): Titled {
   return withParameters({ ...compared, graphs: [graph], folder: place }, compared.parameters);
 }
 
-/** Formats the speed-up over the baseline, or the reason why it cannot be computed. */
-export function speedUpText({ speedUp, unpaired }: Pick<Compared, 'speedUp' | 'unpaired'>): string {
-  if (unpaired !== '') return `not compared: ${unpaired}`;
-  if (speedUp === undefined) return '1';
-  return speedUp.sameRuns ? SAME_RUNS : formatValue(speedUp.ratio, PLAIN, speedUp.interval ?? null);
-}
-
-/** Returns a note that explains the empty cells in the t99 column, if there are any. */
-export function explainMissingT99(all: readonly Pick<Compared, 'summary'>[]): string[] {
-  return all.some(({ summary }) => summary?.maxLoad !== undefined && summary.t99 === undefined)
-    ? [
-        'The mean of t99 is not shown if, in at least one run, the final value never reaches 99 % of the nodes.',
-      ]
-    : [];
-}
-
-/** Formats the number of runs, with how many of them hit the round limit or were cut off. */
-export function runsText(runs: number, converged: number, cutOff = 0): string {
-  const stopped = runs - converged - cutOff;
-  const shares = [
-    ...(stopped > 0 ? [shareText(stopped, runs, 'not converged')] : []),
-    ...(cutOff > 0 ? [shareText(cutOff, runs, 'cut off')] : []),
-  ];
-  return shares.join(', ') || count(runs);
-}
-
 /** Returns the distinct graphs of the executions. */
 export function listDistinctGraphs(all: readonly Pick<Compared, 'contestant'>[]): string[] {
   return [...new Set(all.map(({ contestant }) => contestant?.graph ?? ''))];
@@ -91,7 +64,7 @@ export function pairingText(
   }
   const unpaired = all.filter((execution) => execution.unpaired !== '').length;
   if (unpaired === 0) return null;
-  return `${unpaired} of ${all.length} executions cannot be compared with the baseline. The table gives the reasons.`;
+  return `${unpaired} of ${all.length} executions cannot be compared with the baseline.`;
 }
 
 /** Returns the result of the run with this number, or null if that run has not finished. */

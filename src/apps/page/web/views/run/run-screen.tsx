@@ -4,23 +4,23 @@ import type {
   GraphPicture,
 } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import type { HistoryPlace, LoadedHistory } from '../../calls/history.ts';
-import { createCameraLink } from '../../graph/camera.ts';
+import { CAMERA_KEYS, createCameraLink } from '../../graph/camera.ts';
 import type { NodePositions } from '../../graph/geometry.ts';
+import { isHandledElsewhere, useKeyDown, useKeyHelp } from '../../keys.ts';
 import { TitleLine } from '../../name.tsx';
 import { goTo, linkWith, parsePlace, useInUrl } from '../../place.ts';
 import { titleText } from '../../simulation-titles.ts';
 import { useTitle } from '../../title.ts';
+import { useSettled } from '../../use-settled.ts';
 import { NodePanel } from './panel/node-panel.tsx';
 import { Panel, RunDetails } from './panel/panel.tsx';
 import { BesideChoice } from './panel/view-options.tsx';
-import { useRunKeys } from './playback/run-keys.ts';
+import { RunTimeline } from './playback/run-timeline.tsx';
 import { positionChanges, type RunParams } from './run-params.ts';
 import { parseSizeMeasure, useCommunities, useSizes } from './stage/measures.ts';
 import { Stage } from './stage/stage.tsx';
 import { isAtOnce, useBeside, usePair } from './stage/use-pair.ts';
 import { useTitles } from './stage/use-titles.ts';
-import { Timeline } from './timeline/timeline.tsx';
-import { useSettled } from './use-settled.ts';
 import { describeFaults } from './words.ts';
 
 export interface RunScreenProps {
@@ -33,6 +33,11 @@ export interface RunScreenProps {
   readonly run: RunParams;
   readonly params: URLSearchParams;
 }
+
+const KEYS = {
+  title: 'Run',
+  keys: [['/', 'find a node'], ['Esc', 'close the node panel'], ...CAMERA_KEYS],
+} as const;
 
 /** Shows a run moment by moment: the graph, a panel with details, and the timeline. */
 export function RunScreen({ about, picture, places, known, place, run, params }: RunScreenProps) {
@@ -86,11 +91,14 @@ export function RunScreen({ about, picture, places, known, place, run, params }:
   useLayoutEffect(() => {
     if (searches > 0) field.current?.focus();
   }, [searches]);
-  const search = () => {
+  useKeyHelp(KEYS);
+  useKeyDown((event) => {
+    if (isHandledElsewhere(event) || !['/', 'Escape'].includes(event.key)) return;
+    event.preventDefault();
+    if (event.key === 'Escape') return select(null);
     setOpen(true);
     setSearches(searches + 1);
-  };
-  useRunKeys(moments, { search, leave: () => select(null) });
+  });
   const [link] = useState(createCameraLink);
   const statusText = useSettled([track?.text, track?.exchangeText].filter(Boolean).join('; '), 600);
 
@@ -162,7 +170,7 @@ export function RunScreen({ about, picture, places, known, place, run, params }:
           )}
         </RunDetails>
       </Panel>
-      <Timeline moments={moments} text={track.text} runs={pair.runs} />
+      <RunTimeline moments={moments} text={track.text} runs={pair.runs} />
     </div>
   );
 }

@@ -16,10 +16,10 @@ import { createTitles, titleText } from '../../simulation-titles.ts';
 import { Heads, Scroll } from '../../table.tsx';
 import { useTitle } from '../../title.ts';
 import { TokenForm } from '../../token-field.tsx';
+import { useSettled } from '../../use-settled.ts';
 import { isOver, jobText, useCancel } from '../simulations/job-state.ts';
 import { useShown } from './stage/shown-values.ts';
 import { Stage } from './stage/stage.tsx';
-import { useSettled } from './use-settled.ts';
 import { momentText } from './words.ts';
 
 /** Shows the progress of a running simulation, and displays the rounds of one of its runs as they arrive. */

@@ -6,7 +6,7 @@ import {
 import { goTo, linkWith, placeLink } from '../../place.ts';
 import { createContrastingTitles, titleText } from '../../simulation-titles.ts';
 import { isOver } from './job-state.ts';
-import { MAX_COMPARED, MAX_IN_TREND, parseSelected, resolveComparison } from './selection.ts';
+import { MAX_SELECTED, parseSelected } from './selection.ts';
 
 /** The simulations selected for comparison, with a link that compares them. */
 export function Chosen({
@@ -22,7 +22,6 @@ export function Chosen({
 }) {
   if (chosen.length === 0) return null;
   const choices = chosen.map(parseSelected);
-  const result = resolveComparison(choices, simulations);
   const titles = choiceTitles(chosen, simulations);
   // The list of simulations is reloaded after a job finishes, so the job's simulation may not be listed yet.
   const isAwaitingReload = ({ state, folder }: Job) =>
@@ -34,35 +33,25 @@ export function Chosen({
   );
   const why = isRunning
     ? 'You can compare these simulations when all of them are finished.'
-    : chosen.length < 2
-      ? 'Select another simulation to compare.'
-      : chosen.length > MAX_COMPARED
-        ? `You can compare up to ${MAX_COMPARED} simulations run by run.`
-        : 'problem' in result
-          ? result.problem
-          : null;
+    : chosen.length > MAX_SELECTED
+      ? `You can compare up to ${MAX_SELECTED} simulations.`
+      : null;
   return (
     <section class="chosen" aria-label="Selected for comparison">
       <ol>
         {chosen.map((choice, index) => (
           <li key={choice}>
             <bdi title={choice}>{titles[index]}</bdi>
-            {index === 0 && <span class="quiet"> baseline</span>}
           </li>
         ))}
       </ol>
       <p class="row">
-        {why === null && 'with' in result ? (
-          <a class="button main" href={placeLink('compare', { with: result.with })}>
-            Compare these {chosen.length}
+        {why === null ? (
+          <a class="button main" href={placeLink('compare', { with: chosen })}>
+            {chosen.length > 1 ? `Compare these ${chosen.length}` : 'Show its outcomes'}
           </a>
         ) : (
           <span role="status">{why}</span>
-        )}
-        {!isRunning && chosen.length <= MAX_IN_TREND && (
-          <a class="button" href={placeLink('trend', { with: chosen })}>
-            Outcome by setting
-          </a>
         )}
         <button
           type="button"

@@ -1,14 +1,15 @@
 import { lazy, Suspense } from 'preact/compat';
-import { ALL_EQUAL_TEXT, isZeroWidth } from '../../../../../analysis/answer/format.ts';
+import { selectColumns } from '../../../../../analysis/answer/answer.ts';
 import { cutOffText } from '../../../../../simulation/record/outcomes.ts';
+import { AnswerCells, AnswerHeads } from '../../answer/answer.tsx';
 import { useCall } from '../../calls/use-request.ts';
 import { download } from '../../charts/download.ts';
-import { count, decimal } from '../../format.ts';
+import { count } from '../../format.ts';
 import { Name } from '../../name.tsx';
 import { goTo, linkWith, placeLink } from '../../place.ts';
 import { Heads, Scroll } from '../../table.tsx';
 import { Runs } from './runs.tsx';
-import { selectedParam } from './selection.ts';
+import { selectedParam, watchLink } from './selection.ts';
 
 /**
  * The component that shows a graph's measures, loaded lazily. If it fails to load, it renders nothing, so that the rest
@@ -33,11 +34,17 @@ export function Detail({
   const { value, error } = useCall('getSimulation', { folder });
   if (error !== undefined) return <p class="wrong">{error}</p>;
   if (value === undefined) return <p class="quiet">Loading…</p>;
-  const { simulation, manifest, graphs, executions, summaries } = value;
+  const { manifest, graphs, executions, summaries } = value;
+  const { isTimed, isWithoutGraph, hasManifest } = value.simulation!;
+  const table = JSON.parse(value.outcomes || '{"columns": [], "rows": []}');
+  const outcomes = selectColumns(table, ({ priority }) => priority <= 2);
   const graph = params.get('graph') ?? '';
   const execution = Number(params.get('execution')) || 0;
+  // Protocols have many parameters, so name only those in which their executions differ.
+  const words = executions.map(({ parameters }) => parameters.split(' '));
+  const isShown = (word: string) => !isTimed || words.some((others) => !others.includes(word));
   const parametersOf = (number: number) =>
-    executions.find((entry) => entry.execution === number)?.parameters ?? '';
+    words[executions.findIndex(({ execution }) => execution === number)]?.filter(isShown).join(' ');
   // Show the measures of only one graph at a time, because a simulation can have hundreds of graphs.
   const measured = graph || (graphs.length === 1 ? graphs[0].name : '');
   const total = (field: 'runs' | 'cutOff') =>
@@ -55,26 +62,17 @@ export function Detail({
               <Heads names={['Graph']} />
               <Heads names={['Nodes', 'Edges']} isNumber />
               <Heads names={['Parameters']} />
-              <Heads
-                names={[
-                  'Runs',
-                  'Converged',
-                  'Mean rounds (95 % CI)',
-                  'Median',
-                  't99',
-                  'Busiest node',
-                ]}
-                isNumber
-              />
+              <Heads names={['Runs']} isNumber />
+              <AnswerHeads table={outcomes} />
               <th scope="col">
                 <span class="unseen">List of runs</span>
               </th>
             </tr>
           </thead>
           <tbody>
-            {summaries.map((summary) => {
-              const at = { graph: summary.graph, execution: summary.execution };
-              const choice = selectedParam({ folder, ...at });
+            {summaries.map((summary, row) => {
+              const at = { folder, graph: summary.graph, execution: summary.execution };
+              const choice = selectedParam(at);
               const size = graphs.find(({ name }) => name === summary.graph);
               const isOpen = graph === summary.graph && execution === summary.execution;
               const parameters = parametersOf(summary.execution);
@@ -84,12 +82,12 @@ export function Detail({
                     <input
                       type="checkbox"
                       checked={chosen.includes(choice)}
-                      aria-label={`Compare ${parameters} on ${summary.graph}`}
+                      aria-label={`Compare ${parameters || 'the runs'} on ${summary.graph}`}
                       onChange={({ currentTarget }) => onChoose(choice, currentTarget.checked)}
                     />
                   </td>
                   <td>
-                    <a href={placeLink('run', { simulation: folder, ...at, run: 1 })}>
+                    <a href={watchLink(at, isTimed)}>
                       <Name text={summary.graph} />
                     </a>
                   </td>
@@ -105,24 +103,7 @@ export function Detail({
                     <Name text={parameters || '–'} />
                   </td>
                   <td class="number">{count(summary.runs)}</td>
-                  <td class="number">
-                    {count(summary.converged)}
-                    <CountNote number={summary.cutOff} what="cut off" />
-                  </td>
-                  <td class="number">
-                    {decimal(summary.mean)}
-                    {summary.interval && (
-                      <span class="quiet">
-                        {' '}
-                        {isZeroWidth(summary.interval)
-                          ? ALL_EQUAL_TEXT
-                          : `${decimal(summary.interval.low)}–${decimal(summary.interval.high)}`}
-                      </span>
-                    )}
-                  </td>
-                  <td class="number">{decimal(summary.median, 1)}</td>
-                  <td class="number">{decimal(summary.t99, 1)}</td>
-                  <td class="number">{decimal(summary.maxLoad)}</td>
+                  <AnswerCells cells={outcomes.rows[row]} />
                   <td>
                     <button
                       type="button"
@@ -152,14 +133,16 @@ export function Detail({
           for the number of rounds.
         </p>
       )}
-      {measured !== '' && (
+      {measured !== '' && !isWithoutGraph && (
         <Suspense fallback={null}>
           <GraphMeasures key={measured} folder={folder} graph={measured} />
         </Suspense>
       )}
-      {graph !== '' && <Runs folder={folder} graph={graph} execution={execution} />}
+      {graph !== '' && (
+        <Runs folder={folder} graph={graph} execution={execution} isTimed={isTimed} />
+      )}
       <p class="row">
-        {simulation?.hasManifest && graphs.length > 0 && (
+        {hasManifest && !isWithoutGraph && graphs.length > 0 && (
           <a href={placeLink('start', { graph: `stored/${folder}/${graphs[0].name}` })}>
             New simulation on this graph
           </a>

@@ -24,17 +24,18 @@ const FIELD_DEFAULTS: Readonly<Record<string, string>> = {
 };
 
 /**
- * Describes how each simulation differs from the others on the same graphs, such as "10 % loss · a rumor". Names and
+ * Describes how each simulation differs from the others of its kind on the same graphs, such as "10 % loss · a rumor". Names and
  * seeds are omitted, because lists already show them.
  */
 export function differences<
-  T extends Pick<Simulation, 'algorithm' | 'graphs' | 'fields' | 'faults'>,
+  T extends Pick<Simulation, 'algorithm' | 'graphs' | 'fields' | 'faults' | 'isTimed'>,
 >(all: readonly T[]): ReadonlyMap<T, string> {
   return new Map(
-    [...Map.groupBy(all, ({ graphs }) => graphs.join()).values()].flatMap((group) =>
-      createTitles(
-        group.map(({ algorithm, fields, faults }) => ({ algorithm, fields, faults })),
-      ).map(({ details }, index) => [group[index], details.join(' · ')] as const),
+    [...Map.groupBy(all, ({ graphs, isTimed }) => `${graphs} ${isTimed}`).values()].flatMap(
+      (group) =>
+        createTitles(
+          group.map(({ algorithm, fields, faults }) => ({ algorithm, fields, faults })),
+        ).map(({ details }, index) => [group[index], details.join(' · ')] as const),
     ),
   );
 }
@@ -47,15 +48,11 @@ export function differingFields(group: readonly WithFields[]): string[] {
   const names = new Set(group.flatMap(({ fields }) => Object.keys(fields)));
   return [...names].filter((name) => {
     const known = group.filter(({ fields }) => name in fields || !name.startsWith('graph '));
-    return new Set(known.map((entry) => formatFieldValue(entry, name))).size > 1;
+    return new Set(known.map((entry) => getFieldValue(entry, name) ?? '-')).size > 1;
   });
 }
 
 /** Returns the value of a field or, if it is absent, its default. Returns undefined if there is neither. */
 export function getFieldValue({ fields }: WithFields, name: string): string | undefined {
   return [fields, FIELD_DEFAULTS].find((texts) => Object.hasOwn(texts, name))?.[name];
-}
-
-function formatFieldValue(simulation: WithFields, name: string): string {
-  return getFieldValue(simulation, name) ?? '-';
 }

@@ -1,6 +1,7 @@
 import { useRef } from 'preact/hooks';
 import { isHandledElsewhere, useKeyDown, useKeyHelp } from '../../keys.ts';
 import { useInUrl } from '../../place.ts';
+import { Select } from '../../select.tsx';
 import { fieldName } from '../../simulation-titles.ts';
 import { type Facet, getFacetSelection, withFacetSelection } from './rows.ts';
 
@@ -35,27 +36,23 @@ export function Filter({
           ref={input}
           type="search"
           class="grow"
-          placeholder="Search by name, strategy, graph or seed"
+          placeholder="Search by name, protocol, strategy, graph or seed"
           value={text}
           onInput={({ currentTarget }) => setText(currentTarget.value)}
         />
       </label>
       {facets.map(({ name, values, texts }) => (
-        <select
+        <Select
           key={name}
-          aria-label={name}
+          label={name}
+          isLabelHidden
           value={getFacetSelection(text, name)}
-          onChange={({ currentTarget: { value } }) =>
-            setText(withFacetSelection(text, name, value))
-          }
-        >
-          <option value="">any {fieldName(name)}</option>
-          {values.map((value, index) => (
-            <option key={value} value={value}>
-              {texts[index]}
-            </option>
-          ))}
-        </select>
+          options={[
+            ['', `any ${fieldName(name)}`],
+            ...values.map((value, at) => [value, texts[at]] as const),
+          ]}
+          onChange={(value) => setText(withFacetSelection(text, name, value))}
+        />
       ))}
       <span role="status" class="quiet">
         {found}

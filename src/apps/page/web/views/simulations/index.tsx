@@ -1,12 +1,11 @@
 import { useMemo } from 'preact/hooks';
 import { formatCount } from '../../../../../base/errors/index.ts';
-import type { Simulation } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { useJobs } from '../../calls/connection.ts';
 import { useSimulations } from '../../calls/simulations.ts';
 import { count } from '../../format.ts';
 import { goTo, linkWith, type PageView, placeLink } from '../../place.ts';
 import { Answers } from './answers/answers.tsx';
-import { groupSimulations, type SimulationGroup } from './answers/groups.ts';
+import { groupSimulations } from './answers/groups.ts';
 import { Chosen } from './chosen.tsx';
 import { differences } from './differences.ts';
 import { Filter } from './filter.tsx';
@@ -14,16 +13,15 @@ import { isOver } from './job-state.ts';
 import { Jobs } from './jobs.tsx';
 import { LiveRuns } from './live-runs.tsx';
 import { filterRows, findFacets } from './rows.ts';
-import { MAX_IN_TREND } from './selection.ts';
+import { MAX_SELECTED } from './selection.ts';
 import { SimulationTable } from './table.tsx';
-import { TimedSimulations } from './timed.tsx';
 import { Welcome } from './welcome.tsx';
 import './simulations.css';
 
 /** The overview: running simulations, summaries of the latest comparisons, and all stored simulations. */
 const Simulations: PageView = ({ params }) => {
   const jobs = useJobs();
-  const { simulations, problems, timed, isComplete, error } = useSimulations();
+  const { simulations, problems, isComplete, error } = useSimulations();
   const filter = params.get('filter') ?? '';
   const chosen = params.getAll('with');
   // Leave running simulations out of the stored list, because the job list already shows them.
@@ -35,7 +33,6 @@ const Simulations: PageView = ({ params }) => {
   const found = useMemo(() => filterRows(stored, filter), [stored, filter]);
   const groups = useMemo(() => groupSimulations(stored), [stored]);
   const differencesBySimulation = useMemo(() => differences(simulations), [simulations]);
-  const baselines = useMemo(() => findBaselines(groups), [groups]);
 
   function choose(choice: string, isChosen: boolean) {
     const others = chosen.filter((other) => other !== choice);
@@ -51,7 +48,7 @@ const Simulations: PageView = ({ params }) => {
   const foldersWithRuns = found
     .flatMap(({ folder, finished }) => (finished > 0 ? folder : []))
     .sort();
-  const isEmpty = isComplete && simulations.length + timed.length === 0 && jobs.length === 0;
+  const isEmpty = isComplete && simulations.length === 0 && jobs.length === 0;
   return (
     <div class="overview">
       <h1 class="unseen">Overview</h1>
@@ -65,7 +62,6 @@ const Simulations: PageView = ({ params }) => {
       <Problems problems={problems} />
       {isEmpty && <Welcome />}
       {isComplete && <Answers groups={groups} />}
-      {timed.length > 0 && <TimedSimulations simulations={timed} />}
       {simulations.length > 0 && (
         <section class="stored" aria-labelledby="stored">
           <h2 id="stored">Simulations</h2>
@@ -74,9 +70,9 @@ const Simulations: PageView = ({ params }) => {
             facets={findFacets(simulations)}
             found={isComplete ? countText : `${countText}, loading more…`}
           />
-          {foldersWithRuns.length > 1 && foldersWithRuns.length <= MAX_IN_TREND && (
+          {foldersWithRuns.length > 1 && foldersWithRuns.length <= MAX_SELECTED && (
             <p>
-              <a href={placeLink('trend', { with: foldersWithRuns })}>
+              <a href={placeLink('compare', { with: foldersWithRuns })}>
                 Compare the outcomes of these {foldersWithRuns.length}
               </a>
             </p>
@@ -84,7 +80,6 @@ const Simulations: PageView = ({ params }) => {
           <SimulationTable
             simulations={found}
             differences={differencesBySimulation}
-            baselines={baselines}
             params={params}
             chosen={chosen}
             onChoose={choose}
@@ -99,17 +94,6 @@ const Simulations: PageView = ({ params }) => {
     </div>
   );
 };
-
-/** Maps the folder of each simulation in a strategy comparison to the baseline simulation of that comparison. */
-function findBaselines(groups: readonly SimulationGroup[]): ReadonlyMap<string, Simulation> {
-  return new Map(
-    groups
-      .filter(({ differ }) => differ === 'strategies')
-      .flatMap(({ members: [baseline, ...others] }) =>
-        [baseline, ...others].map(({ folder }) => [folder, baseline] as const),
-      ),
-  );
-}
 
 function Problems({ problems }: { problems: readonly string[] }) {
   if (problems.length === 0) return null;

@@ -6,6 +6,7 @@ import { placeLink } from '../../place.ts';
 import { nameText } from '../../simulation-titles.ts';
 import { TokenForm } from '../../token-field.tsx';
 import { announcement, isOver, jobText, useCancel } from './job-state.ts';
+import { watchLink } from './selection.ts';
 
 /** Lists the simulations that are queued, running, failed or canceled. */
 export function Jobs() {
@@ -35,19 +36,16 @@ function JobRow({ job, mayCancel }: { job: Job; mayCancel: boolean }) {
   const { isEnding, problem, cancel } = useCancel(job.id);
   const { id, name, folder, algorithm, graphs, finished, runs } = job;
   const over = isOver(job);
-  // A job that ended before its first run has nothing to show.
-  const place = !over
-    ? { job: id }
-    : finished > 0
-      ? { simulation: folder, graph: graphs[0] }
-      : null;
+  const stored = finished > 0 && watchLink({ folder, graph: graphs[0], execution: 1 }, job.isTimed);
+  // Only rounds can be followed as they happen. Other jobs have nothing to show until a run is stored.
+  const link = over || job.isTimed ? stored : placeLink('run', { job: id });
 
   return (
     <li class="job">
       <div class="what">
         <Name text={name} />
         <span class="quiet">
-          <Name text={nameText(algorithm)} /> on <Name text={graphs.join(', ')} />
+          {!job.isTimed && <Name text={nameText(algorithm)} />} on <Name text={graphs.join(', ')} />
         </span>
       </div>
       <div class="how">
@@ -61,11 +59,8 @@ function JobRow({ job, mayCancel }: { job: Job; mayCancel: boolean }) {
         <span class={problem || job.problem ? 'wrong' : ''}>{problem || jobText(job)}</span>
       </div>
       <div class="row">
-        {place !== null && (
-          <a
-            href={placeLink('run', place)}
-            aria-label={`${over ? 'View' : 'Watch'} ${name.slice(0, 80)}`}
-          >
+        {link && (
+          <a href={link} aria-label={`${over ? 'View' : 'Watch'} ${name.slice(0, 80)}`}>
             {over ? 'View' : 'Watch'}
           </a>
         )}

@@ -1,21 +1,23 @@
-import { useEffect, useRef, useState } from 'preact/hooks';
+import pLimit from 'p-limit';
+import { useEffect, useRef } from 'preact/hooks';
 import type {
   GetSimulationResponse,
   Simulation,
 } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { connectionNote } from '../../../../../simulation/plan/graphs/connection.ts';
-import { type SimulationClient, useClient } from '../../calls/client.ts';
+import { useClient } from '../../calls/client.ts';
+import { useRequest } from '../../calls/use-request.ts';
 import { count, timestampText } from '../../format.ts';
 import { Name } from '../../name.tsx';
-import { goTo, linkWith, placeLink } from '../../place.ts';
+import { goTo, linkWith } from '../../place.ts';
 import { formatSubject } from '../../simulation-titles.ts';
-import { roundsText, speedUpText } from './words.ts';
+import { watchLink } from './selection.ts';
+import { resultTexts } from './words.ts';
 
 /** A simulation in the list, with its results. */
 export function Row({
   row,
   difference,
-  baseline,
   index,
   isOpen,
   isChosen,
@@ -25,8 +27,6 @@ export function Row({
   row: Simulation;
   /** How the simulation differs from the others on the same graphs. */
   difference: string;
-  /** The simulation that this row's speed-up is relative to. */
-  baseline: Simulation | undefined;
   index: number;
   isOpen: boolean;
   isChosen: boolean;
@@ -34,7 +34,6 @@ export function Row({
   onChoose: (choice: string, isChosen: boolean) => void;
 }) {
   const { folder, name, graphs, seed, finished, runs, timestamp } = row;
-  const place = { simulation: folder, graph: graphs[0], execution: 1, run: 1 };
   const details = { simulation: isOpen ? null : folder, graph: null, execution: null };
   const note = connectionNote((column) => row.fields[column]);
   const line = useRef<HTMLTableRowElement>(null);
@@ -65,7 +64,7 @@ export function Row({
             <span aria-hidden="true">{isOpen ? '▾' : '▸'}</span>
           </button>
           {row.hasManifest && finished > 0 ? (
-            <a href={placeLink('run', place)}>
+            <a href={watchLink({ folder, graph: graphs[0], execution: 1 }, row.isTimed)}>
               <Name text={name} />
             </a>
           ) : (
@@ -86,7 +85,7 @@ export function Row({
       <td class="of-graphs">
         <Name text={graphs.join(', ')} />
       </td>
-      <Results row={row} baseline={baseline} />
+      <Results row={row} />
       <td class="number of-runs">
         {count(finished)}
         {runs !== undefined && runs !== finished && <span class="quiet"> of {count(runs)}</span>}
@@ -98,18 +97,20 @@ export function Row({
 }
 
 /** The result cells of a row. Their data is requested when the row is shown. */
-function Results({ row, baseline }: { row: Simulation; baseline: Simulation | undefined }) {
-  const details: GetSimulationResponse | undefined = useSummary(row);
-  const compared = useSummary(baseline?.folder === row.folder ? undefined : baseline);
-  const isBaseline = baseline?.folder === row.folder;
+function Results({ row }: { row: Simulation }) {
+  const details = useSummary(row);
   return (
     <>
       <td class="of-spread">
         <Spark curve={details?.curve ?? []} />
       </td>
-      <td class="number of-rounds">{details === undefined ? '' : roundsText(details.summaries)}</td>
-      <td class="number of-speed-up quiet">
-        {isBaseline ? 'baseline' : speedUpText(details?.summaries, compared?.summaries)}
+      <td class="of-result">
+        {details?.outcomes &&
+          resultTexts(JSON.parse(details.outcomes)).map(([label, text]) => (
+            <div key={label}>
+              <span class="quiet">{label}</span> {text}
+            </div>
+          ))}
       </td>
     </>
   );
@@ -137,68 +138,24 @@ function Spark({ curve }: { curve: readonly number[] }) {
   );
 }
 
-/** A simulation to summarize. */
-type SummaryRequest = Pick<Simulation, 'folder' | 'finished'>;
-
 /** Each table row requests a summary. Without this limit, those requests would delay all others. */
-const MAX_CONCURRENT_REQUESTS = 2;
-
-/** The cached summaries and request queue of one client, shared by all rows. */
-interface SummaryCache {
-  readonly answers: Map<string, Promise<GetSimulationResponse | null>>;
-  readonly waiting: (() => void)[];
-  running: number;
-}
-
-const caches = new WeakMap<SimulationClient, SummaryCache>();
+const enqueue = pLimit(2);
+const summaries = new Map<string, Promise<GetSimulationResponse>>();
 
 /**
  * Returns the details of a simulation for its row, or undefined while they load or if they cannot be read. The details
  * are cached, and requested again only when more runs have finished.
  */
-function useSummary(request: SummaryRequest | undefined): GetSimulationResponse | undefined {
+function useSummary({ folder, finished }: Simulation): GetSimulationResponse | undefined {
   const client = useClient();
-  const key = request === undefined ? '' : `${request.folder} ${request.finished}`;
-  const [loaded, setLoaded] = useState<{ key: string; value: GetSimulationResponse | null }>();
-  useEffect(() => {
-    if (request === undefined || request.finished === 0) return;
-    let isStale = false;
-    fetchSummary(client, request.folder, key).then((value) => {
-      if (!isStale) setLoaded({ key, value });
-    });
-    return () => {
-      isStale = true;
-    };
-  }, [client, key]);
-  return loaded?.key === key ? (loaded.value ?? undefined) : undefined;
-}
-
-function fetchSummary(
-  client: SimulationClient,
-  folder: string,
-  key: string,
-): Promise<GetSimulationResponse | null> {
-  const cache = caches.get(client) ?? { answers: new Map(), waiting: [], running: 0 };
-  caches.set(client, cache);
-  const cached = cache.answers.get(key);
-  if (cached !== undefined) return cached;
-  const answer = withConcurrencyLimit(cache, () => client.getSimulation({ folder })).catch(() => {
-    // Do not cache the failure, so that the request is retried the next time the row is shown.
-    cache.answers.delete(key);
-    return null;
-  });
-  cache.answers.set(key, answer);
-  return answer;
-}
-
-async function withConcurrencyLimit<T>(cache: SummaryCache, send: () => Promise<T>): Promise<T> {
-  if (cache.running >= MAX_CONCURRENT_REQUESTS)
-    await new Promise<void>((resolve) => cache.waiting.push(resolve));
-  cache.running++;
-  try {
-    return await send();
-  } finally {
-    cache.running--;
-    cache.waiting.shift()?.();
-  }
+  const key = `${folder} ${finished}`;
+  return useRequest(async () => {
+    if (finished === 0) return undefined;
+    const summary =
+      summaries.get(key) ?? enqueue(() => client.getSimulation({ folder, isBrief: true }));
+    summaries.set(key, summary);
+    // Do not cache a failure, so that the request is retried.
+    summary.catch(() => summaries.delete(key));
+    return summary;
+  }, [client, key]).value;
 }

@@ -123,11 +123,17 @@ test('offers and selects faults, and settings at their defaults', () => {
     row('lossy', { fields: { faults: 'loss 0.1', protocol: 'push' }, faults: ['10 % loss'] }),
   ];
   assert.equal(findFacets(all), [
-    { name: 'faults', values: ['loss_0.1', 'none'], texts: ['10 % loss', 'no faults'] },
     { name: 'protocol', values: ['push', 'push-pull'], texts: ['push', 'push-pull'] },
+    { name: 'faults', values: ['loss_0.1', 'none'], texts: ['10 % loss', 'no faults'] },
   ]);
   assert.equal(filterRows(all, 'faults=loss_0.1'), [all[1]]);
   assert.equal(filterRows(all, 'protocol=push-pull'), [all[0]]);
+});
+
+test('filters timed simulations and those in rounds by their kind', () => {
+  const all = [row('plain'), row('timed', { isTimed: true })];
+  assert.equal(findFacets(all)[0].values, ['rounds', 'timed']);
+  assert.equal(filterRows(all, 'kind=timed'), [all[1]]);
 });
 
 test('changes one field of a filter and keeps the other words', () => {

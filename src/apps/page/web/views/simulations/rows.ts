@@ -1,6 +1,12 @@
 import type { Simulation } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { fieldName, fieldTexts, formatSubject, nameText } from '../../simulation-titles.ts';
-import { getFieldValue } from './differences.ts';
+import {
+  fieldName,
+  fieldTexts,
+  formatSubject,
+  MINOR_FIELDS,
+  nameText,
+} from '../../simulation-titles.ts';
+import { getFieldValue, STRATEGY_FIELDS } from './differences.ts';
 
 /** The columns that the list can be sorted by. */
 const COLUMNS = ['name', 'algorithm', 'graphs', 'seed', 'runs', 'began'] as const;
@@ -12,20 +18,6 @@ export interface Sort {
   readonly column: SortColumn;
   readonly isDescending: boolean;
 }
-
-/** The fields that the list filters and sorts by. */
-type Row = Pick<
-  Simulation,
-  | 'folder'
-  | 'name'
-  | 'algorithm'
-  | 'graphs'
-  | 'seed'
-  | 'finished'
-  | 'timestamp'
-  | 'fields'
-  | 'faults'
->;
 
 const NEWEST_FIRST: Sort = { column: 'began', isDescending: true };
 
@@ -90,6 +82,8 @@ function getSortKey(row: Row, column: SortColumn): string | number | bigint {
       return row.timestamp;
     case 'graphs':
       return row.graphs.join(' ');
+    case 'algorithm':
+      return formatSubject(row);
     default:
       return row[column];
   }
@@ -100,7 +94,10 @@ function compare(a: string | number | bigint, b: string | number | bigint): numb
 }
 
 /** The properties of a simulation from which the filter's dropdowns (facets) are built. */
-export type Faceted = Pick<Simulation, 'algorithm' | 'graphs' | 'fields' | 'faults'>;
+export type Faceted = Pick<Simulation, 'algorithm' | 'graphs' | 'fields' | 'faults' | 'isTimed'>;
+
+/** The fields that the list filters, sorts and groups by. */
+export type Row = Faceted & Pick<Simulation, 'folder' | 'name' | 'seed' | 'finished' | 'timestamp'>;
 
 /**
  * A field that the list can be filtered by, with the distinct values that it has across the simulations. In the filter
@@ -115,18 +112,15 @@ export interface Facet {
 
 const MAX_FACETS = 5;
 const MAX_VALUES = 40;
-/** Fields that are not useful as facets: graph hashes, strategy parameters and numerical settings. */
-const OMITTED =
-  /^(graph .*|factor|priorPartnerFactor|weightingParamA|favor|measure_decimals|betweenness_sample|max_rounds|tolerance)$/;
 
 /**
- * Returns the most useful fields to filter by, starting with strategy and graph. Only fields in which the simulations
+ * Returns the most useful fields to filter by, starting with those that every simulation has. Only fields in which the simulations
  * differ are included.
  */
 export function findFacets(simulations: readonly Faceted[]): Facet[] {
   const names = new Set(simulations.flatMap(({ fields }) => Object.keys(fields)));
-  return ['strategy', 'graph', ...names]
-    .filter((name) => !OMITTED.test(name))
+  return [...new Set(['kind', 'protocol', 'strategy', 'graph', 'faults', 'preset', ...names])]
+    .filter((name) => !MINOR_FIELDS.test(name) && !STRATEGY_FIELDS.includes(name))
     .map((name) => ({ name, values: listFacetValues(simulations, name) }))
     .filter(({ values }) => values.length > 1 && values.length <= MAX_VALUES)
     .slice(0, MAX_FACETS)
@@ -142,7 +136,11 @@ function listFacetValues(simulations: readonly Faceted[], name: string): string[
   return [...values].filter((value) => value !== '' && !/\s/.test(value)).sort();
 }
 
-function getFieldValues({ algorithm, graphs, fields }: Faceted, name: string): readonly string[] {
+function getFieldValues(
+  { algorithm, graphs, fields, isTimed }: Faceted,
+  name: string,
+): readonly string[] {
+  if (name === 'kind') return [isTimed ? 'timed' : 'rounds'];
   if (name === 'strategy') return [algorithm];
   if (name === 'graph') return graphs;
   // Replace spaces, because the filter is split into words at spaces.
@@ -151,7 +149,7 @@ function getFieldValues({ algorithm, graphs, fields }: Faceted, name: string): r
 }
 
 function facetText(simulations: readonly Faceted[], name: string, value: string): string {
-  if (name === 'graph') return value;
+  if (name === 'graph' || name === 'kind') return value;
   if (name === 'strategy') return nameText(value);
   const isNone = value === '-' || (name === 'faults' && value === 'none');
   if (isNone) return `no ${fieldName(name)}`;

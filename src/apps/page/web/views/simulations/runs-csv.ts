@@ -34,19 +34,32 @@ export async function fetchAllRuns(
   return runs;
 }
 
+type Accessors = ReadonlyMap<string, (run: Run) => Cell>;
+
 /**
  * Accessors for the columns that vary between runs of the same execution on the same graph. An accessor returns null if
  * the value is unknown.
  */
-const PER_RUN_CELLS = new Map<string, (run: Run) => Cell>([
+const COMMON_CELLS: Accessors = new Map<string, (run: Run) => Cell>([
   ['run', ({ run }) => run],
   ['converged', ({ converged }) => converged],
   ['value', ({ value }) => value ?? null],
+]);
+
+const ROUNDS_CELLS: Accessors = new Map<string, (run: Run) => Cell>([
+  ...COMMON_CELLS,
   ...OUTCOMES.map(
     ({ name, implied }) =>
       [name, (run: Run) => outcomeIn(run, name) ?? implied?.(implyingRow(run)) ?? null] as const,
   ),
 ]);
+
+function listTimedCells(runs: readonly Run[]): Accessors {
+  const cells = new Map(COMMON_CELLS);
+  for (const { outcomes } of runs)
+    for (const name of Object.keys(outcomes)) cells.set(name, (run) => run.outcomes[name] ?? null);
+  return cells;
+}
 
 function implyingRow(run: Run) {
   return {
@@ -68,7 +81,7 @@ export async function runsCsv(
 ): Promise<string> {
   const stored = new Set<string>();
   const absent = new Map<string, string>();
-  const listed: { run: Run; shared: ReadonlyMap<string, string> }[] = [];
+  const listed: { run: Run; own: Accessors; shared: ReadonlyMap<string, string> }[] = [];
   for (const place of places) {
     const runs = await fetchAllRuns(client, place);
     // Fetch the simulation's details after its runs, so that the details cover every execution that the fetched runs
@@ -82,15 +95,16 @@ export async function runsCsv(
         new Map(details.tidyColumns.map(({ name }, index) => [name, summary.tidyCells[index]])),
       ]),
     );
-    for (const run of runs) listed.push({ run, shared: cells.get(toExecutionKey(run))! });
+    const own = details.simulation?.isTimed ? listTimedCells(runs) : ROUNDS_CELLS;
+    for (const run of runs) listed.push({ run, own, shared: cells.get(toExecutionKey(run))! });
   }
 
   const columns = new Set([...stored, ...absent.keys()]);
   function* records(): Generator<Cell[]> {
     yield [...columns];
-    for (const { run, shared } of listed) {
+    for (const { run, own, shared } of listed) {
       yield Array.from(columns, (column) => {
-        const getCell = PER_RUN_CELLS.get(column);
+        const getCell = own.get(column);
         return getCell === undefined ? (shared.get(column) ?? absent.get(column)!) : getCell(run);
       });
     }

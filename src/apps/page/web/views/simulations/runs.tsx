@@ -6,11 +6,12 @@ import { useClient } from '../../calls/client.ts';
 import { useRequest } from '../../calls/use-request.ts';
 import { CsvButton } from '../../charts/download-button.tsx';
 import { count, decimal } from '../../format.ts';
-import { placeLink } from '../../place.ts';
 import { Heads, Scroll, VirtualRows } from '../../table.tsx';
+import { TABLE_OUTCOMES } from '../time/outcomes.ts';
 import { fetchAllRuns, type RunsPlace, runsCsv } from './runs-csv.ts';
+import { watchLink } from './selection.ts';
 
-/** The outcomes that the table can show. Outcomes measured in rounds come first. */
+/** The outcomes that the table can show for runs in rounds. Outcomes measured in rounds come first. */
 const LISTED = OUTCOMES.filter(({ isDetail }) => !isDetail).sort(
   (a, b) => Number(b.dimension === 'rounds') - Number(a.dimension === 'rounds'),
 );
@@ -18,6 +19,10 @@ const LISTED = OUTCOMES.filter(({ isDetail }) => !isDetail).sort(
 /** Capitalizes a heading, unless it is a symbol such as t50. */
 function formatHeading({ heading }: RunOutcome): string {
   return /^[a-z ]+$/.test(heading) ? heading[0].toUpperCase() + heading.slice(1) : heading;
+}
+
+function formatTimedHeading({ heading, unit }: RunOutcome): string {
+  return `${heading} (${unit})`;
 }
 
 function formatCell(run: Run, { name, type, max }: RunOutcome): string {
@@ -29,7 +34,7 @@ function formatCell(run: Run, { name, type, max }: RunOutcome): string {
 }
 
 /** The runs of one execution on one graph, with links to each run. */
-export function Runs({ folder, graph, execution }: RunsPlace) {
+export function Runs({ folder, graph, execution, isTimed }: RunsPlace & { isTimed: boolean }) {
   const client = useClient();
   const place = { folder, graph, execution };
   const { value: runs, error } = useRequest(
@@ -38,10 +43,12 @@ export function Runs({ folder, graph, execution }: RunsPlace) {
   );
   if (error !== undefined) return <p class="wrong">{error}</p>;
   if (runs === undefined) return <p class="quiet">Loading runs…</p>;
-  const outcomes = LISTED.filter(
-    ({ name, exists }) => !exists || runs.some((run) => outcomeIn(run, name) !== null),
-  );
-  const columns = ['Run', ...outcomes.map(formatHeading)];
+  const outcomes = isTimed
+    ? TABLE_OUTCOMES.filter(({ name }) => runs.some((run) => name in run.outcomes))
+    : LISTED.filter(
+        ({ name, exists }) => !exists || runs.some((run) => outcomeIn(run, name) !== null),
+      );
+  const columns = ['Run', ...outcomes.map(isTimed ? formatTimedHeading : formatHeading)];
   return (
     <section aria-label="Runs">
       <p class="row">
@@ -71,11 +78,7 @@ export function Runs({ folder, graph, execution }: RunsPlace) {
             row={(run, index) => (
               <tr key={run.run} aria-rowindex={index + 2}>
                 <td class="number">
-                  <a
-                    href={placeLink('run', { simulation: folder, graph, execution, run: run.run })}
-                  >
-                    {run.run}
-                  </a>
+                  <a href={watchLink(place, isTimed, run.run)}>{run.run}</a>
                 </td>
                 {outcomes.map((outcome) => (
                   <td key={outcome.name} class="number">

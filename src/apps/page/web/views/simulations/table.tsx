@@ -11,7 +11,7 @@ type Title = readonly [column: SortColumn, title: string];
 /** The columns to the left (`BEFORE`) and right (`AFTER`) of the result columns. */
 const BEFORE: readonly Title[] = [
   ['name', 'Name'],
-  ['algorithm', 'Strategy'],
+  ['algorithm', 'Protocol or strategy'],
   ['graphs', 'Graph'],
 ];
 const AFTER: readonly Title[] = [
@@ -21,14 +21,13 @@ const AFTER: readonly Title[] = [
 ];
 const NUMBERS: readonly SortColumn[] = ['seed', 'runs'];
 /** The result columns. They are loaded row by row, so they are not sortable. */
-const RESULTS = ['Spread', 'Rounds', 'Speed-up'];
+const RESULTS = ['Spread', 'Result'];
 const COLUMNS = BEFORE.length + AFTER.length + RESULTS.length + 1;
 
 /** The table of simulations. The URL determines the sort order and which simulation is expanded. */
 export function SimulationTable({
   simulations,
   differences,
-  baselines,
   params,
   chosen,
   onChoose,
@@ -36,8 +35,6 @@ export function SimulationTable({
   simulations: readonly Simulation[];
   /** How each simulation differs from the others on the same graphs. */
   differences: ReadonlyMap<Simulation, string>;
-  /** The baseline of each simulation, keyed by the simulation's folder. */
-  baselines: ReadonlyMap<string, Simulation>;
   params: URLSearchParams;
   chosen: readonly string[];
   onChoose: (choice: string, isChosen: boolean) => void;
@@ -58,11 +55,7 @@ export function SimulationTable({
             </th>
             {BEFORE.map(head)}
             {RESULTS.map((title) => (
-              <th
-                key={title}
-                scope="col"
-                class={`of-${title.toLowerCase()} ${title === 'Spread' ? '' : 'number'}`}
-              >
+              <th key={title} scope="col" class={`of-${title.toLowerCase()}`}>
                 {title}
               </th>
             ))}
@@ -78,7 +71,6 @@ export function SimulationTable({
               <Row
                 row={row}
                 difference={differences.get(row) ?? ''}
-                baseline={baselines.get(row.folder)}
                 index={index}
                 isOpen={row.folder === open}
                 isChosen={chosen.includes(row.folder)}

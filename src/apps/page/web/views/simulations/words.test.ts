@@ -1,31 +1,26 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { exampleTitle, roundsText, speedUpText } from './words.ts';
+import { exampleTitle, resultTexts } from './words.ts';
 
-const on = (graph: string, mean?: number, converged = 30) => ({
-  graph,
-  execution: 1,
-  runs: 30,
-  converged,
-  mean,
+const cell = (value, ...lines) => ({ value, lines, text: lines.join(' ') });
+const columns = [
+  { label: 'rounds', priority: 1 },
+  { label: 't99', priority: 2 },
+];
+const results = (...cells) => resultTexts({ columns, rows: cells.map((first) => [first, first]) });
+
+test('shows the main outcomes, or their range', () => {
+  assert.equal(results(cell(4, '4.00', '(3 to 5)')), [['rounds', '4.00']]);
+  assert.equal(results(cell(10, '10.00'), cell(2.5, '2.50'), cell(4, '4.00')), [
+    ['rounds', '2.50 to 10.00'],
+  ]);
 });
 
-test('shows the mean rounds, or their range', () => {
-  assert.is(roundsText([on('a', 4)]), '4.00');
-  assert.is(roundsText([on('a', 4), on('b', 2.5)]), '2.50 to 4.00');
-  assert.is(roundsText([on('a', undefined, 28), on('b', 3)]), '2 not converged');
-  assert.is(roundsText([]), '');
+test('shows no range if the runs do not establish a value', () => {
+  assert.equal(results(cell(3, '3.00'), cell(null, '≥ 9', '2 not converged')), [
+    ['rounds', '≥ 9 2 not converged'],
+  ]);
 });
-
-test('shows the speed-up only if it is one number', () => {
-  assert.is(speedUpText([on('a', 2)], [on('a', 4)]), '2.00×');
-  assert.is(speedUpText([on('a', 2)], [on('b', 4)]), '');
-  assert.is(speedUpText([on('a', 2), on('b', 2)], [on('a', 4)]), '');
-  assert.is(speedUpText([on('a', 2)], [on('a')]), '');
-  assert.is(speedUpText(undefined, [on('a', 4)]), '');
-});
-
-test.run();
 
 test('a title does not repeat the name of the example', () => {
   assert.is(exampleTitle('karate-default-complex-memory.yaml', 'karate'), 'default complex memory');

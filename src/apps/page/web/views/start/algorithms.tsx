@@ -2,10 +2,10 @@ import { useId } from 'preact/hooks';
 import type { StrategyChoice } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { humanizeText, nameText } from '../../simulation-titles.ts';
 import { algorithmGroups } from './algorithm-groups.ts';
+import type { Applicable } from './applicable.ts';
 import { SchemaField } from './field.tsx';
 import type { Form } from './form.ts';
 import { sentence } from './labels.ts';
-import type { FormSchemas } from './resources.ts';
 import { describeSchemaBounds, type FieldSchema } from './schema.ts';
 
 const MEMORIES = [
@@ -80,61 +80,43 @@ export function Algorithms({
   );
 }
 
-/**
- * Inputs for the parameters of the selected algorithms. If several algorithms have a parameter with the same name, they
- * share one input.
- */
+/** Inputs for the parameters of the selected protocols and algorithms. Those with the same name share one input. */
 export function ParameterFields({
-  form,
-  known,
+  form: { parameters },
+  applicable,
   findProblem,
   onChange,
 }: {
   form: Form;
-  known: FormSchemas;
+  applicable: Applicable;
   findProblem: (field: string) => string | undefined;
   onChange: (parameters: Record<string, string>) => void;
 }) {
-  const { algorithms, parameters } = form;
-  const users = new Map<string, { schema: FieldSchema; of: string[] }>();
-  for (const algorithm of algorithms) {
-    for (const [name, schema] of Object.entries(known.parameters[algorithm] ?? {})) {
-      const user = users.get(name) ?? { schema, of: [] };
-      user.of.push(algorithm);
-      users.set(name, user);
-    }
-  }
-  if (users.size === 0) return null;
   return (
-    <fieldset>
-      <legend>Parameters</legend>
-      <p class="quiet">
-        Enter one value, or a list of values to try, such as 0.25, 0.5. Each combination runs as a
-        separate execution.
-      </p>
-      <div class="fields">
-        {[...users].map(([name, { schema, of }]) => (
-          <SchemaField
-            key={name}
-            name={name}
-            // Render enums as text inputs, because the user may enter a list of values to sweep, which a dropdown
-            // cannot hold. `favor` keeps its dropdown, because it accepts only a single value.
-            schema={name === 'favor' ? schema : { ...schema, enum: undefined }}
-            value={parameters[name] ?? ''}
-            problem={findProblem(`parameter.${name}`)}
-            help={formatParameterHelp(name, schema, of.length < algorithms.length ? of : [])}
-            onInput={(text) => onChange({ ...parameters, [name]: text })}
-          />
-        ))}
-      </div>
-    </fieldset>
+    <div class="fields">
+      {[...applicable.parameters].map(([name, { schema, of }]) => (
+        <SchemaField
+          key={name}
+          name={name}
+          // A dropdown cannot hold a list of values to sweep.
+          schema={schema['x-list'] ? { ...schema, enum: undefined } : schema}
+          value={parameters[name] ?? ''}
+          problem={findProblem(`parameter.${name}`)}
+          help={formatParameterHelp(schema, of)}
+          onInput={(text) => onChange({ ...parameters, [name]: text })}
+        />
+      ))}
+    </div>
   );
 }
 
-function formatParameterHelp(name: string, schema: FieldSchema, usedBy: readonly string[]): string {
-  const words =
-    schema.enum !== undefined && name !== 'favor' ? `one of ${schema.enum.join(', ')}` : '';
-  const limits = words || describeSchemaBounds(schema);
-  const users = usedBy.length === 0 ? '' : `for ${usedBy.map(nameText).join(', ')}`;
-  return [schema.description ?? '', limits, users].filter(Boolean).map(sentence).join(' ');
+function formatParameterHelp(schema: FieldSchema, usedBy: readonly string[]): string {
+  const limits =
+    schema.enum && schema['x-list']
+      ? `one of ${schema.enum.join(', ')}`
+      : describeSchemaBounds(schema);
+  return [schema.description ?? '', limits, `for ${usedBy.map(nameText).join(', ')}`]
+    .filter(Boolean)
+    .map(sentence)
+    .join(' ');
 }

@@ -2,10 +2,11 @@ import { Code, ConnectError } from '@connectrpc/connect';
 import { useEffect, useState } from 'preact/hooks';
 import type { StartSimulationsResponse } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { useClient } from '../../calls/client.ts';
-import { useConnection } from '../../calls/connection.ts';
 import { retrying } from '../../calls/retrying.ts';
 import { startAndNavigate } from '../../calls/starting.ts';
 import { tokenHeaders } from '../../calls/token.ts';
+import { useRetainedRequest } from '../../calls/use-request.ts';
+import { useSettled } from '../../use-settled.ts';
 import { extractServerProblems, type ServerProblem } from './problems.ts';
 
 /** A file to upload with a request. */
@@ -21,6 +22,8 @@ export interface StartRequest {
   readonly files: readonly RequestFile[];
   readonly examples: readonly string[];
   readonly graphs: readonly { readonly folder: string; readonly graph: string }[];
+  readonly settings?: string;
+  readonly tables?: readonly RequestFile[];
 }
 
 /** The result of a dry run, in which the server validates a request without starting anything. */
@@ -41,36 +44,23 @@ const NOT_CHECKED: CheckResult = { isChecking: false, problems: [], needsToken: 
  * Asks the server to validate a request, and asks again whenever `startRequest` is a different object. Pass null if
  * there is nothing to validate yet.
  */
-export function useCheck(startRequest: StartRequest | null, token: string): CheckResult {
+function useCheck(request: StartRequest | null, token: string): CheckResult {
   const client = useClient();
-  const { version } = useConnection();
-  const [checked, setChecked] = useState(NOT_CHECKED);
-  useEffect(() => {
-    if (startRequest === null) {
-      setChecked(NOT_CHECKED);
-      return;
-    }
-    setChecked((before) => ({ ...before, isChecking: true }));
-    const controller = new AbortController();
-    const { signal } = controller;
-    const check = () => {
-      const request = { ...toRequestMessage(startRequest), onlyCheck: true };
-      retrying(() => client.startSimulations(request, { signal, headers: tokenHeaders() }), {
-        signal,
-      }).then(
-        (answer) => setChecked({ ...NOT_CHECKED, answer }),
-        (error) => {
-          if (!signal.aborted) setChecked(toRejectedResult(error));
-        },
+  const settled = useSettled(request, DEBOUNCE_MS);
+  const { value, isPending } = useRetainedRequest(
+    async (signal): Promise<CheckResult> => {
+      if (settled === null) return NOT_CHECKED;
+      const message = { ...toRequestMessage(settled), onlyCheck: true };
+      const check = () => client.startSimulations(message, { signal, headers: tokenHeaders() });
+      return retrying(check, { signal }).then(
+        (answer) => ({ ...NOT_CHECKED, answer }),
+        toRejectedResult,
       );
-    };
-    const timer = setTimeout(check, DEBOUNCE_MS);
-    return () => {
-      clearTimeout(timer);
-      controller.abort();
-    };
-  }, [client, startRequest, version, token]);
-  return checked;
+    },
+    [client, settled, token],
+  );
+  if (request === null) return NOT_CHECKED;
+  return { ...(value ?? NOT_CHECKED), isChecking: isPending || settled !== request };
 }
 
 function toRejectedResult(error: unknown): CheckResult {
@@ -79,40 +69,43 @@ function toRejectedResult(error: unknown): CheckResult {
 }
 
 /** Builds the request message for `StartSimulations`. */
-function toRequestMessage({ files, examples, graphs }: StartRequest) {
-  return { files: [...files], examples: [...examples], graphs: [...graphs] };
+function toRequestMessage({ files, examples, graphs, settings, tables = [] }: StartRequest) {
+  return {
+    files: [...files],
+    examples: [...examples],
+    graphs: [...graphs],
+    settings,
+    tables: [...tables],
+  };
 }
 
-/**
- * Returns a `start` function, which starts simulations and then navigates to them. Also returns the state of the latest
- * attempt to start.
- *
- * @param token the access token. When it changes, an earlier rejection by the server is no longer reported
- */
-export function useSubmit(token: string): {
+/** The state of a request that the user can submit. */
+export interface Submission {
+  /** The result of the dry run, or why the server rejected the start. */
+  readonly checked: CheckResult;
   readonly isStarting: boolean;
-  /** Returns why the server rejected this request, or null if it was not rejected or a later request has been sent. */
-  readonly getRejection: (startRequest: StartRequest) => CheckResult | null;
-  readonly start: (startRequest: StartRequest) => Promise<void>;
-} {
+  readonly token: string;
+  readonly setToken: (token: string) => void;
+  /** Starts the simulations and navigates to them. */
+  readonly start: () => Promise<void>;
+}
+
+/** Validates a request whenever it is a different object, and starts it. Pass null if it is incomplete. */
+export function useSubmission(request: StartRequest | null): Submission {
   const client = useClient();
+  const [token, setToken] = useState('');
+  const checked = useCheck(request, token);
   const [isStarting, setStarting] = useState(false);
-  const [rejection, setRejection] = useState<{
-    asked: StartRequest;
-    token: string;
-    checked: CheckResult;
-  } | null>(null);
-  async function start(startRequest: StartRequest) {
+  const [rejection, setRejection] = useState<CheckResult | null>(null);
+  useEffect(() => setRejection(null), [request, token]);
+  async function start() {
+    if (request === null || isStarting) return;
     setStarting(true);
     setRejection(null);
-    try {
-      await startAndNavigate(client, toRequestMessage(startRequest));
-    } catch (error) {
-      setRejection({ asked: startRequest, token, checked: toRejectedResult(error) });
-    }
+    await startAndNavigate(client, toRequestMessage(request)).catch((error) =>
+      setRejection(toRejectedResult(error)),
+    );
     setStarting(false);
   }
-  const getRejection = (startRequest: StartRequest) =>
-    rejection?.asked === startRequest && rejection.token === token ? rejection.checked : null;
-  return { isStarting, getRejection, start };
+  return { checked: rejection ?? checked, isStarting, token, setToken, start };
 }

@@ -1,6 +1,5 @@
-import { useState } from 'preact/hooks';
 import { download } from '../../charts/download.ts';
-import { copyText } from '../../copy.ts';
+import { CopyButton } from '../../copy.tsx';
 import { Scroll } from '../../table.tsx';
 
 /** Shows a command or file that is equivalent to the form, with buttons to copy and download it. */
@@ -16,14 +15,10 @@ export function Equivalent({
   file?: string;
   note?: string;
 }) {
-  const [copyStatus, setCopyStatus] = useState('');
   return (
     <div class="equivalent">
       <p class="row">
         <b>{title}</b>
-        <button type="button" onClick={() => copyText(text).then(setCopyStatus)}>
-          Copy
-        </button>
         {file !== undefined && (
           <button
             type="button"
@@ -32,14 +27,12 @@ export function Equivalent({
             Download
           </button>
         )}
-        <span role="status" class="quiet">
-          {copyStatus}
-        </span>
+        <CopyButton text={text} />
       </p>
       <Scroll label={title}>
         <pre>{text}</pre>
       </Scroll>
-      {note !== undefined && <p class="quiet">{note}</p>}
+      {note && <p class="quiet">{note}</p>}
     </div>
   );
 }

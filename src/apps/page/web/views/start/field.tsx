@@ -62,8 +62,8 @@ export function SchemaField({
   onInput: (text: string) => void;
 }) {
   const words = schema.type === 'boolean' ? ['true', 'false'] : schema.enum;
-  const fallback = defaultValue ?? (schema.default === undefined ? '' : `${schema.default}`);
-  const common = { label: labelOf(name), help: help ?? hintOf(name, schema.description), problem };
+  const fallback = `${defaultValue ?? schema.default ?? schema['x-default'] ?? ''}`;
+  const common = { label: labelOf(name), help: help ?? hintOf(name, schema), problem };
   if (words !== undefined) {
     return (
       <Field {...common}>
@@ -88,7 +88,8 @@ export function SchemaField({
       </Field>
     );
   }
-  const isNumber = schema.type === 'integer';
+  // The numeric keyboard of a phone has no comma for lists.
+  const isNumber = schema.type === 'integer' && !schema['x-list'];
   return (
     <Field {...common}>
       {(described) => (
@@ -109,6 +110,69 @@ export function SchemaField({
 
 function formatOption(text: string): string {
   return text === 'true' ? 'yes' : text === 'false' ? 'no' : text;
+}
+
+/** Checkboxes for the items of a list. `onChange` also gets the chosen values that are not among the options. */
+export function Pills({
+  legend,
+  options,
+  chosen,
+  onChange,
+}: {
+  legend: string;
+  options: readonly (readonly [value: string, label: string])[];
+  chosen: readonly string[];
+  onChange: (chosen: string[]) => void;
+}) {
+  return (
+    <fieldset class="pills">
+      <legend class="quiet">{legend}</legend>
+      {options.map(([value, label]) => (
+        <label key={value} class="pill">
+          <input
+            type="checkbox"
+            checked={chosen.includes(value)}
+            onChange={({ currentTarget }) =>
+              onChange(
+                currentTarget.checked
+                  ? [...chosen, value]
+                  : chosen.filter((other) => other !== value),
+              )
+            }
+          />
+          {label}
+        </label>
+      ))}
+    </fieldset>
+  );
+}
+
+/** A button that opens files. */
+export function FileButton({
+  label,
+  isMultiple = false,
+  onFiles,
+}: {
+  label: string;
+  isMultiple?: boolean;
+  onFiles: (files: File[]) => void;
+}) {
+  return (
+    <label class="button file">
+      {label}
+      <input
+        type="file"
+        multiple={isMultiple}
+        class="unseen"
+        onChange={({ currentTarget }) => {
+          const files = [...(currentTarget.files ?? [])];
+          // Reset the input; otherwise the same file could not be selected again after it is edited.
+          currentTarget.value = '';
+          if (files.length > 0) onFiles(files);
+        }}
+      />
+    </label>
+  );
 }
 
 /** A collapsible section of the form, with a one-line summary of its settings. */

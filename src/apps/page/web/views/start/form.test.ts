@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { type Form, formLink, isApplicable, parseForm } from './form.ts';
+import { type Form, formLink, parseForm } from './form.ts';
 
 function form(query: string): Form {
   return parseForm(new URLSearchParams(query));
@@ -10,6 +10,7 @@ test('a link restores the form', () => {
   for (const query of [
     'graph=example/karate&algorithm=default&algorithm=weighted_factor&repetitions=5&seed=7',
     'graph=stored/club-1a2b3c4d/karate&name=Mine&algorithm=a&parameter.factor=1,2&parameter.own=x y',
+    'graph=none&algorithm=default&protocol=flood,swim&faults.crash.at=10s',
     'graph=file/ring&algorithm=default&start=source&source=<b>&visualize=true',
   ]) {
     const link = formLink(form(query));
@@ -42,14 +43,6 @@ test('ignores invalid graphs in a link', () => {
 
 test('ignores duplicate algorithms', () => {
   assert.equal(form('algorithm=a&algorithm=b&algorithm=a').algorithms, ['a', 'b']);
-});
-
-test('hides fields that have no effect', () => {
-  assert.ok(isApplicable('source', form('start=source')));
-  assert.not(isApplicable('source', form('start=random')));
-  assert.ok(isApplicable('tolerance', form('aggregate=mean')));
-  assert.not(isApplicable('tolerance', form('')));
-  assert.ok(isApplicable('seed', form('')));
 });
 
 test.run();

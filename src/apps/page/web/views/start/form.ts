@@ -3,6 +3,8 @@ import { type GeneratedGraph, generatedParam, parseGenerated } from './graph/gen
 
 /** The graph of a simulation. */
 export type GraphChoice =
+  /** No graph: the simulation has a number of nodes, or a node table. */
+  | { readonly kind: 'none'; readonly name: '' }
   /** An example that the server offers. */
   | { readonly kind: 'example'; readonly name: string }
   /** A graph of a stored simulation. */
@@ -12,6 +14,9 @@ export type GraphChoice =
   /** A graph that is generated when the simulation starts. */
   | GeneratedGraph;
 
+/** The choice of no graph. */
+export const NO_GRAPH: GraphChoice = { kind: 'none', name: '' };
+
 /** The contents of the form. Values are stored as the user typed them, and an empty string stands for the default. */
 export interface Form {
   readonly graph: GraphChoice | null;
@@ -19,12 +24,10 @@ export interface Form {
   readonly algorithms: readonly string[];
   /** The values of the spec's fields, by field name. */
   readonly fields: Readonly<Record<string, string>>;
-  /** The text entered for each strategy parameter, by name: a single value, or a list of values to sweep. */
+  /** The text entered for each parameter of a strategy or protocol, by name: a single value, or a list of values to sweep. */
   readonly parameters: Readonly<Record<string, string>>;
 }
 
-/** The fields that the form always shows. The spec's other fields are under "More settings". */
-export const MAIN_FIELDS = ['repetitions', 'seed'];
 /**
  * The name of the "also run without faults" checkbox, which is not a field of the Simulation spec. If it is checked,
  * each simulation that has faults is also run without faults, as a control.
@@ -62,9 +65,11 @@ export function formLink({ graph, name, algorithms, fields, parameters }: Form):
 }
 
 /**
- * Formats a graph for the URL: "example/karate", "stored/<folder>/karate", "file/karate" or "generated/grid/rows=3".
+ * Formats a graph for the URL: "example/karate", "stored/<folder>/karate", "file/karate", "generated/grid/rows=3" or
+ * "none".
  */
 export function graphParam(graph: GraphChoice): string {
+  if (graph.kind === 'none') return 'none';
   if (graph.kind === 'generated') return `generated/${generatedParam(graph)}`;
   return graph.kind === 'stored'
     ? `stored/${graph.folder}/${graph.name}`
@@ -73,6 +78,7 @@ export function graphParam(graph: GraphChoice): string {
 
 /** Parses a string produced by `graphParam`. Returns null if it is invalid. */
 export function parseGraph(text: string): GraphChoice | null {
+  if (text === 'none') return NO_GRAPH;
   const [kind, ...parts] = text.split('/');
   if (kind === 'generated') return parseGenerated(parts);
   const name = parts.at(-1) ?? '';
@@ -82,11 +88,7 @@ export function parseGraph(text: string): GraphChoice | null {
   return null;
 }
 
-/** Returns whether a field has an effect, given the other fields. */
-export function isApplicable(field: string, { fields }: Pick<Form, 'fields'>): boolean {
-  if (field === 'source') return fields.start === 'source';
-  if (field === 'sources') return fields.start === 'source';
-  if (field === 'tolerance') return fields.aggregate === 'mean';
-  if (field.startsWith('clock.')) return fields.schedule === 'asynchronous';
-  return true;
+/** Splits the text of a field at its commas. */
+export function splitList(text = ''): string[] {
+  return text.split(',').flatMap((item) => item.trim() || []);
 }

@@ -7,10 +7,10 @@ import { useRequest } from '../../calls/use-request.ts';
 import { openFiles } from '../../files.ts';
 import { Name } from '../../name.tsx';
 import { type PageView, parsePlace, replaceAfterPause } from '../../place.ts';
+import { FileButton } from './field.tsx';
 import { type Form, formLink, parseForm } from './form.ts';
 import { FormView } from './form-view.tsx';
-import { FileButton } from './graph/graph-field.tsx';
-import { graphOptions, graphOrFirst } from './graph/graph-options.ts';
+import { graphOptions } from './graph/graph-options.ts';
 import { FIRST_ALGORITHMS } from './intents.ts';
 import { RunFiles } from './run-files.tsx';
 import { type OpenedFile, useContents } from './use-contents.ts';
@@ -47,7 +47,6 @@ const Start: PageView = ({ params }) => {
   useEffect(() => {
     if (isForForm && fromFile !== undefined) change({ graph: fromFile });
   }, [given]);
-  const graph = graphOrFirst(form.graph, options);
 
   return (
     <>
@@ -61,7 +60,7 @@ const Start: PageView = ({ params }) => {
       {error !== undefined && <p class="wrong">{error}</p>}
       {(isForForm || given?.length === 0) && strategies !== undefined && (
         <FormView
-          form={{ ...form, graph }}
+          typed={form}
           onChange={change}
           strategies={strategies}
           given={given ?? []}
@@ -95,7 +94,7 @@ function FilesPanel({ given, isChecked }: { given: readonly OpenedFile[]; isChec
         ))}
       </ul>
       <p class="row">
-        <FileButton />
+        <FileButton label="Open other files…" isMultiple onFiles={openFiles} />
         <button type="button" onClick={() => openFiles([])}>
           Remove files
         </button>

@@ -1,24 +1,48 @@
 import { formatCount } from '../../../../../base/errors/index.ts';
 import type { StartSimulationsResponse } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { useServer } from '../../calls/server.ts';
 import { storedToken } from '../../calls/token.ts';
-import { Name } from '../../name.tsx';
-import { nameText } from '../../simulation-titles.ts';
-import type { CheckResult } from './check.ts';
+import { TokenField } from '../../token-field.tsx';
+import type { Submission } from './check.ts';
 import type { ServerProblem } from './problems.ts';
 
-/** Shows the simulations that would start, or the problems that prevent them from starting. */
-export function Outcome({
-  checked,
-  problems,
-  unfinished,
-}: {
-  checked: CheckResult;
+interface OutcomeProps {
+  readonly submission: Submission;
   /** The problems that are not tied to a form field. */
-  problems: readonly ServerProblem[];
-  /** Whether any form field is invalid, in which case the request is not sent to the server. */
-  unfinished: boolean;
-}) {
-  const { answer, isChecking, needsToken } = checked;
+  readonly problems: readonly ServerProblem[];
+  /** Whether any form field is invalid. */
+  readonly unfinished?: boolean;
+  readonly canStart: boolean;
+}
+
+/** The button that submits the surrounding form, and what it would start. */
+export function StartButton(props: OutcomeProps) {
+  const { isStarting, setToken } = props.submission;
+  const { value: server } = useServer();
+  if (server === undefined) return null;
+  if (!server.mayStart)
+    return (
+      <p class="notice">
+        This server is read-only. To run these simulations elsewhere, use the command below.
+      </p>
+    );
+  return (
+    <>
+      <TokenField onChange={setToken} />
+      {/* Keep the button above the summary, which changes height during typing and would move the button. */}
+      <p>
+        <button type="submit" class="main" disabled={!props.canStart || isStarting}>
+          {isStarting ? 'Starting…' : 'Start'}
+        </button>
+      </p>
+      <Outcome {...props} />
+    </>
+  );
+}
+
+/** Shows the simulations that would start, or the problems that prevent them from starting. */
+function Outcome({ submission, problems, unfinished }: OutcomeProps) {
+  const { answer, isChecking, needsToken } = submission.checked;
   return (
     <div aria-live="polite" aria-busy={isChecking} class="outcome">
       {unfinished && <p class="wrong">Correct the marked fields to continue.</p>}
@@ -39,7 +63,8 @@ export function Outcome({
 }
 
 function PlannedJobs({ answer }: { answer: StartSimulationsResponse }) {
-  const { jobs, warnings, read } = answer;
+  const { jobs, warnings, read, seconds } = answer;
+  const runs = jobs.reduce((sum, job) => sum + job.runs, 0);
   return (
     <>
       {read.map((line) => (
@@ -47,14 +72,16 @@ function PlannedJobs({ answer }: { answer: StartSimulationsResponse }) {
           <bdi>{line}</bdi>
         </p>
       ))}
+      {jobs.length > 0 && (
+        <p class="estimate">
+          {formatCount(jobs.length, 'simulation')} with {formatCount(runs, 'run')} in total. Rough
+          estimate: <b>{durationText(seconds)}</b>.
+        </p>
+      )}
       <ul class="jobs-to-be">
-        {jobs.map(({ name, algorithm, graphs, runs }) => (
+        {jobs.map(({ name, graphs }) => (
           <li key={name}>
-            <Name text={name} />{' '}
-            <span class="quiet">
-              <Name text={nameText(algorithm)} /> on <Name text={graphs.join(', ')} />,{' '}
-              {formatCount(runs, 'run')}
-            </span>
+            {name} <span class="quiet">on {graphs.join(', ')}</span>
           </li>
         ))}
       </ul>
@@ -68,6 +95,14 @@ function PlannedJobs({ answer }: { answer: StartSimulationsResponse }) {
       )}
     </>
   );
+}
+
+/** Formats an estimate with one significant digit, since it is rough. */
+function durationText(seconds: number): string {
+  if (seconds < 5) return 'a few seconds';
+  const [size, unit] =
+    seconds < 100 ? [1, 'second'] : seconds < 6000 ? [60, 'minute'] : [3600, 'hour'];
+  return formatCount(Math.round(Number((seconds / size).toPrecision(1))), unit);
 }
 
 /** A list of problems, each with its file, line and field. */

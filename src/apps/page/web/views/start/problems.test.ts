@@ -41,9 +41,19 @@ test('separates problems without a form field', () => {
     problem({ field: 'spec.unknown' }),
     problem({ file: 'g.txt', line: 3 }),
   ];
-  const { beside, others } = partitionProblems(problems, ['seed', 'graph']);
+  const { beside, others } = partitionProblems(problems, { seed: '', graph: '' });
   assert.equal(beside, [{ field: 'seed', text: 'first' }]);
-  assert.equal(others, problems.slice(2));
+  // The user has not written the form's file, so a place in it would not help.
+  assert.equal(others, [{ file: '', line: 0, field: '', text: 'wrong' }, problems[3]]);
+});
+
+test('shows a problem with a whole fault at a field that is filled in, and one in a table at its field', () => {
+  const problems = [problem({ field: 'spec.faults.crash' }), problem({ file: 'a.csv', line: 3 })];
+  const fields = { latency: '5ms, a.csv', 'faults.crash.share': '', 'faults.crash.count': '1' };
+  assert.equal(partitionProblems(problems, fields).beside, [
+    { field: 'faults.crash.count', text: 'wrong' },
+    { field: 'latency', text: 'a.csv, line 3: wrong' },
+  ]);
 });
 
 test('returns the problems of an error, or its message if it has none', () => {

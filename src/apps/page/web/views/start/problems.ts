@@ -1,7 +1,8 @@
 import { ConnectError } from '@connectrpc/connect';
 import { type Problem, ProblemSchema } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { errorText } from '../../calls/use-request.ts';
-import { type FieldProblem, FORM_FILE } from './resources.ts';
+import { splitList } from './form.ts';
+import { type FieldProblem, FORM_FILE, SPEC_PARAMETERS } from './settings.ts';
 
 /** A problem that the server found. */
 export type ServerProblem = Omit<Problem, '$typeName' | '$unknown'>;
@@ -12,12 +13,17 @@ export function extractServerProblems(error: unknown): ServerProblem[] {
   return details.length > 0 ? details : [{ file: '', line: 0, field: '', text: errorText(error) }];
 }
 
+/** Returns whether a problem is in what the form itself sends, and not in a file of the user. */
+function isInForm({ file }: Pick<ServerProblem, 'file'>): boolean {
+  return file === FORM_FILE || file === 'settings';
+}
+
 /** Returns the form field that a problem belongs to, or null if there is none. */
 export function findFormField({
   file,
   field,
 }: Pick<ServerProblem, 'file' | 'field'>): string | null {
-  if (file !== FORM_FILE) return null;
+  if (file !== '' && !isInForm({ file })) return null;
   // Drop the array index, so that a problem in "spec.factor[0]" is attributed to the field spec.factor.
   const [path] = field.split('[');
   if (path.startsWith('spec.graphSelector')) return 'graph';
@@ -25,28 +31,36 @@ export function findFormField({
   const [, specField, parameter] = /^spec\.(\w+)(?:\.(.+))?$/s.exec(path) ?? [];
   if (specField === undefined) return null;
   if (specField === 'parameters') return parameter === undefined ? null : `parameter.${parameter}`;
-  const isParameter = ['factor', 'priorPartnerFactor', 'weightingParamA', 'favor'].includes(
-    specField,
-  );
-  if (isParameter) return `parameter.${specField}`;
+  if (SPEC_PARAMETERS.includes(specField)) return `parameter.${specField}`;
   return parameter === undefined ? specField : `${specField}.${parameter}`;
 }
 
 /**
  * Splits problems into two lists. `beside` holds the first problem of each form field, to be shown next to that field.
  * `others` holds the problems that belong to no field of the form.
+ *
+ * @param fields the text of each field that the form shows
  */
 export function partitionProblems(
   problems: readonly ServerProblem[],
-  fields: readonly string[],
+  fields: Readonly<Record<string, string>>,
 ): { readonly beside: FieldProblem[]; readonly others: ServerProblem[] } {
   const beside: FieldProblem[] = [];
   const others: ServerProblem[] = [];
   for (const problem of problems) {
-    const field = findFormField(problem);
-    if (field === null || !fields.includes(field)) others.push(problem);
-    else if (!beside.some((other) => other.field === field))
-      beside.push({ field, text: problem.text });
+    const { file, line } = problem;
+    const path = findFormField(problem);
+    const table = ['latency', 'nodeTable'].find((name) => splitList(fields[name]).includes(file));
+    // A problem with a whole fault goes to the first of its fields that is filled in.
+    const field =
+      table ??
+      Object.keys(fields).find(
+        (name) => name === path || (name.startsWith(`${path}.`) && fields[name]),
+      );
+    const text = table && line > 0 ? `${file}, line ${line}: ${problem.text}` : problem.text;
+    if (field === undefined)
+      others.push(isInForm(problem) ? { ...problem, file: '', line: 0, field: '' } : problem);
+    else if (!beside.some((other) => other.field === field)) beside.push({ field, text });
   }
   return { beside, others };
 }

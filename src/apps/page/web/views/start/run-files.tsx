@@ -1,13 +1,12 @@
-import { useMemo, useState } from 'preact/hooks';
+import { useMemo } from 'preact/hooks';
 import { useServer } from '../../calls/server.ts';
 import { Name } from '../../name.tsx';
-import { TokenField } from '../../token-field.tsx';
-import { type StartRequest, useCheck, useSubmit } from './check.ts';
-import { fileCommand } from './command.ts';
+import { type StartRequest, useSubmission } from './check.ts';
+import { formatRunCommand, graphFile } from './command.ts';
 import { Equivalent } from './equivalent.tsx';
 import { type GraphChoice, graphParam } from './form.ts';
 import { type GraphOptions, missingGraphs } from './graph/graph-options.ts';
-import { Outcome } from './outcome.tsx';
+import { StartButton } from './outcome.tsx';
 import { MAX_UPLOAD_BYTES, type OpenedFile } from './use-contents.ts';
 
 /**
@@ -22,8 +21,6 @@ export function RunFiles({
   options: GraphOptions;
 }) {
   const { value: server } = useServer();
-  const [token, setToken] = useState('');
-  const { isStarting, getRejection, start } = useSubmit(token);
   const missing = useMemo(
     () =>
       missingGraphs(
@@ -35,11 +32,16 @@ export function RunFiles({
   const isLarge = given.reduce((sum, { size }) => sum + size, 0) > MAX_UPLOAD_BYTES;
   const mayStart = (server?.mayStart ?? false) && !isLarge;
   const startRequest = useMemo(() => createStartRequest(given, missing), [given, missing]);
-  const checked = useCheck(mayStart ? startRequest : null, token);
-  const shown = getRejection(startRequest) ?? checked;
-  const canStart = mayStart && (checked.answer?.jobs.length ?? 0) > 0;
+  const submission = useSubmission(mayStart ? startRequest : null);
+  const { answer, problems } = submission.checked;
   return (
-    <section aria-label="Simulations in your files">
+    <form
+      aria-label="Simulations in your files"
+      onSubmit={(event) => {
+        event.preventDefault();
+        void submission.start();
+      }}
+    >
       {missing.length > 0 && (
         <p>
           These Simulations also use graphs that are not in your files:{' '}
@@ -56,28 +58,16 @@ export function RunFiles({
           command below instead.
         </p>
       )}
-      <Outcome checked={shown} problems={shown.problems} unfinished={false} />
-      {mayStart && (
-        <form
-          onSubmit={(event) => {
-            event.preventDefault();
-            if (canStart && !isStarting) void start(startRequest);
-          }}
-        >
-          <TokenField onChange={setToken} />
-          <button type="submit" class="main" disabled={!canStart || isStarting}>
-            {isStarting ? 'Starting…' : 'Start'}
-          </button>
-        </form>
-      )}
+      <StartButton
+        submission={submission}
+        problems={problems}
+        canStart={Boolean(answer?.jobs.length)}
+      />
       <Equivalent
         title="Command line"
-        text={fileCommand(
-          given.map(({ name }) => name),
-          missing,
-        )}
+        text={formatRunCommand([...given.map(({ name }) => name), ...missing.map(graphFile)])}
       />
-    </section>
+    </form>
   );
 }
 

@@ -12,6 +12,7 @@ test('parses lists with commas, semicolons or spaces', () => {
     ['1', [1]],
     [' .5;1e-3 ,0 ', [0.5, 0.001, 0]],
     ['0,,1', [0, 1]],
+    ['7 %, 0.5%', [0.07, 0.005]],
   ] as const) {
     assert.equal(parseList(share, text), { value }, text);
   }
@@ -45,13 +46,13 @@ test('accepts whole numbers up to the largest safe integer', () => {
   assert.ok('problem' in parseValue(seed, '9007199254740992'));
 });
 
-test('parses enums, booleans and node ids', () => {
+test('parses enums, booleans and text', () => {
   const side = { type: 'string', enum: ['inside', 'outside'] };
   assert.equal(parseValue(side, 'inside'), { value: 'inside' });
   assert.equal(parseValue(side, 'in'), { problem: 'Must be inside or outside.' });
   assert.equal(parseList(side, 'inside, outside'), { value: ['inside', 'outside'] });
   assert.equal(parseValue({ type: 'boolean' }, 'false'), { value: false });
-  assert.equal(parseValue({}, '12'), { value: 12 });
+  assert.equal(parseList({}, '50 ms, 1s'), { value: ['50 ms', '1s'] });
   assert.equal(parseValue({}, 'max-degree'), { value: 'max-degree' });
   assert.equal(parseValue({}, '12345678901234567890'), { value: '12345678901234567890' });
 });

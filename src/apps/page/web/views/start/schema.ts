@@ -10,8 +10,13 @@ export interface FieldSchema {
   readonly exclusiveMaximum?: number;
   readonly maxLength?: number;
   readonly properties?: Schemas;
-  /** Marks a field that applies only to timed simulations, which the form cannot start. */
-  readonly 'x-in-time'?: true;
+  /** The annotations are those of ListStrategiesResponse.spec_schema. */
+  readonly 'x-in-time'?: boolean;
+  readonly 'x-modes'?: readonly ('rounds' | 'exchanges' | 'broadcasts')[];
+  readonly 'x-list'?: boolean;
+  readonly 'x-dimension'?: 'duration' | 'size' | 'rate';
+  readonly 'x-duration'?: boolean;
+  readonly 'x-default'?: unknown;
 }
 
 export type Schemas = Readonly<Record<string, FieldSchema>>;
@@ -32,23 +37,23 @@ export function parseSchemaProperties(schema: string): Schemas {
   }
 }
 
-/** The maximum nesting depth of a form field, as in "faults.churn.session.mean". */
-const MAX_DEPTH = 4;
-/**
- * Fields that the form omits. `nodeTable` does not fit into a single-line input. `where` selects nodes by their
- * attributes, and the form does not show node attributes.
- */
-const NOT_IN_FORM = ['nodeTable', 'where'];
+/** Fields that the form omits: it has other controls for the first three, and it cannot start live runs. */
+const NOT_IN_FORM = ['algorithm', 'favor', 'regions', 'live', 'measurement'];
 
 /**
  * Returns the fields that a form can show: strings, numbers, booleans and enums. Nested fields are flattened to dotted
- * names, such as "faults.loss".
+ * names, such as "faults.loss", and apply where their parent does.
  */
-export function formFields(schemas: Schemas, depth = 1): Schemas {
-  const all = Object.entries(schemas).flatMap(([name, schema]): [string, FieldSchema][] => {
-    if (schema.type === 'array' || schema['x-in-time'] || NOT_IN_FORM.includes(name)) return [];
+export function formFields(schemas: Schemas, parent: FieldSchema = {}): Schemas {
+  const all = Object.entries(schemas).flatMap(([name, own]): [string, FieldSchema][] => {
+    if (own.type === 'array' || NOT_IN_FORM.includes(name)) return [];
+    const schema = { ...parent, ...own };
     if (schema.type !== 'object') return [[name, schema]];
-    const nested = depth < MAX_DEPTH ? formFields(schema.properties ?? {}, depth + 1) : {};
+    const nested = formFields(schema.properties ?? {}, {
+      'x-modes': schema['x-modes'],
+      'x-in-time': schema['x-in-time'],
+      'x-list': name === 'faults' || parent['x-list'],
+    });
     return Object.entries(nested).map(([inner, innerSchema]) => [`${name}.${inner}`, innerSchema]);
   });
   return Object.fromEntries(all);
@@ -66,6 +71,9 @@ export function describeSchemaBounds(schema: FieldSchema): string {
   return bounds.filter(Boolean).join(' and ');
 }
 
+/** The value of a field. */
+export type Value = number | string | boolean;
+
 /** A parsed value, or the reason why the input is invalid. */
 type Parsed<T> = { readonly value: T } | { readonly problem: string };
 
@@ -73,7 +81,7 @@ type Parsed<T> = { readonly value: T } | { readonly problem: string };
 const MAX_LIST_LENGTH = 1000;
 
 /** Parses the text of a field according to its schema. */
-export function parseValue(schema: FieldSchema, text: string): Parsed<number | string | boolean> {
+export function parseValue(schema: FieldSchema, text: string): Parsed<Value> {
   const trimmed = text.trim();
   if (schema.enum !== undefined) {
     return schema.enum.includes(trimmed)
@@ -87,17 +95,22 @@ export function parseValue(schema: FieldSchema, text: string): Parsed<number | s
     case 'number':
       return parseNumber(schema, trimmed);
     default:
-      // Node ids can be numbers or strings.
-      return { value: isInteger(trimmed) ? Number(trimmed) : trimmed };
+      return { value: trimmed };
   }
 }
 
-/** Parses a list of parameter values to sweep, such as "0.25, 0.5". A single value yields a list with one element. */
-export function parseList(schema: FieldSchema, text: string): Parsed<(number | string)[]> {
-  const items = text.split(/[,;\s]+/).filter(Boolean);
+/** Parses a list of values, such as "0.25, 0.5". A single value yields a list with one element. */
+export function parseList(schema: FieldSchema, text: string): Parsed<Value[]> {
+  // Other values can contain spaces, as in "50 ms".
+  const hasWords =
+    schema.enum !== undefined || schema.type === 'number' || schema.type === 'integer';
+  const items = text
+    .replaceAll(/\s+%/g, '%')
+    .split(hasWords ? /[,;\s]+/ : ',')
+    .filter((item) => item.trim() !== '');
   if (items.length > MAX_LIST_LENGTH)
     return { problem: `Too many values (${items.length}). Enter at most ${MAX_LIST_LENGTH}.` };
-  const values: (number | string)[] = [];
+  const values: Value[] = [];
   for (const item of items) {
     const parsed = parseValue(schema, item);
     if ('problem' in parsed) {
@@ -105,7 +118,7 @@ export function parseList(schema: FieldSchema, text: string): Parsed<(number | s
         problem: items.length === 1 ? parsed.problem : `${truncateItem(item)}: ${parsed.problem}`,
       };
     }
-    values.push(parsed.value as number | string);
+    values.push(parsed.value);
   }
   const duplicate = values.find((value, index) => values.indexOf(value) !== index);
   return duplicate === undefined ? { value: values } : { problem: `${duplicate} is given twice.` };
@@ -113,7 +126,9 @@ export function parseList(schema: FieldSchema, text: string): Parsed<(number | s
 
 function parseNumber(schema: FieldSchema, text: string): Parsed<number> {
   const { type, minimum, maximum, exclusiveMinimum, exclusiveMaximum } = schema;
-  const value = Number(text);
+  // A share can be given in percent.
+  const isPercent = (maximum ?? exclusiveMaximum) === 1 && /^[\d.]+ ?%$/.test(text);
+  const value = Number(isPercent ? text.replace(/ ?%/, 'e-2') : text);
   const kind = type === 'integer' ? 'a whole number' : 'a number';
   const hasValidType = type === 'integer' ? isInteger(text) : text !== '' && Number.isFinite(value);
   const fits =

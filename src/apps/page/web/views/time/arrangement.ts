@@ -5,8 +5,8 @@
 import type { RecordedNetwork } from '../../../../../base/gen/gossip/v1/recording_pb.ts';
 import { ticks } from '../../charts/axis.ts';
 import { computeBounds, type NodePositions } from '../../graph/geometry.ts';
+import { tickText } from '../../playback/scales.ts';
 import type { Scene } from './scene.ts';
-import { timeText } from './words.ts';
 
 /** A labeled circle drawn with the nodes. It encloses a region or marks an arrival time. */
 export interface Guide {
@@ -136,7 +136,7 @@ function byArrival({ recording: { hops }, hopOf, names }: Scene, latest: number)
   const missed = [...names.keys()].filter((node) => hopOf[node] === undefined);
   for (const [at, node] of missed.entries()) place(node, (at + 0.5) / missed.length, 1.15);
   const circle = (radius: number, label: string) => ({ x: 0, y: 0, radius, label });
-  const guides = ticks(0, latest, 5).map((time) => circle(time / latest, timeText(time, true)));
+  const guides = ticks(0, latest, 5).map((time) => circle(time / latest, tickText(time)));
   return {
     x,
     y,

@@ -1,34 +1,13 @@
 import { formatValue } from '../../../../../analysis/answer/format.ts';
 import type { Recording } from '../../../../../base/gen/gossip/v1/recording_pb.ts';
 import { count } from '../../format.ts';
+import { type Option, Select } from '../../select.tsx';
 import { outcomeTitle, TABLE_OUTCOMES } from './outcomes.ts';
 import { timeText } from './words.ts';
 
-/** The value and display text of a menu option. */
-export type Option = readonly [value: string, text: string];
-
-interface MenuProps {
-  readonly label: string;
-  readonly value: string;
-  readonly options: readonly Option[];
-  readonly onChoose: (value: string) => void;
-}
-
-/** A labeled dropdown. Renders nothing if there are fewer than two options. */
-export function Menu({ label, value, options, onChoose }: MenuProps) {
-  if (options.length < 2) return null;
-  return (
-    <label>
-      {label}
-      <select value={value} onChange={(event) => onChoose(event.currentTarget.value)}>
-        {options.map(([optionValue, text]) => (
-          <option key={optionValue} value={optionValue}>
-            {text}
-          </option>
-        ))}
-      </select>
-    </label>
-  );
+/** A dropdown that is shown only if there is a choice. */
+export function Menu(props: Parameters<typeof Select>[0]) {
+  return props.options.length < 2 ? null : <Select {...props} />;
 }
 
 /**

@@ -159,42 +159,45 @@ export function drawAbove(
 
   context.font = `600 12px ${palette.font}`;
   context.textAlign = 'center';
-  for (const { x, y, radius, label } of at.guides)
-    drawLabel(context, label, x, y - radius - 5, palette.quiet, palette);
+  const drawLabel = createLabeler(context, palette);
   const sources = hops[1]?.isSource ? [] : hops.slice(0, 1).map(({ node }) => node);
-  for (const node of new Set([...sources, ...path, ...(selected === null ? [] : [selected])])) {
-    const reach = at.radius + 4;
+  // The most important labels come first, because those that find no room are left out.
+  for (const node of new Set([...(selected === null ? [] : [selected]), ...sources, ...path])) {
+    const [x, y, reach] = [at.x[node], at.y[node], at.radius + 4];
     context.beginPath();
-    addDisc(context, at.x[node], at.y[node], reach);
+    addDisc(context, x, y, reach);
     if (node === selected || sources.includes(node)) stroke(context, palette.text, 2);
     const name = shortName(scene.names[node]);
     const label = sources.includes(node) ? `source ${name}` : name;
-    drawLabel(context, label, at.x[node], at.y[node] + reach + 14, palette.text, palette);
+    drawLabel(label, x, [y + reach + LINE_HEIGHT, y - reach - 5], palette.text);
   }
+  for (const { x, y, radius, label } of at.guides)
+    drawLabel(label, x, [y - radius - 5, y + radius + LINE_HEIGHT], palette.quiet);
 }
 
-function drawLabel(
-  context: Context,
-  text: string,
-  center: number,
-  y: number,
-  color: string,
-  { ground }: Palette,
-): void {
-  const half = context.measureText(text).width / 2 + 2;
+/** The height of a label, in pixels. */
+const LINE_HEIGHT = 14;
+
+/** Returns a function that draws a label on the first of its baselines where it covers no earlier label. */
+function createLabeler(context: Context, { ground }: Palette) {
   const { clientWidth } = context.canvas;
-  // Shift the label inward if it would be clipped by the canvas edge. Leave it in place if its center is outside the
-  // canvas.
-  const x =
-    center < 0 || center > clientWidth
-      ? center
-      : Math.max(half, Math.min(clientWidth - half, center));
-  context.lineJoin = 'round';
-  context.lineWidth = 4;
-  context.strokeStyle = ground;
-  context.strokeText(text, x, y);
-  context.fillStyle = color;
-  context.fillText(text, x, y);
+  const drawn: { x: number; y: number; half: number }[] = [];
+  return (text: string, center: number, baselines: readonly number[], color: string): void => {
+    const half = context.measureText(text).width / 2 + 2;
+    // Shift the label inward if the edge of the canvas would clip it, unless its center is outside the canvas.
+    const isOutside = center < 0 || center > clientWidth;
+    const x = isOutside ? center : Math.max(half, Math.min(clientWidth - half, center));
+    const near = drawn.filter((other) => Math.abs(other.x - x) < other.half + half);
+    const y = baselines.find((at) => near.every((other) => Math.abs(other.y - at) >= LINE_HEIGHT));
+    if (y === undefined) return;
+    drawn.push({ x, y, half });
+    context.lineJoin = 'round';
+    context.lineWidth = 4;
+    context.strokeStyle = ground;
+    context.strokeText(text, x, y);
+    context.fillStyle = color;
+    context.fillText(text, x, y);
+  };
 }
 
 function drawNodes(

@@ -3,17 +3,20 @@ import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Recording } from '../../../../../base/gen/gossip/v1/recording_pb.ts';
 import { Name } from '../../name.tsx';
+import { type Clock, useClock } from '../../playback/clock.ts';
+import { TIME } from '../../playback/scales.ts';
+import { Timeline } from '../../playback/timeline.tsx';
 import { NodeSearch } from '../run/panel/node-search.tsx';
-import { ARRANGEMENTS, type ArrangementName, listArrangements } from './arrangement.ts';
+import { ARRANGEMENTS, listArrangements } from './arrangement.ts';
 import { notableNodes } from './beliefs.ts';
-import { useClock } from './clock.ts';
+import { Menu } from './controls.tsx';
+import { Curves } from './curves.tsx';
 import { type ExplanationProps, Path, Spread } from './path.tsx';
 import { FULL_VIEWPORT } from './picture.tsx';
 import { createSceneProgress } from './progress.ts';
 import { Beliefs, Notable } from './reputation.tsx';
 import { createScene, type Scene } from './scene.ts';
 import { Stage } from './stage.tsx';
-import { Timeline } from './timeline.tsx';
 import { timeText } from './words.ts';
 
 /** The user's selections in a figure. A field is null if nothing is selected. */
@@ -66,8 +69,8 @@ export function TimedFigure(props: TimedFigureProps) {
     [first, second],
   );
   const length = Math.max(...scenes.map(({ recording }) => recording.length));
-  const clock = useClock(length, choices.time, props.subject ?? first, isGrowing);
-  const { time, isPlaying, goTo } = clock;
+  const [time, clock] = usePlayback(length, choices.time, props.subject ?? first, isGrowing);
+  const { isPlaying, goTo } = clock;
   useEffect(() => {
     if (isPlaying || props.onChoose === undefined) return;
     // At the end of the recording, report null instead of the time, so that a copied link starts playback from the
@@ -113,21 +116,12 @@ export function TimedFigure(props: TimedFigureProps) {
         />
         <div class="choices">
           <NodeSearch names={scenes[0].names} onFind={onSelect} />
-          {offered.length > 1 && (
-            <label>
-              Arrange nodes
-              <select
-                value={arrangement}
-                onChange={(event) => onChoose({ arrangement: event.currentTarget.value })}
-              >
-                {offered.map((name: ArrangementName) => (
-                  <option key={name} value={name}>
-                    {ARRANGEMENTS[name]}
-                  </option>
-                ))}
-              </select>
-            </label>
-          )}
+          <Menu
+            label="Arrange nodes"
+            value={arrangement}
+            options={offered.map((name) => [name, ARRANGEMENTS[name]])}
+            onChange={(name) => onChoose({ arrangement: name })}
+          />
         </div>
         {children}
       </aside>
@@ -155,11 +149,46 @@ export function TimedFigure(props: TimedFigureProps) {
             </Stage>
           ))}
         </div>
-        <Timeline clock={clock} sides={tracks} />
+        <Timeline clock={clock} time={time} text={timeText(time)}>
+          <Curves sides={tracks} length={length} />
+        </Timeline>
         {panel}
       </div>
     </div>
   );
+}
+
+/**
+ * Returns the current time of recordings, in milliseconds, and their clock.
+ *
+ * @param requested the time to show. If null, playback starts, except that users who prefer reduced motion see the end.
+ * @param subject playback restarts when this value changes
+ */
+function usePlayback(
+  length: number,
+  requested: number | null,
+  subject: unknown,
+  isGrowing: boolean,
+): [number, Clock] {
+  const [reached, seek] = useState(requested ?? 0);
+  const time = Math.min(reached, length);
+  const clock: Clock = useClock({
+    scale: TIME,
+    length,
+    isGrowing,
+    now: () => time,
+    seek,
+    step: (direction, hasShift) => clock.goTo(time + (direction * length) / (hasShift ? 10 : 100)),
+  });
+  useEffect(() => {
+    if (requested !== null) clock.goTo(requested);
+  }, [requested]);
+  useEffect(() => {
+    if (requested !== null) return;
+    if (matchMedia('(prefers-reduced-motion: reduce)').matches) clock.goTo(length);
+    else clock.play(isGrowing ? Math.max(0, length - 1000) : 0);
+  }, [subject]);
+  return [time, clock];
 }
 
 /**

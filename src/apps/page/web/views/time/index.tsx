@@ -6,18 +6,12 @@ import {
   useRecordings,
 } from '../../calls/timed.ts';
 import { goTo, linkWith, type PageView, parsePlace, placeLink } from '../../place.ts';
+import type { Option } from '../../select.tsx';
 import { createTitles, titleText } from '../../simulation-titles.ts';
 import { useTitle } from '../../title.ts';
 import { parseRunParams } from '../run/run-params.ts';
 import { LiveRuns } from '../simulations/live-runs.tsx';
-import {
-  createNumberOptions,
-  findSlowestItem,
-  itemOptions,
-  Menu,
-  type Option,
-  Outcomes,
-} from './controls.tsx';
+import { createNumberOptions, findSlowestItem, itemOptions, Menu, Outcomes } from './controls.tsx';
 import { type Choices, TimedFigure } from './figure.tsx';
 
 /**
@@ -105,13 +99,13 @@ const TimeView: PageView = ({ params }) => {
           label="Show"
           value={`${item ?? recording.item}`}
           options={itemOptions(recording)}
-          onChoose={(item) => change({ item, time: null, node: null })}
+          onChange={(item) => change({ item, time: null, node: null })}
         />
         <Menu
           label="Beside it"
           value={besideKey}
           options={recording.isRunning ? [] : besideOptions}
-          onChoose={(beside) => change({ beside, time: null })}
+          onChange={(beside) => change({ beside, time: null })}
         />
       </div>
       {recording.item > 0 && slowest !== recording.item && (
@@ -157,7 +151,7 @@ const TimeView: PageView = ({ params }) => {
               [run],
               (number) => `${number} of ${own.about.repetitions}`,
             )}
-            onChoose={(run) => change({ run, time: null, node: null })}
+            onChange={(run) => change({ run, time: null, node: null })}
           />
         </div>
         <Outcomes sides={sides} />
@@ -182,7 +176,7 @@ function useChoiceOfExecutions(
   execution: number,
   beside: string | null,
 ) {
-  const { timed } = useSimulations();
+  const timed = useSimulations().simulations.filter(({ isTimed }) => isTimed);
   const name = graph || timed.find((simulation) => simulation.folder === folder)?.graphs[0];
   const latest = timed
     .filter(({ graphs, finished }) => finished > 0 && graphs.includes(name!))

@@ -59,6 +59,7 @@ export function Spread({ scene, onSelect }: ExplanationProps) {
  */
 export function Path({ scene, node, onSelect, onTime }: ExplanationProps & { node: number }) {
   const { names, recording } = scene;
+  const { regions, regionOf } = recording.network!;
   const path = pathTo(scene, node);
   if (path.length === 0) return <p class="finding">This node did not receive the item.</p>;
   if (path.at(-1)!.isSource) return <p class="finding">This node is a source of the item.</p>;
@@ -110,6 +111,11 @@ export function Path({ scene, node, onSelect, onTime }: ExplanationProps & { nod
                 <button type="button" class="link" onClick={() => onSelect(node)}>
                   Node <Name text={names[node]} />
                 </button>{' '}
+                {regions.length > 0 && (
+                  <>
+                    in <Name text={regions[regionOf[node]]} />{' '}
+                  </>
+                )}
                 {isSource ? 'has the item' : 'receives the item'}
               </span>
               <button type="button" class="link" onClick={() => onTime(time)}>

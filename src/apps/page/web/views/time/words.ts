@@ -6,10 +6,9 @@ import {
   StepKind,
 } from '../../../../../base/gen/gossip/v1/recording_pb.ts';
 
-/** Formats milliseconds like the CLI's tables: "412 ms", "1.30 s". With `isRound`, trailing zeros are omitted. */
-export function timeText(time: number, isRound = false): string {
-  if (!isRound) return formatValue(time, { dimension: 'time' });
-  return time >= 1000 ? `${Number((time / 1000).toPrecision(10))} s` : `${time} ms`;
+/** Formats milliseconds like the CLI's tables: "412 ms", "1.30 s". */
+export function timeText(time: number): string {
+  return formatValue(time, { dimension: 'time' });
 }
 
 /** Formats a message kind for display: "ping req" for "ping_req". */
@@ -20,9 +19,11 @@ export function kindText(kind: string): string {
 /** For each kind of step in a delivery path, a label that says how the time was spent. In legend order. */
 export const SPENT = new Map<StepKind, string>([
   [StepKind.LINK, 'on links'],
-  [StepKind.UPLINK, 'queued or being sent'],
+  [StepKind.UPLINK, 'on uplinks'],
+  [StepKind.WINDOW, 'waiting for congestion windows'],
+  [StepKind.RETRANSMISSION, 'waiting for retransmissions'],
   [StepKind.TIMER, 'waiting for timers'],
-  [StepKind.DELAY, 'in delays beyond the latency'],
+  [StepKind.DELAY, 'in other delays'],
   [StepKind.OUTAGE, 'waiting for nodes that were down'],
 ]);
 
@@ -36,7 +37,11 @@ export function stepText(
     case StepKind.LINK:
       return `${message} on the link ${nodeName} → ${names[peer]}`;
     case StepKind.UPLINK:
-      return `${message} waits for the uplink or the congestion window of ${nodeName}`;
+      return `${message} queued or being sent on the uplink of ${nodeName}`;
+    case StepKind.WINDOW:
+      return `${message} waits for the congestion window of ${nodeName}`;
+    case StepKind.RETRANSMISSION:
+      return `${message} waits for a retransmission${cause && ` of ${cause}`}`;
     case StepKind.TIMER:
       return `${nodeName} waits for its ${name}`;
     case StepKind.DELAY:

@@ -7,6 +7,7 @@ import {
 import { useServer } from '../../../calls/server.ts';
 import { count, timestampText } from '../../../format.ts';
 import { goTo, linkWith, placeLink } from '../../../place.ts';
+import { Select } from '../../../select.tsx';
 import type { RunParams } from '../run-params.ts';
 import { formatRerunCommand } from '../words.ts';
 
@@ -52,35 +53,23 @@ export function AboutRun({ about, run, params }: AboutRunProps) {
       </dl>
       <div class="row">
         {graphs.length > 1 && (
-          <label>
-            Graph{' '}
-            <select
-              value={run.graph}
-              onChange={(event) => choose({ graph: event.currentTarget.value, node: '' })}
-            >
-              {graphs.map(({ name }) => (
-                <option key={name} value={name}>
-                  {name}
-                </option>
-              ))}
-            </select>
-          </label>
+          <Select
+            label="Graph"
+            value={run.graph}
+            options={graphs.map(({ name }) => [name, name])}
+            onChange={(graph) => choose({ graph, node: '' })}
+          />
         )}
         {executions.length > 1 && (
-          <label>
-            Execution{' '}
-            <select
-              value={run.execution}
-              onChange={(event) => choose({ execution: event.currentTarget.value })}
-            >
-              {executions.map((entry) => (
-                <option key={entry.execution} value={entry.execution}>
-                  {entry.execution}
-                  {entry.parameters && `: ${entry.parameters}`}
-                </option>
-              ))}
-            </select>
-          </label>
+          <Select
+            label="Execution"
+            value={`${run.execution}`}
+            options={executions.map(({ execution, parameters }) => [
+              `${execution}`,
+              `${execution}${parameters && `: ${parameters}`}`,
+            ])}
+            onChange={(execution) => choose({ execution })}
+          />
         )}
         <span class="row tight">
           <button

@@ -9,8 +9,8 @@ import { count } from '../../../format.ts';
 import { getRumorValue, valueText } from '../../../graph/paint.ts';
 import { Name } from '../../../name.tsx';
 import { Heads, Scroll } from '../../../table.tsx';
+import { useSettled } from '../../../use-settled.ts';
 import { valuesOfNode } from '../stage/shown-values.ts';
-import { useSettled } from '../use-settled.ts';
 import { describeLoss } from '../words.ts';
 import { describeValueChange, findRumorChanges, neighborRows, percent } from './nodes.ts';
 

@@ -4,7 +4,7 @@ import { resolvePalette } from '../../../charts/colors.ts';
 import { csv, downloadCsv, fileName } from '../../../charts/download.ts';
 import { FormatButton } from '../../../charts/frame.tsx';
 import { downloadPng, downloadSvg } from '../../../charts/svg.ts';
-import { copyText } from '../../../copy.ts';
+import { copyText } from '../../../copy.tsx';
 import { resolveGraphTheme } from '../../../graph/colors.ts';
 import { type GraphMoment, graphPicture } from '../../../graph/graph-picture.ts';
 import type { valueRecords } from './nodes.ts';

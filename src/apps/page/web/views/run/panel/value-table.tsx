@@ -5,8 +5,8 @@ import { useCall } from '../../../calls/use-request.ts';
 import { valueText } from '../../../graph/paint.ts';
 import { Name } from '../../../name.tsx';
 import { Heads, Scroll, VirtualRows } from '../../../table.tsx';
+import { useSettled } from '../../../use-settled.ts';
 import type { Position } from '../run-params.ts';
-import { useSettled } from '../use-settled.ts';
 import { describeFaults } from '../words.ts';
 
 export interface ValueTableProps {

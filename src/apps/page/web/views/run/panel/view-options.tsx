@@ -1,4 +1,5 @@
 import type { Simulation } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { Select } from '../../../select.tsx';
 import { type Title, titleText } from '../../../simulation-titles.ts';
 import { MEASURES, parseSizeMeasure, type SizeMeasure } from '../stage/measures.ts';
 
@@ -16,20 +17,12 @@ export function GraphOptions(props: GraphOptionsProps) {
   const { measure, onMeasure, problem, communities, onCommunities } = props;
   return (
     <>
-      <label>
-        Node size{' '}
-        <select
-          value={measure ?? ''}
-          onChange={(event) => onMeasure(parseSizeMeasure(event.currentTarget.value))}
-        >
-          <option value="">equal</option>
-          {Object.entries(MEASURES).map(([name, title]) => (
-            <option key={name} value={name}>
-              {title}
-            </option>
-          ))}
-        </select>
-      </label>
+      <Select
+        label="Node size"
+        value={measure ?? ''}
+        options={[['', 'equal'], ...Object.entries(MEASURES)]}
+        onChange={(name) => onMeasure(parseSizeMeasure(name))}
+      />
       <label>
         <input
           type="checkbox"

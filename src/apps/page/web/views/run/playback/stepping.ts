@@ -1,7 +1,5 @@
+import type { Direction } from '../../../playback/clock.ts';
 import type { Position } from '../run-params.ts';
-
-/** The direction of a step: forward or back. */
-export type Direction = 1 | -1;
 
 /** Returns the number of exchanges in a round, or null if it is not known yet. */
 export type CountExchanges = (round: number) => number | null;

@@ -9,9 +9,9 @@ import type {
 import { type HistoryPlace, type LoadedHistory, useHistory } from '../../../calls/history.ts';
 import { useCall } from '../../../calls/use-request.ts';
 import { useExchangesNear } from '../playback/exchanges.ts';
+import type { TimelineRun } from '../playback/run-timeline.tsx';
 import { lastKnownRound, type Moments, useMoments } from '../playback/use-moments.ts';
 import type { Position } from '../run-params.ts';
-import type { TimelineRun } from '../timeline/timeline.tsx';
 import { type Track, useTrack } from './use-track.ts';
 
 /** One of the two runs that can be shown side by side. */

@@ -47,6 +47,7 @@ export function useTitles(
     const others = simulations.filter(
       (other) =>
         other.folder !== folder &&
+        !other.isTimed &&
         other.graphs.includes(graph) &&
         other.fields[hash] === fields[hash],
     );

@@ -1,8 +1,9 @@
 import { useMemo } from 'preact/hooks';
+import { type Answer, listNoteTexts } from '../../../../../../analysis/answer/answer.ts';
 import { Aggregate } from '../../../../../../base/gen/gossip/v1/host_pb.ts';
 import type { Compared } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { connectionNote } from '../../../../../../simulation/plan/graphs/connection.ts';
-import { AnswerLine } from '../../../answer/answer-line.tsx';
+import { AnswerLine } from '../../../answer/answer.tsx';
 import { Ranking } from '../../../answer/ranking.tsx';
 import { useClient } from '../../../calls/client.ts';
 import { useHistory } from '../../../calls/history.ts';
@@ -18,9 +19,9 @@ import {
   createGroupLink,
   describeGroupConditions,
   groupTitle,
+  listSelections,
   mainGroups,
   type SimulationGroup,
-  toWithParams,
 } from './groups.ts';
 
 /** The maximum number of comparisons that the overview summarizes. The comparison view offers all of them. */
@@ -57,25 +58,24 @@ export function Answers({ groups }: { groups: readonly SimulationGroup[] }) {
 
 interface AnswerProps {
   readonly group: SimulationGroup;
-  /**
-   * A caption that says what the group compares, and how this comparison differs from other comparisons on the same
-   * graph.
-   */
+  /** Says what the group compares, and how it differs from other groups on the same graph. */
   readonly about: string;
   readonly isLarge: boolean;
 }
 
-/**
- * Summarizes the trend across simulations with different settings. The trend's figure is omitted because it is too
- * large for the overview.
- */
+/** Shows the headline for simulations with different settings. Its figure would be too large for the overview. */
 function SweepAnswer({ group, about, isLarge }: AnswerProps) {
   const client = useClient();
   const candidates = group.members.map(({ folder }) => ({ folder }));
   const { value, error, isPending } = useRequest(
-    (signal) => client.getTrend({ contestants: candidates, withoutFigure: true }, { signal }),
+    async (signal): Promise<Answer> => {
+      const request = { contestants: candidates, withoutFigures: true };
+      return JSON.parse((await client.getAnswer(request, { signal })).answers[0]);
+    },
     [client, toGroupKey(group)],
   );
+  const [first, second] = value?.headline ?? [];
+  const warnings = value && listNoteTexts(value, 'warning').join(' ');
   return (
     <section
       class={isLarge ? 'answered large sweep' : 'answered'}
@@ -86,12 +86,12 @@ function SweepAnswer({ group, about, isLarge }: AnswerProps) {
       <div class="told">
         {error !== undefined && <p class="wrong">{error}</p>}
         {error === undefined && value === undefined && <p class="quiet">Comparing…</p>}
-        {value !== undefined && <AnswerLine text={value.answer[0]} />}
-        {isLarge && value?.answer[1] && <p class="quiet">{humanizeText(value.answer[1])}</p>}
+        {first && <AnswerLine text={first} />}
+        {isLarge && second && <p class="quiet">{humanizeText(second)}</p>}
       </div>
-      {value?.problems[0] && <p class="quiet">{value.problems[0]}</p>}
+      {warnings && <p class="quiet small">{warnings}</p>}
       <p>
-        <a href={createGroupLink(group)}>Outcome by setting</a>
+        <a href={createGroupLink(group)}>Open the comparison</a>
       </p>
     </section>
   );
@@ -100,7 +100,7 @@ function SweepAnswer({ group, about, isLarge }: AnswerProps) {
 function RankingAnswer({ group, about, isLarge }: AnswerProps) {
   const { members } = group;
   const client = useClient();
-  const list = toWithParams(members);
+  const list = listSelections(group);
   const { value, error } = useRequest(
     (signal) => client.compareSimulations({ contestants: list.map(parseSelected) }, { signal }),
     [client, toGroupKey(group)],
@@ -116,11 +116,7 @@ function RankingAnswer({ group, about, isLarge }: AnswerProps) {
         {error !== undefined && <p class="wrong">{error}</p>}
         {error === undefined && (
           <div class="told">
-            {value === undefined ? (
-              <p class="quiet">Comparing…</p>
-            ) : (
-              <AnswerLine text={value.answer[0]} />
-            )}
+            {value ? <AnswerLine text={value.answer[0]} /> : <p class="quiet">Comparing…</p>}
           </div>
         )}
         {/* Reserves the height of the chart, so that the content below does not shift when it loads. */}
@@ -128,7 +124,7 @@ function RankingAnswer({ group, about, isLarge }: AnswerProps) {
           {value !== undefined && <Ranking executions={all} label={title} />}
         </div>
         <p>
-          <a href={createGroupLink(group)}>Compare run by run</a>
+          <a href={createGroupLink(group)}>Open the comparison</a>
         </p>
       </div>
       {isLarge && <Film compared={filmed} />}
@@ -154,7 +150,7 @@ function Film({ compared }: { compared: Compared | undefined }) {
   const graphRequest = useRequest(
     async (signal) => {
       if (folder === '') return null;
-      const { graphs } = await client.getSimulation({ folder }, { signal });
+      const { graphs } = await client.getSimulation({ folder, isBrief: true }, { signal });
       const nodes = graphs.find(({ name }) => name === graph)?.nodes ?? 0;
       if (nodes === 0 || nodes > MAX_NODES) return 'large';
       return (await client.getGraph({ folder, graph }, { signal })).graph ?? 'large';

@@ -132,4 +132,17 @@ test('other conditions form a sweep only if one command has played them', () => 
   );
 });
 
+test('groups timed simulations apart from those in rounds, and names what varies in all of them', () => {
+  const timed = (protocol: string, own = {}, timestamp = '1') =>
+    simulation({
+      folder: protocol,
+      isTimed: true,
+      timestamp,
+      fields: { protocol, latency: '50ms', ...own },
+    });
+  const all = [simulation(), timed('flood'), timed('gossipsub', { d: '6', warm_up_ms: '9' }, '2')];
+  assert.equal(foldersOf(all), [['flood', 'gossipsub']]);
+  assert.equal(titlesOf(all), ['karate · 2 simulations by protocol']);
+});
+
 test.run();

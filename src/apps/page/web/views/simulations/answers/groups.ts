@@ -1,22 +1,19 @@
 import type { Simulation } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { placeLink } from '../../../place.ts';
-import { createTitles, fieldName, nameText } from '../../../simulation-titles.ts';
-import { differingFields, STRATEGY_FIELDS } from '../differences.ts';
-import { MAX_COMPARED, MAX_IN_TREND, parseSelected, resolveComparison } from '../selection.ts';
+import {
+  createTitles,
+  fieldName,
+  findDifferingFields,
+  formatSubject,
+  MINOR_FIELDS,
+  nameText,
+} from '../../../simulation-titles.ts';
+import { differingFields, getFieldValue, STRATEGY_FIELDS } from '../differences.ts';
+import type { Row } from '../rows.ts';
+import { MAX_RANKED, MAX_SELECTED, selectedParam } from '../selection.ts';
 
 /** The fields of a simulation that grouping depends on. */
-export type Grouped = Pick<
-  Simulation,
-  | 'folder'
-  | 'algorithm'
-  | 'graphs'
-  | 'seed'
-  | 'finished'
-  | 'timestamp'
-  | 'fields'
-  | 'faults'
-  | 'hasManifest'
->;
+export type Grouped = Omit<Row, 'name'> & Pick<Simulation, 'hasManifest'>;
 
 /**
  * A group of simulations to compare. They share their graphs and their seed, so a comparison shows only the effect of
@@ -27,7 +24,7 @@ export interface SimulationGroup<T extends Grouped = Simulation> {
    * How the members differ, which determines how they are compared:
    * - `strategies`: they differ only in their strategy. Shown as a ranking.
    * - `faults`: they are the same simulation with and without faults. Shown as a ranking.
-   * - `settings`: they differ in any other way. Shown as a trend.
+   * - `settings`: they differ in any other way, or they are timed. Shown as a sentence.
    */
   readonly differ: 'strategies' | 'faults' | 'settings';
   /** The graphs that all members share. */
@@ -47,25 +44,38 @@ export function groupSimulations<T extends Grouped>(
   simulations: readonly T[],
 ): SimulationGroup<T>[] {
   const usable = simulations.filter(({ finished, hasManifest }) => hasManifest && finished > 0);
-  const groupBy = (key: (simulation: T) => string) => [...Map.groupBy(usable, key).values()];
+  const inRounds = usable.filter(({ isTimed }) => !isTimed);
+  const timed = usable.filter(({ isTimed }) => isTimed);
+  const groupBy = (key: (simulation: T) => string, all = inRounds) => [
+    ...Map.groupBy(all, key).values(),
+  ];
+  const toCommandKey = ({ graphs, seed, timestamp }: T) =>
+    JSON.stringify([graphs, `${seed}`, timestamp]);
   const strategies = groupBy((simulation) => toSettingsKey(simulation, STRATEGY_FIELDS)).map(
     (members) =>
       newest(members)
-        .slice(0, MAX_COMPARED)
+        .slice(0, MAX_RANKED)
         .sort((a, b) => Number(a.algorithm !== 'default') - Number(b.algorithm !== 'default')),
   );
   // Simulations from the same command or study share a timestamp. They form a group regardless of the fields in which
   // they differ.
   const sweeps = [
     ...groupBy((simulation) => toSettingsKey(simulation, [...STRATEGY_FIELDS, ...SWEPT])),
-    ...groupBy(({ graphs, seed, timestamp }) => JSON.stringify([graphs, `${seed}`, timestamp])),
+    ...groupBy(toCommandKey),
   ]
     .filter(
       (members) =>
         new Set(members.map((member) => toSettingsKey(member, STRATEGY_FIELDS))).size > 1,
     )
+    .concat(
+      groupBy(
+        ({ graphs, seed, fields }) => JSON.stringify([graphs, `${seed}`, fields.latency]),
+        timed,
+      ),
+      groupBy(toCommandKey, timed),
+    )
     .map((members) => newest(members).sort((a, b) => (a.folder < b.folder ? -1 : 1)))
-    .filter(({ length }) => length <= MAX_IN_TREND)
+    .filter(({ length }) => length <= MAX_SELECTED)
     .sort((a, b) => b.length - a.length)
     .filter((members, at, all) => !all.slice(0, at).some((other) => isSubset(members, other)));
   const groups = [
@@ -86,7 +96,8 @@ function toFaultsGroup<T extends Grouped>(members: readonly T[]) {
   const [plain, faulty] = [false, true].map((has) =>
     members.find(({ fields }) => 'faults' in fields === has),
   );
-  if (members.length > 2 || !plain || !faulty || plain.graphs.length > 1) return null;
+  if (members.length > 2 || !plain || !faulty || plain.graphs.length > 1 || plain.isTimed)
+    return null;
   const isSame = plain.algorithm === faulty.algorithm && `${differingFields(members)}` === 'faults';
   return isSame ? { differ: 'faults' as const, members: [plain, faulty] } : null;
 }
@@ -133,16 +144,26 @@ export function groupTitle(
   conditions = '',
 ): string {
   const algorithms = new Set(members.map(({ algorithm }) => algorithm));
-  const varied = [
-    ...(algorithms.size > 1 ? ['strategy'] : []),
-    ...differingFields(members).filter((name) => !STRATEGY_FIELDS.includes(name)),
-  ].map(fieldName);
-  const [{ algorithm }] = members;
-  const strategy = algorithm === 'default' ? 'the default strategy' : nameText(algorithm);
+  const [first] = members;
+  // Of timed protocols, omit the parameters that only some have, and those that follow from others.
+  const isShared = (name: string) =>
+    members.every((member) => getFieldValue(member, name) !== undefined);
+  const names = differingFields(members).filter(
+    (name) =>
+      !STRATEGY_FIELDS.includes(name) &&
+      (!first.isTimed || (isShared(name) && !MINOR_FIELDS.test(name))),
+  );
+  const isTelling = findDifferingFields(members, names);
+  const fields = names.filter((name) => isTelling.get(name) !== false);
+  const varied = [...(algorithms.size > 1 ? ['strategy'] : []), ...fields].map(fieldName);
+  const strategy =
+    first.algorithm === 'default' ? 'the default strategy' : nameText(first.algorithm);
+  const subjects = new Set(members.map(formatSubject));
+  const subject = subjects.size > 1 ? '' : ` of ${first.isTimed ? formatSubject(first) : strategy}`;
   const what = {
     strategies: `${members.length} strategies`,
     faults: `${strategy} under faults`,
-    settings: `${members.length} simulations${algorithms.size > 1 ? '' : ` of ${strategy}`} by ${varied.join(', ')}`,
+    settings: `${members.length} simulations${subject} by ${varied.join(', ') || 'settings'}`,
   }[differ];
   return [graphs.join(', '), what, conditions].filter(Boolean).join(' · ');
 }
@@ -171,19 +192,13 @@ export function describeGroupConditions<T extends SimulationGroup<Grouped>>(
   );
 }
 
-/** Returns the link to the view that compares a group. */
-export function createGroupLink({ differ, members }: SimulationGroup): string {
-  return differ !== 'settings'
-    ? placeLink('compare', { with: toWithParams(members) })
-    : placeLink('trend', { with: members.map(({ folder }) => folder) });
+/** Returns what a comparison of a group selects: whole simulations, or for a ranking, their first graph. */
+export function listSelections({ differ, graphs, members }: SimulationGroup): string[] {
+  const graph = differ === 'settings' ? '' : graphs[0];
+  return members.map(({ folder }) => selectedParam({ folder, graph, execution: 1 }));
 }
 
-/**
- * Returns the values to put in the URL parameter `with` in order to compare these simulations. All the simulations must
- * have the same graphs.
- */
-export function toWithParams(members: readonly Simulation[]): string[] {
-  const choices = members.map(({ folder }) => parseSelected(folder));
-  const found = resolveComparison(choices, members);
-  return 'with' in found ? found.with : [];
+/** Returns the link to the view that compares a group. */
+export function createGroupLink(group: SimulationGroup): string {
+  return placeLink('compare', { with: listSelections(group) });
 }

@@ -1,11 +1,11 @@
 import { useId } from 'preact/hooks';
 import { openFiles } from '../../../files.ts';
-import { Field } from '../field.tsx';
+import { Field, FileButton } from '../field.tsx';
 import { type GraphChoice, graphParam, parseGraph } from '../form.ts';
 import { type GeneratedGraph, generatedGraph, PAGE_FAMILIES } from './generated.ts';
 import type { GraphOptions } from './graph-options.ts';
 
-/** Selects the graph: an example, a graph from an opened file, a stored graph, or a generated graph. */
+/** Selects the graph: none, an example, a graph from an opened file, a stored graph, or a generated graph. */
 export function GraphField({
   options,
   chosen,
@@ -22,7 +22,7 @@ export function GraphField({
     ['Examples', options.examples],
     ['Stored graphs', options.stored],
   ] as const;
-  const all = groups.flatMap(([, graphs]) => graphs.map(graphParam));
+  const all = ['none', ...groups.flatMap(([, graphs]) => graphs.map(graphParam))];
   const value = chosen === null ? '' : graphParam(chosen);
   return (
     <Field
@@ -39,6 +39,7 @@ export function GraphField({
             onChange={({ currentTarget }) => onChange(parseGraph(currentTarget.value))}
           >
             {value === '' && <option value="">Select a graph</option>}
+            <option value="none">No graph, only a number of nodes</option>
             {chosen !== null && !all.includes(value) && (
               <option value={value}>
                 {chosen.kind === 'generated' ? 'A generated graph' : chosen.name}
@@ -57,7 +58,7 @@ export function GraphField({
                 ),
             )}
           </select>
-          <FileButton />
+          <FileButton label="Open graph file…" isMultiple onFiles={openFiles} />
           <button
             type="button"
             aria-pressed={chosen?.kind === 'generated'}
@@ -68,26 +69,6 @@ export function GraphField({
         </span>
       )}
     </Field>
-  );
-}
-
-/** A button that opens files, as an alternative to drag and drop. */
-export function FileButton() {
-  return (
-    <label class="button file">
-      Open file…
-      <input
-        type="file"
-        multiple
-        class="unseen"
-        onChange={({ currentTarget }) => {
-          const files = [...(currentTarget.files ?? [])];
-          // Reset the input; otherwise the same file could not be selected again after it is edited.
-          currentTarget.value = '';
-          if (files.length > 0) openFiles(files);
-        }}
-      />
-    </label>
   );
 }
 
@@ -106,7 +87,7 @@ export function Sliders({
     onChange(generatedGraph(family, { ...parameters, [name]: value }));
   return (
     <div class="generated">
-      <fieldset class="families">
+      <fieldset class="pills">
         <legend class="unseen">Kind of graph</legend>
         {PAGE_FAMILIES.map((option) => (
           <label key={option.name} class="pill">

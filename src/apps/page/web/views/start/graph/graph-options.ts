@@ -13,10 +13,13 @@ export interface GraphOptions {
 export function graphOptions(
   examples: readonly Pick<Example, 'name'>[],
   contents: readonly Contents[],
-  simulations: readonly Pick<Simulation, 'folder' | 'graphs' | 'hasManifest' | 'timestamp'>[],
+  simulations: readonly Pick<
+    Simulation,
+    'folder' | 'graphs' | 'hasManifest' | 'isWithoutGraph' | 'timestamp'
+  >[],
 ): GraphOptions {
   const newest = simulations
-    .filter(({ hasManifest }) => hasManifest)
+    .filter(({ hasManifest, isWithoutGraph }) => hasManifest && !isWithoutGraph)
     .toSorted((a, b) => (a.timestamp < b.timestamp ? 1 : a.timestamp > b.timestamp ? -1 : 0));
   const stored = new Map<string, GraphChoice>();
   for (const { folder, graphs } of newest) {

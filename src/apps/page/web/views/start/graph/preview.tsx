@@ -1,11 +1,11 @@
-import { useEffect, useRef, useState } from 'preact/hooks';
 import { stringify } from 'yaml';
 import type { PreviewGraphResponse } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { type SimulationClient, useClient } from '../../../calls/client.ts';
 import { tokenHeaders } from '../../../calls/token.ts';
-import { type RequestState, useRequest } from '../../../calls/use-request.ts';
+import { type RequestState, useRetainedRequest } from '../../../calls/use-request.ts';
 import { MAIN_MEASURES, measureText } from '../../../measures/words.ts';
 import { Sketch } from '../../../sketch/index.tsx';
+import { useSettled } from '../../../use-settled.ts';
 import type { RequestFile } from '../check.ts';
 import { type GraphChoice, graphParam } from '../form.ts';
 import { generatedResource } from './generated.ts';
@@ -88,30 +88,15 @@ export function usePreview(
   token: string,
 ): RequestState<Preview | null> {
   const client = useClient();
-  const key = graph === null ? '' : graphParam(graph);
-  const [settled, setSettled] = useState({ key, files });
-  useEffect(() => {
-    const timer = setTimeout(
-      () =>
-        setSettled((before) =>
-          before.key === key && before.files === files ? before : { key, files },
-        ),
-      DEBOUNCE_MS,
-    );
-    return () => clearTimeout(timer);
-  }, [key, files]);
-  const previewRequest = useRequest(
+  const key = useSettled(graph === null ? '' : graphParam(graph), DEBOUNCE_MS);
+  const settledFiles = useSettled(files, DEBOUNCE_MS);
+  return useRetainedRequest(
     (signal) =>
-      graph === null || (graph.kind !== 'stored' && !mayRead)
+      !graph?.name || (graph.kind !== 'stored' && !mayRead)
         ? Promise.resolve(null)
         : fetchPreview(client, graph, files, signal),
-    [client, settled, mayRead, token],
+    [client, key, settledFiles, mayRead, token],
   );
-  const before = useRef(previewRequest.value);
-  if (!previewRequest.isPending) before.current = previewRequest.value;
-  // Unlike `??`, a default value keeps null, which means that there is nothing to draw.
-  const { value = previewRequest.isPending ? before.current : undefined } = previewRequest;
-  return { ...previewRequest, value };
 }
 
 async function fetchPreview(

@@ -1,5 +1,5 @@
 import type { HistoryDecoder } from '../../../../replay/history-decoder.ts';
-import type { Exchanges } from '../playback/exchanges.ts';
+import type { Exchanges } from './exchanges.ts';
 
 /** A point on a run's progress curve. The time is in rounds, and the progress ranges from 0 to 1. */
 export type CurvePoint = readonly [time: number, progress: number];
@@ -65,14 +65,4 @@ export function toCurvePath(points: readonly CurvePoint[], last: number): string
   const at = ([time, progress]: CurvePoint) =>
     `${((1000 * time) / Math.max(1, last)).toFixed(1)} ${(100 - 100 * progress).toFixed(1)}`;
   return points.map((point, index) => `${index === 0 ? 'M' : 'L'}${at(point)}`).join('');
-}
-
-/** Returns the rounds to label on the axis: at most about a dozen. */
-export function labeledRounds(last: number): number[] {
-  const step = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000].find(
-    (candidate) => last / candidate <= 12,
-  );
-  const rounds: number[] = [];
-  for (let round = 0; round <= last; round += step ?? last) rounds.push(round);
-  return rounds;
 }

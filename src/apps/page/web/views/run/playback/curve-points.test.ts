@@ -4,7 +4,8 @@ import * as assert from 'uvu/assert';
 import { Aggregate } from '../../../../../../base/gen/gossip/v1/host_pb.ts';
 import { HistoryPartSchema } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { createHistoryDecoder } from '../../../../replay/history-decoder.ts';
-import { computeRoundPoints, exchangePoints, labeledRounds, toCurvePath } from './curve-points.ts';
+import { ROUNDS } from '../../../playback/scales.ts';
+import { computeRoundPoints, exchangePoints, toCurvePath } from './curve-points.ts';
 
 /** Four nodes, of which one knows a rumor; the others hear it in two rounds. */
 function rumor() {
@@ -79,6 +80,7 @@ test('the path ends at the last round', () => {
 });
 
 test('labels about a dozen rounds at most', () => {
+  const labeledRounds = (last: number) => ROUNDS.listTicks(last).map(([round]) => round);
   assert.equal(labeledRounds(4), [0, 1, 2, 3, 4]);
   assert.is(labeledRounds(10_000).length, 11);
   assert.equal(labeledRounds(0), [0]);

@@ -1,30 +1,28 @@
 import type {
-  GetTrendResponse,
-  Question,
+  GetAnswerResponse,
   QuestionChoice,
 } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { MAIN_MEASURES } from '../../measures/words.ts';
-
-type Option = Pick<QuestionChoice, 'name' | 'label'>;
+import { type Option, Select } from '../../select.tsx';
+import type { AnswerRequest } from './request.ts';
 
 const SUMMARIES: readonly Option[] = [
-  { name: 'mean', label: 'mean' },
-  { name: 'median', label: 'median' },
-  ...[10, 90, 95, 99].map((percent) => ({ name: `p${percent}`, label: `${percent} % quantile` })),
+  ['mean', 'mean'],
+  ['median', 'median'],
+  ...[10, 90, 95, 99].map((percent): Option => [`p${percent}`, `${percent} % quantile`]),
 ];
 
 /**
- * Dropdowns that configure a trend chart: the outcome, the statistic that summarizes it over runs, the variable on the
+ * Dropdowns for the question of a comparison: the outcome, the statistic that summarizes it over runs, the variable on the
  * horizontal axis, and the variable that splits the chart into panels. Only options that the runs support are offered.
  */
 export function QuestionChoices({
-  asked,
+  asked: { question: asked, details },
   told,
   onChange,
 }: {
-  /** The chart settings that the URL specifies. */
-  asked: Pick<Question, 'outcome' | 'by' | 'panels'>;
-  told: GetTrendResponse;
+  asked: AnswerRequest;
+  told: GetAnswerResponse;
   /** Called with the URL parameters that changed. */
   onChange: (changes: Readonly<Record<string, string>>) => void;
 }) {
@@ -35,21 +33,20 @@ export function QuestionChoices({
     outcomes.some((option) => option.name === name && option.isShare);
   const choose = (name: string, kind: string) =>
     onChange({ outcome: kind === 'mean' || isShare(name) ? name : `${name}:${kind}` });
-  const measures = Object.entries(hasSeveralGraphs ? MAIN_MEASURES : {}).map(([name, label]) => ({
-    name,
-    label: `graph: ${label}`,
-  }));
+  const measures = Object.entries(hasSeveralGraphs ? MAIN_MEASURES : {}).map(
+    ([name, label]): Option => [name, `graph: ${label}`],
+  );
   // The option whose value is empty lets the server choose the axis. Omit this option if the chart already uses the
   // axis that the server chose, because selecting the option would change nothing.
-  const nothing =
-    asked.by !== '' || by === '' ? [{ name: '', label: by ? 'automatic' : 'nothing' }] : [];
-  const others = variables.filter(({ name }) => name !== by);
+  const nothing: Option[] =
+    asked.by !== '' || by === '' ? [['', by ? 'automatic' : 'nothing']] : [];
+  const others = toOptions(variables).filter(([name]) => name !== by);
   return (
     <div class="row question">
       <Select
         label="Outcome"
         value={outcome}
-        options={outcomes}
+        options={toOptions(outcomes)}
         onChange={(name) => choose(name, summary)}
       />
       {!isShare(outcome) && (
@@ -64,47 +61,33 @@ export function QuestionChoices({
         <Select
           label="Against"
           value={by}
-          options={[...nothing, ...variables, ...measures]}
+          options={[...nothing, ...toOptions(variables), ...measures]}
           // Reset `panels` when the axis changes. The variable that currently splits the chart into panels may be the
           // new axis variable, or a variable that the new axis replaces.
-          onChange={(name) => onChange({ by: name, panels: '' })}
+          onChange={(name) => onChange({ by: name, panels: '', measure: '' })}
         />
       )}
-      {told.figure !== undefined && others.length > 0 && (
+      {told.figures.length > 0 && by !== '' && others.length > 0 && (
         <Select
           label="Panels"
           value={asked.panels.join()}
-          options={[{ name: '', label: 'automatic' }, { name: 'none', label: 'none' }, ...others]}
+          options={[['', 'automatic'], ['none', 'none'], ...others]}
           onChange={(panels) => onChange({ panels })}
         />
       )}
+      <label class="row tight">
+        <input
+          type="checkbox"
+          checked={details}
+          onChange={({ currentTarget }) => onChange({ details: currentTarget.checked ? '1' : '0' })}
+        />
+        Rank under each set of conditions
+      </label>
     </div>
   );
 }
 
-function Select({
-  label,
-  value,
-  options,
-  onChange,
-}: {
-  label: string;
-  value: string;
-  options: readonly Option[];
-  onChange: (name: string) => void;
-}) {
-  // The URL can hold any value that `gossip compare` accepts, including values that are not in the list.
-  const isOffered = options.some(({ name }) => name === value);
-  return (
-    <label class="row tight">
-      {label}
-      <select value={value} onChange={({ currentTarget }) => onChange(currentTarget.value)}>
-        {[...options, ...(isOffered ? [] : [{ name: value, label: value }])].map((option) => (
-          <option key={option.name} value={option.name}>
-            {option.label}
-          </option>
-        ))}
-      </select>
-    </label>
-  );
+/** Returns the options for a dropdown of outcomes or variables. */
+export function toOptions(choices: readonly QuestionChoice[]): Option[] {
+  return choices.map(({ name, label }) => [name, label]);
 }

@@ -4,7 +4,7 @@ import { useEffect, useState } from 'preact/hooks';
  * Debounces a value: returns a new value only after it has been stable for `delayMs` milliseconds. The initial value is
  * returned immediately.
  */
-export function useSettled<T extends string | number | null>(value: T, delayMs: number): T {
+export function useSettled<T>(value: T, delayMs: number): T {
   const [settled, setSettled] = useState(value);
   useEffect(() => {
     const timer = setTimeout(() => setSettled(value), delayMs);

@@ -1,3 +1,20 @@
+import { useState } from 'preact/hooks';
+
+/** A button that copies a text, and says whether that worked. */
+export function CopyButton({ text }: { text: string }) {
+  const [status, setStatus] = useState('');
+  return (
+    <>
+      <button type="button" onClick={() => copyText(text).then(setStatus)}>
+        Copy
+      </button>
+      <span role="status" class="quiet">
+        {status}
+      </span>
+    </>
+  );
+}
+
 /** Copies a string to the clipboard, and returns a status message for the user. */
 export async function copyText(text: string): Promise<string> {
   try {

@@ -1,0 +1,78 @@
+import { useMemo } from 'preact/hooks';
+import type { Compared } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { goTo, linkWith, placeLink } from '../../place.ts';
+import { Scroll, VirtualRows } from '../../table.tsx';
+import { parseSelections, selectedParam, watchLink } from '../simulations/selection.ts';
+import { createExecutionLabels } from './words.ts';
+
+/** Lists what is compared. Each execution can be watched, made the baseline, or removed. */
+export function ExecutionList({
+  executions,
+  params,
+}: {
+  executions: readonly Compared[];
+  params: URLSearchParams;
+}) {
+  const labels = useMemo(() => createExecutionLabels(executions), [executions]);
+  const change = (changes: Parameters<typeof linkWith>[2]) =>
+    goTo(linkWith('compare', params, changes));
+
+  /** If the execution's whole simulation is selected, its other executions take that place. */
+  function remove({ contestant }: Compared) {
+    const places = executions.map((other) => other.contestant!);
+    const siblings = places
+      .filter(({ folder }) => folder === contestant!.folder)
+      .map(selectedParam);
+    const list = parseSelections(params).flatMap((key) =>
+      key === contestant!.folder ? siblings : key,
+    );
+    change({ with: list.filter((key) => key !== selectedParam(contestant!)) });
+  }
+
+  function row(execution: Compared, index: number) {
+    const place = execution.contestant!;
+    const [key, label] = [selectedParam(place), labels[index]];
+    return (
+      <tr key={key}>
+        <th scope="row">
+          <bdi>{label}</bdi>
+        </th>
+        <td>
+          <span class="row">
+            <a href={watchLink(place, execution.isTimed)} aria-label={`Watch ${label}`}>
+              Watch
+            </a>
+            <a
+              href={placeLink('simulations', { simulation: place.folder })}
+              aria-label={`Details of ${label}`}
+            >
+              Details
+            </a>
+            <button
+              type="button"
+              aria-label={`Make baseline: ${label}`}
+              disabled={executions.length === 1 || params.get('baseline') === key}
+              onClick={() => change({ baseline: key })}
+            >
+              Make baseline
+            </button>
+            <button type="button" aria-label={`Remove ${label}`} onClick={() => remove(execution)}>
+              Remove
+            </button>
+          </span>
+        </td>
+      </tr>
+    );
+  }
+
+  return (
+    <>
+      <h2>Watch the runs</h2>
+      <Scroll label="Compared executions" isTall>
+        <table class="executions">
+          <VirtualRows rows={executions} columns={2} row={row} />
+        </table>
+      </Scroll>
+    </>
+  );
+}

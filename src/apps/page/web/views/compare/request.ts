@@ -1,0 +1,33 @@
+import { MAX_RANKED, parseSelected, parseSelections } from '../simulations/selection.ts';
+
+/** The fields of a GetAnswerRequest. */
+export type AnswerRequest = ReturnType<typeof parseRequest>;
+
+/**
+ * Reads a request from the URL. Each value of `with` selects a simulation ("folder") or one execution
+ * ("folder/graph/execution"), and `baseline` names an execution. `outcome`, `by`, `panels`, `require`, `minimize` and
+ * `details` are the flags of `gossip compare`.
+ */
+export function parseRequest(params: URLSearchParams) {
+  const list = parseSelections(params);
+  const baseline = params.get('baseline');
+  const details = params.get('details');
+  return {
+    contestants: list.map(parseSelected),
+    question: {
+      outcome: params.get('outcome') ?? '',
+      // Released links name a graph measure with `measure`.
+      by: params.get('by') ?? params.get('measure') ?? '',
+      panels: (params.get('panels') ?? '').split(',').filter(Boolean),
+    },
+    require: params.getAll('require'),
+    minimize: params.has('require') ? (params.get('minimize') ?? '') : '',
+    details: details === null ? list.length <= MAX_RANKED : details === '1',
+    baseline: baseline === null ? undefined : parseSelected(baseline),
+  };
+}
+
+/** Returns whether a request asks for more than the default answer. */
+export function hasQuestion({ question, require }: AnswerRequest): boolean {
+  return Boolean(question.outcome || question.by) || question.panels.length + require.length > 0;
+}

@@ -1,0 +1,108 @@
+/** Decides which settings and parameters apply to the protocols that a form selects, from the server's declarations. */
+import type {
+  ListStrategiesResponse,
+  ProtocolChoice,
+} from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { SETTING_DEFAULTS } from '../../../../../model/setting-defaults.gen.ts';
+import { splitLatencies, TABLE_FILE } from '../../../../../model/time/latency-list.ts';
+import { type Form, splitList } from './form.ts';
+import { type FieldSchema, formFields, parseSchemaProperties, type Schemas } from './schema.ts';
+
+/** What the server offers. */
+export interface Offer extends Pick<ListStrategiesResponse, 'strategies' | 'protocols'> {
+  /** The fields of a Simulation's spec that a form can show. */
+  readonly spec: Schemas;
+}
+
+/** What applies to a form. */
+export interface Applicable {
+  readonly protocols: readonly ProtocolChoice[];
+  readonly isTimed: boolean;
+  /** Whether the nodes of any selected protocol choose partners with a strategy. */
+  readonly usesAlgorithm: boolean;
+  readonly fields: Schemas;
+  /** The parameters of the strategies and protocols, each with the names of those that have it. */
+  readonly parameters: ReadonlyMap<string, { readonly schema: FieldSchema; readonly of: string[] }>;
+}
+
+/** Reads the server's declarations. */
+export function parseOffer({
+  strategies,
+  protocols,
+  specSchema,
+}: Omit<Offer, 'spec'> & { specSchema: string }): Offer {
+  return { strategies, protocols, spec: formFields(parseSchemaProperties(specSchema)) };
+}
+
+/** Returns the selected protocols that the server has. */
+export function listProtocols({ fields }: Form, { protocols }: Offer): ProtocolChoice[] {
+  const names = splitList(fields.protocol || SETTING_DEFAULTS.protocol);
+  return protocols.filter(({ name }) => names.includes(name));
+}
+
+/** Returns what applies to a form. */
+export function findApplicable(form: Form, offer: Offer): Applicable {
+  const { fields, graph } = form;
+  const protocols = listProtocols(form, offer);
+  const hasExchanges = protocols.some(({ kind }) => kind === 'exchange');
+  const hasBroadcasts = protocols.some(({ kind }) => kind !== 'exchange');
+  const isTimed = hasBroadcasts || Boolean(fields.latency?.trim() || fields.period?.trim());
+  const usesAlgorithm = protocols.some((protocol) => protocol.usesAlgorithm);
+  const modes = { rounds: !isTimed, exchanges: isTimed && hasExchanges, broadcasts: hasBroadcasts };
+  const hasGraph = graph?.kind !== 'none';
+  const has = (field: string, value: string) => splitList(fields[field]).includes(value);
+  const readsLatencies = splitLatencies(fields.latency ?? '').some(
+    (value) => TABLE_FILE.test(value) || value.startsWith('edges'),
+  );
+  // What the modes of a setting do not tell.
+  const conditions: Readonly<Record<string, boolean>> = {
+    nodes: !hasGraph,
+    peers: !hasGraph && protocols.some(({ kind }) => kind === 'broadcast'),
+    connect: hasGraph,
+    orderNodes: hasGraph,
+    communities: usesAlgorithm,
+    measureDecimals: usesAlgorithm,
+    start: hasExchanges,
+    source: hasBroadcasts || has('start', 'source'),
+    sources: has('start', 'source'),
+    tolerance: has('aggregate', 'mean'),
+    'clock.rate': has('schedule', 'asynchronous'),
+    preset: protocols.some(({ presets }) => presets.length > 0),
+    roundTrip: readsLatencies,
+    latencyUnit: readsLatencies,
+    latencyColumn: readsLatencies,
+  };
+  const applies = ([name, schema]: [string, FieldSchema]) =>
+    // A latency turns a simulation in rounds into a timed one.
+    name === 'latency' ||
+    ((conditions[name] ?? true) &&
+      (isTimed || !schema['x-in-time']) &&
+      (schema['x-modes']?.some((mode) => modes[mode]) ?? true));
+  const applicable = Object.entries(offer.spec)
+    .filter(applies)
+    .map(([name, schema]) => [name, isTimed && schema['x-duration'] ? toDuration(schema) : schema]);
+  const strategies = offer.strategies.filter(
+    ({ name }) => usesAlgorithm && form.algorithms.includes(name),
+  );
+  const parameters = listParameters([...protocols, ...strategies]);
+  return { protocols, isTimed, usesAlgorithm, fields: Object.fromEntries(applicable), parameters };
+}
+
+function toDuration(schema: FieldSchema): FieldSchema {
+  return { description: schema.description, 'x-list': schema['x-list'], 'x-dimension': 'duration' };
+}
+
+function listParameters(owners: readonly Pick<ProtocolChoice, 'name' | 'parametersSchema'>[]) {
+  const parameters = new Map<string, { schema: FieldSchema; of: string[] }>();
+  for (const { name: owner, parametersSchema } of owners) {
+    for (const [name, schema] of Object.entries(parseSchemaProperties(parametersSchema))) {
+      // All parameters but `favor` can be swept.
+      const entry = parameters.get(name) ?? {
+        schema: { ...schema, 'x-list': name !== 'favor' },
+        of: [],
+      };
+      parameters.set(name, { ...entry, of: [...entry.of, owner] });
+    }
+  }
+  return parameters;
+}

@@ -1,0 +1,154 @@
+import { readdirSync } from 'node:fs';
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { parseAllDocuments } from 'yaml';
+import { memoryStorage } from '../../../../../analysis/results/storage.fixture.ts';
+import { gossip, inFolder, KARATE } from '../../../../cli/command.fixture.ts';
+import { file, openJobs } from '../../../server/jobs/jobs.fixture.ts';
+import { reader } from '../../../server/stored/reading.fixture.ts';
+import { findApplicable, parseOffer } from './applicable.ts';
+import { formatRunCommand } from './command.ts';
+import { parseForm } from './form.ts';
+import { INTENTS, withIntent } from './intents.ts';
+import { createFormSettings, FORM_FILE } from './settings.ts';
+
+const offer = parseOffer(await reader(memoryStorage().storage).listStrategies({}));
+const started = openJobs();
+test.after(() => started.end());
+
+const formOf = (query: string) => parseForm(new URLSearchParams(query));
+const made = (form) => createFormSettings(form, findApplicable(form, offer));
+const flagsOf = (query: string) => made(formOf(query)).flags.join(' ');
+const fieldsOf = (query: string) => Object.keys(findApplicable(formOf(query), offer).fields);
+
+const TABLES = {
+  'sites.csv': 'from,to,rtt_ms\nann,bob,40\nann,cy,100\nbob,cy,70\n',
+  'nodes.csv': 'class,count,upload\nhome,6,20Mbit\noffice,4,1Gbit\n',
+};
+
+/** Returns the folders of the simulations that the server would start for a form. */
+async function check(form) {
+  const { settings, yaml, problems } = made(form);
+  assert.equal(problems, []);
+  const { jobs } = await started.client.startSimulations({
+    settings: JSON.stringify(settings),
+    files: yaml ? [file(FORM_FILE, yaml)] : [],
+    examples: form.graph.kind === 'example' ? [form.graph.name] : [],
+    tables: Object.entries(TABLES).map(([name, text]) => file(name, text)),
+    onlyCheck: true,
+  });
+  return jobs.map(({ folder }) => folder).sort();
+}
+
+for (const query of [
+  'graph=example/karate&algorithm=default&algorithm=weighted_factor&parameter.factor=1.5 2&parameter.favor=outside&name=mine',
+  'graph=example/karate&start=source&source=3,4&faults.loss=0, 0.1&faults.crash.share=0.1&faults.crash.at=2&until.fixed=4',
+  'graph=example/karate&start=source&interest.k=2&faults.churn.session.mean=5&faults.churn.pause.mean=1,2&faults.loss=0.1&control=yes',
+  'graph=generated/grid/rows=3,columns=3&schedule=asynchronous&clock.rate=degree&aggregate=mean&tolerance=0.1',
+  'graph=none&nodes=10&protocol=flood,gossipsub&latency=sites.csv, 20 ms, regions:east-us,west-europe&parameter.d=4,6&items=1',
+  'graph=none&nodes=10&protocol=flood&items=1&faults.crash.count=1&faults.crash.rate=1 %25&faults.loss=7%25',
+  'graph=none&nodeTable=nodes.csv&protocol=swim&preset=lan,wan&faults.crash.where=class=home&faults.crash.at=1s&duration=3s&faults.slow.share=1&faults.slow.delay=5ms',
+]) {
+  test(`the form and its command give the same simulations: ${query}`, () =>
+    inFolder(TABLES, async (folder) => {
+      const form = formOf(`${query}&seed=1&repetitions=1`);
+      const { flags, yaml } = made(form);
+      await writeFile(join(folder, FORM_FILE), yaml);
+      const files = [
+        form.graph.kind === 'example' && KARATE,
+        yaml && join(folder, FORM_FILE),
+      ].filter(Boolean);
+      const args = flags.map((flag) => flag.replace(/^\w+\.csv/, (name) => join(folder, name)));
+      const { code, stderr } = await gossip(
+        'run',
+        ...files,
+        ...args,
+        '--results',
+        join(folder, 'results'),
+      );
+      assert.is(code, 0, stderr);
+      // The id at the end of a folder's name is the hash of all its settings. A listed table is named by its path.
+      const ids = (folders) =>
+        folders.map((name) => (query.includes('sites.csv') ? name.slice(-8) : name)).sort();
+      assert.equal(ids(await check(form)), ids(readdirSync(join(folder, 'results'))));
+    }));
+}
+
+test('the server accepts each example', async () => {
+  for (const intent of INTENTS) {
+    const form = formOf(intent.fields.protocol ? 'graph=none' : 'graph=example/karate');
+    const filled = { ...form, ...withIntent(form, intent) };
+    filled.fields.nodes = '30';
+    assert.ok((await check(filled)).length > 0, intent.title);
+  }
+});
+
+test('offers only the fields that apply', () => {
+  const cases = {
+    'graph=file/g': [
+      ['latency', 'fanOut', 'connect', 'until.fixed'],
+      ['nodes', 'jitter', 'items', 'source', 'tolerance', 'faults.slow.delay'],
+    ],
+    'graph=file/g&start=source&aggregate=mean': [['source', 'tolerance'], ['clock.rate']],
+    'graph=file/g&latency=a.csv': [
+      ['period', 'jitter', 'roundTrip', 'faults.slow.delay'],
+      ['items', 'until.fixed', 'live'],
+    ],
+    'graph=none&protocol=flood': [
+      ['nodes', 'peers', 'items', 'source'],
+      ['fanOut', 'start', 'preset', 'connect', 'roundTrip'],
+    ],
+    'graph=none&protocol=swim': [['preset'], ['peers', 'period']],
+  };
+  for (const [query, [shown, hidden]] of Object.entries(cases))
+    assert.equal(
+      [...shown, ...hidden].filter((field) => fieldsOf(query).includes(field)),
+      shown,
+      query,
+    );
+});
+
+test('omits values that have no effect', () => {
+  assert.is(
+    flagsOf('graph=file/g&source=3&tolerance=0.1&items=3&parameter.factor=2&parameter.d=4'),
+    '--algorithm default',
+  );
+  assert.is(
+    flagsOf('graph=none&protocol=flood&algorithm=default_memory&fanOut=2'),
+    '--protocol flood',
+  );
+});
+
+test('assigns problems to fields', () => {
+  const problemsOf = (query: string) => made(formOf(query)).problems.map(({ field }) => field);
+  assert.equal(problemsOf('algorithm=default'), ['graph']);
+  assert.equal(problemsOf('graph=file/g&repetitions=0&seed=-1&start=middle'), [
+    'repetitions',
+    'start',
+    'seed',
+  ]);
+  assert.equal(problemsOf('graph=file/g&name=Not a name'), ['name']);
+  assert.equal(problemsOf('graph=file/g&faults.crash.at=10s'), ['faults.crash.at']);
+  assert.equal(
+    problemsOf('graph=file/g&algorithm=weighted_factor&parameter.factor=0&parameter.favor=x'),
+    ['parameter.factor', 'parameter.favor'],
+  );
+  const list = Array.from({ length: 17 }, (_, at) => at + 1);
+  assert.equal(problemsOf(`graph=file/g&fanOut=${list}&seed=${list}`), ['seed']);
+});
+
+test('escapes hostile names in YAML and in commands', () => {
+  const hostile = '$(rm -rf ~); <img src=x>\n---\nkind: Graph # "\'\u202e';
+  const query = new URLSearchParams({ graph: `file/${hostile}`, 'interest.k': '2' });
+  const documents = parseAllDocuments(made(formOf(`${query}`)).yaml);
+  assert.is(documents.length, 1);
+  assert.is(documents[0].toJS().spec.graphSelector.matchLabels.name, hostile);
+  assert.is(
+    formatRunCommand(['a b.yaml', '$(x)'], ['--source', "it's"]),
+    "gossip run 'a b.yaml' '$(x)' --source 'it'\\''s'",
+  );
+});
+
+test.run();
