@@ -162,7 +162,7 @@ suite_package() {
   alone lines 'the installed package' e2e/package/check
 }
 
-suite kubernetes all 14 cluster 'the image, the operator and Simulations on a real cluster'
+suite kubernetes all 16 'cluster chromium page' 'the image, the operator and Simulations on a real cluster'
 suite_kubernetes() {
   # Its pods use all cores.
   alone lines 'Simulations on a cluster' e2e/kubernetes/run
