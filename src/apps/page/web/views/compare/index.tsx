@@ -1,5 +1,5 @@
 import './compare.css';
-import { useMemo, useRef } from 'preact/hooks';
+import { useEffect, useMemo, useRef } from 'preact/hooks';
 import type { Answer } from '../../../../../analysis/answer/answer.ts';
 import { Conclusions, Tables } from '../../answer/answer.tsx';
 import { useClient } from '../../calls/client.ts';
@@ -31,6 +31,12 @@ const Compare: PageView = ({ params }) => {
   const response = isKept ? last.current.value : undefined;
   const change = (changes: Parameters<typeof linkWith>[2]) =>
     goTo(linkWith('compare', params, changes));
+  // A few simulations can have hundreds of graphs, which would each get a ranking.
+  const isLong = request.details && (value?.executions.length ?? 0) > MAX_RANKED;
+  useEffect(() => {
+    if (isLong && !params.has('details'))
+      goTo(linkWith('compare', params, { details: '0' }), { replace: true });
+  }, [isLong]);
   return (
     <div class="compare" aria-busy={isPending}>
       <div class="row between">
