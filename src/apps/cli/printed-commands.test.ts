@@ -5,7 +5,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { deleteCommand } from '../../cluster/kubernetes/submit/index.ts';
 import { formatRerunCommand } from '../page/web/views/run/words.ts';
-import { fileCommand } from '../page/web/views/start/command.ts';
+import { formatRunCommand } from '../page/web/views/start/command.ts';
 import { commandLine, gossip, inFolder } from './command.fixture.ts';
 
 const NAMES = ['-a', '~a', `=it's "$HOME" !! \`id\`\n  b`];
@@ -66,7 +66,7 @@ for (const name of NAMES) {
 
   test(`the page's command runs a file in ${shown}`, () =>
     within({ [`${name}/ring.txt`]: RING }, async () => {
-      assert.match(shell(fileCommand([`${name}/ring.txt`], [])), 'ring');
+      assert.match(shell(formatRunCommand([`${name}/ring.txt`])), 'ring');
     }));
 }
 
