@@ -57,7 +57,7 @@ export function Tables({ answer }: { answer: Answer }) {
         return (
           <div key={index}>
             <h2>{title}</h2>
-            <Scroll label={title} isTall>
+            <Scroll label={title}>
               <table>
                 <thead>
                   <tr>

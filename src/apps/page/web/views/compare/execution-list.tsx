@@ -68,7 +68,7 @@ export function ExecutionList({
   return (
     <>
       <h2>Watch the runs</h2>
-      <Scroll label="Compared executions" isTall>
+      <Scroll label="Compared executions">
         <table class="executions">
           <VirtualRows rows={executions} columns={2} row={row} />
         </table>

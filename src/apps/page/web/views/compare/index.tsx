@@ -119,8 +119,8 @@ function Answered({ request, response, params }: AnsweredProps) {
       {otherFigures.map((other) => (
         <ServerFigure key={other.title} figure={other} />
       ))}
-      <ExecutionList executions={executions} params={params} />
       <ReportFigures key={JSON.stringify(request)} request={request} response={response} />
+      <ExecutionList executions={executions} params={params} />
     </>
   );
 }
