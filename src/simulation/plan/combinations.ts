@@ -53,6 +53,14 @@ export const LISTABLE_SETTINGS = [
   ]),
 ] as Exclude<SettingName, NamesWith<{ role: 'parameter' } | { singleValueReason: string }>>[];
 
+/** Splits settings into the `values` of a `CombinationRequest`, and the `fields` that take only one value. */
+export function splitListable(settings: Fields): { values: Fields; fields: Fields } {
+  const { values = [], fields = [] } = Object.groupBy(Object.entries(settings), ([path]) =>
+    LISTABLE_SETTINGS.some((field) => field === path.split('.')[0]) ? 'values' : 'fields',
+  );
+  return { values: Object.fromEntries(values), fields: Object.fromEntries(fields) };
+}
+
 /**
  * Settings that only apply if another setting has a specific value. For example, `clock` only applies if `schedule` is
  * `asynchronous`. If the user lists `asynchronous` together with other schedules, `clock` is left out of the
@@ -181,9 +189,9 @@ export function cartesianProduct(lists: Lists): Fields[] {
   );
 }
 
-/** Returns the number of combinations of the lists' values. */
-export function countCombinations(lists: Lists): number {
-  return Object.values(lists).reduce((count, { length }) => count * length, 1);
+/** Returns the number of combinations of values. Each field has a list of values, or a single one. */
+export function countCombinations(values: Fields): number {
+  return Object.values(values).reduce<number>((count, list) => count * [list].flat().length, 1);
 }
 
 function rejectTooMany(lists: Lists, groups: readonly Overrides[], simulations: number): void {

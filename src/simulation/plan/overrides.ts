@@ -1,4 +1,4 @@
-import { inputError, placeText } from '../../base/errors/index.ts';
+import { type GossipError, inputError, placeText } from '../../base/errors/index.ts';
 import { UNCOMPILED } from '../../base/schema/index.ts';
 import { toRecord } from '../../base/schema/record.ts';
 import { LIVE_REPETITIONS, type SimulationSpec, simulationSpec } from '../../model/settings.ts';
@@ -23,10 +23,29 @@ export interface Overrides {
   readonly sides?: readonly SimulationSpec['favor'][];
   /** Returns the name to use for a field in messages, such as --max-rounds. */
   readonly written: (field: string) => string;
+  /** Names the input that has these values. If it is set, an error's field is part of its place, not of its text. */
+  readonly place?: string;
 }
 
 /** Overrides nothing. */
 export const NO_OVERRIDES: Overrides = { fields: {}, parameters: {}, written: (field) => field };
+
+/**
+ * Creates the error for an invalid override.
+ *
+ * @param inner the path of the invalid value within the field, if the field is nested
+ */
+export function overrideError(
+  { written, place }: Overrides,
+  field: string,
+  words: string,
+  inner: readonly PropertyKey[] = [],
+): GossipError {
+  const path = ['spec', field, ...inner].join('.');
+  if (place !== undefined) return inputError(words, { place: { file: place, field: path } });
+  const parts = [written(field), inner.join('.'), words].filter((part) => part !== '');
+  return inputError(parts.join(': '), { field: path });
+}
 
 /**
  * Applies overrides to a Simulation. Returns one Simulation per algorithm. Throws GossipError `input` if an override is
@@ -51,7 +70,8 @@ export function withOverrides(
   }));
 }
 
-function applyOverrides(spec: SimulationSpec, { fields, parameters, written }: Overrides) {
+function applyOverrides(spec: SimulationSpec, overrides: Overrides) {
+  const { fields, parameters } = overrides;
   const given: Record<string, unknown> = {
     ...spec,
     ...fields,
@@ -72,8 +92,8 @@ function applyOverrides(spec: SimulationSpec, { fields, parameters, written }: O
   const invalidValue = isNamed
     ? inner.reduce<unknown>((group, name) => toRecord(group)[name], value)
     : value;
-  const name = [written(field), ...(isNamed ? [inner.join('.')] : [])].join(': ');
-  throw inputError(`${name}: ${JSON.stringify(invalidValue, replaceSpecialNumbers)}: ${message}`);
+  const words = `${JSON.stringify(invalidValue, replaceSpecialNumbers)}: ${message}`;
+  throw overrideError(overrides, field, words, isNamed ? inner : []);
 }
 
 /**
@@ -123,16 +143,14 @@ export function rejectUnusedParameters(
   overrides: Overrides,
   all: readonly LoadedSimulation[],
 ): void {
-  const { fields, parameters, written } = overrides;
+  const { fields, parameters } = overrides;
   const given = [
     ...PARAMETER_FIELDS.filter((field) => field in fields).map((name) => [name, name]),
     ...Object.keys(parameters).map((name) => [name, 'parameters']),
   ];
   for (const [name, field] of given) {
     if (all.some((chosen) => hasParameter(chosen, name))) continue;
-    throw inputError(`${written(field)}: ${describeUnknownParameter(name, all)}`, {
-      field: `spec.${field}`,
-    });
+    throw overrideError(overrides, field, describeUnknownParameter(name, all));
   }
 }
 

@@ -8,7 +8,7 @@ import { readNodeTables } from '../../../graph/node-data/read-node-table.ts';
 import { createNodeNames } from '../../../graph/node-names.ts';
 import { parseSelection } from '../../../model/faults/selection.ts';
 import type { Strategies } from '../../../model/strategies/index.ts';
-import { LISTABLE_SETTINGS, planCombinations } from '../../../simulation/plan/combinations.ts';
+import { planCombinations, splitListable } from '../../../simulation/plan/combinations.ts';
 import { nameWithoutGraph } from '../../../simulation/plan/graphs/nodes-graph.ts';
 import {
   isYaml,
@@ -82,7 +82,7 @@ async function planAll(
   }
   const { complete, implied } = await loadNodeData(flags);
   const name = parseNameFlag(flags);
-  const given = Object.entries(
+  const { values, fields } = splitListable(
     toSpecFields({
       ...flags,
       ...implied,
@@ -90,8 +90,6 @@ async function planAll(
       source: parseSources(flags, graphs),
     }),
   );
-  const isListed = ([path]: [string, unknown]) =>
-    LISTABLE_SETTINGS.some((field) => field === path.split('.')[0]);
   const isDefinedByFlags = simulations.length === 0;
   const files = fileContext((path) => path);
   return planCombinations({
@@ -103,12 +101,12 @@ async function planAll(
       graphs,
       simulations: isDefinedByFlags ? [createDefaultSimulation(paths, flags)] : simulations,
     },
-    values: Object.fromEntries(given.filter(isListed)),
+    values,
     groups: [
       {
         name,
         algorithms: flags.algorithm ?? (isDefinedByFlags ? ['default'] : undefined),
-        fields: Object.fromEntries(given.filter((entry) => !isListed(entry))),
+        fields,
         parameters: flags.parameter ?? {},
         written: flagForField,
       },

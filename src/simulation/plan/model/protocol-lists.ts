@@ -3,7 +3,7 @@
  * simulations. Each protocol receives only the settings, presets, algorithms and parameters that it uses. An option
  * that no protocol uses is passed to every protocol, so that planning reports it as an error.
  */
-import { collectErrors, type GossipError, inputError } from '../../../base/errors/index.ts';
+import { collectErrors, type GossipError } from '../../../base/errors/index.ts';
 import type { LoadedProtocol } from '../../../model/protocols/index.ts';
 import {
   isMembership,
@@ -12,7 +12,7 @@ import {
 } from '../../../model/protocols/timed-protocol.ts';
 import { appliesIn, SETTINGS, type Setting, type SimulationSpec } from '../../../model/settings.ts';
 import type { LoadedStrategy, Strategies } from '../../../model/strategies/index.ts';
-import type { Overrides } from '../overrides.ts';
+import { type Overrides, overrideError } from '../overrides.ts';
 import { describeUnknownParameter, hasParameter, type SimulationCode } from './executions.ts';
 import { canStartAtSource, DEFAULT_LATENCY } from './time-settings.ts';
 import { maxDefaults, resolveProtocolDefaults } from './workload.ts';
@@ -77,14 +77,12 @@ export async function divideAmongProtocols(
   const starts = lists.start ?? specs.map(({ start = 'source' }) => start);
   const listed = { protocols, algorithms, hasSource: starts.includes('source') };
   const all = listCodeCombinations(listed, protocols, names);
-  for (const { parameters, written } of groups) {
-    const unknownName = Object.keys(parameters).find(
+  for (const group of groups) {
+    const unknownName = Object.keys(group.parameters).find(
       (name) => !all.some((code) => hasParameter(code, name)),
     );
     if (unknownName === undefined) continue;
-    throw inputError(`${written('parameters')}: ${describeUnknownParameter(unknownName, all)}`, {
-      field: 'spec.parameters',
-    });
+    throw overrideError(group, 'parameters', describeUnknownParameter(unknownName, all));
   }
   const shares = protocols.map((protocol) => createShare(protocol, listed, lists, groups, specs));
   if (!protocols.some(({ protocol }) => isMembership(protocol))) return shares;

@@ -1,6 +1,6 @@
 /** Plans the simulations of a request with its `settings`, as `gossip run` plans files with its flags. */
 import * as z from 'zod';
-import { GossipError, inputError, quoted } from '../../../../base/errors/index.ts';
+import { inputError, quoted } from '../../../../base/errors/index.ts';
 import { nameProblem } from '../../../../graph/formats/index.ts';
 import type { FileContext } from '../../../../graph/formats/tables/table-file.ts';
 import { readNodeTables } from '../../../../graph/node-data/read-node-table.ts';
@@ -9,8 +9,8 @@ import { SETTINGS, simulationSpec } from '../../../../model/settings.ts';
 import {
   type CombinationRequest,
   countCombinations,
-  LISTABLE_SETTINGS,
   planCombinations,
+  splitListable,
 } from '../../../../simulation/plan/combinations.ts';
 import { nameWithoutGraph } from '../../../../simulation/plan/graphs/nodes-graph.ts';
 import { type Planning, plainSimulation } from '../../../../simulation/plan/index.ts';
@@ -50,20 +50,18 @@ export async function planWithSettings(
 ): Promise<Planning> {
   const { name, algorithm, parameters, ...given } = parseSettings(text);
   const { graphs, simulations } = request.resources;
-  const { values = [], fields = [] } = Object.groupBy(Object.entries(given), ([path]) =>
-    LISTABLE_SETTINGS.some((field) => field === path.split('.')[0]) ? 'values' : 'fields',
-  );
-  const lists = Object.fromEntries(values.map(([path, value]) => [path, [value].flat()]));
-  if (countCombinations(lists) > MAX_COMBINATIONS) {
+  const { values, fields } = splitListable(given);
+  if (countCombinations(values) > MAX_COMBINATIONS) {
     throw inputError(
-      `the listed values have ${countCombinations(lists)} combinations: at most ${MAX_COMBINATIONS} are accepted at once; for more, use the command gossip run`,
+      `the listed values have ${countCombinations(values)} combinations: at most ${MAX_COMBINATIONS} are accepted at once; for more, use the command gossip run`,
     );
   }
   const isDefined = simulations.length > 0;
-  const defaultName = graphs[0]?.name ?? nameWithoutGraph(lists.nodes ?? lists.nodeTable ?? []);
+  const defaultName =
+    graphs[0]?.name ?? nameWithoutGraph([values.nodes ?? values.nodeTable ?? []].flat());
   if (!isDefined && text === '')
     throw inputError('these files contain no Simulation resource, so there is nothing to run');
-  const planning = await planCombinations({
+  return planCombinations({
     ...request,
     resources: {
       graphs,
@@ -71,22 +69,18 @@ export async function planWithSettings(
     },
     tables: await readLatencyTables(given.latency, given, files),
     nodeTables: await readNodeTables(given.nodeTable, files),
-    values: lists,
+    values,
     groups: [
       {
         name,
         algorithms: algorithm ?? (isDefined ? undefined : ['default']),
-        fields: Object.fromEntries(fields),
+        fields,
         parameters,
         written: (field) => `spec.${field}`,
+        place: PLACE,
       },
     ],
   });
-  const problems = planning.problems.map((problem) => ({
-    ...problem,
-    error: withField(problem.error),
-  }));
-  return { ...planning, problems };
 }
 
 function parseSettings(text: string): z.infer<typeof settingsSpec> {
@@ -111,13 +105,4 @@ function parseSettings(text: string): z.infer<typeof settingsSpec> {
   if (problem === null) return data;
   const field = 'metadata.name';
   throw inputError(`the name ${problem}`, { place: { file: PLACE, field }, field });
-}
-
-/** The planner begins an error about an overriding value with its field. This makes that field the error's place. */
-function withField(error: GossipError): GossipError {
-  const [, outer, inner, words] =
-    /^(spec\.[\w.]+): (?:([a-z][\w.]*): )?(.*)$/s.exec(error.message) ?? [];
-  if (words === undefined) return error;
-  const field = inner === undefined ? outer : `${outer}.${inner}`;
-  return new GossipError('input', words, { place: { file: PLACE, field }, field, cause: error });
 }
