@@ -100,6 +100,11 @@ export function comparisonMessage(samples: readonly Sample[], requestedBaseline:
 /** The maximum number of requirements of a request. */
 const MAX_REQUIREMENTS = 16;
 
+/** Returns whether the answer about this many samples has the ranking under each set of conditions. */
+export function hasDetails({ details, detailsUpTo }: GetAnswerRequest, samples: number): boolean {
+  return details || samples <= detailsUpTo;
+}
+
 /**
  * Answers a question for a SimulationService response, like `gossip compare`.
  *
@@ -110,10 +115,11 @@ const MAX_REQUIREMENTS = 16;
  */
 export function answerMessage(
   samples: readonly Sample[],
-  { question, require, minimize, details }: GetAnswerRequest,
+  request: GetAnswerRequest,
   chosen?: Sample,
   measured?: Question['measured'],
 ) {
+  const { question, require, minimize } = request;
   if (require.length > MAX_REQUIREMENTS)
     throw inputError(
       `require: the list has ${require.length} entries. Use at most ${MAX_REQUIREMENTS}`,
@@ -125,7 +131,7 @@ export function answerMessage(
       ...toQuestion(question, measured),
       require: require.length > 0 ? require : undefined,
       minimize: minimize || undefined,
-      details,
+      details: hasDetails(request, samples.length),
       baseline: chosen && subjectOf(chosen, kindOf(chosen).rowSubject),
       preferred: chosen,
     }),

@@ -87,6 +87,8 @@ test('an answer about timed runs is that of gossip compare, and so is its report
     for (const [request, args] of [
       [{}, []],
       [{ details: true, require: ['p99_ms<=900'] }, ['--details', '--require', 'p99_ms<=900']],
+      [{ detailsUpTo: 4 }, ['--details']],
+      [{ detailsUpTo: 3 }, []],
       [{ question: { outcome: 'duplicates' } }, ['--outcome', 'duplicates']],
     ]) {
       const { answers, executions } = await client.getAnswer({
@@ -100,11 +102,11 @@ test('an answer about timed runs is that of gossip compare, and so is its report
       assert.equal([answer.headline, answer.tables, executions.length], [headline, tables, 4]);
     }
     const { html } = await client.getReport({
-      answerTo: { contestants, require: ['p99_ms<=900'] },
+      answerTo: { contestants, require: ['p99_ms<=900'], detailsUpTo: 4 },
     });
     assert.match(
       parseHTML(html).document.querySelector('pre').textContent,
-      "--require 'p99_ms<=900' --report",
+      "--details --require 'p99_ms<=900' --report",
     );
     assert.match(
       await refused(client.getAnswer({ contestants, require: ['p99'] }), Code.InvalidArgument),

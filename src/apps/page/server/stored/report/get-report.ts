@@ -1,6 +1,7 @@
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import pLimit from 'p-limit';
 import { type Comparison, comparisonMessage } from '../../../../../analysis/compare/index.ts';
+import { hasDetails } from '../../../../../analysis/compare/message.ts';
 import type { PageFigure, ReportData, Spread } from '../../../../../analysis/report/index.ts';
 import { measureCompared } from '../../../../../analysis/report/measured.ts';
 import { readRecords } from '../../../../../analysis/results/index.ts';
@@ -70,7 +71,7 @@ export function getReport(
       measures: await measureCompared(comparison, ({ conditions: { sha256 } }, names) =>
         measure(loaded.find(({ sample }) => sample.conditions.sha256 === sha256)!, names),
       ),
-      command: formatReproduceCommand(request, comparison),
+      command: formatReproduceCommand(request, comparison, loaded.length),
     };
     const worker = 'src/apps/page/server/stored/report/report.worker';
     return workInThread<ReportWorkResult>(worker, work, signal);
@@ -123,14 +124,18 @@ async function readCurves(storage: Storage, loaded: readonly LoadedCandidate[]):
  * command cannot select individual executions. If the request selects individual executions, the returned commands
  * start and open the web UI instead.
  */
-function formatReproduceCommand(request: GetReportRequest, { trend }: Comparison): string {
-  const { contestants, question, baseline, require, minimize, details } = request.answerTo ?? {
+function formatReproduceCommand(
+  request: GetReportRequest,
+  { trend }: Comparison,
+  samples: number,
+): string {
+  const details = request.answerTo !== undefined && hasDetails(request.answerTo, samples);
+  const { contestants, question, baseline, require, minimize } = request.answerTo ?? {
     ...request,
     question: request.question && { ...request.question, outcome: trend?.statistic.name },
     baseline: request.question ? undefined : request.contestants[request.baseline - 1],
     require: [],
     minimize: '',
-    details: false,
   };
   const choices = [
     ['outcome', question?.outcome],

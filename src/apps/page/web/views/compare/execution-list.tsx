@@ -1,8 +1,9 @@
 import { useMemo } from 'preact/hooks';
 import type { Compared } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { goTo, linkWith, placeLink } from '../../place.ts';
+import { placeLink } from '../../place.ts';
 import { Scroll, VirtualRows } from '../../table.tsx';
 import { parseSelections, selectedParam, watchLink } from '../simulations/selection.ts';
+import { changeWith } from './request.ts';
 import { createExecutionLabels } from './words.ts';
 
 /** Lists what is compared. Each execution can be watched, made the baseline, or removed. */
@@ -14,8 +15,7 @@ export function ExecutionList({
   params: URLSearchParams;
 }) {
   const labels = useMemo(() => createExecutionLabels(executions), [executions]);
-  const change = (changes: Parameters<typeof linkWith>[2]) =>
-    goTo(linkWith('compare', params, changes));
+  const change = changeWith(params);
 
   /** If the execution's whole simulation is selected, its other executions take that place. */
   function remove({ contestant }: Compared) {

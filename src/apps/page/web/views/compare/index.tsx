@@ -1,19 +1,19 @@
 import './compare.css';
-import { useEffect, useMemo, useRef } from 'preact/hooks';
+import { useMemo, useRef } from 'preact/hooks';
 import type { Answer } from '../../../../../analysis/answer/answer.ts';
 import { Conclusions, Tables } from '../../answer/answer.tsx';
 import { useClient } from '../../calls/client.ts';
 import { useCall } from '../../calls/use-request.ts';
 import { CsvButton } from '../../charts/download-button.tsx';
 import { Name } from '../../name.tsx';
-import { goTo, linkWith, type PageView, placeLink } from '../../place.ts';
+import { type PageView, placeLink } from '../../place.ts';
 import { formatSubject } from '../../simulation-titles.ts';
 import { runsCsv } from '../simulations/runs-csv.ts';
 import { MAX_RANKED, parseSelections } from '../simulations/selection.ts';
 import { ExecutionList } from './execution-list.tsx';
 import { QuestionChoices } from './question.tsx';
 import { Report, ReportFigures, type ReportProps, ServerFigure } from './report.tsx';
-import { hasQuestion, parseRequest } from './request.ts';
+import { changeWith, hasQuestion, parseRequest } from './request.ts';
 import { Requirements } from './requirements.tsx';
 import { RunByRun } from './run-by-run.tsx';
 import { Suggestions } from './suggestions.tsx';
@@ -29,14 +29,7 @@ const Compare: PageView = ({ params }) => {
   if (value !== undefined) last.current = { list: list.join('\n'), request, value };
   const isKept = last.current.list === list.join('\n') || (isPending && list.length > 0);
   const response = isKept ? last.current.value : undefined;
-  const change = (changes: Parameters<typeof linkWith>[2]) =>
-    goTo(linkWith('compare', params, changes));
-  // A few simulations can have hundreds of graphs, which would each get a ranking.
-  const isLong = request.details && (value?.executions.length ?? 0) > MAX_RANKED;
-  useEffect(() => {
-    if (isLong && !params.has('details'))
-      goTo(linkWith('compare', params, { details: '0' }), { replace: true });
-  }, [isLong]);
+  const change = changeWith(params);
   return (
     <div class="compare" aria-busy={isPending}>
       <div class="row between">

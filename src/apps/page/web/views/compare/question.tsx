@@ -13,11 +13,12 @@ const SUMMARIES: readonly Option[] = [
 ];
 
 /**
- * Dropdowns for the question of a comparison: the outcome, the statistic that summarizes it over runs, the variable on the
- * horizontal axis, and the variable that splits the chart into panels. Only options that the runs support are offered.
+ * Dropdowns for the question of a comparison: the outcome, the statistic that summarizes it over runs, the variable on
+ * the horizontal axis, and the variable that splits the chart into panels. Only options that the runs support are
+ * offered.
  */
 export function QuestionChoices({
-  asked: { question: asked, details },
+  asked: { question: asked, details, detailsUpTo },
   told,
   onChange,
 }: {
@@ -78,7 +79,7 @@ export function QuestionChoices({
       <label class="row tight">
         <input
           type="checkbox"
-          checked={details}
+          checked={details || told.executions.length <= detailsUpTo}
           onChange={({ currentTarget }) => onChange({ details: currentTarget.checked ? '1' : '0' })}
         />
         Rank under each set of conditions

@@ -1,3 +1,4 @@
+import { goTo, linkWith } from '../../place.ts';
 import { MAX_RANKED, parseSelected, parseSelections } from '../simulations/selection.ts';
 
 /** The fields of a GetAnswerRequest. */
@@ -22,7 +23,9 @@ export function parseRequest(params: URLSearchParams) {
     },
     require: params.getAll('require'),
     minimize: params.has('require') ? (params.get('minimize') ?? '') : '',
-    details: details === null ? list.length <= MAX_RANKED : details === '1',
+    details: details === '1',
+    // A few simulations can have hundreds of graphs, which would each get a ranking.
+    detailsUpTo: details === null ? MAX_RANKED : 0,
     baseline: baseline === null ? undefined : parseSelected(baseline),
   };
 }
@@ -30,4 +33,9 @@ export function parseRequest(params: URLSearchParams) {
 /** Returns whether a request asks for more than the default answer. */
 export function hasQuestion({ question, require }: AnswerRequest): boolean {
   return Boolean(question.outcome || question.by) || question.panels.length + require.length > 0;
+}
+
+/** Returns a function that opens the comparison with some of these URL parameters changed. */
+export function changeWith(params: URLSearchParams) {
+  return (changes: Parameters<typeof linkWith>[2]) => goTo(linkWith('compare', params, changes));
 }
