@@ -14,7 +14,7 @@ interface SelectProps {
 export function Select({ label, isLabelHidden, value, options, onChange }: SelectProps) {
   const isOffered = options.some(([offered]) => offered === value);
   return (
-    <label class="select">
+    <label>
       <span class={isLabelHidden ? 'unseen' : ''}>{label}</span>{' '}
       <select value={value} onChange={({ currentTarget }) => onChange(currentTarget.value)}>
         {(isOffered ? options : [...options, [value, value]]).map(([name, text]) => (

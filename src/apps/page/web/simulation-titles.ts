@@ -205,7 +205,7 @@ export function nameText(name: string): string {
 
 /**
  * Adapts a text that was written for the command line to the web UI. It formats snake_case names as words, and shortens
- * long seeds. The values of flags, and limits such as p99_ms<=500, are left unchanged, because users must type them exactly.
+ * long seeds. The values of flags, and limits such as p99_ms<=500, stay, because users must type them exactly.
  */
 export function humanizeText(text: string): string {
   return text

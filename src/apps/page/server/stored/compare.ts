@@ -26,8 +26,8 @@ const MAX_CANDIDATES = 16;
 /** The maximum number of runs per candidate. It is limited because the web UI draws a dot for each run. */
 const MAX_RUNS = 20_000;
 /**
- * Limits on the amount of data in an answer or a trend. They are needed because the server computes these on its main thread, and
- * other requests must wait during that computation.
+ * Limits on the amount of data in an answer or a trend. They are needed because the server computes these on its main
+ * thread, and other requests must wait during that computation.
  */
 const TREND_LIMITS = { contestants: 500, samples: 2000, runs: 200_000 };
 const QUARTILES = [0, 0.25, 0.5, 0.75, 1];

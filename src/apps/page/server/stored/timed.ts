@@ -116,8 +116,8 @@ export function getRecording(
   });
 
   /**
-   * The recorders of live runs in progress, by item. They are kept with the first piece of the run's feed, so a run that
-   * starts over gets new ones, and they are freed with the feed.
+   * The recorders of live runs in progress, by item. They are kept with the first piece of the run's feed, so a run
+   * that starts over gets new ones, and they are freed with the feed.
    */
   const inProgress = new WeakMap<Float64Array, Map<number, TraceRecorder>>();
 

@@ -1,11 +1,12 @@
 import { toFlag } from '../../../../../base/errors/index.ts';
 import type { TimedOptions } from '../../../../library/options.ts';
 import { placeLink } from '../../place.ts';
+import { formatRunCommand } from '../start/command.ts';
 import type { Trial } from './questions.ts';
 
 /** Returns the shell commands that reproduce a trial's results. */
 export function formatTrialCommands(trial: Trial): string[] {
-  return listCommandOptions(trial).map(formatRunCommand);
+  return listCommandOptions(trial).map(formatOptions);
 }
 
 /** Returns a link to the form New simulation for each of those commands. */
@@ -39,7 +40,7 @@ function listCommandOptions({ sides, change }: Trial): TimedOptions[] {
   return [{ ...shared, protocol: all.map(({ protocol }) => protocol).join() }];
 }
 
-function formatRunCommand({
+function formatOptions({
   faults,
   parameters,
   repetitions,
@@ -52,5 +53,8 @@ function formatRunCommand({
     ...Object.entries(parameters ?? {}).map(([name, value]) => ['parameter', `${name}=${value}`]),
     ...Object.entries({ repetitions, seed }),
   ].filter(([, value]) => value !== undefined);
-  return `gossip run ${flags.map(([name, value]) => `${toFlag(name)} ${value}`).join(' ')}`;
+  return formatRunCommand(
+    [],
+    flags.flatMap(([name, value]) => [toFlag(name), `${value}`]),
+  );
 }

@@ -1,5 +1,6 @@
 import { lazy, Suspense } from 'preact/compat';
 import { selectColumns } from '../../../../../analysis/answer/answer.ts';
+import type { Execution } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { cutOffText } from '../../../../../simulation/record/outcomes.ts';
 import { AnswerCells, AnswerHeads } from '../../answer/answer.tsx';
 import { useCall } from '../../calls/use-request.ts';
@@ -40,11 +41,7 @@ export function Detail({
   const outcomes = selectColumns(table, ({ priority }) => priority <= 2);
   const graph = params.get('graph') ?? '';
   const execution = Number(params.get('execution')) || 0;
-  // Protocols have many parameters, so name only those in which their executions differ.
-  const words = executions.map(({ parameters }) => parameters.split(' '));
-  const isShown = (word: string) => !isTimed || words.some((others) => !others.includes(word));
-  const parametersOf = (number: number) =>
-    words[executions.findIndex(({ execution }) => execution === number)]?.filter(isShown).join(' ');
+  const parametersByExecution = formatParameters(executions, isTimed);
   // Show the measures of only one graph at a time, because a simulation can have hundreds of graphs.
   const measured = graph || (graphs.length === 1 ? graphs[0].name : '');
   const total = (field: 'runs' | 'cutOff') =>
@@ -75,7 +72,7 @@ export function Detail({
               const choice = selectedParam(at);
               const size = graphs.find(({ name }) => name === summary.graph);
               const isOpen = graph === summary.graph && execution === summary.execution;
-              const parameters = parametersOf(summary.execution);
+              const parameters = parametersByExecution.get(summary.execution);
               return (
                 <tr key={choice}>
                   <td>
@@ -160,6 +157,16 @@ export function Detail({
       </p>
     </div>
   );
+}
+
+/** Timed protocols have many parameters, so this names only those in which their executions differ. */
+function formatParameters(executions: readonly Execution[], isTimed: boolean): Map<number, string> {
+  const words = executions.map(({ parameters }) => parameters.split(' '));
+  const shared = isTimed
+    ? words[0]?.filter((word) => words.every((all) => all.includes(word)))
+    : [];
+  const format = (index: number) => words[index].filter((word) => !shared.includes(word)).join(' ');
+  return new Map(executions.map(({ execution }, index) => [execution, format(index)]));
 }
 
 /**

@@ -24,8 +24,8 @@ const FIELD_DEFAULTS: Readonly<Record<string, string>> = {
 };
 
 /**
- * Describes how each simulation differs from the others of its kind on the same graphs, such as "10 % loss · a rumor". Names and
- * seeds are omitted, because lists already show them.
+ * Describes how each simulation differs from the others of its kind on the same graphs, such as "10 % loss · a rumor".
+ * Names and seeds are omitted, because lists already show them.
  */
 export function differences<
   T extends Pick<Simulation, 'algorithm' | 'graphs' | 'fields' | 'faults' | 'isTimed'>,

@@ -114,8 +114,8 @@ const MAX_FACETS = 5;
 const MAX_VALUES = 40;
 
 /**
- * Returns the most useful fields to filter by, starting with those that every simulation has. Only fields in which the simulations
- * differ are included.
+ * Returns the most useful fields to filter by, starting with those that every simulation has. Only fields in which the
+ * simulations differ are included.
  */
 export function findFacets(simulations: readonly Faceted[]): Facet[] {
   const names = new Set(simulations.flatMap(({ fields }) => Object.keys(fields)));

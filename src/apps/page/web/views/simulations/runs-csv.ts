@@ -56,8 +56,8 @@ const ROUNDS_CELLS: Accessors = new Map<string, (run: Run) => Cell>([
 
 function listTimedCells(runs: readonly Run[]): Accessors {
   const cells = new Map(COMMON_CELLS);
-  for (const { outcomes } of runs)
-    for (const name of Object.keys(outcomes)) cells.set(name, (run) => run.outcomes[name] ?? null);
+  for (const name of new Set(runs.flatMap(({ outcomes }) => Object.keys(outcomes))))
+    cells.set(name, (run) => run.outcomes[name] ?? null);
   return cells;
 }
 

@@ -17,7 +17,6 @@ export interface Offer extends Pick<ListStrategiesResponse, 'strategies' | 'prot
 /** What applies to a form. */
 export interface Applicable {
   readonly protocols: readonly ProtocolChoice[];
-  readonly isTimed: boolean;
   /** Whether the nodes of any selected protocol choose partners with a strategy. */
   readonly usesAlgorithm: boolean;
   readonly fields: Schemas;
@@ -85,7 +84,7 @@ export function findApplicable(form: Form, offer: Offer): Applicable {
     ({ name }) => usesAlgorithm && form.algorithms.includes(name),
   );
   const parameters = listParameters([...protocols, ...strategies]);
-  return { protocols, isTimed, usesAlgorithm, fields: Object.fromEntries(applicable), parameters };
+  return { protocols, usesAlgorithm, fields: Object.fromEntries(applicable), parameters };
 }
 
 function toDuration(schema: FieldSchema): FieldSchema {

@@ -1,11 +1,10 @@
 import { Code, ConnectError } from '@connectrpc/connect';
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import type { StartSimulationsResponse } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { useClient } from '../../calls/client.ts';
-import { retrying } from '../../calls/retrying.ts';
 import { startAndNavigate } from '../../calls/starting.ts';
 import { tokenHeaders } from '../../calls/token.ts';
-import { useRetainedRequest } from '../../calls/use-request.ts';
+import { useRequest } from '../../calls/use-request.ts';
 import { useSettled } from '../../use-settled.ts';
 import { extractServerProblems, type ServerProblem } from './problems.ts';
 
@@ -40,27 +39,24 @@ export interface CheckResult {
 const DEBOUNCE_MS = 400;
 const NOT_CHECKED: CheckResult = { isChecking: false, problems: [], needsToken: false };
 
-/**
- * Asks the server to validate a request, and asks again whenever `startRequest` is a different object. Pass null if
- * there is nothing to validate yet.
- */
+/** Asks the server to validate a request whenever it is a different object. Pass null if it is incomplete. */
 function useCheck(request: StartRequest | null, token: string): CheckResult {
   const client = useClient();
   const settled = useSettled(request, DEBOUNCE_MS);
-  const { value, isPending } = useRetainedRequest(
-    async (signal): Promise<CheckResult> => {
-      if (settled === null) return NOT_CHECKED;
+  const { value, cause, isPending } = useRequest(
+    async (signal) => {
+      if (settled === null) return undefined;
       const message = { ...toRequestMessage(settled), onlyCheck: true };
-      const check = () => client.startSimulations(message, { signal, headers: tokenHeaders() });
-      return retrying(check, { signal }).then(
-        (answer) => ({ ...NOT_CHECKED, answer }),
-        toRejectedResult,
-      );
+      return client.startSimulations(message, { signal, headers: tokenHeaders() });
     },
     [client, settled, token],
   );
+  // The last result stays, so that its problems do not flicker while the user types.
+  const last = useRef(NOT_CHECKED);
+  if (!isPending)
+    last.current = cause ? toRejectedResult(cause) : { ...NOT_CHECKED, answer: value };
   if (request === null) return NOT_CHECKED;
-  return { ...(value ?? NOT_CHECKED), isChecking: isPending || settled !== request };
+  return { ...last.current, isChecking: isPending || settled !== request };
 }
 
 function toRejectedResult(error: unknown): CheckResult {

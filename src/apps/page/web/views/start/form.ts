@@ -24,7 +24,7 @@ export interface Form {
   readonly algorithms: readonly string[];
   /** The values of the spec's fields, by field name. */
   readonly fields: Readonly<Record<string, string>>;
-  /** The text entered for each parameter of a strategy or protocol, by name: a single value, or a list of values to sweep. */
+  /** The text entered for each parameter of a strategy or protocol, by name: one value, or a list to sweep. */
   readonly parameters: Readonly<Record<string, string>>;
 }
 

@@ -73,7 +73,7 @@ function PlannedJobs({ answer }: { answer: StartSimulationsResponse }) {
         </p>
       ))}
       {jobs.length > 0 && (
-        <p class="estimate">
+        <p>
           {formatCount(jobs.length, 'simulation')} with {formatCount(runs, 'run')} in total. Rough
           estimate: <b>{durationText(seconds)}</b>.
         </p>
@@ -81,7 +81,7 @@ function PlannedJobs({ answer }: { answer: StartSimulationsResponse }) {
       <ul class="jobs-to-be">
         {jobs.map(({ name, graphs }) => (
           <li key={name}>
-            {name} <span class="quiet">on {graphs.join(', ')}</span>
+            <bdi>{name}</bdi> <bdi class="quiet">on {graphs.join(', ')}</bdi>
           </li>
         ))}
       </ul>

@@ -66,10 +66,12 @@ interface AnswerProps {
 /** Shows the headline for simulations with different settings. Its figure would be too large for the overview. */
 function SweepAnswer({ group, about, isLarge }: AnswerProps) {
   const client = useClient();
-  const candidates = group.members.map(({ folder }) => ({ folder }));
   const { value, error, isPending } = useRequest(
     async (signal): Promise<Answer> => {
-      const request = { contestants: candidates, withoutFigures: true };
+      const request = {
+        contestants: listSelections(group).map(parseSelected),
+        withoutFigures: true,
+      };
       return JSON.parse((await client.getAnswer(request, { signal })).answers[0]);
     },
     [client, toGroupKey(group)],
