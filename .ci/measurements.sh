@@ -7,7 +7,8 @@ suite_bench-memory() {
   measure 'rounds and events beside C' npm run --silent bench
   measure 'all rows of rounds' npm run --silent bench -- --rows all --nodes 10000
   measure 'uniform choice, weights and memory on 2^20 and 2^22 nodes' npm run --silent bench -- --rows default,weights,memory --nodes 1048576,4194304
-  measure 'the event engine up to a million nodes, gossipsub and swim' npm run --silent bench -- --time
+  measure 'the event engine up to a million nodes' npm run --silent bench -- --time
+  measure 'timed protocols' npm run --silent bench -- --protocols
   measure 'the SI process beside EoN and NDlib' npm run --silent bench -- --spreading
   measure 'ten million nodes' npm run --silent bench -- --large
   measure 'whole commands, with and without the kernel' node bench/commands.ts

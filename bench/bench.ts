@@ -3,6 +3,7 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { cpus, tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
+import { MORE_PROTOCOL_ROWS, measureProtocols, PROTOCOL_ROWS } from './protocols.ts';
 import { MORE_ROWS, measureRounds, ROWS, type Row, type Table } from './rounds.ts';
 
 const ALL_ROWS = [...ROWS, ...MORE_ROWS];
@@ -26,8 +27,13 @@ Only rounds:
 To profile a row: node --cpu-prof bench/bench.ts --rows push --nodes 10000 --seconds 5
 It writes two profiles; the row's has the later time in its name.
 
+Timed protocols, as whole commands:
+  --protocols [a,b,…] [--beside <checkout>]
+                       all of ${Object.keys(PROTOCOL_ROWS).join(', ')},
+                       or some of them and of ${Object.keys(MORE_PROTOCOL_ROWS).join(', ')}
+
 One of the other measurements:
-  --time               the event engine up to a million nodes, with many items, gossipsub and swim
+  --time               the event engine up to a million nodes, and with many items
   --spreading          the SI process, beside EoN and NDlib
   --large              ten million nodes
   --graphs             creating and measuring graphs, beside igraph, NetworKit and networkx
@@ -46,6 +52,7 @@ try {
       share: text,
       help: flag,
       time: flag,
+      protocols: flag,
       spreading: flag,
       large: flag,
       graphs: flag,
@@ -54,10 +61,9 @@ try {
     },
   });
   const others = {
-    async time() {
-      await (await import('./events.ts')).measureEvents(createFolder());
-      (await import('./swim.ts')).measureSwim();
-    },
+    time: async () => (await import('./events.ts')).measureEvents(createFolder()),
+    protocols: () =>
+      measureProtocols(parseProtocolRows(positionals[0]), createFolder(), table.beside),
     spreading: async () => (await import('./spreading.ts')).compareSpreading(),
     large: async () => (await import('./large.ts')).playLarge(),
     graphs: async () => (await import('./graphs.ts')).compareGraphs(),
@@ -68,7 +74,9 @@ try {
         Number(values.share ?? Infinity),
       ),
   };
-  const given = Object.keys(values).filter((name) => name !== 'share');
+  const given = Object.keys(values).filter(
+    (name) => name !== 'share' && !(name === 'beside' && values.protocols),
+  );
   const other = given.find((name): name is keyof typeof others => name in others);
   if (values.help) {
     console.log(HELP);
@@ -79,7 +87,7 @@ try {
       `--${given.join(' and --')} are of different measurements: run them one by one`,
     );
   }
-  if (other !== 'soak' && positionals.length > 0) {
+  if (other !== 'soak' && other !== 'protocols' && positionals.length > 0) {
     throw new Error(`${positionals[0]} is no flag: --help lists them`);
   }
   const table = tableOf(values);
@@ -102,6 +110,16 @@ function createFolder(): string {
   process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
   process.once('SIGINT', () => process.exit(130));
   return folder;
+}
+
+function parseProtocolRows(list?: string): string[] {
+  const known = Object.keys({ ...PROTOCOL_ROWS, ...MORE_PROTOCOL_ROWS });
+  const names = list?.split(',') ?? Object.keys(PROTOCOL_ROWS);
+  const unknown = names.find((name) => !known.includes(name));
+  if (unknown === undefined) return names;
+  throw new Error(
+    `--protocols ${list}: there is no row "${unknown}"; use some of ${known.join(', ')}`,
+  );
 }
 
 /** Returns the table of rounds that the flags ask for. */

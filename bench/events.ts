@@ -1,15 +1,12 @@
-/** Measures the event engine: flooding beside a loop in C, its growth with items, and gossipsub. */
+/** Measures the event engine: flooding beside a loop in C, and its growth with items. */
 import { join } from 'node:path';
-import { deriveKey, sequence } from '../src/base/random/index.ts';
 import { nextTurn } from '../src/base/runtime/next-turn.ts';
 import { median } from '../src/base/statistics/index.ts';
 import { broadcastOf } from '../src/engine/events/run.fixture.ts';
 import { createTimedRun, type TimedMeasurements } from '../src/engine/index.ts';
-import { randomRegular } from '../src/graph/generators/index.ts';
 import type { Graph } from '../src/graph/index.ts';
 import type { HostConfiguration } from '../src/model/index.ts';
 import flood from '../src/model/protocols/builtin/flood.ts';
-import gossipsub from '../src/model/protocols/builtin/gossipsub.ts';
 import { createDelay } from '../src/model/time/latency.ts';
 import { type CLoop, compile, describeC, writeWords } from './c-loop.ts';
 import { collectGarbage } from './collect-garbage.ts';
@@ -17,7 +14,7 @@ import { benchGraph, DEGREE, processorSeconds, REPETITION } from './workload.ts'
 
 const ITEMS = 20;
 /** The latency of all cases, in microseconds. */
-export const LATENCY = { kind: 'uniform', low: 10_000, high: 150_000 } as const;
+const LATENCY = { kind: 'uniform', low: 10_000, high: 150_000 } as const;
 /** The time between items, in microseconds. With the default, one item spreads at a time. */
 const INTERVAL = 3e6;
 /** The number of nodes, the time between items, and the seconds after which no further pair of runs begins. */
@@ -53,21 +50,6 @@ export async function measureEvents(folder: string): Promise<void> {
   row('items', 'time / a tenth', 'MB held');
   const graph = benchGraph(1000);
   for (const items of [200, 2000, 10_000]) await growWith(graph, items);
-  console.log(`\ngossipsub with ${ITEMS} items on degree 20, 170 simulated seconds:`);
-  row('nodes', 'seconds a run', 'first run');
-  for (const [nodes, runs] of [
-    [100, 21],
-    [10_000, 1],
-  ]) {
-    const graph = randomRegular(nodes, 20, sequence(deriveKey([nodes])));
-    const changes = { graph, items: ITEMS, latency: LATENCY, duration: 80e6 };
-    const configuration = broadcastOf(gossipsub, {
-      ...changes,
-      start: { kind: 'source', source: 'random' },
-    });
-    const seconds = Array.from({ length: runs }, (_, run) => timed(configuration, run + 1).seconds);
-    row(nodes, median(seconds).toFixed(3), seconds[0].toFixed(3));
-  }
 }
 
 const sourcesOf = ({ nodeCount }: Graph): number[] =>

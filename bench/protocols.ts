@@ -1,0 +1,111 @@
+/** Measures the timed protocols as whole commands, in turn with those of another checkout. */
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { median } from '../src/base/statistics/index.ts';
+import { csvRecords } from '../src/simulation/storage/index.ts';
+import { row } from './events.ts';
+
+/** The flags of `gossip run` for each row. */
+export const PROTOCOL_ROWS: Readonly<Record<string, string>> = {
+  flood: '--nodes 10000 --protocol flood --latency regions',
+  gossipsub: '--nodes 10000 --protocol gossipsub --latency regions',
+  plumtree: '--nodes 10000 --protocol plumtree --latency regions',
+  'push-pull': '--nodes 100000 --protocol push-pull --latency 50ms',
+  'swim-partition': '--nodes 500 --protocol swim --partition 0.5@10s-40s',
+  'swim-loss': '--nodes 500 --protocol swim --loss 0.2 --crash 1@10s',
+};
+/** Rows that run only if they are named. */
+export const MORE_PROTOCOL_ROWS: Readonly<Record<string, string>> = {
+  'gossipsub-large': '--nodes 100000 --protocol gossipsub --latency regions',
+  'plumtree-hyparview': '--nodes 10000 --protocol plumtree+hyparview',
+};
+/** A command that does almost nothing but start. */
+const START_UP = '--nodes 4 --peers 2 --items 1 --protocol flood';
+const PAIRS = 3;
+
+/** Makes a process print its CPU time and peak memory as its last line. */
+const REPORT_USAGE =
+  'data:text/javascript,process.on("exit",()=>console.error("\\n"+JSON.stringify(process.resourceUsage())))';
+
+interface Usage {
+  /** CPU time of all threads, in seconds. */
+  readonly seconds: number;
+  /** Peak resident memory, in MiB. */
+  readonly peak: number;
+  /** The folder of the simulation. */
+  readonly results: string;
+}
+
+/**
+ * Prints the CPU time and memory of rows, without the time to start. Both checkouts repeat the manifest that the other
+ * one has written, so they do the same work even if defaults have changed.
+ *
+ * @param folder a temporary folder
+ */
+export function measureProtocols(names: readonly string[], folder: string, beside?: string): void {
+  const checkouts = ['.', ...(beside === undefined ? [] : [beside])];
+  const run = (checkout: string, flags: readonly string[]) => runIn(checkout, flags, folder);
+  const once = (flags: string) => [...flags.split(' '), '--repetitions', '1', '--seed', '1'];
+  const startUps = checkouts.map((checkout) =>
+    median(Array.from({ length: 5 }, () => run(checkout, once(START_UP)).seconds)),
+  );
+  console.log(
+    `\nWhole commands with one run. Medians of ${PAIRS}; seconds of CPU, less ${startUps[0].toFixed(2)} s to start.`,
+  );
+  row(
+    'row',
+    'seconds',
+    'peak MiB',
+    ...(beside ? ['speed-up', 'memory ratio', 'same outcomes'] : []),
+  );
+  for (const name of names) {
+    let flags = once({ ...PROTOCOL_ROWS, ...MORE_PROTOCOL_ROWS }[name]);
+    const pairs = Array.from({ length: PAIRS }, () => {
+      const theirs = beside === undefined ? undefined : run(beside, flags);
+      if (theirs) flags = ['--from', join(theirs.results, 'manifest.json')];
+      const ours = run('.', flags);
+      const seconds = ours.seconds - startUps[0];
+      if (theirs === undefined) return [seconds, ours.peak];
+      const speedUp = (theirs.seconds - startUps[1]) / seconds;
+      return [
+        seconds,
+        ours.peak,
+        speedUp,
+        ours.peak / theirs.peak,
+        +haveSameOutcomes(ours, theirs),
+      ];
+    });
+    const [seconds, peak, speedUp, memory] = pairs[0].map((_, at) =>
+      median(pairs.map((pair) => pair[at])),
+    );
+    const isSame = pairs.every((pair) => pair[4] === 1);
+    const ratios = beside ? [speedUp.toFixed(2), memory.toFixed(2), isSame ? 'yes' : 'no'] : [];
+    row(name, seconds.toFixed(2), peak.toFixed(0), ...ratios);
+  }
+}
+
+function runIn(cwd: string, flags: readonly string[], folder: string): Usage {
+  const results = mkdtempSync(join(folder, 'results-'));
+  const command = ['bin/gossip.js', 'run', ...flags, '--jobs', '1', '--results', results];
+  const { status, stderr } = spawnSync(process.execPath, ['--import', REPORT_USAGE, ...command], {
+    cwd,
+    encoding: 'utf8',
+  });
+  if (status !== 0) throw new Error(`gossip run ${flags.join(' ')} failed in ${cwd}: ${stderr}`);
+  const usage: NodeJS.ResourceUsage = JSON.parse(stderr.trim().split('\n').at(-1)!);
+  return {
+    seconds: (usage.userCPUTime + usage.systemCPUTime) / 1e6,
+    peak: usage.maxRSS / 1024,
+    results: join(results, readdirSync(results)[0]),
+  };
+}
+
+/** Compares the cells of runs.csv that both checkouts write. A later release can have more columns. */
+function haveSameOutcomes(ours: Usage, theirs: Usage): boolean {
+  const [cells, others] = [ours, theirs].map(({ results }) => {
+    const [header, values] = csvRecords(readFileSync(join(results, 'runs.csv'), 'utf8'));
+    return new Map(header!.map((column, index) => [column, values![index]]));
+  });
+  return others.entries().every(([column, value]) => (cells.get(column) ?? value) === value);
+}
