@@ -190,13 +190,13 @@ function createNodes(run: RunContext, program: Program, scheduler: Scheduler) {
   /** The type and node of the latest event, and the number of handler calls so far. */
   const latest = { type: ACTION, id: 0, events: 0 };
 
-  const post = createPost(run, protocol.kinds ?? [], scheduler, incarnations);
+  const post = createPost(run, protocol, scheduler, incarnations);
   const { node, enter, counters } = createNodeView(run, program, post, (when, id, timer) =>
     schedule(scheduler, when, TIMEOUT, id, incarnations[id], timer),
   );
 
   function call(type: number, id: number, argument: number, payload: unknown): void {
-    if (faults.hasOutages && !isDue([type, id, argument, payload])) return;
+    if (faults.hasOutages && !isDue(type, id, argument, payload)) return;
     latest.type = type;
     latest.id = id;
     latest.events++;
@@ -226,14 +226,13 @@ function createNodes(run: RunContext, program: Program, scheduler: Scheduler) {
    * incoming messages and requests to publish an item are dropped, while other calls, such as timers, are deferred. For
    * a paused node, all calls are deferred.
    */
-  function isDue(wanted: Call): boolean {
-    const [type, id, argument, payload] = wanted;
+  function isDue(type: number, id: number, argument: number, payload: unknown): boolean {
     if (type === TIMEOUT && argument !== incarnations[id]) return false;
     if ((type === UNREACHABLE || type === REACHABLE) && payload !== incarnations[id]) return false;
     if (statuses[id] === UP) return true;
     if (statuses[id] === CRASHED && (type === RECEIVE || type === PUBLISH)) return false;
     if (!waiting.has(id)) waiting.set(id, []);
-    waiting.get(id)!.push(wanted);
+    waiting.get(id)!.push([type, id, argument, payload]);
     hold(scheduler, 1);
     return false;
   }

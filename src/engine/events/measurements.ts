@@ -228,7 +228,7 @@ export interface TracedMessage {
   readonly transport: 'stream' | 'dialed' | 'datagram';
   readonly kind: string;
   readonly bytes: number;
-  /** The receiver's copy of the message, valid only until the listener returns. */
+  /** The message that the receiver gets. The listener must neither change nor keep it. */
   readonly message: unknown;
 }
 

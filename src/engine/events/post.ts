@@ -3,6 +3,7 @@
  * event queue.
  */
 import type { HostConfiguration } from '../../model/index.ts';
+import type { TimedProtocol } from '../../model/protocols/timed-protocol.ts';
 import { SEGMENT_BYTES } from '../../model/time/congestion.ts';
 import { copyMessage } from '../../model/time/copy-message.ts';
 import type { TimedFaults } from '../../model/time/faults.ts';
@@ -78,14 +79,14 @@ export interface Post {
 const MAX_MESSAGE_BYTES = 2 ** 40;
 
 /**
- * Creates the `Post` that sends a run's messages. `kinds` lists the message kinds that the protocol declares.
+ * Creates the `Post` that sends a run's messages.
  *
  * @param incarnations how many times each node has lost its state. Each `unreachable` event carries the sender's
  * current count, so that the driver can ignore events from before a restart.
  */
 export function createPost(
   run: RunContext,
-  kinds: readonly string[],
+  { kinds = [], immutableMessages = false }: TimedProtocol,
   scheduler: Scheduler,
   incarnations: Uint32Array,
 ): Post {
@@ -186,7 +187,7 @@ export function createPost(
     send(from, to, transport, original, bytes, isUrgent) {
       if (to >>> 0 !== to || to >= nodeCount || to === from || !isSize(bytes))
         throwInvalidSend(from, to, bytes);
-      const message = typeof original === 'number' ? original : copyMessage(original);
+      const message = immutableMessages ? original : copyMessage(original);
       const kind = typeof original === 'number' ? 0 : findKindIndex(original, kinds);
       if (isOver) return;
       const sent = event.time;

@@ -116,6 +116,7 @@ export function onMembership(
     counters: mergeDisjoint(upper.counters, lower.counters, 'counter'),
     membership: { views, bytesPerMember },
     reportsDuplicates: upper.reportsDuplicates,
+    immutableMessages: upper.immutableMessages && lower.immutableMessages,
     libraryLimits: upper.libraryLimits,
     description: joinDescriptions(
       findDescription(upper),

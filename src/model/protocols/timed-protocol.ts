@@ -54,8 +54,8 @@ export interface TimedNode<State = unknown, Message = unknown, Timer = unknown, 
 
   /**
    * Sends a message on the persistent stream to a peer. Messages on a stream arrive in order, and packet loss delays
-   * them instead of dropping them. The peer receives a copy, so a message must be plain data: numbers, strings,
-   * booleans, null, arrays, typed arrays and plain objects.
+   * them instead of dropping them. A message must be plain data: numbers, strings, booleans, null, arrays, typed
+   * arrays and plain objects. The peer receives a copy, unless the protocol declares `immutableMessages`.
    *
    * @param bytes the message's size on the wire, excluding transport headers
    */
@@ -261,6 +261,11 @@ export interface TimedProtocol<
   readonly picks?: boolean;
   /** Whether the protocol calls `node.deliver` for duplicates too. If not, their number is empty. Default: true. */
   readonly reportsDuplicates?: boolean;
+  /**
+   * Whether no node changes a message, or anything in it, once it has been sent. The receiver then gets the sender's
+   * object instead of a copy, which is faster. `gossip protocols check` verifies this. Default: false.
+   */
+  readonly immutableMessages?: boolean;
   readonly libraryLimits?: LibraryLimits;
   /** Describes the protocol in analysis results and reports. */
   readonly description?: ProtocolDescription;

@@ -110,6 +110,7 @@ const fields = z.object({
   counters: byName(column, line).optional(),
   picks: z.boolean('it must be true or false').optional(),
   reportsDuplicates: z.boolean('it must be true or false').optional(),
+  immutableMessages: z.boolean('it must be true or false').optional(),
   libraryLimits: z
     .strictObject(
       {

@@ -5,7 +5,8 @@ import { TIMED_PROTOCOLS } from '../../model/protocols/timed-protocols.ts';
 import { checkTimedProtocol } from './timed-check.ts';
 
 const { flood } = TIMED_PROTOCOLS;
-const check = (changes: object) => checkTimedProtocol({ ...flood, ...changes }, 'mine.ts');
+const check = (changes: object) =>
+  checkTimedProtocol({ ...flood, immutableMessages: false, ...changes }, 'mine.ts');
 
 /** Returns flooding in which each copy is sent by this function, and read by the other. */
 function sending(send: (node, peer: number, item: number) => void, read = (message) => message) {
@@ -321,6 +322,40 @@ test('says that a changed message is harmless', () => {
     [['message changed', true]],
   );
   assert.match(findings[0].message, 'the sender and other receivers will not see');
+});
+
+test('verifies that a protocol with immutableMessages changes no message that it has sent', () => {
+  const rules = (create, onSent = () => {}, onReceived = () => {}) => {
+    function forward(node, item) {
+      const message = { item, data: create() };
+      for (const peer of node.neighbors()) node.send(peer, message, 10);
+      onSent(message);
+    }
+    const receive = (node, from, message) => {
+      onReceived(message);
+      if (node.deliver(message.item, from)) forward(node, message.item);
+    };
+    const findings = check({ immutableMessages: true, publish: forward, receive });
+    assert.ok(findings.every(({ isHarmless }) => !isHarmless));
+    return findings.map(({ check }) => check);
+  };
+  const change = ({ data }) => data[0]++;
+  for (const create of [() => [1], () => Uint8Array.of(1)]) {
+    assert.equal(rules(create), []);
+    assert.equal(rules(create, change), ['immutable messages']);
+    assert.equal(rules(create, undefined, change), ['immutable messages']);
+  }
+  assert.equal(
+    rules(
+      () => [],
+      ({ data }) => data.push(1),
+    ),
+    ['immutable messages'],
+  );
+  assert.equal(
+    rules(() => new Set()),
+    ['runs'],
+  );
 });
 
 test('tries each preset', () => {

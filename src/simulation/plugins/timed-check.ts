@@ -14,6 +14,7 @@ import {
 } from '../../model/protocols/timed-protocol.ts';
 import { resolveProtocolDefaults } from '../plan/model/workload.ts';
 import { isReservedColumn } from '../record/describe-runs.ts';
+import { IMMUTABLE_FIX, isWriteToFrozen } from './message-guard.ts';
 import { HANDLERS, type Observer, type TimedRule, watchProtocol } from './timed-watch.ts';
 
 /** A rule that a timed protocol breaks. */
@@ -36,6 +37,7 @@ const FIELDS = [
   'counters',
   'picks',
   'reportsDuplicates',
+  'immutableMessages',
   'libraryLimits',
   'description',
   'estimateCost',
@@ -337,7 +339,9 @@ function runCase(
     return true;
   } catch (error) {
     checkPeers();
-    if (!broken.has('ends') && !broken.has('own state')) {
+    if (protocol.immutableMessages && isWriteToFrozen((error as Error).cause)) {
+      report('immutable messages', `${thrownText(error)}; ${IMMUTABLE_FIX}`);
+    } else if (!broken.has('ends') && !broken.has('own state')) {
       report('runs', thrownText(error));
     }
     return false;

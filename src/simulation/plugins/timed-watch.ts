@@ -10,6 +10,7 @@ import {
   type MembershipNode,
   type TimedProtocol,
 } from '../../model/protocols/timed-protocol.ts';
+import { createMessageGuard, IMMUTABLE_FIX } from './message-guard.ts';
 
 /** The functions of a timed protocol that a run calls. */
 export const HANDLERS = [
@@ -50,6 +51,7 @@ export type TimedRule =
   | 'own state'
   | 'deterministic'
   | 'message changed'
+  | 'immutable messages'
   | 'ends'
   | 'neighbors'
   | 'delivery'
@@ -108,6 +110,7 @@ export function watchProtocol(
   const nodes: NodeRecord[] = [];
   const calls: Call[] = [];
   const sharing = createSharedStateDetector();
+  const guard = protocol.immutableMessages ? createMessageGuard() : null;
   const load = { second: 0, events: 0 };
   let callCount = 0;
   const countCall = () => void (++callCount % CALLS_PER_PROGRESS === 0 && onProgress?.());
@@ -115,7 +118,7 @@ export function watchProtocol(
   let stray: string | undefined;
   let knowsAllNodes = isMembership(protocol);
 
-  function checkRequest(node: MembershipNode, method: string, [peer]: unknown[]): void {
+  function checkRequest(node: MembershipNode, method: string, [peer, message]: unknown[]): void {
     used(method);
     if (method === 'topology') knowsAllNodes = true;
     if (!EVENTS.includes(method)) return;
@@ -129,6 +132,7 @@ export function watchProtocol(
       );
       throw new Error(problem);
     }
+    if (method !== 'setTimer') guard?.add(message);
     if (method === 'setTimer' || knowsAllNodes || node.neighbors().includes(peer as number)) return;
     stray ??= `node ${node.id} sends to ${inspect(peer)}`;
   }
@@ -150,7 +154,7 @@ export function watchProtocol(
       return answer;
     });
     if (handler === 'start') sharing.add(id, nodes[id].state);
-    if (handler === 'receive' && isRecorded && !isDeepStrictEqual(call.given, given)) {
+    if (handler === 'receive' && isRecorded && !guard && !isDeepStrictEqual(call.given, given)) {
       report(
         'message changed',
         'the "receive" handler modifies the message; this is harmless, but each receiver gets its own copy, so the sender and other receivers will not see the change',
@@ -171,6 +175,8 @@ export function watchProtocol(
       report('neighbors', `${stray}, which is not its neighbor; take peers from node.neighbors()`);
     },
     finish() {
+      if (guard?.hasChanged())
+        report('immutable messages', `a typed array changes after it was sent; ${IMMUTABLE_FIX}`);
       const changed = sharing.changed();
       if (changed !== null) report('own state', `${changed}; create it in start`);
       const differing = firstDifference(protocol, calls, countCall);

@@ -4,6 +4,7 @@ import { GO_LIMITS, messageBytes } from './frames.ts';
 /** Flooding, as in libp2p's floodsub. Every item reaches each node along a shortest path, and crosses every edge. */
 export default {
   summary: 'a node forwards a new item to all its neighbors',
+  immutableMessages: true,
   libraryLimits: GO_LIMITS,
   description: {
     title: 'flooding',
