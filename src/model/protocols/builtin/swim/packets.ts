@@ -52,39 +52,27 @@ export const CHECKSUM = 5;
 /** The size up to which a datagram is filled with updates, in bytes. */
 export const BUDGET = 1400;
 
-interface Entry {
-  readonly slot: number;
-  readonly news: MembershipUpdate;
-  readonly bytes: number;
-  /** The insertion order: newer entries have higher numbers. */
-  readonly number: number;
-  sends: number;
-}
-
-/** The updates that a node is still gossiping. */
+/**
+ * The updates that a node is still gossiping, as parallel arrays in ascending order of `ranks`. After a large failure,
+ * a queue has an entry for each lost member, and an object per entry would cost a cache miss each time it is sent.
+ */
 export interface UpdateQueue {
-  /** Sorted by priority, with the next entry to send at the end. */
-  readonly entries: Entry[];
-  readonly bySlot: Map<number, Entry>;
+  readonly ranks: number[];
+  readonly slots: number[];
+  readonly updates: MembershipUpdate[];
   added: number;
 }
 
-export const createQueue = (): UpdateQueue => ({ entries: [], bySlot: new Map(), added: 0 });
+export const createQueue = (): UpdateQueue => ({ ranks: [], slots: [], updates: [], added: 0 });
 
 /**
- * Finds an entry's position in the queue by binary search. Entries that have been sent the fewest times have the
- * highest priority. Ties go to the larger entry, and then to the newer entry.
+ * A rank packs the priority of an entry into one number. Entries that have been sent the fewest times come first. Ties
+ * go to the larger entry (11 bits), and then to the newer entry (29 bits).
  */
-function findPosition({ entries }: UpdateQueue, { sends, bytes, number }: Entry): number {
-  let [low, high] = [0, entries.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    const other = entries[middle];
-    if ((sends - other.sends || other.bytes - bytes || other.number - number) < 0) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}
+const RANK_PER_BYTE = 2 ** 29;
+const RANK_PER_SEND = 2 ** 40;
+const bytesIn = (rank: number): number => Math.floor(rank / RANK_PER_BYTE) & (2 ** 11 - 1);
+const sendsIn = (rank: number): number => -Math.floor(rank / RANK_PER_SEND);
 
 /** Queues an update, replacing any earlier update with the same `slot`. */
 export function enqueue(
@@ -93,11 +81,9 @@ export function enqueue(
   news: MembershipUpdate,
   bytes: number,
 ): void {
-  const old = queue.bySlot.get(slot);
-  if (old !== undefined) queue.entries.splice(findPosition(queue, old), 1);
-  const entry = { slot, news, bytes, number: queue.added++, sends: 0 };
-  queue.bySlot.set(slot, entry);
-  queue.entries.splice(findPosition(queue, entry), 0, entry);
+  const old = queue.slots.indexOf(slot);
+  if (old !== -1) remove(queue, old);
+  merge(queue, [bytes * RANK_PER_BYTE + queue.added++], [slot], [news]);
 }
 
 /**
@@ -109,18 +95,76 @@ export function fillDatagram(
   room: number,
   limit: number,
 ): { news: MembershipUpdate[]; bytes: number } {
-  const { entries, bySlot } = queue;
-  const taken: Entry[] = [];
+  const { ranks, slots, updates } = queue;
+  const news: MembershipUpdate[] = [];
+  const keptRanks: number[] = [];
+  const keptSlots: number[] = [];
   let bytes = 0;
   const last = room - PART - accusationBytes(0);
-  for (let place = entries.length - 1; place >= 0 && bytes <= last; place--) {
-    if (bytes + PART + entries[place].bytes > room) continue;
-    bytes += PART + entries[place].bytes;
-    taken.push(place === entries.length - 1 ? entries.pop()! : entries.splice(place, 1)[0]);
+  for (let place = ranks.length - 1; place >= 0 && bytes <= last; place--) {
+    const rank = ranks[place];
+    if (bytes + PART + bytesIn(rank) > room) {
+      // Skip all entries of this size and number of sends.
+      place = findPosition(ranks, Math.floor(rank / RANK_PER_BYTE) * RANK_PER_BYTE);
+      continue;
+    }
+    bytes += PART + bytesIn(rank);
+    news.push(updates[place]);
+    // Entries that reach the limit are the last ones taken, so the kept entries match the start of `news`.
+    if (sendsIn(rank) + 1 < limit) {
+      keptRanks.push(rank - RANK_PER_SEND);
+      keptSlots.push(slots[place]);
+    }
+    remove(queue, place);
   }
-  for (const entry of taken) {
-    if (++entry.sends >= limit) bySlot.delete(entry.slot);
-    else entries.splice(findPosition(queue, entry), 0, entry);
+  merge(queue, keptRanks, keptSlots, news);
+  return { news, bytes };
+}
+
+/** Returns the number of ranks below `rank`. */
+function findPosition(ranks: readonly number[], rank: number): number {
+  let low = 0;
+  for (let high = ranks.length; low < high; ) {
+    const middle = (low + high) >> 1;
+    if (ranks[middle] < rank) low = middle + 1;
+    else high = middle;
   }
-  return { news: taken.map(({ news }) => news), bytes };
+  return low;
+}
+
+function remove({ ranks, slots, updates }: UpdateQueue, place: number): void {
+  for (; place < ranks.length - 1; place++) {
+    ranks[place] = ranks[place + 1];
+    slots[place] = slots[place + 1];
+    updates[place] = updates[place + 1];
+  }
+  ranks.pop();
+  slots.pop();
+  updates.pop();
+}
+
+/** Inserts entries, which are given in descending order of rank, in one pass from the end of the queue. */
+function merge(
+  { ranks, slots, updates }: UpdateQueue,
+  newRanks: readonly number[],
+  newSlots: readonly number[],
+  newUpdates: readonly MembershipUpdate[],
+): void {
+  let read = ranks.length - 1;
+  for (let index = 0; index < newRanks.length; index++) {
+    ranks.push(0);
+    slots.push(0);
+    updates.push(newUpdates[index]);
+  }
+  let write = ranks.length - 1;
+  for (let index = 0; index < newRanks.length; index++, write--) {
+    for (; read >= 0 && ranks[read] > newRanks[index]; read--, write--) {
+      ranks[write] = ranks[read];
+      slots[write] = slots[read];
+      updates[write] = updates[read];
+    }
+    ranks[write] = newRanks[index];
+    slots[write] = newSlots[index];
+    updates[write] = newUpdates[index];
+  }
 }

@@ -68,6 +68,7 @@ const OLD_SEQUENCE = 256;
  */
 const REFUTATION = -1;
 const NO_UPDATE = -1;
+const NOBODY: readonly number[] = [];
 
 interface Probe {
   readonly kind: 'probe';
@@ -89,13 +90,10 @@ interface Suspicion {
   readonly kind: 'suspicion';
   readonly member: number;
   readonly since: number;
-  /**
-   * `shortest` is the minimum suspicion timeout. The timeout shrinks to this minimum once `expected` other nodes have
-   * confirmed the suspicion.
-   */
-  readonly shortest: number;
-  readonly expected: number;
-  readonly accusers: number[];
+  /** The number of members when the suspicion began, which determines its timeout. */
+  readonly count: number;
+  /** The nodes that suspect the member. Null once so many do that the timeout is at its minimum. */
+  accusers: readonly number[] | null;
 }
 
 interface State {
@@ -165,6 +163,7 @@ export default {
   ...SETTINGS,
   membership: { views: 'full', bytesPerMember: 6, supersedes: true },
   kinds: ['ping', 'ack', 'ping_req', 'nack', 'gossip', 'tcp_ping', 'tcp_ack', 'push_pull'],
+  immutableMessages: true,
   description: DESCRIPTION,
   estimateCost: ({ probeInterval }) => ({
     heap: { node: 1700 },
@@ -418,7 +417,7 @@ function spread(node: Node, news: MembershipUpdate, slot = news.member): void {
  */
 function scheduleGossip(node: Node): void {
   const { state } = node;
-  if (state.isGossipDue || state.queue.entries.length === 0) return;
+  if (state.isGossipDue || state.queue.slots.length === 0) return;
   state.isGossipDue = true;
   node.setTimer(untilTick(node.now, state.phase, node.parameters.gossipInterval), GOSSIP);
 }
@@ -444,7 +443,7 @@ function sendProbe(
   payloadBytes = 0,
 ): void {
   const baseBytes = probeBytes(kind, sequence) + payloadBytes;
-  if (node.state.queue.entries.length === 0) {
+  if (node.state.queue.slots.length === 0) {
     node.sendDatagram(peer, { kind, sequence, target, news: null }, baseBytes);
     return;
   }
@@ -522,38 +521,39 @@ function onSuspect(node: Node, news: MembershipUpdate): void {
   let suspicion = suspicions.get(member);
   if (suspicion === undefined) {
     accept(node, news);
-    suspicion = createSuspicion(node, member, members.length);
+    suspicion = {
+      kind: 'suspicion',
+      member,
+      since: node.now,
+      count: members.length,
+      accusers: NOBODY,
+    };
     suspicions.set(member, suspicion);
   } else {
-    const { accusers, expected } = suspicion;
-    if (accusers.length > expected || accusers.includes(accuser)) return;
+    if (suspicion.accusers === null || suspicion.accusers.includes(accuser)) return;
     spread(node, news);
   }
-  suspicion.accusers.push(accuser);
-  node.setTimer(
-    Math.max(0, suspicion.since + computeSuspicionTimeout(suspicion) - node.now),
-    suspicion,
-  );
+  addAccuser(node, suspicion, accuser);
 }
 
-function createSuspicion({ now, parameters }: Node, member: number, count: number): Suspicion {
-  const { suspicionMult, probeInterval, lifeguard } = parameters;
+/** Sets a suspicion's timer. Every accuser after the first counts as a confirmation, which shortens the timeout. */
+function addAccuser(node: Node, suspicion: Suspicion, accuser: number): void {
+  const { suspicionMult, probeInterval, lifeguard } = node.parameters;
+  const { since, count } = suspicion;
   // memberlist truncates the logarithm to three decimals. Adding 1e-9 ensures that a rounding error does not make the
   // truncated value too low when `count` is an exact power of ten.
   const scale = Math.max(1, Math.floor((1000 * log(count)) / Math.LN10 + 1e-9) / 1000);
   const expected = lifeguard && count >= suspicionMult ? Math.max(0, suspicionMult - 2) : 0;
-  const shortest = suspicionMult * scale * probeInterval;
-  return { kind: 'suspicion', member, since: now, shortest, expected, accusers: [] };
-}
-
-/** Returns the timeout of a suspicion, in milliseconds. Every accuser after the first counts as a confirmation. */
-function computeSuspicionTimeout({ shortest, expected, accusers }: Suspicion): number {
-  if (accusers.length > expected) return shortest;
-  return (
-    shortest *
-    (UNCONFIRMED_TIMEOUT_MULT -
-      ((UNCONFIRMED_TIMEOUT_MULT - 1) * log(accusers.length)) / log(expected + 1))
-  );
+  const confirmations = suspicion.accusers!.length;
+  let timeout = suspicionMult * scale * probeInterval;
+  if (confirmations < expected) {
+    // `push` would reserve room for 16 more accusers in each of up to n² suspicions.
+    suspicion.accusers = suspicion.accusers!.concat([accuser]);
+    timeout *=
+      UNCONFIRMED_TIMEOUT_MULT -
+      ((UNCONFIRMED_TIMEOUT_MULT - 1) * log(confirmations + 1)) / log(expected + 1);
+  } else suspicion.accusers = null;
+  node.setTimer(Math.max(0, since + timeout - node.now), suspicion);
 }
 
 function onSuspicionTimeout(node: Node, suspicion: Suspicion): void {
@@ -642,7 +642,7 @@ function createPushPullMessage(
   const list: PushPullMessage = {
     ...head,
     kind: 'push_pull',
-    entries: members.entries,
+    entries: members.entries.slice(),
     updates: [...updates],
   };
   return [list, listBytes(members.length, node.itemBytes)];
