@@ -62,6 +62,10 @@ interface State {
   /** The neighbors that the node is currently connected to. */
   readonly peers: Set<number>;
   readonly mesh: Set<number>;
+  /** The peers outside the mesh. Null if `peers` or `mesh` has changed since they were listed. */
+  others: readonly number[] | null;
+  /** Whether the latest heartbeat found nothing to repair in the mesh, and the mesh has not changed since. */
+  isMeshSound: boolean;
   /** The time at which each peer's backoff expires. */
   readonly backoff: Map<number, number>;
   /**
@@ -178,6 +182,7 @@ export default {
     pulled_items: 'items that a node first received by pulling them with IWANT',
     dropped_frames: 'frames that a node dropped because the outbound queue to a peer was full',
   },
+  immutableMessages: true,
   libraryLimits: GO_LIMITS,
   description: {
     title: 'GossipSub',
@@ -213,6 +218,8 @@ export default {
     return {
       peers,
       mesh: new Set(),
+      others: null,
+      isMeshSound: false,
       backoff: new Map(),
       cache: new Map(),
       validating: new Map(),
@@ -244,7 +251,7 @@ export default {
       case 'subscribe':
         // SUBSCRIBE means that the sender has opened a new connection. Any mesh link to the sender ended with the old
         // connection, so remove it.
-        node.state.mesh.delete(from);
+        setInMesh(node.state, from, false);
     }
   },
 
@@ -253,12 +260,13 @@ export default {
   // As in go-libp2p-pubsub, a peer's backoff is kept when the connection to the peer is lost.
   unreachable({ state }, peer) {
     state.peers.delete(peer);
-    state.mesh.delete(peer);
+    setInMesh(state, peer, false);
   },
 
   reachable(node, peer) {
     if (node.state.peers.has(peer)) return;
     node.state.peers.add(peer);
+    node.state.others = null;
     node.send(peer, SUBSCRIBE, SUBSCRIBE_BYTES);
   },
 
@@ -308,44 +316,52 @@ function admit(node: Node, peer: number): boolean {
 
 // Items
 
-const hasSeen = (node: Node, item: Item): boolean =>
-  node.has(item) || node.state.validating.has(item);
+const isValidating = (node: Node, item: Item): boolean =>
+  node.parameters.validate > 0 && node.state.validating.has(item);
+const hasSeen = (node: Node, item: Item): boolean => node.has(item) || isValidating(node, item);
+const usesIDontWant = ({ parameters, itemBytes }: Node): boolean =>
+  parameters.idontwant && itemBytes >= IDONTWANT_THRESHOLD;
 
 function onItem(node: Node, from: number, item: Item): void {
-  const { mesh, validating } = node.state;
   if (node.has(item)) return void node.deliver(item, from);
-  if (validating.has(item)) return void validating.get(item)!.push(from);
+  const { mesh, validating } = node.state;
+  const { validate, outboundQueue } = node.parameters;
+  if (isValidating(node, item)) return void validating.get(item)!.push(from);
 
-  const { idontwant, validate, outboundQueue } = node.parameters;
-  if (idontwant && node.itemBytes >= IDONTWANT_THRESHOLD) {
+  if (usesIDontWant(node)) {
+    const message: Message = { kind: 'idontwant', item };
     for (const peer of mesh) {
       if (peer === from || !admit(node, peer)) continue;
-      const message: Message = { kind: 'idontwant', item };
       if (outboundQueue === 0) node.send(peer, message, wantBytes(1));
       else node.sendUrgent(peer, message, wantBytes(1));
     }
   }
-  validating.set(item, [from]);
-  if (validate === 0) onValidated(node, item);
-  else node.setTimer(validate, item);
+  if (validate === 0) accept(node, item, [from]);
+  else {
+    validating.set(item, [from]);
+    node.setTimer(validate, item);
+  }
+}
+
+function onValidated(node: Node, item: Item): void {
+  const { validating } = node.state;
+  accept(node, item, validating.get(item)!);
+  validating.delete(item);
 }
 
 /**
  * Delivers and forwards a validated item. As in the Go library, the item is even forwarded to peers that sent a
  * duplicate of it while it was being validated.
  */
-function onValidated(node: Node, item: Item): void {
-  const { mesh, validating } = node.state;
-  const senders = validating.get(item)!;
-  validating.delete(item);
+function accept(node: Node, item: Item, senders: readonly number[]): void {
   for (const sender of senders) node.deliver(item, sender);
-  forward(node, item, mesh, senders[0]);
+  forward(node, item, node.state.mesh, senders[0]);
 }
 
 function forward(node: Node, item: Item, peers: ReadonlySet<number>, from: number): void {
   const { cache, unwanted, window } = node.state;
   cache.set(item, { window, pulledBy: [] });
-  const unwilling = unwanted.get(item);
+  const unwilling = usesIDontWant(node) ? unwanted.get(item) : undefined;
   const bytes = messageBytes(node.itemBytes);
   for (const peer of peers)
     if (peer !== from && !unwilling?.has(peer) && admit(node, peer)) node.send(peer, item, bytes);
@@ -362,13 +378,13 @@ function emitGossip(node: Node): void {
   const items: Item[] = [];
   for (const [item, cached] of cache) if (window - cached.window < GOSSIP_WINDOWS) items.push(item);
   if (items.length === 0) return;
-  const others: number[] = [];
-  for (const peer of peers) if (!mesh.has(peer)) others.push(peer);
+  node.state.others ??= [...peers].filter((peer) => !mesh.has(peer));
+  const { others } = node.state;
   const targets = Math.max(node.parameters.dLazy, Math.floor(GOSSIP_FACTOR * others.length));
   const bytes = ihaveBytes(items.length);
-  for (const peer of node.sample(others, targets)) {
-    if (admit(node, peer)) node.send(peer, { kind: 'ihave', items }, bytes);
-  }
+  const message: Message = { kind: 'ihave', items };
+  for (const peer of node.sample(others, targets))
+    if (admit(node, peer)) node.send(peer, message, bytes);
 }
 
 /**
@@ -376,9 +392,9 @@ function emitGossip(node: Node): void {
  * missing item.
  */
 function onIHave(node: Node, from: number, announced: readonly Item[]): void {
+  if (announced.every((item) => hasSeen(node, item)) || !admit(node, from)) return;
   const items = announced.filter((item) => !hasSeen(node, item));
-  if (items.length > 0 && admit(node, from))
-    node.send(from, { kind: 'iwant', items }, wantBytes(items.length));
+  node.send(from, { kind: 'iwant', items }, wantBytes(items.length));
 }
 
 function onIWant(node: Node, from: number, wanted: readonly Item[]): void {
@@ -404,13 +420,20 @@ function onAnswer(node: Node, from: number, items: readonly Item[]): void {
 
 // The mesh
 
+function setInMesh(state: State, peer: number, isInMesh: boolean): void {
+  if (isInMesh) state.mesh.add(peer);
+  else state.mesh.delete(peer);
+  state.others = null;
+  state.isMeshSound = false;
+}
+
 function onGraft(node: Node, from: number): void {
   const { peers, mesh, backoff } = node.state;
   if (mesh.has(from) || !peers.has(from)) return;
   const isBackingOff = node.now < (backoff.get(from) ?? 0);
   const isFull = mesh.size >= node.parameters.dHigh && !node.hasDialed(from);
   if (isBackingOff || isFull) prune(node, from);
-  else mesh.add(from);
+  else setInMesh(node.state, from, true);
 }
 
 /** Grafts up to `wanted` random peers that are outside the mesh and not in backoff. */
@@ -420,7 +443,7 @@ function graft(node: Node, wanted: number, isFit = (_peer: number) => true): voi
     (peer) => !mesh.has(peer) && !backoff.has(peer) && isFit(peer),
   );
   for (const peer of node.sample(candidates, wanted)) {
-    mesh.add(peer);
+    setInMesh(node.state, peer, true);
     node.send(peer, { kind: 'graft' }, GRAFT_BYTES);
   }
 }
@@ -431,7 +454,7 @@ function prune(node: Node, peer: number): void {
 }
 
 function backOff({ state, now }: Node, peer: number): void {
-  state.mesh.delete(peer);
+  setInMesh(state, peer, false);
   state.backoff.set(peer, now + BACKOFF_MS);
 }
 
@@ -450,28 +473,31 @@ function maintainMesh(node: Node): void {
     let lacking = dOut;
     for (const peer of mesh) if (lacking > 0 && isOutbound(peer)) lacking--;
     if (lacking > 0) graft(node, lacking, isOutbound);
+    else node.state.isMeshSound = mesh.size < dHigh;
   }
 }
 
 // The heartbeat
 
 function heartbeat(node: Node): void {
-  const { backoff, window } = node.state;
+  const { backoff, window, isMeshSound } = node.state;
   if ((window + 1) % BACKOFF_SWEEP_HEARTBEATS === 0) {
     for (const [peer, end] of backoff) if (end + BACKOFF_SLACK_MS < node.now) backoff.delete(peer);
   }
-  maintainMesh(node);
+  if (!isMeshSound) maintainMesh(node);
   emitGossip(node);
   openWindow(node);
   node.setTimer(node.parameters.heartbeat, 'heartbeat');
 }
 
-function openWindow({ state, parameters }: Node): void {
+function openWindow(node: Node): void {
+  const { state, parameters } = node;
   const { cache, unwanted } = state;
   const window = ++state.window;
   for (const [item, cached] of cache) {
     if (window - cached.window >= parameters.windows) cache.delete(item);
   }
+  if (!usesIDontWant(node)) return;
   for (const [item, peers] of unwanted) {
     for (const [peer, since] of peers)
       if (window - since >= IDONTWANT_HEARTBEATS) peers.delete(peer);

@@ -14,6 +14,7 @@
  */
 import type { Belief, MembershipNode, MembershipProtocol } from '../protocol.ts';
 import { varint } from './frames.ts';
+import { remove } from './peer-list.ts';
 
 type Values = Readonly<
   Record<
@@ -195,6 +196,7 @@ export default {
   },
   membership: { views: 'partial' },
   kinds: KINDS,
+  immutableMessages: true,
   warmUp: WARM_UP,
   description: {
     title: 'HyParView',
@@ -485,10 +487,3 @@ function addPassive(node: Node, peers: readonly number[], sent: readonly number[
 const isFull = ({ state, parameters }: Node) => state.active.length >= parameters.activeView;
 const randomIndex = (node: Node, { length }: readonly number[]) =>
   Math.floor(node.random() * length);
-
-/** Returns whether the peer was in the list. */
-function remove(peers: number[], peer: number): boolean {
-  const index = peers.indexOf(peer);
-  if (index !== -1) peers.splice(index, 1);
-  return index !== -1;
-}

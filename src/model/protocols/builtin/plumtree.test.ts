@@ -99,9 +99,7 @@ test('repairs the tree after crashes, and keeps nothing of finished items', () =
   const last = trace.filter(({ sent }) => sent >= 21_000);
   assert.is(last.filter(({ kind }) => kind === 'gossip').length, 96);
   assert.not(last.some(({ to }) => lost.includes(to)));
-  assert.ok(
-    states.every(({ missing, awaited, unsent }) => missing.size + awaited.size + unsent.size === 0),
-  );
+  assert.ok(states.every(({ missing, unsent }) => missing.size + unsent.length === 0));
 });
 
 test('a node that its peers have given up gets items again when it is back', () => {

@@ -11,6 +11,7 @@
  */
 import type { Item, TimedNode, TimedProtocol } from '../protocol.ts';
 import { varint } from './frames.ts';
+import { remove } from './peer-list.ts';
 
 /**
  * The sizes of iroh's messages in bytes, excluding the topic and framing. They assume 32-byte ids and hop counts below
@@ -39,15 +40,20 @@ interface Announcement {
   readonly hop: number;
 }
 
+/** An item that has been announced but has not arrived. */
+interface Missing {
+  /** Oldest first. */
+  announcements: Announcement[];
+  /** Whether `graftTimeout` is running. */
+  isAwaited: boolean;
+}
+
 interface State {
-  readonly eager: Set<number>;
-  readonly lazy: Set<number>;
-  /** For each missing item, the announcements received so far, oldest first. */
-  readonly missing: Map<Item, Announcement[]>;
-  /** The items for which `graftTimeout` is running. */
-  readonly awaited: Set<Item>;
-  /** The announcements (IHAVE) that are waiting to be sent in the next batch, by peer. */
-  readonly unsent: Map<number, Copy[]>;
+  readonly eager: number[];
+  readonly lazy: number[];
+  readonly missing: Map<Item, Missing>;
+  /** The items to announce (with IHAVE) in the next batch, each with the peers that were lazy when it arrived. */
+  unsent: { readonly copy: Copy; readonly peers: readonly number[] }[];
 }
 
 type Message =
@@ -100,6 +106,7 @@ export default {
     eager_degree:
       'peers to which a node pushes items at the end of the run; the mean is just under 2 if the links form a tree',
   },
+  immutableMessages: true,
   libraryLimits: {
     library: 'iroh-gossip',
     itemBytes: MAX_MESSAGE_BYTES - (gossipBytes(MAX_MESSAGE_BYTES) - MAX_MESSAGE_BYTES),
@@ -122,11 +129,10 @@ export default {
   },
 
   start: (node) => ({
-    eager: new Set(node.neighbors()),
-    lazy: new Set(),
+    eager: node.neighbors(),
+    lazy: [],
     missing: new Map(),
-    awaited: new Set(),
-    unsent: new Map(),
+    unsent: [],
   }),
 
   publish: (node, item) => spread(node, { item, hop: 0 }, node.id),
@@ -147,19 +153,15 @@ export default {
   timeout: (node, timer) => (timer === 'dispatch' ? dispatch(node) : onOverdue(node, timer)),
 
   unreachable({ state: { eager, lazy, missing } }, lost) {
-    eager.delete(lost);
-    lazy.delete(lost);
-    for (const [item, announcements] of missing) {
-      missing.set(
-        item,
-        announcements.filter(({ peer }) => peer !== lost),
-      );
-    }
+    remove(eager, lost);
+    remove(lazy, lost);
+    for (const entry of missing.values())
+      entry.announcements = entry.announcements.filter(({ peer }) => peer !== lost);
   },
 
   reachable: makeEager,
 
-  end: (node) => node.count('eager_degree', node.state.eager.size),
+  end: (node) => node.count('eager_degree', node.state.eager.length),
 } satisfies TimedProtocol<State, Message, Timer, Values>;
 
 // Spreading
@@ -175,54 +177,78 @@ function onGossip(node: Node, from: number, { item, hop }: Copy): void {
   }
   spread(node, { item, hop: hop + 1 }, from);
   const { missing } = node.state;
-  optimize(node, from, hop + 1, missing.get(item) ?? []);
+  const entry = missing.get(item);
+  if (entry === undefined) return;
+  optimize(node, from, hop + 1, entry.announcements);
   missing.delete(item);
 }
 
 function spread(node: Node, copy: Copy, from: number): void {
   const { eager, lazy, unsent } = node.state;
   for (const peer of eager) if (peer !== from) push(node, peer, copy);
-  for (const peer of lazy) {
-    if (peer === from) continue;
-    if (unsent.size === 0) node.setTimer(node.parameters.dispatchTimeout, 'dispatch');
-    append(unsent, peer, copy);
-  }
+  const peers = lazy.slice();
+  remove(peers, from);
+  if (peers.length === 0) return;
+  if (unsent.length === 0) node.setTimer(node.parameters.dispatchTimeout, 'dispatch');
+  unsent.push({ copy, peers });
 }
 
 function push(node: Node, peer: number, { item, hop }: Copy): void {
   node.send(peer, { kind: 'gossip', item, hop }, gossipBytes(node.itemBytes));
 }
 
+/** Sends each peer one IHAVE with all items that are waiting for it. */
 function dispatch(node: Node): void {
   const { unsent } = node.state;
-  for (const [peer, copies] of unsent) {
-    node.send(peer, { kind: 'ihave', copies }, ihaveBytes(copies.length));
+  node.state.unsent = [];
+  if (unsent.length === 1) {
+    announce(node, unsent[0].peers, [unsent[0].copy]);
+    return;
   }
-  unsent.clear();
+  const byPeer = new Map<number, Copy[]>();
+  for (const { copy, peers } of unsent) {
+    for (const peer of peers) {
+      if (!byPeer.has(peer)) byPeer.set(peer, []);
+      byPeer.get(peer)!.push(copy);
+    }
+  }
+  for (const [peer, copies] of byPeer) announce(node, [peer], copies);
+}
+
+function announce(node: Node, peers: readonly number[], copies: readonly Copy[]): void {
+  const message: Message = { kind: 'ihave', copies };
+  for (const peer of peers) node.send(peer, message, ihaveBytes(copies.length));
 }
 
 // Repair
 
 function onIHave(node: Node, from: number, copies: readonly Copy[]): void {
-  const { missing, awaited } = node.state;
   for (const { item, hop } of copies) {
     if (node.has(item)) continue;
-    append(missing, item, { peer: from, hop });
-    if (!awaited.has(item)) node.setTimer(node.parameters.graftTimeout, item);
-    awaited.add(item);
+    const { missing } = node.state;
+    const entry = missing.get(item);
+    if (!entry?.isAwaited) node.setTimer(node.parameters.graftTimeout, item);
+    if (entry === undefined)
+      missing.set(item, { announcements: [{ peer: from, hop }], isAwaited: true });
+    else {
+      entry.announcements.push({ peer: from, hop });
+      entry.isAwaited = true;
+    }
   }
 }
 
 /**
  * Handles an announced item that has not arrived before the timeout, by sending GRAFT to the earliest announcer that
- * has not been tried yet. As in iroh, the item is not marked as `awaited` while the retry timer runs. An announcement
+ * has not been tried yet. As in iroh, the item is not marked as awaited while the retry timer runs. An announcement
  * that arrives during that time therefore starts a second timer.
  */
 function onOverdue(node: Node, item: Item): void {
-  const { missing, awaited } = node.state;
-  awaited.delete(item);
-  const oldest = missing.get(item)?.shift();
+  if (node.has(item)) return;
+  const { missing } = node.state;
+  const entry = missing.get(item);
+  const oldest = entry?.announcements.shift();
   if (oldest === undefined) return void missing.delete(item);
+  entry!.isAwaited = false;
   graft(node, oldest.peer, { item, hop: oldest.hop });
   node.setTimer(node.parameters.graftRetry, item);
 }
@@ -262,18 +288,10 @@ function prune(node: Node, peer: number): void {
   node.send(peer, { kind: 'prune' }, PRUNE_BYTES);
 }
 
-function makeEager({ state }: Node, peer: number): void {
-  state.lazy.delete(peer);
-  state.eager.add(peer);
+function makeEager({ state: { eager, lazy } }: Node, peer: number): void {
+  if (remove(lazy, peer) || !eager.includes(peer)) eager.push(peer);
 }
 
-function makeLazy({ state }: Node, peer: number): void {
-  state.eager.delete(peer);
-  state.lazy.add(peer);
-}
-
-function append<Entry>(queues: Map<number, Entry[]>, key: number, entry: Entry): void {
-  const queue = queues.get(key);
-  if (queue === undefined) queues.set(key, [entry]);
-  else queue.push(entry);
+function makeLazy({ state: { eager, lazy } }: Node, peer: number): void {
+  if (remove(eager, peer) || !lazy.includes(peer)) lazy.push(peer);
 }
