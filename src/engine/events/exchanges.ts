@@ -3,7 +3,14 @@
  * simulation in rounds, and sends each partner a request. Requests and replies are datagrams. A node does not wait for
  * replies, so its exchanges can overlap.
  */
-import { deriveKey, deriveStreamKey, integer, log, Purpose } from '../../base/random/index.ts';
+import {
+  deriveKey,
+  deriveStreamKey,
+  integer,
+  type Key,
+  log,
+  Purpose,
+} from '../../base/random/index.ts';
 import { degreeOf, reverseEdges, slotOf } from '../../graph/index.ts';
 import { createBehavior } from '../../model/node/behavior.ts';
 import { EMPTY, type Message } from '../../model/node/message.ts';
@@ -75,6 +82,8 @@ export function createExchanges(
     : behavior.partners;
   const picks = deriveStreamKey(configuration, Purpose.choice, repetition);
   const turns = new Uint32Array(nodeCount);
+  /** The keys of recent turns, which all nodes share. */
+  const turnKeys = new Array<{ readonly turn: number; readonly key: Key }>(16);
   // All requests have the same flags, and so do all replies, so datagrams carry only the numbers.
   const request = behavior.createMessage();
   const reply = behavior.createMessage();
@@ -92,9 +101,15 @@ export function createExchanges(
     return rate === 0 ? Infinity : Math.max(1, (-log(1 - node.random()) * period) / rate);
   }
 
+  function keyOfTurn(turn: number): Key {
+    const place = turn % turnKeys.length;
+    if (turnKeys[place]?.turn !== turn) turnKeys[place] = { turn, key: deriveKey([turn], picks) };
+    return turnKeys[place].key;
+  }
+
   function takeTurn(node: Node): void {
     const { id, state: started } = node;
-    const key = deriveKey([turns[id]++], picks);
+    const key = keyOfTurn(turns[id]++);
     const count = partners.choose(isComplete ? 0 : id, values[id], round(), id, key);
     for (let index = 0; index < count; index++) {
       const slot = partners.slots[index];
@@ -137,6 +152,7 @@ export function createExchanges(
   const protocol: TimedProtocol<number, Datagram, number> = {
     summary: 'nodes take turns to start exchanges with their neighbors',
     kinds: EXCHANGE_KINDS,
+    immutableMessages: true,
     drawing: { timerName: () => 'turn' },
     start(node) {
       behavior.restart(node.id);

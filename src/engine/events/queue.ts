@@ -57,10 +57,13 @@ export interface Queue {
   readonly filledWords: Int32Array;
   /**
    * Payloads that do not fit into a word. The event's payload word then holds the bitwise complement of the index into
-   * this array.
+   * this array. Consecutive events with the same payload, such as one message to many peers, share the box
+   * `latestBox`. `boxUsers` counts the events of each box.
    */
   readonly boxes: unknown[];
+  readonly boxUsers: number[];
   readonly freeBoxes: number[];
+  latestBox: number;
 }
 
 /** An allocator for fixed-size blocks. Position 0 serves as the null pointer. */
@@ -102,8 +105,10 @@ export function createQueue(): Queue {
     tails,
     filled: new Int32Array((4 * BUCKETS) / 32),
     filledWords: new Int32Array(4),
-    boxes: [],
-    freeBoxes: [],
+    boxes: [null],
+    boxUsers: [0],
+    freeBoxes: [0],
+    latestBox: 0,
   };
 }
 
@@ -308,17 +313,24 @@ function release(pool: Pool, block: number): void {
 }
 
 function box(queue: Queue, payload: unknown): number {
-  const { boxes, freeBoxes } = queue;
+  const { boxes, boxUsers, freeBoxes, latestBox } = queue;
   queue.weight += OBJECT_WEIGHT - 1;
+  if (boxUsers[latestBox] > 0 && boxes[latestBox] === payload) {
+    boxUsers[latestBox]++;
+    return ~latestBox;
+  }
   const index = freeBoxes.pop() ?? boxes.length;
   boxes[index] = payload;
+  boxUsers[index] = 1;
+  queue.latestBox = index;
   return ~index;
 }
 
 function unbox(queue: Queue, index: number): unknown {
-  const { boxes, freeBoxes } = queue;
+  const { boxes, boxUsers, freeBoxes } = queue;
   queue.weight -= OBJECT_WEIGHT - 1;
   const payload = boxes[index];
+  if (--boxUsers[index] > 0) return payload;
   boxes[index] = null;
   freeBoxes.push(index);
   return payload;
