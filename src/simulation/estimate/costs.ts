@@ -233,7 +233,7 @@ export const HEAP = {
    */
   program: { min: 8 * 2 ** 20, max: 32 * 2 ** 20 },
   /** The heap per node in a run of an exchange protocol, in bytes. */
-  exchanges: { min: 48, max: 200 },
+  exchanges: { min: 40, max: 200 },
   /**
    * The maximum bytes per link if streams have a congestion window: `connection` once, plus `write` for each item in
    * flight on the link.

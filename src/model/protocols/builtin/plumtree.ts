@@ -67,6 +67,8 @@ type Timer = 'dispatch' | Item;
 
 type Node = TimedNode<State, Message, Timer, Values>;
 
+const PRUNE: Message = { kind: 'prune' };
+
 const duration = (description: string, value: number) =>
   ({ description, type: 'duration', default: value, minimum: 0 }) as const;
 
@@ -119,7 +121,7 @@ export default {
     ],
   },
   estimateCost: () => ({
-    heap: { node: 830, peer: 20, link: 40, overlap: 45 },
+    heap: { node: 380, peer: 4, busy: 100, link: 4, overlap: 45 },
     minCopies: 1,
     onFullViews: { bytes: 750, waiting: 8 },
   }),
@@ -185,7 +187,7 @@ function onGossip(node: Node, from: number, { item, hop }: Copy): void {
 
 function spread(node: Node, copy: Copy, from: number): void {
   const { eager, lazy, unsent } = node.state;
-  for (const peer of eager) if (peer !== from) push(node, peer, copy);
+  push(node, eager, copy, from);
   const peers = lazy.slice();
   remove(peers, from);
   if (peers.length === 0) return;
@@ -193,8 +195,10 @@ function spread(node: Node, copy: Copy, from: number): void {
   unsent.push({ copy, peers });
 }
 
-function push(node: Node, peer: number, { item, hop }: Copy): void {
-  node.send(peer, { kind: 'gossip', item, hop }, gossipBytes(node.itemBytes));
+function push(node: Node, peers: readonly number[], { item, hop }: Copy, except = node.id): void {
+  const message: Message = { kind: 'gossip', item, hop };
+  for (const peer of peers)
+    if (peer !== except) node.send(peer, message, gossipBytes(node.itemBytes));
 }
 
 /** Sends each peer one IHAVE with all items that are waiting for it. */
@@ -255,7 +259,7 @@ function onOverdue(node: Node, item: Item): void {
 
 function onGraft(node: Node, from: number, wanted: Copy | null): void {
   makeEager(node, from);
-  if (wanted !== null && node.has(wanted.item)) push(node, from, wanted);
+  if (wanted !== null && node.has(wanted.item)) push(node, [from], wanted);
 }
 
 /**
@@ -285,7 +289,7 @@ function graft(node: Node, peer: number, wanted: Copy | null): void {
 
 function prune(node: Node, peer: number): void {
   makeLazy(node, peer);
-  node.send(peer, { kind: 'prune' }, PRUNE_BYTES);
+  node.send(peer, PRUNE, PRUNE_BYTES);
 }
 
 function makeEager({ state: { eager, lazy } }: Node, peer: number): void {
