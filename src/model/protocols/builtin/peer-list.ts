@@ -3,9 +3,6 @@
 /** Removes a peer and keeps the order of the others. Returns whether the peer was in the list. */
 export function remove(peers: number[], peer: number): boolean {
   const index = peers.indexOf(peer);
-  if (index === -1) return false;
-  // `splice` would allocate an array for the removed peer.
-  for (let place = index + 1; place < peers.length; place++) peers[place - 1] = peers[place];
-  peers.pop();
-  return true;
+  if (index !== -1) peers.splice(index, 1);
+  return index !== -1;
 }

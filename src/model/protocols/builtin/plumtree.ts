@@ -188,8 +188,7 @@ function onGossip(node: Node, from: number, { item, hop }: Copy): void {
 function spread(node: Node, copy: Copy, from: number): void {
   const { eager, lazy, unsent } = node.state;
   push(node, eager, copy, from);
-  const peers = lazy.slice();
-  remove(peers, from);
+  const peers = lazy.filter((peer) => peer !== from);
   if (peers.length === 0) return;
   if (unsent.length === 0) node.setTimer(node.parameters.dispatchTimeout, 'dispatch');
   unsent.push({ copy, peers });
@@ -197,8 +196,8 @@ function spread(node: Node, copy: Copy, from: number): void {
 
 function push(node: Node, peers: readonly number[], { item, hop }: Copy, except = node.id): void {
   const message: Message = { kind: 'gossip', item, hop };
-  for (const peer of peers)
-    if (peer !== except) node.send(peer, message, gossipBytes(node.itemBytes));
+  const bytes = gossipBytes(node.itemBytes);
+  for (const peer of peers) if (peer !== except) node.send(peer, message, bytes);
 }
 
 /** Sends each peer one IHAVE with all items that are waiting for it. */

@@ -133,14 +133,11 @@ function findPosition(ranks: readonly number[], rank: number): number {
 }
 
 function remove({ ranks, slots, updates }: UpdateQueue, place: number): void {
-  for (; place < ranks.length - 1; place++) {
-    ranks[place] = ranks[place + 1];
-    slots[place] = slots[place + 1];
-    updates[place] = updates[place + 1];
-  }
-  ranks.pop();
-  slots.pop();
-  updates.pop();
+  if (place === ranks.length - 1) {
+    ranks.pop();
+    slots.pop();
+    updates.pop();
+  } else for (const column of [ranks, slots, updates]) column.splice(place, 1);
 }
 
 /** Inserts entries, which are given in descending order of rank, in one pass from the end of the queue. */
