@@ -24,6 +24,14 @@ export const MORE_PROTOCOL_ROWS: Readonly<Record<string, string>> = {
 const START_UP = '--nodes 4 --peers 2 --items 1 --protocol flood';
 const PAIRS = 3;
 
+const once = (flags: string): string[] => [
+  ...flags.split(' '),
+  '--repetitions',
+  '1',
+  '--seed',
+  '1',
+];
+
 /** Makes a process print its CPU time and peak memory as its last line. */
 const REPORT_USAGE =
   'data:text/javascript,process.on("exit",()=>console.error("\\n"+JSON.stringify(process.resourceUsage())))';
@@ -44,14 +52,14 @@ interface Usage {
  * @param folder a temporary folder
  */
 export function measureProtocols(names: readonly string[], folder: string, beside?: string): void {
-  const checkouts = ['.', ...(beside === undefined ? [] : [beside])];
-  const run = (checkout: string, flags: readonly string[]) => runIn(checkout, flags, folder);
-  const once = (flags: string) => [...flags.split(' '), '--repetitions', '1', '--seed', '1'];
-  const startUps = checkouts.map((checkout) =>
-    median(Array.from({ length: 5 }, () => run(checkout, once(START_UP)).seconds)),
-  );
+  const run = (checkout: string, flags: readonly string[]) => {
+    // The speed of a shared machine drifts, so each command has its own measurement of the start.
+    const startUp = runIn(checkout, once(START_UP), folder).seconds;
+    const usage = runIn(checkout, flags, folder);
+    return { ...usage, seconds: usage.seconds - startUp };
+  };
   console.log(
-    `\nWhole commands with one run. Medians of ${PAIRS}; seconds of CPU, less ${startUps[0].toFixed(2)} s to start.`,
+    `\nWhole commands with one run. Medians of ${PAIRS}; seconds of CPU, less those to start.`,
   );
   row(
     'row',
@@ -65,9 +73,9 @@ export function measureProtocols(names: readonly string[], folder: string, besid
       const theirs = beside === undefined ? undefined : run(beside, flags);
       if (theirs) flags = ['--from', join(theirs.results, 'manifest.json')];
       const ours = run('.', flags);
-      const seconds = ours.seconds - startUps[0];
+      const { seconds } = ours;
       if (theirs === undefined) return [seconds, ours.peak];
-      const speedUp = (theirs.seconds - startUps[1]) / seconds;
+      const speedUp = theirs.seconds / seconds;
       return [
         seconds,
         ours.peak,
