@@ -87,6 +87,7 @@ export function createExchanges(
   // All requests have the same flags, and so do all replies, so datagrams carry only the numbers.
   const request = behavior.createMessage();
   const reply = behavior.createMessage();
+  const copyNumbers = createNumbersCopier();
 
   const round = () => 1 + Math.floor((driver.now() - time.warmUp) / period);
   const hopCount = (id: number, { flags }: Message) => (flags & EMPTY ? 0 : agreement.hopsFrom(id));
@@ -237,10 +238,28 @@ function createCompleteGraphPartners({ configuration }: RunContext, fanOut: numb
 // A message has only a few numbers, and for such short arrays a plain loop is several times as fast as the typed array
 // methods.
 
-function copyNumbers({ numbers }: Message): number[] {
-  const list = new Array<number>(numbers.length);
-  for (let index = 0; index < list.length; index++) list[index] = numbers[index];
-  return list;
+/**
+ * Returns a function that copies the numbers of a message. Most nodes send one of a few values, so it returns a recent
+ * copy if that has the same numbers.
+ */
+function createNumbersCopier(): (message: Message) => readonly number[] {
+  let latest: readonly number[] = [];
+  let previous = latest;
+  return ({ numbers }) => {
+    if (areEqual(latest, numbers)) return latest;
+    if (areEqual(previous, numbers)) return previous;
+    const list = new Array<number>(numbers.length);
+    for (let index = 0; index < list.length; index++) list[index] = numbers[index];
+    previous = latest;
+    latest = list;
+    return list;
+  };
+}
+
+function areEqual(list: readonly number[], numbers: Message['numbers']): boolean {
+  for (let index = 0; index < numbers.length; index++)
+    if (!Object.is(list[index], numbers[index])) return false;
+  return true;
 }
 
 function fill({ numbers }: Message, list: readonly number[]): void {

@@ -86,11 +86,12 @@ const MAX_MESSAGE_BYTES = 2 ** 40;
  */
 export function createPost(
   run: RunContext,
-  { kinds = [], immutableMessages = false }: TimedProtocol,
+  protocol: TimedProtocol,
   scheduler: Scheduler,
   incarnations: Uint32Array,
 ): Post {
   const { configuration, time, repetition, faults, onMessage, onWaits, hosting } = run;
+  const { kinds = [], immutableMessages = false } = protocol;
   const { event } = scheduler.queue;
   const { nodeCount } = configuration.graph;
   const { warmUp } = time;
