@@ -35,9 +35,9 @@ const testOnNode = 'Deno' in globalThis ? test.skip : test;
 testOnNode('both fixes of the refusal work', () =>
   inFolder({}, async (folder) => {
     const command = 'run --protocol plumtree --items 2 --repetitions 1 --seed 1 --nodes';
-    const { output } = runWithHeap(48, `${command} 15000`, folder);
+    const { output } = runWithHeap(48, `${command} 60000`, folder);
     const [, heap, nodes] = /needs at least.*size=(\d+), or use --nodes (\d+)/.exec(output);
-    assert.is(runWithHeap(heap, `${command} 15000`, folder).status, 0);
+    assert.is(runWithHeap(heap, `${command} 60000`, folder).status, 0);
     assert.is(runWithHeap(48, `${command} ${nodes}`, folder).status, 0);
   }),
 );
