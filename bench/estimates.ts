@@ -1,6 +1,6 @@
 /**
  * Compares the time and the size of results that `gossip plan` estimates with those of `gossip run`: node
- * bench/estimates.ts. Fails if more than two times are wrong by more than a factor of 2. Needs an idle machine.
+ * bench/estimates.ts. Fails if the time is wrong by more than a factor of 2. Needs an idle machine.
  */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
@@ -11,13 +11,13 @@ import type { Needs } from '../src/simulation/estimate/index.ts';
 import { benchGraph } from './workload.ts';
 
 const FACTOR = 2;
-const MAX_WRONG = 2;
 const program = fileURLToPath(new URL('../bin/gossip.js', import.meta.url));
 const folder = mkdtempSync(join(tmpdir(), 'gossip-plan-'));
 
 const gnutella = 'examples/gnutella.yaml';
 const [small, medium, large] = [1000, 10_000, 100_000].map(randomGraph);
 const SIMULATIONS = [
+  ['examples/karate.yaml'],
   ['examples/karate.yaml', '--repetitions', '5000'],
   ['examples/karate.yaml', '--visualize', '--repetitions', '2'],
   [gnutella, '--repetitions', '1000', '--start', 'source'],
@@ -27,7 +27,10 @@ const SIMULATIONS = [
   [large, '--repetitions', '50'],
   [large, '--algorithm', 'weighted_factor', '--favor', 'inside', '--repetitions', '30'],
   [medium, '--loss', '0.1', '--schedule', 'asynchronous', '--repetitions', '200'],
+  ['examples/karate.yaml', '--on', 'processes', '--repetitions', '100'],
+  [gnutella, '--on', 'processes', '--nodes-per-host', '10', '--repetitions', '30'],
   [small, '--on', 'processes', '--nodes-per-host', '250', '--repetitions', '200'],
+  [small, '--on', 'processes', '--processes', '4', '--repetitions', '100'],
   [small, '--on', 'processes', '--nodes-per-host', '50', '--algorithm', 'default_memory'],
   [medium, '--on', 'processes', '--nodes-per-host', '1000', '--repetitions', '20'],
   ...[
@@ -62,7 +65,7 @@ try {
   console.log(
     `${SIMULATIONS.length - wrong} of ${SIMULATIONS.length} within a factor of ${FACTOR}`,
   );
-  if (wrong > MAX_WRONG) process.exitCode = 1;
+  if (wrong > 0) process.exitCode = 1;
 } finally {
   rmSync(folder, { recursive: true });
 }
