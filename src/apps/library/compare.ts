@@ -7,7 +7,7 @@ import { resolveBaseline } from '../../analysis/compare/groups.ts';
 import { buildCompletedSamples } from '../../analysis/compare/samples.ts';
 import { parseStatistic } from '../../analysis/compare/statistic.ts';
 import { inputError } from '../../base/errors/index.ts';
-import { LISTABLE_SETTINGS, planCombinations } from '../../simulation/plan/combinations.ts';
+import { planCombinations, splitListable } from '../../simulation/plan/combinations.ts';
 import { checkOptions } from './check-options.ts';
 import type { Sweep, TimedOptions } from './options.ts';
 import type { GraphInput } from './read-graph.ts';
@@ -120,22 +120,18 @@ export async function compare(
     string,
     unknown
   >;
-  const isListed = ([field]: [string, unknown]) =>
-    LISTABLE_SETTINGS.some((listed) => listed === field) &&
-    !UNSWEPT_OPTIONS.some((option) => option === field);
-  const fields = Object.entries(given);
-  const values = [
-    ...fields.filter(isListed),
-    ...Object.entries(faults!).map(([fault, value]) => [`faults.${fault}`, value] as const),
-  ];
-  const [empty] = values.find(([, value]) => Array.isArray(value) && value.length === 0) ?? [];
+  const faultFields = Object.entries(faults!).map(([fault, value]) => [`faults.${fault}`, value]);
+  const { values, fields } = splitListable(
+    { ...given, ...Object.fromEntries(faultFields) },
+    UNSWEPT_OPTIONS,
+  );
+  const [empty] =
+    Object.entries(values).find(([, value]) => Array.isArray(value) && value.length === 0) ?? [];
   if (empty !== undefined) throw inputError(`${empty}: the list is empty: give at least one value`);
   const planning = await planCombinations({
     ...request,
-    values: Object.fromEntries(values),
-    groups: [
-      { ...overrides, fields: Object.fromEntries(fields.filter((field) => !isListed(field))) },
-    ],
+    values,
+    groups: [{ ...overrides, fields }],
   });
 
   const { outcome, by, minimize, baseline, details } = options;

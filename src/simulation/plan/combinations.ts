@@ -53,10 +53,18 @@ export const LISTABLE_SETTINGS = [
   ]),
 ] as Exclude<SettingName, NamesWith<{ role: 'parameter' } | { singleValueReason: string }>>[];
 
-/** Splits settings into the `values` of a `CombinationRequest`, and the `fields` that take only one value. */
-export function splitListable(settings: Fields): { values: Fields; fields: Fields } {
+/**
+ * Splits settings into the `values` of a `CombinationRequest`, and the `fields` that take only one value.
+ *
+ * @param whole settings whose array is one value, even though they could be listed
+ */
+export function splitListable(
+  settings: Fields,
+  whole: readonly string[] = [],
+): { values: Fields; fields: Fields } {
+  const listable: string[] = LISTABLE_SETTINGS.filter((field) => !whole.includes(field));
   const { values = [], fields = [] } = Object.groupBy(Object.entries(settings), ([path]) =>
-    LISTABLE_SETTINGS.some((field) => field === path.split('.')[0]) ? 'values' : 'fields',
+    listable.includes(path.split('.')[0]) ? 'values' : 'fields',
   );
   return { values: Object.fromEntries(values), fields: Object.fromEntries(fields) };
 }
@@ -191,7 +199,10 @@ export function cartesianProduct(lists: Lists): Fields[] {
 
 /** Returns the number of combinations of values. Each field has a list of values, or a single one. */
 export function countCombinations(values: Fields): number {
-  return Object.values(values).reduce<number>((count, list) => count * [list].flat().length, 1);
+  return Object.values(values).reduce<number>(
+    (count, list) => count * (Array.isArray(list) ? list.length : 1),
+    1,
+  );
 }
 
 function rejectTooMany(lists: Lists, groups: readonly Overrides[], simulations: number): void {
