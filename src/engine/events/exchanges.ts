@@ -235,12 +235,10 @@ function createCompleteGraphPartners({ configuration }: RunContext, fanOut: numb
   return createPartners({ offsets, neighbors, tables: null, memory: null }, null, fanOut, null);
 }
 
-// A message has only a few numbers, and for such short arrays a plain loop is several times as fast as the typed array
-// methods.
-
 /**
  * Returns a function that copies the numbers of a message. Most nodes send one of a few values, so it returns a recent
- * copy if that has the same numbers.
+ * copy if that has the same numbers. For so few numbers, plain loops are several times as fast as the typed array
+ * methods.
  */
 function createNumbersCopier(): (message: Message) => readonly number[] {
   let latest: readonly number[] = [];

@@ -121,7 +121,7 @@ export function fillDatagram(
   return { news, bytes };
 }
 
-/** Returns the number of ranks below `rank`. */
+/** Returns the number of ranks below `rank`. Like a custom protocol, this one cannot import the engine's search. */
 function findPosition(ranks: readonly number[], rank: number): number {
   let low = 0;
   for (let high = ranks.length; low < high; ) {

@@ -90,7 +90,10 @@ interface Suspicion {
   readonly kind: 'suspicion';
   readonly member: number;
   readonly since: number;
-  /** The number of members when the suspicion began, which determines its timeout. */
+  /**
+   * The number of members when the suspicion began, which determines its timeout. Storing the timeout instead would
+   * cost a boxed number in each of up to n² suspicions.
+   */
   readonly count: number;
   /** The nodes that suspect the member. Null once so many do that the timeout is at its minimum. */
   accusers: readonly number[] | null;

@@ -6,7 +6,7 @@ import type { Trial } from './questions.ts';
 
 /** Returns the shell commands that reproduce a trial's results. */
 export function formatTrialCommands(trial: Trial): string[] {
-  return listCommandOptions(trial).map(formatOptions);
+  return listCommandOptions(trial).map(formatCommand);
 }
 
 /** Returns a link to the form New simulation for each of those commands. */
@@ -40,7 +40,7 @@ function listCommandOptions({ sides, change }: Trial): TimedOptions[] {
   return [{ ...shared, protocol: all.map(({ protocol }) => protocol).join() }];
 }
 
-function formatOptions({
+function formatCommand({
   faults,
   parameters,
   repetitions,
