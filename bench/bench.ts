@@ -29,8 +29,10 @@ It writes two profiles; the row's has the later time in its name.
 
 Timed protocols, as whole commands:
   --protocols [a,b,…] [--beside <checkout>]
-                       all of ${Object.keys(PROTOCOL_ROWS).join(', ')},
-                       or some of them and of ${Object.keys(MORE_PROTOCOL_ROWS).join(', ')}
+                       all, or some of the default rows:
+                       ${Object.keys(PROTOCOL_ROWS).join(', ')}
+                       and of these:
+                       ${Object.keys(MORE_PROTOCOL_ROWS).join(', ')}
 
 One of the other measurements:
   --time               the event engine up to a million nodes, and with many items
@@ -113,12 +115,17 @@ function createFolder(): string {
 }
 
 function parseProtocolRows(list?: string): string[] {
-  const known = Object.keys({ ...PROTOCOL_ROWS, ...MORE_PROTOCOL_ROWS });
-  const names = list?.split(',') ?? Object.keys(PROTOCOL_ROWS);
+  if (list === undefined) return Object.keys(PROTOCOL_ROWS);
+  return parseRows('--protocols', list, Object.keys({ ...PROTOCOL_ROWS, ...MORE_PROTOCOL_ROWS }));
+}
+
+/** Returns the names in the list that a flag gives: `all`, or some of the known names. */
+function parseRows(flag: string, list: string, known: string[]): string[] {
+  const names = list === 'all' ? known : list.split(',');
   const unknown = names.find((name) => !known.includes(name));
   if (unknown === undefined) return names;
   throw new Error(
-    `--protocols ${list}: there is no row "${unknown}"; use some of ${known.join(', ')}`,
+    `${flag} ${list}: there is no row "${unknown}"; use all, or some of ${known.join(', ')}`,
   );
 }
 
@@ -147,13 +154,10 @@ function tableOf(flags: {
   ) {
     throw new Error(`--beside ${flags.beside}: name a checkout of Gossip in which npm ci has run`);
   }
-  const named = (name: string): Row => {
-    const row = ALL_ROWS.find((one) => one.name === name);
-    if (row !== undefined) return row;
-    throw new Error(
-      `--rows ${rows}: there is no row "${name}"; use all, or some of ${namesOf(ALL_ROWS)}`,
-    );
-  };
-  const chosen = rows === undefined ? ROWS : rows === 'all' ? ALL_ROWS : rows.split(',').map(named);
+  const byName = new Map(ALL_ROWS.map((row) => [row.name, row]));
+  const chosen =
+    rows === undefined
+      ? ROWS
+      : parseRows('--rows', rows, [...byName.keys()]).map((name) => byName.get(name)!);
   return { rows: chosen, sizes, seconds: Number(seconds), beside };
 }

@@ -18,6 +18,9 @@ export const PROTOCOL_ROWS: Readonly<Record<string, string>> = {
 /** Rows that run only if they are named. */
 export const MORE_PROTOCOL_ROWS: Readonly<Record<string, string>> = {
   'gossipsub-large': '--nodes 100000 --protocol gossipsub --latency regions',
+  'swim-large': '--nodes 10000 --protocol swim --crash 1@10s',
+  'swim-half': '--nodes 1000 --protocol swim --crash 0.5@10s',
+  hyparview: '--nodes 10000 --protocol hyparview --crash 1@10s',
   'plumtree-hyparview': '--nodes 10000 --protocol plumtree+hyparview',
 };
 /** A command that does almost nothing but start. */
@@ -69,27 +72,23 @@ export function measureProtocols(names: readonly string[], folder: string, besid
   );
   for (const name of names) {
     let flags = once({ ...PROTOCOL_ROWS, ...MORE_PROTOCOL_ROWS }[name]);
+    // Reading a stored graph costs more than generating it, so the run that writes the manifest is not compared.
+    if (beside) flags = ['--from', join(runIn(beside, flags, folder).results, 'manifest.json')];
     const pairs = Array.from({ length: PAIRS }, () => {
       const theirs = beside === undefined ? undefined : run(beside, flags);
-      if (theirs) flags = ['--from', join(theirs.results, 'manifest.json')];
-      const ours = run('.', flags);
-      const { seconds } = ours;
-      if (theirs === undefined) return [seconds, ours.peak];
-      const speedUp = theirs.seconds / seconds;
-      return [
-        seconds,
-        ours.peak,
-        speedUp,
-        ours.peak / theirs.peak,
-        +haveSameOutcomes(ours, theirs),
-      ];
+      return { ours: run('.', flags), theirs };
     });
-    const [seconds, peak, speedUp, memory] = pairs[0].map((_, at) =>
-      median(pairs.map((pair) => pair[at])),
-    );
-    const isSame = pairs.every((pair) => pair[4] === 1);
-    const ratios = beside ? [speedUp.toFixed(2), memory.toFixed(2), isSame ? 'yes' : 'no'] : [];
-    row(name, seconds.toFixed(2), peak.toFixed(0), ...ratios);
+    const middle = (figure: (ours: Usage, theirs: Usage) => number, digits: number) =>
+      median(pairs.map(({ ours, theirs }) => figure(ours, theirs!))).toFixed(digits);
+    const ratios = beside
+      ? [
+          middle((ours, theirs) => theirs.seconds / ours.seconds, 2),
+          middle((ours, theirs) => ours.peak / theirs.peak, 2),
+          pairs.every(({ ours, theirs }) => haveSameOutcomes(ours, theirs!)) ? 'yes' : 'no',
+        ]
+      : [];
+    const [seconds, peak] = [middle((ours) => ours.seconds, 2), middle((ours) => ours.peak, 0)];
+    row(name, seconds, peak, ...ratios);
   }
 }
 
