@@ -25,7 +25,8 @@ export const MORE_PROTOCOL_ROWS: Readonly<Record<string, string>> = {
 };
 /** A command that does almost nothing but start. */
 const START_UP = '--nodes 4 --peers 2 --items 1 --protocol flood';
-const PAIRS = 3;
+/** A row is repeated until it has reached both limits, because the times of short commands vary the most. */
+const [MIN_PAIRS, MIN_SECONDS] = [3, 90];
 
 const once = (flags: string): string[] => [
   ...flags.split(' '),
@@ -61,11 +62,10 @@ export function measureProtocols(names: readonly string[], folder: string, besid
     const usage = runIn(checkout, flags, folder);
     return { ...usage, seconds: usage.seconds - startUp };
   };
-  console.log(
-    `\nWhole commands with one run. Medians of ${PAIRS}; seconds of CPU, less those to start.`,
-  );
+  console.log('\nWhole commands with one run. Medians; seconds of CPU, less those to start.');
   row(
     'row',
+    'runs',
     'seconds',
     'peak MiB',
     ...(beside ? ['speed-up', 'memory ratio', 'same outcomes'] : []),
@@ -74,10 +74,12 @@ export function measureProtocols(names: readonly string[], folder: string, besid
     let flags = once({ ...PROTOCOL_ROWS, ...MORE_PROTOCOL_ROWS }[name]);
     // Reading a stored graph costs more than generating it, so the run that writes the manifest is not compared.
     if (beside) flags = ['--from', join(runIn(beside, flags, folder).results, 'manifest.json')];
-    const pairs = Array.from({ length: PAIRS }, () => {
+    const pairs: { readonly ours: Usage; readonly theirs?: Usage }[] = [];
+    const end = performance.now() + 1000 * MIN_SECONDS;
+    while (pairs.length < MIN_PAIRS || performance.now() < end) {
       const theirs = beside === undefined ? undefined : run(beside, flags);
-      return { ours: run('.', flags), theirs };
-    });
+      pairs.push({ ours: run('.', flags), theirs });
+    }
     const middle = (figure: (ours: Usage, theirs: Usage) => number, digits: number) =>
       median(pairs.map(({ ours, theirs }) => figure(ours, theirs!))).toFixed(digits);
     const ratios = beside
@@ -88,7 +90,7 @@ export function measureProtocols(names: readonly string[], folder: string, besid
         ]
       : [];
     const [seconds, peak] = [middle((ours) => ours.seconds, 2), middle((ours) => ours.peak, 0)];
-    row(name, seconds, peak, ...ratios);
+    row(name, pairs.length, seconds, peak, ...ratios);
   }
 }
 
