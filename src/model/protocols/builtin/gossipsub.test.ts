@@ -44,7 +44,7 @@ function playWithStates(changes: BroadcastChanges) {
 }
 
 const oneSided = (states) =>
-  states.flatMap(({ mesh }, id) => [...mesh].filter((peer) => !states[peer].mesh.has(id)));
+  states.flatMap(({ mesh }, id) => mesh.filter((peer) => !states[peer].mesh.includes(id)));
 
 test('frames have the sizes of go-libp2p-pubsub', () => {
   const { messageBytes, answerBytes, ihaveBytes, wantBytes, GRAFT_BYTES, PRUNE_BYTES } = frames;
@@ -133,8 +133,8 @@ test('the mesh replaces crashed peers after the stream timeout, and not before',
   const dead = (streamTimeout: number) => {
     const { states } = playWithStates({ items: 10, faults: crashes(30), streamTimeout });
     const live = states.filter(Boolean);
-    assert.ok(live.every(({ mesh }) => mesh.size >= 5));
-    return live.flatMap(({ mesh }) => [...mesh].filter((peer) => !states[peer])).length;
+    assert.ok(live.every(({ mesh }) => mesh.length >= 5));
+    return live.flatMap(({ mesh }) => mesh.filter((peer) => !states[peer])).length;
   };
   assert.is(dead(2e6), 0);
   assert.ok(dead(1e9) > 100);
@@ -158,7 +158,8 @@ test('keeps nothing of finished items', () => {
   const { states } = playWithStates({ items: 5, itemBytes: 2048, parameters: { validate: 20 } });
   assert.ok(
     states.every(
-      ({ cache, validating, unwanted }) => cache.size + validating.size + unwanted.size === 0,
+      ({ cache, cachedIn, pulls, validating, unwanted }) =>
+        cache.length + cachedIn.length + pulls.size + validating.size + unwanted.size === 0,
     ),
   );
 });

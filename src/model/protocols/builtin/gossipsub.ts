@@ -18,6 +18,7 @@ import {
   SUBSCRIBE_BYTES,
   wantBytes,
 } from './frames.ts';
+import { remove } from './peer-list.ts';
 
 /** How long a pruned link must wait before it can be grafted again, in milliseconds. */
 const BACKOFF_MS = 60_000;
@@ -61,18 +62,18 @@ type Values = Readonly<
 interface State {
   /** The neighbors that the node is currently connected to. */
   readonly peers: Set<number>;
-  readonly mesh: Set<number>;
+  readonly mesh: number[];
   /** The peers outside the mesh. Null if `peers` or `mesh` has changed since they were listed. */
   others: readonly number[] | null;
   /** Whether the latest heartbeat found nothing to repair in the mesh, and the mesh has not changed since. */
   isMeshSound: boolean;
   /** The time at which each peer's backoff expires. */
   readonly backoff: Map<number, number>;
-  /**
-   * The message cache of recent items. `window` is the heartbeat interval in which the item was cached. `pulledBy`
-   * lists the peers that pulled the item with IWANT, with one entry per pull.
-   */
-  readonly cache: Map<Item, { readonly window: number; readonly pulledBy: number[] }>;
+  /** The message cache of recent items, oldest first, and the window in which each of them was cached. */
+  readonly cache: Item[];
+  readonly cachedIn: number[];
+  /** For each cached item that peers have pulled with IWANT, those peers, with one entry per pull. */
+  readonly pulls: Map<Item, number[]>;
   /** For each item that is being validated, the peers that have sent a copy. */
   readonly validating: Map<Item, number[]>;
   /**
@@ -217,11 +218,13 @@ export default {
     if (node.now > 0) for (const peer of peers) node.send(peer, SUBSCRIBE, SUBSCRIBE_BYTES);
     return {
       peers,
-      mesh: new Set(),
+      mesh: [],
       others: null,
       isMeshSound: false,
       backoff: new Map(),
-      cache: new Map(),
+      cache: [],
+      cachedIn: [],
+      pulls: new Map(),
       validating: new Map(),
       unwanted: new Map(),
       window: 0,
@@ -230,7 +233,7 @@ export default {
 
   publish(node, item) {
     const { peers, mesh } = node.state;
-    forward(node, item, node.parameters.floodPublish ? peers : mesh, node.id);
+    forward(node, item, node.parameters.floodPublish ? [...peers] : mesh, node.id);
   },
 
   receive(node, from, message) {
@@ -270,7 +273,7 @@ export default {
     node.send(peer, SUBSCRIBE, SUBSCRIBE_BYTES);
   },
 
-  end: (node) => node.count('mesh_degree', node.state.mesh.size),
+  end: (node) => node.count('mesh_degree', node.state.mesh.length),
 } satisfies TimedProtocol<State, Message, Timer, Values>;
 
 const SUBSCRIBE: Message = { kind: 'subscribe' };
@@ -358,9 +361,10 @@ function accept(node: Node, item: Item, senders: readonly number[]): void {
   forward(node, item, node.state.mesh, senders[0]);
 }
 
-function forward(node: Node, item: Item, peers: ReadonlySet<number>, from: number): void {
-  const { cache, unwanted, window } = node.state;
-  cache.set(item, { window, pulledBy: [] });
+function forward(node: Node, item: Item, peers: readonly number[], from: number): void {
+  const { cache, cachedIn, unwanted, window } = node.state;
+  cache.push(item);
+  cachedIn.push(window);
   const unwilling = usesIDontWant(node) ? unwanted.get(item) : undefined;
   const bytes = messageBytes(node.itemBytes);
   for (const peer of peers)
@@ -373,12 +377,19 @@ function onIDontWant({ state: { unwanted, window } }: Node, from: number, item: 
 
 // Gossip
 
+/** Returns how many of the cached items are at least `age` windows old. */
+function countOlder({ cachedIn, window }: State, age: number): number {
+  let count = 0;
+  while (count < cachedIn.length && window - cachedIn[count] >= age) count++;
+  return count;
+}
+
 function emitGossip(node: Node): void {
-  const { peers, mesh, cache, window } = node.state;
-  const items: Item[] = [];
-  for (const [item, cached] of cache) if (window - cached.window < GOSSIP_WINDOWS) items.push(item);
-  if (items.length === 0) return;
-  node.state.others ??= [...peers].filter((peer) => !mesh.has(peer));
+  const { peers, mesh, cache } = node.state;
+  const first = countOlder(node.state, GOSSIP_WINDOWS);
+  if (first === cache.length) return;
+  const items = cache.slice(first);
+  node.state.others ??= [...peers].filter((peer) => !mesh.includes(peer));
   const { others } = node.state;
   const targets = Math.max(node.parameters.dLazy, Math.floor(GOSSIP_FACTOR * others.length));
   const bytes = ihaveBytes(items.length);
@@ -398,13 +409,13 @@ function onIHave(node: Node, from: number, announced: readonly Item[]): void {
 }
 
 function onIWant(node: Node, from: number, wanted: readonly Item[]): void {
-  const { cache, unwanted } = node.state;
+  const { cache, pulls, unwanted } = node.state;
   const items: Item[] = [];
   for (const item of wanted) {
-    const pulledBy = cache.get(item)?.pulledBy;
-    if (pulledBy === undefined || unwanted.get(item)?.has(from)) continue;
+    if (!cache.includes(item) || unwanted.get(item)?.has(from)) continue;
+    const pulledBy = pulls.get(item) ?? [];
     if (pulledBy.filter((peer) => peer === from).length >= RETRANSMISSIONS) continue;
-    pulledBy.push(from);
+    pulls.set(item, [...pulledBy, from]);
     items.push(item);
   }
   if (items.length === 0 || !admit(node, from)) return;
@@ -421,17 +432,17 @@ function onAnswer(node: Node, from: number, items: readonly Item[]): void {
 // The mesh
 
 function setInMesh(state: State, peer: number, isInMesh: boolean): void {
-  if (isInMesh) state.mesh.add(peer);
-  else state.mesh.delete(peer);
+  if (isInMesh) state.mesh.push(peer);
+  else remove(state.mesh, peer);
   state.others = null;
   state.isMeshSound = false;
 }
 
 function onGraft(node: Node, from: number): void {
   const { peers, mesh, backoff } = node.state;
-  if (mesh.has(from) || !peers.has(from)) return;
+  if (mesh.includes(from) || !peers.has(from)) return;
   const isBackingOff = node.now < (backoff.get(from) ?? 0);
-  const isFull = mesh.size >= node.parameters.dHigh && !node.hasDialed(from);
+  const isFull = mesh.length >= node.parameters.dHigh && !node.hasDialed(from);
   if (isBackingOff || isFull) prune(node, from);
   else setInMesh(node.state, from, true);
 }
@@ -440,7 +451,7 @@ function onGraft(node: Node, from: number): void {
 function graft(node: Node, wanted: number, isFit = (_peer: number) => true): void {
   const { peers, mesh, backoff } = node.state;
   const candidates = [...peers].filter(
-    (peer) => !mesh.has(peer) && !backoff.has(peer) && isFit(peer),
+    (peer) => !mesh.includes(peer) && !backoff.has(peer) && isFit(peer),
   );
   for (const peer of node.sample(candidates, wanted)) {
     setInMesh(node.state, peer, true);
@@ -463,17 +474,17 @@ function maintainMesh(node: Node): void {
   const { d, dLow, dHigh, dOut } = node.parameters;
   const isOutbound = (peer: number) => node.hasDialed(peer);
 
-  if (mesh.size < dLow) graft(node, d - mesh.size);
-  if (mesh.size >= dHigh) {
-    const shuffled = node.sample(mesh, mesh.size);
+  if (mesh.length < dLow) graft(node, d - mesh.length);
+  if (mesh.length >= dHigh) {
+    const shuffled = node.sample(mesh, mesh.length);
     const outboundFirst = new Set([...shuffled.filter(isOutbound).slice(0, dOut), ...shuffled]);
     for (const peer of [...outboundFirst].slice(d)) prune(node, peer);
   }
-  if (mesh.size >= dLow) {
+  if (mesh.length >= dLow) {
     let lacking = dOut;
     for (const peer of mesh) if (lacking > 0 && isOutbound(peer)) lacking--;
     if (lacking > 0) graft(node, lacking, isOutbound);
-    else node.state.isMeshSound = mesh.size < dHigh;
+    else node.state.isMeshSound = mesh.length < dHigh;
   }
 }
 
@@ -492,10 +503,12 @@ function heartbeat(node: Node): void {
 
 function openWindow(node: Node): void {
   const { state, parameters } = node;
-  const { cache, unwanted } = state;
+  const { cache, cachedIn, pulls, unwanted } = state;
   const window = ++state.window;
-  for (const [item, cached] of cache) {
-    if (window - cached.window >= parameters.windows) cache.delete(item);
+  const expired = countOlder(state, parameters.windows);
+  if (expired > 0) {
+    cachedIn.splice(0, expired);
+    for (const item of cache.splice(0, expired)) pulls.delete(item);
   }
   if (!usesIDontWant(node)) return;
   for (const [item, peers] of unwanted) {
