@@ -81,10 +81,17 @@ export function enqueue(
   news: MembershipUpdate,
   bytes: number,
 ): void {
-  const old = queue.slots.indexOf(slot);
-  if (old !== -1) remove(queue, old);
-  merge(queue, [bytes * RANK_PER_BYTE + queue.added++], [slot], [news]);
+  const { slots } = queue;
+  const rank = bytes * RANK_PER_BYTE + queue.added++;
+  const old = slots.indexOf(slot);
+  // Either way, the last place is free afterward.
+  if (old === -1) put(queue, slots.length, rank, slot, news);
+  else remove(queue, old, slots.length);
+  put(queue, makeRoom(queue, slots.length - 1, rank, 1), rank, slot, news);
 }
+
+/** The entries that `fillDatagram` has taken and will put back. It overwrites them in each call. */
+const [keptRanks, keptSlots] = [new Float64Array(BUDGET), new Int32Array(BUDGET)];
 
 /**
  * Takes as many updates as fit into `room` bytes of a compound message, and returns them with their total size. An
@@ -97,34 +104,42 @@ export function fillDatagram(
 ): { news: MembershipUpdate[]; bytes: number } {
   const { ranks, slots, updates } = queue;
   const news: MembershipUpdate[] = [];
-  const keptRanks: number[] = [];
-  const keptSlots: number[] = [];
+  let length = ranks.length;
+  let kept = 0;
   let bytes = 0;
   const last = room - PART - accusationBytes(0);
-  for (let place = ranks.length - 1; place >= 0 && bytes <= last; place--) {
+  for (let place = length - 1; place >= 0 && bytes <= last; place--) {
     const rank = ranks[place];
     if (bytes + PART + bytesIn(rank) > room) {
       // Skip all entries of this size and number of sends.
-      place = findPosition(ranks, Math.floor(rank / RANK_PER_BYTE) * RANK_PER_BYTE);
+      place = findPosition(ranks, place, Math.floor(rank / RANK_PER_BYTE) * RANK_PER_BYTE);
       continue;
     }
     bytes += PART + bytesIn(rank);
     news.push(updates[place]);
     // Entries that reach the limit are the last ones taken, so the kept entries match the start of `news`.
     if (sendsIn(rank) + 1 < limit) {
-      keptRanks.push(rank - RANK_PER_SEND);
-      keptSlots.push(slots[place]);
+      keptRanks[kept] = rank - RANK_PER_SEND;
+      keptSlots[kept++] = slots[place];
     }
-    remove(queue, place);
+    remove(queue, place, length--);
   }
-  merge(queue, keptRanks, keptSlots, news);
+  // Merge the kept entries with the others, in one pass from the end of the queue.
+  for (let index = 0, end = length; index < kept; index++) {
+    end = makeRoom(queue, end, keptRanks[index], kept - index);
+    put(queue, end + kept - index - 1, keptRanks[index], keptSlots[index], news[index]);
+  }
+  if (kept < news.length) ranks.length = slots.length = updates.length = length + kept;
   return { news, bytes };
 }
 
-/** Returns the number of ranks below `rank`. Like a custom protocol, this one cannot import the engine's search. */
-function findPosition(ranks: readonly number[], rank: number): number {
+/**
+ * Returns how many of the first `length` ranks are below `rank`. Like a custom protocol, this one cannot import the
+ * engine's search.
+ */
+function findPosition(ranks: readonly number[], length: number, rank: number): number {
   let low = 0;
-  for (let high = ranks.length; low < high; ) {
+  for (let high = length; low < high; ) {
     const middle = (low + high) >> 1;
     if (ranks[middle] < rank) low = middle + 1;
     else high = middle;
@@ -132,36 +147,35 @@ function findPosition(ranks: readonly number[], rank: number): number {
   return low;
 }
 
-function remove({ ranks, slots, updates }: UpdateQueue, place: number): void {
-  if (place === ranks.length - 1) {
-    ranks.pop();
-    slots.pop();
-    updates.pop();
-  } else for (const column of [ranks, slots, updates]) column.splice(place, 1);
+/** Removes one of the first `length` entries. The arrays keep their size, because resizing them is slow. */
+function remove({ ranks, slots, updates }: UpdateQueue, place: number, length: number): void {
+  for (let from = place + 1; from < length; from++) {
+    ranks[from - 1] = ranks[from];
+    slots[from - 1] = slots[from];
+    updates[from - 1] = updates[from];
+  }
 }
 
-/** Inserts entries, which are given in descending order of rank, in one pass from the end of the queue. */
-function merge(
+/** Moves those of the first `length` entries that outrank `rank` up by `distance`, and returns how many remain. */
+function makeRoom(queue: UpdateQueue, length: number, rank: number, distance: number): number {
+  const { ranks, slots, updates } = queue;
+  let from = length - 1;
+  for (; from >= 0 && ranks[from] > rank; from--) {
+    ranks[from + distance] = ranks[from];
+    slots[from + distance] = slots[from];
+    updates[from + distance] = updates[from];
+  }
+  return from + 1;
+}
+
+function put(
   { ranks, slots, updates }: UpdateQueue,
-  newRanks: readonly number[],
-  newSlots: readonly number[],
-  newUpdates: readonly MembershipUpdate[],
+  place: number,
+  rank: number,
+  slot: number,
+  news: MembershipUpdate,
 ): void {
-  let read = ranks.length - 1;
-  for (let index = 0; index < newRanks.length; index++) {
-    ranks.push(0);
-    slots.push(0);
-    updates.push(newUpdates[index]);
-  }
-  let write = ranks.length - 1;
-  for (let index = 0; index < newRanks.length; index++, write--) {
-    for (; read >= 0 && ranks[read] > newRanks[index]; read--, write--) {
-      ranks[write] = ranks[read];
-      slots[write] = slots[read];
-      updates[write] = updates[read];
-    }
-    ranks[write] = newRanks[index];
-    slots[write] = newSlots[index];
-    updates[write] = newUpdates[index];
-  }
+  ranks[place] = rank;
+  slots[place] = slot;
+  updates[place] = news;
 }

@@ -95,8 +95,10 @@ interface Suspicion {
    * cost a boxed number in each of up to n² suspicions.
    */
   readonly count: number;
-  /** The nodes that suspect the member. Null once so many do that the timeout is at its minimum. */
-  accusers: readonly number[] | null;
+  /** The first node that is known to suspect the member. */
+  readonly accuser: number;
+  /** The other nodes that suspect the member. Null once so many do that the timeout is at its minimum. */
+  confirmers: readonly number[] | null;
 }
 
 interface State {
@@ -484,10 +486,11 @@ function onGossip(node: Node, from: number, news: MembershipUpdate): void {
 function accept(node: Node, news: MembershipUpdate): void {
   const { member, status, incarnation } = news;
   const { members, suspicions, diedAt } = node.state;
+  const before = statusOf(node, member);
   updateMember(node, members, member, status, incarnation);
-  suspicions.delete(member);
+  if (before === SUSPECT) suspicions.delete(member);
   if (status === DEAD) diedAt.set(member, node.now);
-  else diedAt.delete(member);
+  else if (before === DEAD || before === UNLISTED) diedAt.delete(member);
   node.believe(member, status === ALIVE ? 'alive' : status === SUSPECT ? 'suspect' : 'dead');
   spread(node, news);
 }
@@ -521,41 +524,48 @@ function onSuspect(node: Node, news: MembershipUpdate): void {
     refute(node, news);
     return;
   }
-  let suspicion = suspicions.get(member);
-  if (suspicion === undefined) {
-    accept(node, news);
-    suspicion = {
-      kind: 'suspicion',
-      member,
-      since: node.now,
-      count: members.length,
-      accusers: NOBODY,
-    };
-    suspicions.set(member, suspicion);
-  } else {
-    if (suspicion.accusers === null || suspicion.accusers.includes(accuser)) return;
-    spread(node, news);
+  if (statusOf(node, member) === SUSPECT) {
+    confirm(node, suspicions.get(member)!, news);
+    return;
   }
-  addAccuser(node, suspicion, accuser);
+  accept(node, news);
+  const suspicion: Suspicion = {
+    kind: 'suspicion',
+    member,
+    since: node.now,
+    count: members.length,
+    accuser,
+    confirmers: NOBODY,
+  };
+  suspicions.set(member, suspicion);
+  setSuspicionTimer(node, suspicion, NOBODY);
 }
 
-/** Sets a suspicion's timer. Every accuser after the first counts as a confirmation, which shortens the timeout. */
-function addAccuser(node: Node, suspicion: Suspicion, accuser: number): void {
+/** Counts a further accuser as a confirmation of a suspicion. */
+function confirm(node: Node, suspicion: Suspicion, news: MembershipUpdate): void {
+  const { detail: accuser } = news;
+  const { confirmers } = suspicion;
+  if (confirmers === null || accuser === suspicion.accuser || confirmers.includes(accuser)) return;
+  spread(node, news);
+  // `push` would reserve room for 16 more confirmers in each of up to n² suspicions.
+  setSuspicionTimer(node, suspicion, confirmers.toSpliced(0, 0, accuser));
+}
+
+/** Sets a suspicion's timer, which each confirmer shortens. */
+function setSuspicionTimer(node: Node, suspicion: Suspicion, confirmers: readonly number[]): void {
   const { suspicionMult, probeInterval, lifeguard } = node.parameters;
   const { since, count } = suspicion;
   // memberlist truncates the logarithm to three decimals. Adding 1e-9 ensures that a rounding error does not make the
   // truncated value too low when `count` is an exact power of ten.
   const scale = Math.max(1, Math.floor((1000 * log(count)) / Math.LN10 + 1e-9) / 1000);
   const expected = lifeguard && count >= suspicionMult ? Math.max(0, suspicionMult - 2) : 0;
-  const confirmations = suspicion.accusers!.length;
   let timeout = suspicionMult * scale * probeInterval;
-  if (confirmations < expected) {
-    // `push` would reserve room for 16 more accusers in each of up to n² suspicions.
-    suspicion.accusers = suspicion.accusers!.concat([accuser]);
+  if (confirmers.length < expected) {
     timeout *=
       UNCONFIRMED_TIMEOUT_MULT -
-      ((UNCONFIRMED_TIMEOUT_MULT - 1) * log(confirmations + 1)) / log(expected + 1);
-  } else suspicion.accusers = null;
+      ((UNCONFIRMED_TIMEOUT_MULT - 1) * log(confirmers.length + 1)) / log(expected + 1);
+  }
+  suspicion.confirmers = confirmers.length < expected ? confirmers : null;
   node.setTimer(Math.max(0, since + timeout - node.now), suspicion);
 }
 
