@@ -3,7 +3,6 @@ import { dirname } from 'node:path';
 import { inputError, shellWord } from '../../base/errors/index.ts';
 import type { CodeHashes } from '../../base/plugins/hashes.ts';
 import type { Registry } from '../../base/plugins/registry.ts';
-import { sourceHash } from '../../graph/content-hash.ts';
 import { type GraphSource, orderNodes } from '../../graph/index.ts';
 import type { Strategies } from '../../model/strategies/index.ts';
 import type { CodeKind } from '../storage/index.ts';
@@ -17,6 +16,7 @@ import {
   timedKindOf,
 } from './manifest.ts';
 import { planOn, type SimulationPlan } from './plan.ts';
+import { computeGraphHashes } from './plan-graph.ts';
 import { withStoredParameters } from './rules.ts';
 import { simulationId } from './simulation-id.ts';
 
@@ -36,7 +36,7 @@ export async function planFromManifest(
 ): Promise<SimulationPlan> {
   for (const source of graphs) {
     const { sha256 } = manifest.graphs.find(({ name }) => name === source.name) ?? {};
-    if (sourceHash(orderNodes(source, manifest.spec.orderNodes)) !== sha256) {
+    if (computeGraphHashes(orderNodes(source, manifest.spec.orderNodes)).sha256 !== sha256) {
       throw inputError(`the graph ${source.name} is not the one in ${place}: its SHA-256 differs`, {
         place: source.file,
       });
