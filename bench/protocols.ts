@@ -74,24 +74,26 @@ export function measureProtocols(names: readonly string[], folder: string, besid
     let flags = once({ ...PROTOCOL_ROWS, ...MORE_PROTOCOL_ROWS }[name]);
     // Reading a stored graph costs more than generating it, so the run that writes the manifest is not compared.
     if (beside) flags = ['--from', join(runIn(beside, flags, folder).results, 'manifest.json')];
-    const pairs: { readonly ours: Usage; readonly theirs?: Usage }[] = [];
+    const ours: Usage[] = [];
+    const theirs: Usage[] = [];
     const end = performance.now() + 1000 * MIN_SECONDS;
-    while (pairs.length < MIN_PAIRS || performance.now() < end) {
-      const theirs = beside === undefined ? undefined : run(beside, flags);
-      pairs.push({ ours: run('.', flags), theirs });
+    while (ours.length < MIN_PAIRS || performance.now() < end) {
+      if (beside) theirs.push(run(beside, flags));
+      ours.push(run('.', flags));
     }
-    const middle = (figure: (ours: Usage, theirs: Usage) => number, digits: number) =>
-      median(pairs.map(({ ours, theirs }) => figure(ours, theirs!))).toFixed(digits);
-    const ratios = beside
-      ? [
-          middle((ours, theirs) => theirs.seconds / ours.seconds, 2),
-          middle((ours, theirs) => ours.peak / theirs.peak, 2),
-          pairs.every(({ ours, theirs }) => haveSameOutcomes(ours, theirs!)) ? 'yes' : 'no',
-        ]
-      : [];
-    const [seconds, peak] = [middle((ours) => ours.seconds, 2), middle((ours) => ours.peak, 0)];
-    row(name, pairs.length, seconds, peak, ...ratios);
+    const seconds = median(ours.map((usage) => usage.seconds)).toFixed(2);
+    const peak = median(ours.map((usage) => usage.peak)).toFixed(0);
+    row(name, ours.length, seconds, peak, ...(beside ? compare(ours, theirs) : []));
   }
+}
+
+/** Returns the cells that compare pairs of runs: speed-up, memory ratio, and whether all outcomes are the same. */
+function compare(ours: readonly Usage[], theirs: readonly Usage[]): string[] {
+  return [
+    median(ours.map(({ seconds }, pair) => theirs[pair].seconds / seconds)).toFixed(2),
+    median(ours.map(({ peak }, pair) => peak / theirs[pair].peak)).toFixed(2),
+    ours.every((usage, pair) => haveSameOutcomes(usage, theirs[pair])) ? 'yes' : 'no',
+  ];
 }
 
 function runIn(cwd: string, flags: readonly string[], folder: string): Usage {
