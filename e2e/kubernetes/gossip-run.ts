@@ -113,6 +113,9 @@ async function sameAsInMemory(
   const second = await gossip([...command, '--results', again]).ended;
   if (second.code !== 0 || second.stdout !== first.stdout)
     wrong.push('repeating the command gives a different answer', second.stderr);
+  const onTop = await gossip([...command, '--results', here]).ended;
+  if (onTop.code !== 0 || onTop.stdout !== first.stdout)
+    wrong.push('the command gives a different answer after a local run', onTop.stderr);
   wrong.push(...fetchPods());
   const names = readdirSync(there).map((folder) => folder.replace(/-[0-9a-f]{8}$/, ''));
   return [...wrong, ...(await removed(names))];

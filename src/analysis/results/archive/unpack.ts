@@ -40,7 +40,8 @@ export async function unpackSimulation(
   const simulation = await simulationInArchive(file, maxBytes);
   const { folder, manifest, keys } = simulation;
   await checkObjects(file, maxBytes, simulation);
-  await rejectConflicts(file, storage, folder, maxBytes);
+  const [conflict] = await findConflicts(file, storage, folder, maxBytes);
+  if (conflict !== undefined) throw conflictError(storage, conflict);
   let written = 0;
   let found = 0;
   const ranks = new Set(keys.map((key) => rankOf(folder, key)));
@@ -55,20 +56,23 @@ export async function unpackSimulation(
   return { folder, written, found, manifest };
 }
 
-/** Throws GossipError `input` if an object of the archive already exists in the storage with different content. */
-async function rejectConflicts(
+/** Returns the keys of the archive's objects that already exist in a simulation's folder with different content. */
+export async function findConflicts(
   file: string,
   storage: Storage,
   folder: string,
   maxBytes: number,
-): Promise<void> {
+): Promise<string[]> {
   const existing = new Set<string>();
   for await (const key of storage.list(`${folder}/`)) existing.add(key);
-  if (existing.size === 0) return;
+  if (existing.size === 0) return [];
+  const conflicts: string[] = [];
   for await (const { key, pieces } of readArchive(file, maxBytes)) {
-    if (existing.has(key))
-      await compare(storage, { key, pieces: await Array.fromAsync(pieces) }, folder);
+    if (!existing.has(key)) continue;
+    const object = { key, pieces: await Array.fromAsync(pieces) };
+    if (!(await isStored(storage, object, folder))) conflicts.push(key);
   }
+  return conflicts;
 }
 
 interface BufferedObject {
@@ -105,15 +109,22 @@ async function restore(storage: Storage, object: BufferedObject, folder: string)
   const { key, pieces } = object;
   const contentType = inferContentType(key);
   if (await storage.put(key, pieces, { ifAbsent: true, contentType })) return true;
-  await compare(storage, object, folder);
+  if (!(await isStored(storage, object, folder))) throw conflictError(storage, key);
   return false;
 }
 
-/** Throws GossipError `input` if an object differs from the stored object with the same key. */
-async function compare(storage: Storage, { key, pieces }: BufferedObject, folder: string) {
+/** Returns whether an object equals the stored object with the same key. */
+async function isStored(
+  storage: Storage,
+  { key, pieces }: BufferedObject,
+  folder: string,
+): Promise<boolean> {
   // Timings are measured, so they differ each time a simulation is run.
-  if (key === timingsCsvKey(folder) || isEqual(await storage.get(key), pieces)) return;
-  throw inputError(
+  return key === timingsCsvKey(folder) || isEqual(await storage.get(key), pieces);
+}
+
+function conflictError(storage: Storage, key: string): Error {
+  return inputError(
     `${storage.describe()}/${key} exists and differs from the archive; nothing was overwritten. Choose another location with --results`,
   );
 }

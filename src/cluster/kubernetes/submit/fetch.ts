@@ -5,7 +5,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { V1PodSpec } from '@kubernetes/client-node';
-import { unpackSimulation } from '../../../analysis/results/archive/index.ts';
 import { GossipError, inputError } from '../../../base/errors/index.ts';
 import type { DeploymentSpec } from '../../../simulation/plan/index.ts';
 import type { Storage } from '../../../simulation/storage/index.ts';
@@ -22,6 +21,7 @@ import {
 } from '../api/index.ts';
 import { LABELS, MANAGER, type SimulationStatus } from '../operator/index.ts';
 import { RESTRICTED } from '../operator/objects/pod.ts';
+import { storeDownload } from './store-download.ts';
 
 /** A simulation in the cluster and its results. */
 export interface StoredInCluster {
@@ -48,8 +48,6 @@ const POD_START_TIMEOUT_MS = 300_000;
 const POLL_INTERVAL_MS = 200;
 /** Number of download attempts, since connections can break. */
 const ATTEMPTS = 3;
-/** The results come from the user's own cluster, so their size has no limit. */
-const NO_LIMIT = Number.POSITIVE_INFINITY;
 
 /**
  * Downloads the results of simulations. A temporary pod in the cluster has access to the storage. It packs the results
@@ -71,7 +69,7 @@ export async function fetchResults(
     for (const { results } of sources) {
       const file = join(folder, 'results.tar.gz');
       await download(results, pod, file, options);
-      await unpackSimulation(file, storage, NO_LIMIT, signal);
+      await storeDownload(file, results.replace(/^.*\//, ''), storage, options);
     }
   } finally {
     await rm(folder, { recursive: true, force: true });

@@ -1,0 +1,30 @@
+import { findConflicts, unpackSimulation } from '../../../analysis/results/archive/index.ts';
+import { inputError } from '../../../base/errors/index.ts';
+import { runsCsvKey, type Storage } from '../../../simulation/storage/index.ts';
+
+/** The results come from the user's own cluster, so their size has no limit. */
+const NO_LIMIT = Number.POSITIVE_INFINITY;
+const FIX = "to download the cluster's files, repeat the command with another folder in --results";
+
+/**
+ * Stores the downloaded archive of a simulation. If the same simulation has run locally, its files differ at least in
+ * their timestamps. They are then kept, provided that all runs had the same outcomes.
+ *
+ * @throws GossipError `input` if the folder has other results
+ */
+export async function storeDownload(
+  file: string,
+  folder: string,
+  storage: Storage,
+  { signal, notice }: { readonly signal?: AbortSignal; readonly notice: (text: string) => void },
+): Promise<void> {
+  const conflicts = await findConflicts(file, storage, folder, NO_LIMIT);
+  if (conflicts.length === 0) return void (await unpackSimulation(file, storage, NO_LIMIT, signal));
+  const [place, runs] = [`${storage.describe()}/${folder}`, runsCsvKey(folder)];
+  if (conflicts.includes(runs) || (await storage.get(runs)) === null) {
+    throw inputError(
+      `${place} already has unfinished or different runs of this simulation, and nothing was overwritten: ${FIX}`,
+    );
+  }
+  notice(`kept ${place}, whose runs have the same outcomes as those in the cluster; ${FIX}`);
+}
