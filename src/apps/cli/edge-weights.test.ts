@@ -164,6 +164,8 @@ test('weights of 0 play if values can get around them, or with a limit of rounds
     const { stderr } = await succeed('run', join(folder, 'leaf.csv'), ...flags);
     assert.match(stderr, '1 of 2 edges are listed more than once');
     assert.match(stderr, 'all neighbor weights are 0 at 1 of 3 nodes');
+    const endless = await gossip('run', join(folder, 'cut.csv'), ...flags);
+    assert.match(endless.stderr, /limit the rounds with --max-rounds$/m);
     const cut = await gossip('run', join(folder, 'cut.csv'), ...flags, '--max-rounds', '5');
     assert.match(cut.stderr, 'values may never reach all nodes');
     assert.match(cut.stdout, '≥5.00 (30 of 30 did not converge');

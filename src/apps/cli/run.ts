@@ -125,7 +125,7 @@ export function whereOptions(command: Command): Command {
     )
     .option(
       '--nodes-per-host <n>',
-      'with --on processes or --on kubernetes, the number of nodes per host (default: 1)',
+      'with --on processes or --on kubernetes, the number of nodes per host (default: 1, except that live runs divide the nodes among a limited number of hosts)',
       integerFlag(1, 2 ** 32),
     )
     .option(

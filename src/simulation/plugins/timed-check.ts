@@ -333,7 +333,7 @@ function runCase(
     ) {
       report(
         'delivery',
-        `even without faults, only ${spread.delivered} of the ${spread.pairs} expected deliveries happen, although timers keep firing for ${BUSY_SECONDS - ITEMS + 1} s after the last item; nodes must ${fixes.deliver}, and forward items until every node has them`,
+        `even without faults, only ${spread.delivered} of the ${spread.pairs} expected deliveries happen within ${BUSY_SECONDS - ITEMS + 1} s after the last item; nodes must ${fixes.deliver}, and forward items until every node has them`,
       );
     }
     return true;

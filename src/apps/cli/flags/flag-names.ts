@@ -46,6 +46,7 @@ export function withFlagNames({ error, simulation }: PlanProblem, flags: object)
       new RegExp(`^(?:${setting}(?=[ :])|\\w+(?= is set to ))`),
       (word) => toSettingFlag(word) ?? word,
     )
+    .replace(/(--[a-z-]+) \(\1\)/g, '$1')
     .replace(/^(--[a-z-]+)( .* remove it) \(\1\)/, '$1$2');
   const { code, place, reason, field, others } = error;
   return new GossipError(code, words, {

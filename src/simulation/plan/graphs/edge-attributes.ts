@@ -121,7 +121,7 @@ function checkWeights(source: GraphSource, weights: Float64Array, spec: Simulati
   if ((spec.maxRounds ?? spec.duration) !== undefined) return [`${name}: ${problem}`];
   throw graphError(
     file,
-    `${problem}: give these edges weights above 0, or limit the rounds with --max-rounds (maxRounds)`,
+    `${problem}: give these edges weights above 0, or limit the rounds with maxRounds (--max-rounds)`,
     FIELD,
   );
 }
