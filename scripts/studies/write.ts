@@ -1,6 +1,6 @@
 /**
  * node scripts/studies/write.ts [--check] [--results FOLDER] [NAME…]: plays the studies in examples/studies, or the named
- * ones, and writes a page and a figure for each to docs/studies. Those of membership get a section of one page instead.
+ * ones, and writes a page and a figure for each to docs/appendix/studies. Those of membership share one page.
  * --check writes nothing, and exits with 1 if a file differs from what the program says now. --results keeps the runs, and
  * uses those that are there.
  */

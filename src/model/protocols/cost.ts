@@ -57,9 +57,9 @@ export interface ProtocolCost {
   /** For a membership protocol: the time between two probes by a node. */
   readonly probeInterval?: number;
   /**
-   * For a membership protocol with full views: the bytes that a node stores per member, in runs without message loss or
-   * slow nodes. In such runs, nodes do not have to refute suspicions, so they may need less memory. Default:
-   * `membership.bytesPerMember`.
+   * For a membership protocol with full views: the bytes that a node stores per member, in runs without message loss,
+   * churn, pauses or slow nodes. In such runs, nodes do not have to refute suspicions, so they may need less memory.
+   * Default: `membership.bytesPerMember`.
    */
   readonly calmBytesPerMember?: number;
 }
