@@ -1,13 +1,29 @@
-import { execFileSync } from 'node:child_process';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { createCpuActivityCheck } from './remote-process.ts';
 
-test('a program that only waits for a check does not end before its answer', () => {
-  const script = `import('${import.meta.resolve('./remote-process.ts')}')
-    .then(({ createCpuActivityCheck }) => createCpuActivityCheck(1)?.(200))
-    .then(() => console.log('answered'))`;
-  const args = ['Deno' in globalThis ? 'eval' : '--eval', script];
-  assert.is(execFileSync(process.execPath, args, { encoding: 'utf8' }), 'answered\n');
-});
+const onLinux = process.platform === 'linux' ? test : test.skip;
+
+onLinux(
+  'a runnable process counts as computing even between clock ticks, and a stopped one does not',
+  async () => {
+    const child = spawn('sh', ['-c', 'echo; while :; do :; done']);
+    try {
+      await once(child.stdout, 'data');
+      const isComputing = createCpuActivityCheck(child.pid);
+      for (let look = 0; look < 20; look++) assert.ok(await isComputing(0));
+      child.kill('SIGSTOP');
+      // The signal takes effect only once the process gets a core.
+      let looks = 0;
+      while (looks < 200 && (await isComputing(50))) looks++;
+      assert.ok(looks < 200);
+    } finally {
+      child.kill('SIGKILL');
+      await once(child, 'exit');
+    }
+  },
+);
 
 test.run();

@@ -22,8 +22,8 @@ export interface RemoteProcess {
 }
 
 /**
- * Checks whether a process uses any CPU time during the next `milliseconds`. Aborting the signal ends the observation
- * early.
+ * Checks whether a process uses any CPU time during the next `milliseconds`, or is waiting for a core afterward.
+ * Aborting the signal ends the observation early.
  */
 export type IsComputing = (milliseconds: number, signal?: AbortSignal) => Promise<boolean>;
 
@@ -37,7 +37,8 @@ export function createCpuActivityCheck(pid: number | undefined): IsComputing | u
     const before = processorTime(pid);
     // Do not unref this timer: once all hosts have been killed, nothing else keeps this process alive.
     await sleep(milliseconds, undefined, { signal }).catch(() => {});
-    return processorTime(pid) !== before;
+    // On an overloaded machine, a runnable process may get less than a clock tick.
+    return processorTime(pid) !== before || readStat(pid)[0] === 'R';
   };
 }
 
@@ -48,13 +49,17 @@ export function createCpuActivityCheck(pid: number | undefined): IsComputing | u
  * @param of the process id, or "pid/task/pid" for only its main thread
  */
 export function processorTime(of: number | string): number {
+  const [user = 0, system = 0] = readStat(of).slice(11).map(Number);
+  return user + system;
+}
+
+/** Returns the fields of /proc/PID/stat from the state on, or none if the process does not exist. */
+function readStat(of: number | string): string[] {
   try {
     const stat = readFileSync(`/proc/${of}/stat`, 'utf8');
     // The fields come after the process name, which is in parentheses and may contain any character.
-    const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
-    const [user, system] = fields.slice(11).map(Number);
-    return user + system;
+    return stat.slice(stat.lastIndexOf(')') + 2).split(' ');
   } catch {
-    return 0;
+    return [];
   }
 }
