@@ -81,6 +81,8 @@ function gossip(command: string, ...args: readonly string[]): string {
     [program, command, ...args, '--seed', '1'],
     {
       encoding: 'utf8',
+      // The estimates include computing the measures, which a cache from an earlier command would skip.
+      env: { ...process.env, GOSSIP_CACHE: '' },
     },
   );
   if (status !== 0) throw new Error(`gossip ${command} ${args.join(' ')}: ${stderr}`);

@@ -60,7 +60,9 @@ test('names the loop that plays, and estimates its time', async () => {
   const playing = async (...flags: string[]) => {
     const fixed = ['--until', 'fixed=1000', '--history', 'none', '--format', 'json'];
     const { stdout } = await gossip('plan', KARATE, ...fixed, ...flags);
-    return JSON.parse(stdout).simulations[0].time.playing;
+    // The ratio does not depend on the speed of the machine.
+    const { playing, storing } = JSON.parse(stdout).simulations[0].time;
+    return playing / storing;
   };
   const general = `${HEAR_TWICE} --algorithm default_memory`.split(' ');
   assert.ok((await playing(...general)) > 4 * (await playing('--crash', '1@2')));

@@ -1,10 +1,13 @@
 /**
- * Measured costs. Sizes are in bytes. Times are in seconds, on one core of a 2-core Intel Xeon virtual machine. Each
- * figure is the rounded slope of a line fitted to measurements; run bench/needs.ts and bench/estimates.ts to repeat the
- * measurements. On other machines, all times scale by about the same factor.
+ * Measured costs. Sizes are in bytes. Times are in seconds, on one core of a machine on which the probe of
+ * `measureSlowdown` takes `PROBE`. On other machines, all times scale by about the same factor. Each figure is the
+ * rounded slope of a line fitted to measurements; bench/needs.ts and bench/estimates.ts check them.
  *
  * Many costs are given per slot. A slot is a position in a graph's arrays, so a graph has nodes + 2 * edges slots.
  */
+
+/** Seconds for the probe. A 2.0 GHz Xeon takes 2 to 4 times as long, depending on the load of its other threads. */
+export const PROBE = 4e-4;
 
 /** Seconds to start and stop the program. */
 export const START_PROGRAM = 0.4;
@@ -49,10 +52,10 @@ export const HISTORY = { rounds: 1e-7, changes: 4e-8, summaries: 0, none: 0 } as
  */
 export const PUT = { folder: 1.5e-4, minio: 1e-3 } as const;
 /** Seconds to draw one frame of a GIF: a fixed cost (`each`), plus a cost per node (`node`). */
-export const FRAME = { each: 0.15, node: 1.5e-4 } as const;
+export const FRAME = { each: 0.045, node: 1.3e-4 } as const;
 
-/** Seconds that each host process adds to the total start-up time. Measured with 8 concurrent starts on 2 cores. */
-export const START_HOST = 0.11;
+/** Seconds that each host process adds until the first run has ended. Measured with 3 to 34 hosts on 2 cores. */
+export const START_HOST = 0.3;
 /**
  * Seconds to configure a host: a fixed cost (`call`), plus a cost for each number in the graph's arrays (`number`),
  * plus a cost for each address of another host (`peer`). The host and the runner each spend this time.
@@ -74,7 +77,7 @@ export const ROUND_NODE = 3e-7;
  * Seconds for an exchange between nodes on different hosts, summed over both hosts. `alone` applies if the hosts are
  * otherwise idle, and `among` applies if they are handling many other messages.
  */
-export const MESSAGE = { alone: 4e-4, among: 1.2e-5 } as const;
+export const MESSAGE = { alone: 4e-4, among: 2.8e-5 } as const;
 
 /** Seconds of wall time until the first pod on a machine is ready, and for each additional pod on that machine. */
 export const START_POD = { first: 4, each: 0.36 } as const;

@@ -14,5 +14,7 @@ export {
 } from './pods.ts';
 export { modelGraphRounds, type RoundsEstimate } from './rounds.ts';
 export { computeSimulationSizes, type SimulationSizes } from './sizes.ts';
+export { measureSlowdown } from './slowdown.ts';
+export { scaleTime } from './time.ts';
 export { namedViews } from './views.ts';
 export { measureSeconds } from './work.ts';

@@ -4,6 +4,7 @@ import type { DeploymentSpec } from '../plan/deployment.ts';
 import type { Limits } from './fit.ts';
 import { estimateNeeds, type Needs } from './needs.ts';
 import type { GraphSizes, SimulationSizes } from './sizes.ts';
+import { scaleTime } from './time.ts';
 
 const GIBIBYTE = 2 ** 30;
 
@@ -246,6 +247,13 @@ test('the total time is at most the sum of its phases', () => {
   const { total, starting, measuring, configuring, playing, storing } = time;
   assert.ok(total <= starting + measuring + configuring + playing + storing);
   assert.ok(total >= starting + playing);
+});
+
+test('a slower machine needs longer for every phase, except for live runs', () => {
+  const time = { starting: 1, measuring: 2, configuring: 3, playing: 4, storing: 5, total: 14 };
+  const doubled = { starting: 2, measuring: 4, configuring: 6, playing: 8, storing: 10, total: 28 };
+  assert.equal(scaleTime(time, 2, false), doubled);
+  assert.equal(scaleTime(time, 2, true), { ...doubled, playing: 4, total: 24 });
 });
 
 test('uses the rounds of pilot runs instead of the model', () => {

@@ -27,6 +27,22 @@ export interface TimeNeeds {
   readonly total: number;
 }
 
+/**
+ * Scales a time to a machine that is `slowdown` times as slow as costs.ts assumes. Live runs follow the clock, so they
+ * take the same time on every machine.
+ */
+export function scaleTime(time: TimeNeeds, slowdown: number, isLive: boolean): TimeNeeds {
+  const playing = time.playing * (isLive ? 1 : slowdown);
+  return {
+    starting: time.starting * slowdown,
+    measuring: time.measuring * slowdown,
+    configuring: time.configuring * slowdown,
+    playing,
+    storing: time.storing * slowdown,
+    total: (time.total - time.playing) * slowdown + playing,
+  };
+}
+
 /** Returns how many of `jobs` threads a simulation has enough work for. */
 export function threadsWorthStarting(sizes: SimulationSizes, jobs: number): number {
   const runs = sizes.executions * sizes.repetitions;
@@ -46,9 +62,8 @@ export function timeInMemory(
 ): TimeNeeds {
   const threads = threadsWorthStarting(sizes, jobs);
   const load = sizes.graphs.reduce((max, { inTime }) => Math.max(max, inTime?.loadSeconds ?? 0), 0);
-  // Worker threads start after the main thread has loaded the protocol, and load it again. Without such a protocol,
-  // threads are used only for work that dwarfs their start.
-  const starting = (START_PROGRAM + load) * (threads > 1 && load > 0 ? 2 : 1);
+  // Worker threads start after the main thread has loaded the program and the protocol, and load both again.
+  const starting = (START_PROGRAM + load) * (threads > 1 ? 2 : 1);
   const measuring = measuringAll(sizes, jobs);
   const { playing, storing } = inMemory(sizes, rounds, 'folder');
   // Worker threads simulate while the main thread writes results.

@@ -122,12 +122,14 @@ const SLICE = 10_000;
  * measured time per event. Graphs without a finished pilot run keep the estimated event count. Nothing is executed if a
  * run might exhaust the heap.
  *
+ * @param slowdown divides the measured times, so that they are in the units of costs.ts. See `measureSlowdown`.
  * @throws GossipError `input` if a handler throws or exceeds a limit
  */
 export async function estimateTimedByPilot(
   plan: SimulationPlan,
   sizes: SimulationSizes,
   measurer: Measurer,
+  slowdown = 1,
 ): Promise<SimulationSizes> {
   if (mayExceedHeap(sizes.heap) || plan.protocol.isExecutable) return sizes;
   const graphs = [...sizes.graphs];
@@ -153,7 +155,7 @@ export async function estimateTimedByPilot(
         // The garbage of earlier runs would hide the growth of this run's memory.
         if (externalBytes > 0) collectGarbage();
         const pilot = await executeTimedPilot(host, run, { events: left, seconds, slice });
-        runs.push(pilot);
+        runs.push({ ...pilot, seconds: pilot.seconds / slowdown });
         left -= pilot.events;
         if (left < pilot.events || pilot.seconds > seconds / MAX_PILOT_RUNS) break;
       }

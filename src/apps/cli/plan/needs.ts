@@ -8,8 +8,10 @@ import {
   estimateNeeds,
   type Limits,
   liveTimeText,
+  measureSlowdown,
   type Needs,
   type SimulationSizes,
+  scaleTime,
 } from '../../../simulation/estimate/index.ts';
 import { createMeasurer } from '../../../simulation/index.ts';
 import type {
@@ -61,7 +63,7 @@ export function resolveLocalPlacement(
 
 /**
  * Estimates the resources that each simulation needs. The estimates are based on pilot runs, which are simulated in
- * memory and not stored.
+ * memory and not stored. Times on this machine are scaled to its measured speed.
  */
 export async function* estimateEach(
   all: readonly Planned[],
@@ -77,16 +79,21 @@ export async function* estimateEach(
   limits: Limits,
 ): AsyncGenerator<Planned & { readonly sizes: SimulationSizes; readonly needs: Needs }> {
   const measurer = createMeasurer({ jobs, exact: true, sample, notice: () => {} });
+  const here = measureSlowdown();
   for (const { plan, way } of all) {
+    const slowdown = way.on === 'kubernetes' ? 1 : here;
     const guessed = computeSimulationSizes(plan, history);
-    const sizes = plan.timedKind ? await estimateTimedByPilot(plan, guessed, measurer) : guessed;
+    const sizes = plan.timedKind
+      ? await estimateTimedByPilot(plan, guessed, measurer, slowdown)
+      : guessed;
     const rounds = plan.timedKind ? undefined : await estimateRoundsByPilot(plan, measurer);
     const needs = estimateNeeds(sizes, way, limits, rounds);
     const uncounted = plan.protocol.isExecutable
       ? `each node also runs one process of ${plan.protocol.name}, which the figures for processes and memory do not include`
       : [];
     const notes = [liveTimeText([plan]) ?? [], uncounted, needs.notes].flat();
-    yield { plan, way, sizes, needs: { ...needs, notes } };
+    const time = scaleTime(needs.time, slowdown, sizes.live !== undefined);
+    yield { plan, way, sizes, needs: { ...needs, time, notes } };
   }
 }
 
