@@ -183,7 +183,7 @@ export function createFrameDecoder(
   maxFrameBytes = MAX_FRAME_BYTES,
 ): FrameDecoder {
   let length = 0; // length of the current frame, from the varint bytes read so far
-  let shift = 0; // number of bits of that varint read so far
+  let scale = 1; // the place value of that varint's next byte
   let part: Uint8Array | null = null; // the current frame, once its length is known
   let filled = 0;
 
@@ -191,11 +191,11 @@ export function createFrameDecoder(
   function readLength(chunk: Uint8Array, position: number): number {
     while (position < chunk.length) {
       const byte = chunk[position++];
-      length += (byte & 0x7f) * 2 ** shift;
-      shift += 7;
+      length += (byte & 0x7f) * scale;
+      scale *= 0x80;
       if (length > maxFrameBytes) throw garbage(`a frame is longer than ${maxFrameBytes} bytes`);
       if (byte < 0x80) return position;
-      if (shift === 35) throw garbage('a frame has no valid length');
+      if (scale === 0x80 ** 5) throw garbage('a frame has no valid length');
     }
     return -1;
   }
@@ -210,7 +210,8 @@ export function createFrameDecoder(
         if (filled < length) return;
         const frame = part;
         part = null;
-        length = shift = 0;
+        length = 0;
+        scale = 1;
         onFrame(frame);
       }
       while (position < chunk.length) {
@@ -223,7 +224,8 @@ export function createFrameDecoder(
           filled = chunk.length - begin;
           return;
         }
-        length = shift = 0;
+        length = 0;
+        scale = 1;
         onFrame(chunk.subarray(begin, position));
       }
     },

@@ -108,6 +108,8 @@ export function createHostedRun(
     facts.add(driver.now(), type, node, peer, detail, amount);
   let held = 0;
   let tick = warmUp;
+  /** When the messages since the latest `advance` arrived. A socket delivers many at once, and the clock is slow. */
+  let arrived: number | undefined;
 
   const hosting: Hosting = {
     holds: (node) => node >= first && node < end,
@@ -152,12 +154,14 @@ export function createHostedRun(
     close: driver.close,
     receive({ from, to, left, message }) {
       counts.received++;
+      arrived ??= clock();
       // Make the receive time strictly later than the send time. That way, the trace never shows a message as received
       // before it was sent, even if the two hosts' clocks disagree.
-      driver.receive(Math.max(clock(), left + 1), to, from, message);
+      driver.receive(Math.max(arrived, left + 1), to, from, message);
     },
     advance() {
       const due = clock();
+      arrived = undefined;
       if (due < 0) return 0;
       for (; tick <= Math.min(due, last); tick += TICK) ticks.add(due - tick);
       let now = due;

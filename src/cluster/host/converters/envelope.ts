@@ -1,6 +1,6 @@
 /**
- * The header size of an envelope, in bytes. An envelope is the binary encoding of a message between two nodes in a live
- * run; see the field `message` in proto/gossip/v1/peer.proto.
+ * An envelope is the binary encoding of a message between two nodes in a live run; see the field `message` in
+ * proto/gossip/v1/peer.proto.
  */
 import type { Envelope } from '../../../engine/live/hosted-run.ts';
 import { MAX_LIVE_MESSAGE_BYTES } from '../../../model/time/settings.ts';
@@ -10,6 +10,8 @@ import { parsePlainData, stringifyPlainData } from './plain-data.ts';
 const HEADER_BYTES = 22;
 
 let scratch = Buffer.alloc(4096);
+/** Unlike the methods of `Buffer`, those of `DataView` compile to single instructions. */
+let header = new DataView(scratch.buffer);
 
 /**
  * Encodes a message between two nodes as an envelope, tagged with the id of its run. The returned bytes are valid only
@@ -25,16 +27,19 @@ export function encodeEnvelope(id: number, { from, to, left, message }: Envelope
         `a message takes ${length} bytes as JSON, but a live run allows at most ${MAX_LIVE_MESSAGE_BYTES}`,
       );
     }
-    if (length > scratch.length)
+    if (length > scratch.length) {
       scratch = Buffer.alloc(Math.min(2 * length, MAX_LIVE_MESSAGE_BYTES));
+      header = new DataView(scratch.buffer);
+    }
   }
   const length = scratch.write(text, HEADER_BYTES);
-  scratch.writeUInt32LE(id, 0);
-  scratch.writeUInt32LE(from, 4);
-  scratch.writeUInt32LE(to, 8);
-  scratch.writeUIntLE(left, 12, 6);
-  scratch.writeUInt32LE(length, 18);
-  return new Uint8Array(scratch.buffer, scratch.byteOffset, HEADER_BYTES + length);
+  header.setUint32(0, id, true);
+  header.setUint32(4, from, true);
+  header.setUint32(8, to, true);
+  header.setUint32(12, left >>> 0, true);
+  header.setUint16(16, Math.floor(left / 2 ** 32), true);
+  header.setUint32(18, length, true);
+  return new Uint8Array(header.buffer, 0, HEADER_BYTES + length);
 }
 
 /**

@@ -1,13 +1,18 @@
 /**
- * The prefix that marks a specially encoded value. Plain data is encoded as JSON, because the runtime parses JSON
- * fastest. A value that JSON cannot represent becomes a string that consists of this prefix (U+0000), the type's name,
- * a colon, and the value as text.
+ * Encodes plain data as JSON, because the runtime parses JSON fastest. A parser in JavaScript would be faster only for
+ * messages of a few bytes.
  */
 import { isObject } from '../../../base/schema/record.ts';
 
+/**
+ * A value that JSON cannot represent becomes a string that consists of this prefix, the type's name, a colon, and the
+ * value as text.
+ */
 const MARK = '\0';
 /** The maximum nesting depth that the parser accepts. The engine limits messages to 32 levels. */
 const MAX_DEPTH = 64;
+const [QUOTE, BACKSLASH, OPEN_ARRAY, CLOSE_ARRAY, OPEN_OBJECT, CLOSE_OBJECT] =
+  Buffer.from('"\\[]{}');
 const ARRAYS = new Map(
   [
     Int8Array,
@@ -35,7 +40,8 @@ export function stringifyPlainData(data: unknown): string {
 /** Parses a string produced by `stringifyPlainData`. Throws if it is invalid. */
 export function parsePlainData(text: string): unknown {
   if (text.length > MAX_DEPTH) checkDepth(text);
-  return text.includes('"\\u0000') ? revive(JSON.parse(text)) : JSON.parse(text);
+  // The search is fast because it starts with a rare character.
+  return text.includes('\\u0000') ? revive(JSON.parse(text)) : JSON.parse(text);
 }
 
 /**
@@ -44,11 +50,11 @@ export function parsePlainData(text: string): unknown {
  */
 function checkDepth(text: string): void {
   for (let at = 0, depth = 0, isQuoted = false; at < text.length; at++) {
-    const char = text[at];
-    if (char === '"') isQuoted = !isQuoted;
-    else if (isQuoted) at += +(char === '\\');
-    else if (char === ']' || char === '}') depth--;
-    else if ((char === '[' || char === '{') && ++depth > MAX_DEPTH) {
+    const char = text.charCodeAt(at);
+    if (char === QUOTE) isQuoted = !isQuoted;
+    else if (isQuoted) at += +(char === BACKSLASH);
+    else if (char === CLOSE_ARRAY || char === CLOSE_OBJECT) depth--;
+    else if ((char === OPEN_ARRAY || char === OPEN_OBJECT) && ++depth > MAX_DEPTH) {
       throw new Error(`plain data must not be nested more than ${MAX_DEPTH} levels deep`);
     }
   }
