@@ -363,8 +363,11 @@ function accept(node: Node, item: Item, senders: readonly number[]): void {
 
 function forward(node: Node, item: Item, peers: readonly number[], from: number): void {
   const { cache, cachedIn, unwanted, window } = node.state;
-  cache.push(item);
-  cachedIn.push(window);
+  // In a live run, one of several sources can receive an item before it publishes the item itself.
+  if (!cache.includes(item)) {
+    cache.push(item);
+    cachedIn.push(window);
+  }
   const unwilling = usesIDontWant(node) ? unwanted.get(item) : undefined;
   const bytes = messageBytes(node.itemBytes);
   for (const peer of peers)
