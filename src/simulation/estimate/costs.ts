@@ -200,7 +200,7 @@ export const VIEWS = {
    */
   news: 800,
   newsWaiting: 7,
-  newsTime: 4.5e-5,
+  newsTime: 7e-6,
   /**
    * `garbage` is the bytes of garbage that one node creates while handling one membership update. `maxGarbage` caps the
    * total over all updates.
