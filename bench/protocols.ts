@@ -56,9 +56,15 @@ interface Usage {
  * @param folder a temporary folder
  */
 export function measureProtocols(names: readonly string[], folder: string, beside?: string): void {
+  // Reading a stored graph costs more than generating it, so the run that writes the manifest is not compared.
+  const commandFor = (flags: string) =>
+    beside
+      ? ['--from', join(runIn(beside, once(flags), folder).results, 'manifest.json')]
+      : once(flags);
+  const starting = commandFor(START_UP);
   const run = (checkout: string, flags: readonly string[]) => {
     // The speed of a shared machine drifts, so each command has its own measurement of the start.
-    const startUp = runIn(checkout, once(START_UP), folder).seconds;
+    const startUp = runIn(checkout, starting, folder).seconds;
     const usage = runIn(checkout, flags, folder);
     return { ...usage, seconds: usage.seconds - startUp };
   };
@@ -71,9 +77,7 @@ export function measureProtocols(names: readonly string[], folder: string, besid
     ...(beside ? ['speed-up', 'memory ratio', 'same outcomes'] : []),
   );
   for (const name of names) {
-    let flags = once({ ...PROTOCOL_ROWS, ...MORE_PROTOCOL_ROWS }[name]);
-    // Reading a stored graph costs more than generating it, so the run that writes the manifest is not compared.
-    if (beside) flags = ['--from', join(runIn(beside, flags, folder).results, 'manifest.json')];
+    const flags = commandFor({ ...PROTOCOL_ROWS, ...MORE_PROTOCOL_ROWS }[name]);
     const ours: Usage[] = [];
     const theirs: Usage[] = [];
     const end = performance.now() + 1000 * MIN_SECONDS;
