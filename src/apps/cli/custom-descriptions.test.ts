@@ -92,7 +92,8 @@ test('a membership protocol with flooding on top has one plan under both of its 
       const flags = `--protocol ${name} --nodes 40000 --items 20 --format json`.split(' ');
       const { stdout } = await startGossip('plan', ...flags, '--protocols', EXAMPLES).ended;
       const [{ events, memory, time }] = JSON.parse(stdout).simulations;
-      return { events, memory, playing: time.playing };
+      // The ratio does not depend on the measured speed of the machine.
+      return { events, memory, playing: (time.playing / time.storing).toPrecision(12) };
     }),
   );
   assert.equal(alone, joined);

@@ -71,7 +71,7 @@ test('nodes with few events are not assumed to grow', async () => {
 
 test('the main thread loads the protocol, and then the workers do', async () => {
   const startingOf = async (cpu) => needsOf(await planOf(withCost({ cpu }))).time.starting;
-  assert.is(await startingOf({ start: 20, event: 1 }), START_PROGRAM);
+  assert.is(await startingOf({ start: 20, event: 1 }), 2 * START_PROGRAM);
   assert.is(await startingOf({ load: 1000, start: 0, event: 0 }), START_PROGRAM + 1);
   assert.is(await startingOf({ load: 1000, start: 20, event: 1 }), 2 * (START_PROGRAM + 1));
 });
