@@ -1,8 +1,16 @@
-import { spawn } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { createCpuActivityCheck } from './remote-process.ts';
+
+test('a program that only waits for a check does not end before its answer', () => {
+  const script = `import('${import.meta.resolve('./remote-process.ts')}')
+    .then(({ createCpuActivityCheck }) => createCpuActivityCheck(1)?.(200))
+    .then(() => console.log('answered'))`;
+  const args = ['Deno' in globalThis ? 'eval' : '--eval', script];
+  assert.is(execFileSync(process.execPath, args, { encoding: 'utf8' }), 'answered\n');
+});
 
 const onLinux = process.platform === 'linux' ? test : test.skip;
 
