@@ -249,6 +249,11 @@ export const HEAP = {
   activeView: 4,
   /** How long an item is assumed to be in flight. */
   spreadMicroseconds: 2e6,
-  /** A safety factor that allows for different latencies and leaves headroom for the garbage collector. */
+  /** A safety factor that allows for different latencies. */
   margin: 1.75,
+  /**
+   * The share of the heap limit that a run can rely on. Above it, V8 aborts the process if several collections in a row
+   * take most of the time, which depends on the machine's load (`Heap::IsIneffectiveMarkCompact` in V8's heap.cc).
+   */
+  usable: 0.8,
 } as const;

@@ -83,4 +83,15 @@ test('a run that may fit gets a warning, not a refusal', async () => {
   assert.is(findHeapWarning(estimate, { oldSpace: 128 * MIB }), null);
 });
 
+test('the suggested limit leaves a fifth of the heap free, since V8 may abort a fuller one', async () => {
+  // This run retains up to 100 MiB, including the program. With a limit of 108 MiB, it was aborted now and then.
+  const estimate = estimateRunHeap(
+    await createPlan({ protocol: 'plumtree', nodes: 60_000, items: 2 }),
+  );
+  const [, limit] = /size=(\d+)/.exec(findHeapProblem(estimate, { oldSpace: 48 * MIB }));
+  assert.ok(0.8 * Number(limit) > 100, limit);
+  assert.is(findHeapWarning(estimate, { oldSpace: Number(limit) * MIB }), null);
+  assert.match(findHeapWarning(estimate, { oldSpace: 108 * MIB }), 'may need up to');
+});
+
 test.run();

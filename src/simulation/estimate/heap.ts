@@ -20,10 +20,7 @@ export interface HeapEstimate {
   readonly hasNodesFlag: boolean;
   /** A lower bound, in bytes. Only this bound can cause a run to be rejected. */
   readonly min: number;
-  /**
-   * A heap size that is expected to be enough, in bytes. Error messages use it to suggest a heap limit or a number of
-   * nodes.
-   */
+  /** An upper estimate, in bytes. Error messages use it to suggest a heap limit or a number of nodes. */
   readonly max: number;
 }
 
@@ -103,12 +100,17 @@ function estimateNode(plan: SimulationPlan, planned: PlannedGraph, execution: nu
   };
 }
 
+/** Returns the heap limit that is expected to be enough for a run, in bytes. */
+function sufficientLimit({ max }: HeapEstimate): number {
+  return (HEAP.program.max + max) / HEAP.usable;
+}
+
 /** Returns whether a run might exceed the heap `limit` (in bytes), based on its upper estimate. */
 export function mayExceedHeap(
   estimate: HeapEstimate | undefined,
   limit = oldSpaceLimit(),
 ): boolean {
-  return estimate !== undefined && HEAP.program.max + estimate.max > limit;
+  return estimate !== undefined && sufficientLimit(estimate) > limit;
 }
 
 /**
@@ -138,20 +140,21 @@ export function findHeapWarning(
     return null;
   return describeShortage(
     estimate!,
-    `may need up to ${bytesText(HEAP.program.max + estimate!.max)}`,
+    `may need up to ${bytesText(sufficientLimit(estimate!))}`,
     room,
   );
 }
 
 function describeShortage(
-  { protocol, nodes, hasNodesFlag, max }: HeapEstimate,
+  estimate: HeapEstimate,
   need: string,
   { oldSpace = Infinity, memory = Infinity }: Partial<MemoryLimits>,
 ): string {
-  const enough = HEAP.program.max + max;
+  const { protocol, nodes, hasNodesFlag, max } = estimate;
+  const enough = sufficientLimit(estimate);
   const raise = `set ${HEAP_VARIABLE}=--max-old-space-size=${Math.ceil(enough / MIB)}`;
   const fixes = [enough > memory ? `${raise} on a machine with more memory` : raise];
-  const fitting = Math.floor((nodes * (oldSpace - HEAP.program.max)) / max);
+  const fitting = Math.floor((nodes * (HEAP.usable * oldSpace - HEAP.program.max)) / max);
   if (fitting >= 2) {
     const rounded = fitting - (fitting % 10 ** Math.max(0, String(fitting).length - 2));
     fixes.push(
