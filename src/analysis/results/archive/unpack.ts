@@ -1,4 +1,4 @@
-import { inputError } from '../../../base/errors/index.ts';
+import { GossipError, inputError } from '../../../base/errors/index.ts';
 import type { Manifest } from '../../../simulation/plan/index.ts';
 import { type Storage, timingsCsvKey } from '../../../simulation/storage/index.ts';
 import { type ArchivedObject, readArchive } from './archive.ts';
@@ -23,13 +23,28 @@ export interface Unpacked {
   readonly manifest: Manifest | null;
 }
 
+/** An archive was not unpacked, because the storage has other content under some of its keys. */
+export class ArchiveConflictError extends GossipError {
+  /** The folder of the archive's simulation. */
+  readonly folder: string;
+  /** The keys of all objects that differ. */
+  readonly keys: readonly string[];
+
+  constructor(storage: Storage, folder: string, keys: readonly string[]) {
+    super('input', describeConflict(storage, keys[0]));
+    this.folder = folder;
+    this.keys = keys;
+  }
+}
+
 /**
  * Restores a simulation from a file written by `packSimulation`. The file is untrusted, so nothing is written until all
  * objects have been validated and compared with existing objects. Objects are written in the order of `RANKS`, so after
  * an interruption the import can be repeated, or the missing runs can be executed.
  *
  * @param maxBytes maximum unpacked size of the archive, in bytes
- * @throws GossipError `input` if the archive is invalid, or if an existing object differs
+ * @throws GossipError `input` if the archive is invalid
+ * @throws ArchiveConflictError if existing objects differ
  */
 export async function unpackSimulation(
   file: string,
@@ -40,8 +55,8 @@ export async function unpackSimulation(
   const simulation = await simulationInArchive(file, maxBytes);
   const { folder, manifest, keys } = simulation;
   await checkObjects(file, maxBytes, simulation);
-  const [conflict] = await findConflicts(file, storage, folder, maxBytes);
-  if (conflict !== undefined) throw conflictError(storage, conflict);
+  const conflicts = await findConflicts(file, storage, folder, maxBytes);
+  if (conflicts.length > 0) throw new ArchiveConflictError(storage, folder, conflicts);
   let written = 0;
   let found = 0;
   const ranks = new Set(keys.map((key) => rankOf(folder, key)));
@@ -57,7 +72,7 @@ export async function unpackSimulation(
 }
 
 /** Returns the keys of the archive's objects that already exist in a simulation's folder with different content. */
-export async function findConflicts(
+async function findConflicts(
   file: string,
   storage: Storage,
   folder: string,
@@ -109,7 +124,7 @@ async function restore(storage: Storage, object: BufferedObject, folder: string)
   const { key, pieces } = object;
   const contentType = inferContentType(key);
   if (await storage.put(key, pieces, { ifAbsent: true, contentType })) return true;
-  if (!(await isStored(storage, object, folder))) throw conflictError(storage, key);
+  if (!(await isStored(storage, object, folder))) throw inputError(describeConflict(storage, key));
   return false;
 }
 
@@ -123,10 +138,8 @@ async function isStored(
   return key === timingsCsvKey(folder) || isEqual(await storage.get(key), pieces);
 }
 
-function conflictError(storage: Storage, key: string): Error {
-  return inputError(
-    `${storage.describe()}/${key} exists and differs from the archive; nothing was overwritten. Choose another location with --results`,
-  );
+function describeConflict(storage: Storage, key: string): string {
+  return `${storage.describe()}/${key} exists and differs from the archive; nothing was overwritten. Choose another location with --results`;
 }
 
 function isEqual(existing: Uint8Array | null, pieces: readonly Uint8Array[]): boolean {

@@ -69,7 +69,7 @@ export async function fetchResults(
     for (const { results } of sources) {
       const file = join(folder, 'results.tar.gz');
       await download(results, pod, file, options);
-      await storeDownload(file, results.replace(/^.*\//, ''), storage, options);
+      await storeDownload(file, storage, options);
     }
   } finally {
     await rm(folder, { recursive: true, force: true });

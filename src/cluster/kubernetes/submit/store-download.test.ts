@@ -22,7 +22,7 @@ async function download(local) {
     [],
   ];
   writeFileSync(file, await archiveOf(Object.entries(IN_CLUSTER)));
-  await storeDownload(file, folder, storage, { notice: (text) => said.push(text) })
+  await storeDownload(file, storage, { notice: (text) => said.push(text) })
     .catch((error) => said.push(`${error.code}: ${error.message}`))
     .finally(() => rmSync(temporary, { recursive: true }));
   return { said: said.join(), manifest: new TextDecoder().decode(await storage.get(MANIFEST)) };

@@ -1,4 +1,4 @@
-import { findConflicts, unpackSimulation } from '../../../analysis/results/archive/index.ts';
+import { ArchiveConflictError, unpackSimulation } from '../../../analysis/results/archive/index.ts';
 import { inputError } from '../../../base/errors/index.ts';
 import { runsCsvKey, type Storage } from '../../../simulation/storage/index.ts';
 
@@ -14,17 +14,19 @@ const FIX = "to download the cluster's files, repeat the command with another fo
  */
 export async function storeDownload(
   file: string,
-  folder: string,
   storage: Storage,
   { signal, notice }: { readonly signal?: AbortSignal; readonly notice: (text: string) => void },
 ): Promise<void> {
-  const conflicts = await findConflicts(file, storage, folder, NO_LIMIT);
-  if (conflicts.length === 0) return void (await unpackSimulation(file, storage, NO_LIMIT, signal));
-  const [place, runs] = [`${storage.describe()}/${folder}`, runsCsvKey(folder)];
-  if (conflicts.includes(runs) || (await storage.get(runs)) === null) {
-    throw inputError(
-      `${place} already has unfinished or different runs of this simulation, and nothing was overwritten: ${FIX}`,
-    );
+  try {
+    await unpackSimulation(file, storage, NO_LIMIT, signal);
+  } catch (error) {
+    if (!(error instanceof ArchiveConflictError)) throw error;
+    const [place, runs] = [`${storage.describe()}/${error.folder}`, runsCsvKey(error.folder)];
+    if (error.keys.includes(runs) || (await storage.get(runs)) === null) {
+      throw inputError(
+        `${place} already has unfinished or different runs of this simulation, and nothing was overwritten: ${FIX}`,
+      );
+    }
+    notice(`kept ${place}, whose runs have the same outcomes as those in the cluster; ${FIX}`);
   }
-  notice(`kept ${place}, whose runs have the same outcomes as those in the cluster; ${FIX}`);
 }
