@@ -1,8 +1,8 @@
 /** Plays for a long time: `npm run bench -- --soak [minutes] [--share cores]`. */
-import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { deriveKey, sequence } from '../src/base/random/index.ts';
 import { createProcessExecutor } from '../src/cluster/processes/process-executor.ts';
+import { processorTime } from '../src/cluster/processes/remote-process.ts';
 import { type Figures, figuresOf } from '../testing/process-figures.ts';
 import { collectGarbage } from './collect-garbage.ts';
 import { type MeasuredHosts, startMeasured } from './measured-hosts.ts';
@@ -123,13 +123,7 @@ async function soakHosts(
 
 /** Returns the CPU time of processes so far, in seconds. */
 function secondsOf(pids: readonly number[]): number {
-  const ticks = pids.map((pid) => {
-    const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
-    // The name in parentheses may contain any characters.
-    const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
-    return Number(fields[11]) + Number(fields[12]);
-  });
-  return ticks.reduce((sum, count) => sum + count, 0) / TICKS;
+  return pids.reduce((ticks, pid) => ticks + processorTime(pid), 0) / TICKS;
 }
 
 function print(

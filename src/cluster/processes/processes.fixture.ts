@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { readStat } from './remote-process.ts';
 
 /** For tests (Linux): returns the running child processes of a process. */
 export function childrenOf(parent: number): number[] {
@@ -70,12 +71,6 @@ function listening(): { port: string; inode: string }[] {
 
 /** Returns null for a process that does not exist or is a zombie. */
 function statOf(name: string): { parent: number } | null {
-  try {
-    const stat = readFileSync(`/proc/${name}/stat`, 'utf8');
-    // The name in brackets may contain any character.
-    const [state, parent] = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
-    return 'ZX'.includes(state) ? null : { parent: Number(parent) };
-  } catch {
-    return null;
-  }
+  const [state, parent] = readStat(name);
+  return state === undefined || 'ZX'.includes(state) ? null : { parent: Number(parent) };
 }

@@ -54,7 +54,7 @@ export function processorTime(of: number | string): number {
 }
 
 /** Returns the fields of /proc/PID/stat from the state on, or none if the process does not exist. */
-function readStat(of: number | string): string[] {
+export function readStat(of: number | string): string[] {
   try {
     const stat = readFileSync(`/proc/${of}/stat`, 'utf8');
     // The fields come after the process name, which is in parentheses and may contain any character.
