@@ -79,7 +79,7 @@ export async function* estimateEach(
   limits: Limits,
 ): AsyncGenerator<Planned & { readonly sizes: SimulationSizes; readonly needs: Needs }> {
   const measurer = createMeasurer({ jobs, exact: true, sample, notice: () => {} });
-  const here = measureSlowdown();
+  const here = all.some(({ way }) => way.on !== 'kubernetes') ? measureSlowdown() : 1;
   for (const { plan, way } of all) {
     const slowdown = way.on === 'kubernetes' ? 1 : here;
     const guessed = computeSimulationSizes(plan, history);
