@@ -1,12 +1,16 @@
 /**
  * Measured costs. Sizes are in bytes. Times are in seconds, on one core of a machine on which the probe of
- * `measureSlowdown` takes `PROBE`. On other machines, all times scale by about the same factor. Each figure is the
- * rounded slope of a line fitted to measurements; bench/needs.ts and bench/estimates.ts check them.
+ * `measureSlowdown` takes `PROBE`. On other machines, all times scale by about the same factor. Most costs are the
+ * rounded slope of a line fitted to measurements, and some rest on only a few commands. bench/needs.ts and
+ * bench/estimates.ts check them.
  *
  * Many costs are given per slot. A slot is a position in a graph's arrays, so a graph has nodes + 2 * edges slots.
  */
 
-/** Seconds for the probe. A 2.0 GHz Xeon takes 2 to 4 times as long, depending on the load of its other threads. */
+/**
+ * Seconds for the probe. This is a chosen unit, not a measurement. A 2.0 GHz Xeon takes 2 to 4 times as long, depending
+ * on the load of its other threads.
+ */
 export const PROBE = 4e-4;
 
 /** Seconds to start and stop the program. */
