@@ -102,6 +102,12 @@ test('does not read a decimal comma as a separator', async () => {
   assert.equal(await edges('1 2 0,5\n2 3 1,5\n', 'g.txt'), ['1–2', '2–3']);
 });
 
+test('reads a comma between digits as a separator below a header with commas', async () => {
+  assert.equal(await edges('source,target\nbus line 5,7\n7,8\n'), ['bus line 5–7', '7–8']);
+  assert.equal(await edges('source,target\n\u00a0a 0,0\n0,b\n'), ['\u00a0a 0–0', '0–b']);
+  assert.equal(await edges('source;target;km, rounded\n1;2;0,5\n2;3;1,5\n'), ['1–2', '2–3']);
+});
+
 test('reads a file the same with and without quotes', async () => {
   const cell = fc.stringMatching(/^[A-Za-zé0-9_.\-\u00a0]{1,4}( [a-z0-9]{1,3})?$/);
   const separator = fc.constantFrom(',', ';', '\t');

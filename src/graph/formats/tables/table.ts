@@ -56,12 +56,15 @@ export function findTable(sample: Sample, isHeader: HeaderTest): Table {
 
   const present = Object.values(SEPARATORS)
     .filter((separator) => lines.slice(0, MAX_ABOVE).some((line) => line.includes(separator)))
-    .filter((separator) => separator !== ',' || !lines.some(hasDecimalComma))
     .filter(
       (separator) =>
         separator !== '|' || !lines.every((line) => /^[^\s|]*\|\S+ +[^\s|]*\|/.test(line)),
     )
     .map(buildTable)
+    // "Pier 39 2,5" may end in a decimal number or in a second label. A header with commas settles it.
+    .filter(
+      ({ separator, rows }) => separator !== ',' || !lines.some(hasDecimalComma) || isHeader(rows),
+    )
     .filter(({ rows }) => rows[0].cells.length > 1);
   const even = present.filter(({ rows }) => hasRowNames(rows) || isEven(rows));
   const whole = even.filter(({ rows }) => !rows.some(cutsBrackets));
