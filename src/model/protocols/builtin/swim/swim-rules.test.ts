@@ -4,6 +4,7 @@
  */
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { presetValues } from '../../timed-parameters.ts';
 import { messages, ofKind, range, recipients, startNode, times } from '../single-node.fixture.ts';
 import { ALIVE, DEAD, SUSPECT } from './members.ts';
 import type { MembershipUpdate, ProbeKind } from './packets.ts';
@@ -76,6 +77,24 @@ function assertDeadAfter(node: Node, delay: number): void {
   node.advance(2);
   assert.is(node.beliefOf(1), 'dead');
 }
+
+test("defaults: the presets are memberlist's LAN, WAN and local configurations", () => {
+  const expected = {
+    probeInterval: [1000, 5000, 1000],
+    probeTimeout: [500, 3000, 200],
+    indirectChecks: [3, 3, 1],
+    gossipInterval: [200, 500, 100],
+    gossipNodes: [3, 4, 3],
+    retransmitMult: [4, 4, 2],
+    suspicionMult: [4, 6, 3],
+    pushPullInterval: [30_000, 60_000, 15_000],
+    gossipToDead: [30_000, 60_000, 15_000],
+  };
+  for (const [name, values] of Object.entries(expected)) {
+    const actual = ['lan', 'wan', 'local'].map((preset) => presetValues(swim, preset)[name]);
+    assert.equal(actual, values, name);
+  }
+});
 
 test('clocks: one tick that passes during a probe is made up for, and the grid stays put', () => {
   const node = start({ reply: SILENT });
