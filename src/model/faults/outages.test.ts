@@ -1,6 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { drawDuration } from './outages.ts';
+import { deriveKey } from '../../base/random/index.ts';
+import { createOutage, drawDuration, select } from './outages.ts';
 import type { Duration } from './settings.ts';
 
 /** Asserts that the closed form of a cumulative distribution function maps each duration back to its uniform draw. */
@@ -26,6 +27,24 @@ test('Weibull durations have the distribution 1 - exp(-(x / scale) ^ shape)', ()
 
 test('Pareto durations have the distribution 1 - (minimum / x) ^ shape', () => {
   assertDistribution({ kind: 'pareto', minimum: 7, shape: 3 }, (x) => 1 - (7 / x) ** 3);
+});
+
+test('a random selection has the requested number of distinct nodes, or all nodes', () => {
+  const countSelected = (count: number) =>
+    new Set(select({ kind: 'random', count }, 10, deriveKey([1]))).size;
+  assert.equal([1, 9, 10, 11].map(countSelected), [1, 9, 10, 10]);
+});
+
+test('advance reports only the rounds in which a node goes down or comes back', () => {
+  const fixed = (rounds: number) => ({ kind: 'fixed', rounds }) as const;
+  const nodes = { kind: 'nodes', nodes: [0] } as const;
+  const outage = createOutage(
+    { nodes, first: fixed(0), down: fixed(3), up: fixed(2), forgets: false },
+    1,
+  );
+  outage.begin(deriveKey([1]));
+  const changes = [1, 2, 3, 4, 5, 6, 7].filter((round) => outage.advance(round));
+  assert.equal(changes, [1, 4, 6]);
 });
 
 test.run();
