@@ -25,13 +25,15 @@ for (const [what, args, words] of [
   });
 }
 
-test('names what is missing without a cluster', async () => {
+test('names what is missing without a cluster, and stops listening for signals', async () => {
   const { KUBECONFIG } = process.env;
+  const listeners = process.listenerCount('SIGTERM');
   process.env.KUBECONFIG = '/nowhere/config';
   try {
     const { code, stderr } = await gossip('operator');
     assert.is(code, 2);
     assert.match(stderr, /KUBECONFIG/);
+    assert.is(process.listenerCount('SIGTERM'), listeners);
   } finally {
     if (KUBECONFIG === undefined) delete process.env.KUBECONFIG;
     else process.env.KUBECONFIG = KUBECONFIG;

@@ -12,7 +12,7 @@ import type {
 import { tracingEnvironment } from '../../cluster/telemetry/tracing.ts';
 import { parseS3Address } from '../../simulation/storage/index.ts';
 import { integerFlag, listFlag } from './flags/flags.ts';
-import { onSignals } from './terminal/interruption.ts';
+import { withInterruption } from './terminal/interruption.ts';
 
 interface OperatorFlags extends Omit<OperatorSettings, InstalledSetting> {
   readonly namespaces?: readonly string[];
@@ -77,12 +77,13 @@ export function operatorCommand(done: (code: number) => void): Command {
       'gossip-storage',
     )
     .option('--port <n>', 'port for /metrics, /healthz and /readyz', integerFlag(0, 65535), 8080)
-    .action(async (flags: OperatorFlags) => done(await operate(flags)));
+    .action(async (flags: OperatorFlags) =>
+      done(await withInterruption((signal) => operate(flags, signal))),
+    );
 }
 
-async function operate(flags: OperatorFlags): Promise<number> {
+async function operate(flags: OperatorFlags, signal: AbortSignal): Promise<number> {
   const { namespaces, namespaceSelector, deployment, image, port, ...settings } = flags;
-  const { signal, stop } = onSignals();
   const connection = await connectKubernetes();
   const namespace = process.env.POD_NAMESPACE || connection.namespace;
   const cluster = openCluster(connection, { fieldManager: 'gossip-operator' });
@@ -103,7 +104,6 @@ async function operate(flags: OperatorFlags): Promise<number> {
     return 0;
   } finally {
     cluster.close();
-    stop();
   }
 }
 
