@@ -1,0 +1,59 @@
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
+import { join } from 'node:path';
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { temporaryFolder } from './temporary-folder.ts';
+
+const IMPORTS = `import { test } from '${import.meta.resolve('uvu')}';
+import { slow } from '${import.meta.resolve('./slow.ts')}';`;
+const PASSES = `test('passes', () => {});`;
+
+/** Runs the test runner on a file for each piece of code. */
+function runTests(codes, variables = {}) {
+  const cwd = temporaryFolder();
+  mkdirSync(join(cwd, 'src'));
+  for (const [index, code] of codes.entries()) {
+    writeFileSync(join(cwd, `src/${index}.test.ts`), `${IMPORTS}\n${code}\ntest.run();`);
+  }
+  const options = { cwd, env: { ...process.env, ...variables }, encoding: 'utf8' };
+  return spawnSync(process.execPath, [join(import.meta.dirname, 'run.ts')], options);
+}
+
+test('a file that ends its process fails, and all others still run', () => {
+  const fatal = [
+    `test('kills', () => process.kill(process.pid, 'SIGKILL'));`,
+    `test('exits', () => process.exit(0));`,
+    `throw new Error('cannot load');`,
+  ];
+  // There are more files than processes, so that processes must be replaced.
+  const others = Array(2 * availableParallelism() + 2).fill(PASSES);
+  const { status, stdout, stderr } = runTests([...fatal, ...others]);
+  assert.equal([status, stderr], [1, '']);
+  assert.equal(stdout.match(/(?<=failed: npm test -- src\/)\d+/g).sort(), ['0', '1', '2']);
+  assert.match(stdout, 'src/1.test.ts did not finish: its process ended with exit code');
+  assert.match(stdout, 'cannot load');
+  assert.match(stdout, `Passed:    ${others.length}\n`);
+});
+
+test('a file that waits or computes forever fails at the timeout', () => {
+  const hanging = [`test('waits', () => new Promise(() => {}));`, 'while (true);'];
+  const { status, stdout } = runTests(hanging, { GOSSIP_TEST_TIMEOUT: '1' });
+  assert.is(status, 1);
+  assert.is(stdout.match(/did not finish: it took more than 1 s/g).length, 2);
+});
+
+test('rejects a timeout that is not a number', () => {
+  const { status, stderr } = runTests([PASSES], { GOSSIP_TEST_TIMEOUT: '5min' });
+  assert.is(status, 2);
+  assert.match(stderr, 'GOSSIP_TEST_TIMEOUT must be');
+});
+
+test('GOSSIP_RUNS selects the quick tests, the slow ones, or both', () => {
+  const code = `${PASSES} ${PASSES} slow(test)('is slow', () => {});`;
+  const count = (GOSSIP_RUNS) => /Passed: +(\d+)/.exec(runTests([code], { GOSSIP_RUNS }).stdout)[1];
+  assert.equal(['', 'slow', 'full'].map(count), ['2', '1', '3']);
+});
+
+test.run();
