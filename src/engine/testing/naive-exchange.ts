@@ -202,13 +202,13 @@ export function createExchanges(
         .map(({ side, place }) => speak(side, place))
         .filter((exchange) => exchange !== null);
       const exchanges = spoken.map(({ exchange }) => exchange);
-      const sizeOf = (node: number) =>
-        exchanges.filter(
-          ({ side, fate }) =>
-            side.owner.index === node || (side.neighbor === node && fate !== 'request lost'),
-        ).length;
+      const sizes = nodes.map(() => 0);
+      for (const { side, fate } of exchanges) {
+        sizes[side.owner.index]++;
+        if (fate !== 'request lost') sizes[side.neighbor]++;
+      }
       for (const { exchange, hear } of spoken) {
-        hear(Math.max(sizeOf(exchange.side.owner.index), sizeOf(exchange.side.neighbor)));
+        hear(Math.max(sizes[exchange.side.owner.index], sizes[exchange.side.neighbor]));
       }
       for (const { conclude } of spoken) conclude();
       for (const [index, node] of nodes.entries()) if (node.value !== before[index]) forget(node);

@@ -251,10 +251,11 @@ export function createNaive(configuration: HostConfiguration) {
     } else {
       for (const turn of turns) {
         for (const side of choose(turn)) {
-          const before = nodes.filter(({ value }) => value === final).length;
+          const pair = [side.owner, nodes[side.neighbor]];
+          const before = pair.filter(({ value }) => value === final).length;
           const exchange = exchangeInTurn(side, place++);
           if (exchange !== null) exchanges.push(exchange);
-          const hasArrived = nodes.filter(({ value }) => value === final).length > before;
+          const hasArrived = pair.filter(({ value }) => value === final).length > before;
           if (hasArrived && schedule === 'asynchronous' && !mean) arrivals.push(turn.counter);
         }
       }
