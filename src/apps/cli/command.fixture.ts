@@ -1,4 +1,4 @@
-import { type ChildProcess, spawn } from 'node:child_process';
+import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { constants, tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -44,6 +44,13 @@ export async function gossipWith(
 /** For tests: does the same, as if standard output were a terminal. */
 export function gossipAtTerminal(...args: string[]): Promise<Said> {
   return run(args, true);
+}
+
+/** For tests: lets bash expand a printed `gossip` command, and runs its arguments in this process. */
+export function gossipFromShell(line: string): Promise<Said> {
+  const script = `gossip() { printf '%s\\0' "$@"; }; ${line}`;
+  const words = execFileSync('bash', ['-c', script], { encoding: 'utf8' }).split('\0');
+  return gossip(...words.slice(0, -1));
 }
 
 async function run(args: readonly string[], atTerminal: boolean): Promise<Said> {

@@ -6,17 +6,17 @@ import * as assert from 'uvu/assert';
 import { deleteCommand } from '../../cluster/kubernetes/submit/index.ts';
 import { formatRerunCommand } from '../page/web/views/run/words.ts';
 import { formatRunCommand } from '../page/web/views/start/command.ts';
-import { commandLine, gossip, inFolder } from './command.fixture.ts';
+import { gossip, gossipFromShell, inFolder } from './command.fixture.ts';
 
 const NAMES = ['-a', '~a', `=it's "$HOME" !! \`id\`\n  b`];
 const RING = 'ann bob\nbob cid\ncid ann\n';
 const STRATEGY = `export default { summary: 's', measures: [], parameters: {}, weigh(view, _, out) { out.fill(1); } };`;
 
-/** Runs a command line in bash, and returns its output. Throws if it fails. */
-function shell(line: string): string {
-  const script = `program=("$@"); gossip() { "\${program[@]}" "$@"; }; ${line}`;
-  const args = ['-c', script, 'bash', ...commandLine().flat()];
-  return execFileSync('bash', args, { encoding: 'utf8', stdio: 'pipe' });
+/** Runs a printed command that must succeed, and returns its output. */
+async function shell(line: string): Promise<string> {
+  const { code, stdout, stderr } = await gossipFromShell(line);
+  assert.is(code, 0, stderr);
+  return stdout;
 }
 
 function within(files: Record<string, string>, action: () => Promise<void>): Promise<void> {
@@ -35,11 +35,11 @@ for (const name of NAMES) {
       await gossip('run', 'ring.txt', '--repetitions', '2', '--results', name);
       const { stderr } = await gossip('results', '--simulation', 'other', '--', name);
       assert.match(
-        shell(/; to list all simulations, run (gossip results .*)\n$/s.exec(stderr)![1]),
+        await shell(/; to list all simulations, run (gossip results .*)\n$/s.exec(stderr)![1]),
         'ring',
       );
       const [folder] = readdirSync(name);
-      shell(formatRerunCommand(name, folder));
+      await shell(formatRerunCommand(name, folder));
       assert.equal(readdirSync('results'), [folder]);
     }));
 
@@ -51,7 +51,7 @@ for (const name of NAMES) {
         readFileSync(`${name}.yaml`, 'utf8'),
       )!;
       assert.is(written, said);
-      assert.match(shell(`${said} --dry-run`), 'runs');
+      assert.match(await shell(`${said} --dry-run`), 'runs');
     }));
 
   test(`an import into ${shown} says how to run its custom code`, () =>
@@ -60,20 +60,20 @@ for (const name of NAMES) {
       await gossip('run', 'ring.txt', ...flags, '--results', 'sent');
       await gossip('results', 'export', 'sent', '--output', 'sent.tar.gz');
       const { stderr } = await gossip('results', 'import', 'sent.tar.gz', '--results', name);
-      shell(/run it with\n +(gossip run .*)/s.exec(stderr)![1]);
+      await shell(/run it with\n +(gossip run .*)/s.exec(stderr)![1]);
       assert.equal(readdirSync('results'), readdirSync('sent'));
     }));
 
   test(`the page's command runs a file in ${shown}`, () =>
     within({ [`${name}/ring.txt`]: RING }, async () => {
-      assert.match(shell(formatRunCommand([`${name}/ring.txt`])), 'ring');
+      assert.match(await shell(formatRunCommand([`${name}/ring.txt`])), 'ring');
     }));
 }
 
 test('a study in a file named init is run, not created again', () =>
   within({}, async () => {
     const { stderr } = await gossip('study', 'init', 'init');
-    assert.match(shell(`${/run it with (.*), or/.exec(stderr)![1]} --dry-run`), 'runs');
+    assert.match(await shell(`${/run it with (.*), or/.exec(stderr)![1]} --dry-run`), 'runs');
   }));
 
 test('a folder named export is listed, not exported', () =>
@@ -81,14 +81,16 @@ test('a folder named export is listed, not exported', () =>
     await gossip('run', 'ring.txt', '--repetitions', '2', '--results', 'export');
     const { stderr } = await gossip('verify', 'export', '--simulation', 'other');
     assert.match(
-      shell(/; to list all simulations, run (gossip results .*)/.exec(stderr)![1]),
+      await shell(/; to list all simulations, run (gossip results .*)/.exec(stderr)![1]),
       'ring',
     );
   }));
 
 test('kubectl deletes in the context that was chosen', () => {
-  const words = (context?: string) =>
-    shell(`kubectl() { printf '%s|' "$@"; }; ${deleteCommand({ context }, 'n', 'graph', 'a')}`);
+  const words = (context?: string) => {
+    const script = `kubectl() { printf '%s|' "$@"; }; ${deleteCommand({ context }, 'n', 'graph', 'a')}`;
+    return execFileSync('bash', ['-c', script], { encoding: 'utf8' });
+  };
   assert.is(words(), 'delete|graph|a|-n|n|');
   assert.is(words("Ann's lab"), "delete|graph|a|-n|n|--context|Ann's lab|");
 });

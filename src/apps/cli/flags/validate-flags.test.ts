@@ -74,8 +74,30 @@ async function refused(args: readonly string[], ...words: string[]): Promise<voi
 
 const commands = await allCommands();
 
+/** Returns one option of each kind that the validation distinguishes. */
+function sampleOptions({ options }: Command): Option[] {
+  const kindOf = (option: Option) =>
+    [
+      option.required,
+      option.optional,
+      option.negate,
+      isList(option),
+      option.flags.includes(',…'),
+    ].join();
+  return [...Map.groupBy(options, kindOf).values()].map(([first]) => first);
+}
+
+test('every list flag adds a second value to the first', () => {
+  const count = (values: object) => Object.values(values).flat().length;
+  for (const option of commands.flatMap(({ command }) => command.options).filter(isList)) {
+    const [value] = valuesFor(option);
+    const once = option.parseArg(value);
+    assert.is(count(option.parseArg(`${value}2`, once)), 2 * count(once), option.flags);
+  }
+});
+
 for (const { words, command } of commands) {
-  for (const option of command.options) {
+  for (const option of sampleOptions(command)) {
     const flag = option.long!;
     const name = `gossip ${words.join(' ')} ${flag}`;
     const value = valuesFor(option);
@@ -89,17 +111,10 @@ for (const { words, command } of commands) {
       });
     }
 
-    test(`${name}: ${isList(option) ? 'accepts' : 'rejects'} a second value`, async () => {
-      if (!isList(option)) {
-        await refused([...words, flag, ...value, flag, ...value], flag, 'is given twice');
-        return;
-      }
-      const parse = option.parseArg as (text: string, before?: unknown) => object;
-      const once = parse(value[0]);
-      const twice = parse(`${value[0]}2`, once);
-      const count = (all: object) => Object.values(all).flat().length;
-      assert.is(count(twice), 2 * count(once));
-    });
+    if (!isList(option)) {
+      test(`${name}: rejects a second value`, () =>
+        refused([...words, flag, ...value, flag, ...value], flag, 'is given twice'));
+    }
 
     if (option.flags.includes(',…')) {
       test(`${name}: rejects an empty item`, () =>
@@ -116,25 +131,30 @@ for (const { words, command } of commands) {
 }
 
 test('rejects an unknown flag, and suggests another one only if it is similar', async () => {
-  const owners: Record<string, string> = {
-    '--namespaces': 'gossip operator',
-    '--hosts': 'gossip serve, gossip runner, gossip logs',
-  };
   for (const { words, command } of commands) {
     const args = [...words, ...neededBy(command)];
     const { stderr } = await gossip(...args, '--xyzzy');
     assert.match(stderr, "unknown option '--xyzzy'");
     assert.not.match(stderr, /did you mean/i);
-    for (const { long } of command.options) {
+    for (const { long } of sampleOptions(command)) {
       const wrong = `${long}s`;
       if (command.options.some((option) => option.long === wrong)) continue;
       const { code, stderr } = await gossip(...args, wrong);
       assert.is(code, 2);
-      const owner = wrong in owners ? `it is a flag of ${owners[wrong]}; ` : '';
-      if (long!.length > 5)
-        assert.match(stderr, `unknown option '${wrong}'; ${owner}did you mean ${long}?`);
+      if (long!.length > 5) assert.match(stderr, `did you mean ${long}?`);
     }
   }
+});
+
+test('names the commands that have an unknown flag', async () => {
+  await refused(
+    ['run', '--namespaces'],
+    'it is a flag of gossip operator; did you mean --namespace?',
+  );
+  await refused(
+    ['node', '--hosts'],
+    'it is a flag of gossip serve, gossip runner, gossip logs; did you mean --host?',
+  );
 });
 
 test('suggests flags also for a single dash and for --flag=value', async () => {

@@ -1,10 +1,10 @@
 /** The log of a run, and the command that repeats a failed run. */
-import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { slow } from '../../../../testing/slow.ts';
 import { floodModule } from '../../../simulation/programs/programs.fixture.ts';
-import { commandLine, filesBelow, gossip, inFolder, timeless } from '../command.fixture.ts';
+import { filesBelow, gossip, gossipFromShell, inFolder, timeless } from '../command.fixture.ts';
 
 /** Floods. With the parameter `risk`, the source fails in some runs. It leaves a file if a worker thread loads it. */
 const SHAKY = `import { writeFileSync } from 'node:fs';
@@ -54,18 +54,12 @@ function within(action: () => Promise<void>): Promise<void> {
   });
 }
 
-/** Runs a command line in bash. */
-function shell(line: string): { status: number | null; stderr: string } {
-  const script = `program=("$@"); gossip() { "\${program[@]}" "$@"; }; ${line}`;
-  return spawnSync('bash', ['-c', script, 'bash', ...commandLine().flat()], { encoding: 'utf8' });
-}
-
 /** Runs the command that an error prints, and checks that it fails in the same way and stores nothing. */
-function repeat(stderr: string): { failure: string; command: string; log: string } {
+async function repeat(stderr: string): Promise<{ failure: string; command: string; log: string }> {
   const [, failure, command] = /(node \d+ failed .*)\n +To repeat [^\n]*\n +(.*)\n$/s.exec(stderr)!;
   const before = filesBelow('results');
-  const repeated = shell(command);
-  assert.is(repeated.status, 2, repeated.stderr);
+  const repeated = await gossipFromShell(command);
+  assert.is(repeated.code, 2, repeated.stderr);
   assert.ok(repeated.stderr.endsWith(`${failure}\n`), repeated.stderr);
   assert.equal(filesBelow('results'), before);
   return { failure, command, log: readFileSync(command.split(' ').at(-1)!, 'utf8') };
@@ -124,24 +118,27 @@ test('a wrong use of --log or --only says what works', () =>
     }
   }));
 
-test('the printed command repeats run 3 of a comparison in threads, and finished runs are kept', () =>
-  within(async () => {
-    const { stderr } = shell(
-      `gossip compare --nodes 200 --protocols 'my code' --protocol flood,shaky --repetitions 7 --seed 11 --jobs 2`,
-    );
-    assert.ok(existsSync('threads'));
-    const { failure, log } = repeat(stderr);
-    assert.match(failure, 'in run 3: ');
-    assert.ok(log.endsWith(`\t${failure.split(': ')[1]}\n`), log);
-    const finished = Number(/(\d+) of 14 runs are finished and stored/.exec(stderr)![1]);
-    assert.ok(finished >= 8 && storedRuns().length === finished, stderr);
-  }));
+slow(test)(
+  'the printed command repeats run 3 of a comparison in threads, and finished runs are kept',
+  () =>
+    within(async () => {
+      const { stderr } = await gossipFromShell(
+        `gossip compare --nodes 200 --protocols 'my code' --protocol flood,shaky --repetitions 7 --seed 11 --jobs 2`,
+      );
+      assert.ok(existsSync('threads'));
+      const { failure, log } = await repeat(stderr);
+      assert.match(failure, 'in run 3: ');
+      assert.ok(log.endsWith(`\t${failure.split(': ')[1]}\n`), log);
+      const finished = Number(/(\d+) of 14 runs are finished and stored/.exec(stderr)![1]);
+      assert.ok(finished >= 8 && storedRuns().length === finished, stderr);
+    }),
+);
 
 test('the printed command names the execution and the graph', () =>
   within(async () => {
     const flags = ['--protocol', 'shaky', '--parameter', 'risk=0,0.3', '--seed', '3'];
     const { stderr } = await gossip('run', 'pair.txt', 'ring.txt', ...SMALL, ...flags);
-    assert.match(repeat(stderr).command, /--only run=2,execution=2,graph=ring /);
+    assert.match((await repeat(stderr)).command, /--only run=2,execution=2,graph=ring /);
   }));
 
 test('a failure in the logged first run also prints the command, which knows the random seed', () =>
@@ -149,7 +146,7 @@ test('a failure in the logged first run also prints the command, which knows the
     const flags = ['--protocol', 'shaky', '--parameter', 'risk=1', '--log', 'first.log'];
     const { stderr } = await gossip('run', 'pair.txt', ...SMALL, ...flags);
     assert.match(stderr, /first\.log contains the 1 log line of run 1 .*, up to its failure/);
-    assert.is(repeat(stderr).log, readFileSync('first.log', 'utf8'));
+    assert.is((await repeat(stderr)).log, readFileSync('first.log', 'utf8'));
   }));
 
 test("a program's failure names no handler, and its stderr is the log", () =>
@@ -163,7 +160,7 @@ test("a program's failure names no handler, and its stderr is the log", () =>
       /mine\.wasm: node 1 failed at 50ms in run 1: the program exited with status 3/,
     );
     assert.match(
-      repeat(stderr).log,
+      (await repeat(stderr)).log,
       /\n0\.000\t0\tgot 0 from c\d+\n50\.000\t1\tgot 0 from n0\n50\.000\t1\tlast words\n$/,
     );
   }));
