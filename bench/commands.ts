@@ -7,18 +7,19 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { edgeList } from '../src/apps/cli/command.fixture.ts';
 import { median } from '../src/base/statistics/index.ts';
 import { generate } from '../src/graph/generators/index.ts';
+import { publicData } from '../testing/public-data.ts';
 
 const STUDIES = {
   'without memory': 'default,betweenness_weighted,community_probabilities',
   'with memory':
     'default_memory,betweenness_weighted_complex_memory,community_probabilities_complex_memory',
 };
-const PUBLISHED = resolve('../shared/published');
+const PUBLISHED = publicData('published');
 
 const { values, positionals } = parseArgs({
   options: { 'start-up': { type: 'boolean' } },
@@ -61,7 +62,7 @@ function timeStudies(): void {
   compare('100 runs on 1,000,000 nodes', 1, () => run(large, '--repetitions', '100'));
   if (existsSync(PUBLISHED)) {
     compare('published groups', 3, () => ['e2e/published/check.ts', PUBLISHED, '--jobs', '1']);
-  } else console.log('../shared/published is missing: the published groups are not timed');
+  } else console.log(`${PUBLISHED} is missing: the published groups are not timed`);
 }
 
 function newFolder(): string {

@@ -3,9 +3,10 @@
 // ours is uniformly distributed. Exits with 1 if these ranks are too high or too low overall.
 import { existsSync } from 'node:fs';
 import { readResources } from '../../src/simulation/plan/index.ts';
+import { publicData } from '../../testing/public-data.ts';
 import { drawNumbers, measure, NAMES } from './families/draw-numbers.ts';
 
-const FOLDER = '../shared/published/graphs';
+const FOLDER = publicData('published/graphs');
 const COUNT = 50;
 /**
  * Limit in standard deviations; the maximum possible value is 7.1. Values of about 3 are expected: like in networkx,

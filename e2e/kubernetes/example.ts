@@ -14,9 +14,10 @@ import {
   simulationOf,
 } from '../../testing/kubernetes/cluster.ts';
 import { differences } from '../../testing/objects.ts';
+import { publicData } from '../../testing/public-data.ts';
 import { check, exitCode, skip } from '../../testing/report.ts';
 
-const PUBLISHED = '../shared/published/example';
+const PUBLISHED = publicData('published/example');
 const SERIES = ['barab-n20-e1.0', 'barab-n20-e1.1111', 'barab-n20-e1.2222'];
 const KARATE = 'examples/karate.yaml';
 const club = { name: 'karate' };

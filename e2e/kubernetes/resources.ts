@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { simulationStatus } from '../../src/cluster/kubernetes/operator/status.ts';
 import { graphResource } from '../../src/graph/formats/index.ts';
 import { simulationResource } from '../../src/simulation/plan/index.ts';
+import { publicData } from '../../testing/public-data.ts';
 import { exitCode, report, skip } from '../../testing/report.ts';
 import {
   attempt,
@@ -24,7 +25,7 @@ import {
 } from './resources/cases.ts';
 import { changes } from './resources/changes.ts';
 
-const PUBLISHED = '../shared/published/example';
+const PUBLISHED = publicData('published/example');
 
 kubectl(['apply', '--server-side', '--force-conflicts', '-f', 'deploy/base/crds']);
 kubectl(['wait', '--for=condition=Established', '-f', 'deploy/base/crds']);

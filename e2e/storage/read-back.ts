@@ -18,13 +18,14 @@ import { asStored } from '../../src/apps/cli/command.fixture.ts';
 import { createDirectoryStorage } from '../../src/simulation/storage/index.ts';
 import { startMinio } from '../../testing/minio.ts';
 import { differences, objectsOf } from '../../testing/objects.ts';
+import { publicData } from '../../testing/public-data.ts';
 import { skip } from '../../testing/report.ts';
 
 const RUNS = 10_000;
 const MAX = 200;
 const MAX_FILES = 100;
 const MAX_BYTES = 30e6;
-const PUBLISHED = '../shared/published/example/objects';
+const PUBLISHED = publicData('published/example/objects');
 
 /** Makes a process write its maximum memory, in KiB, to the file that PEAK names. */
 const LEAVES_PEAK = `data:text/javascript,${encodeURIComponent(`import { writeFileSync } from 'node:fs';

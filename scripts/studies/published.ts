@@ -9,6 +9,7 @@ import { join } from 'node:path';
 import { readGroups } from '../../e2e/published/runs.ts';
 import { ratioOverGraphs } from '../../src/analysis/compare/contrast.ts';
 import { mean } from '../../src/base/statistics/index.ts';
+import { publicData } from '../../testing/public-data.ts';
 import type { Claim } from './claims.ts';
 
 /** The series of published runs that each study plays again. */
@@ -19,7 +20,7 @@ const SERIES = {
   gnutella: ['gnutella-series-0', 'gnutella-series-5', 'gnutella-comm-goss'],
 };
 
-const [directory = '../shared'] = process.argv.slice(2);
+const [directory = publicData('.')] = process.argv.slice(2);
 const groups = await readGroups(join(directory, 'published/runs.csv'));
 const claims = {
   ...Object.fromEntries(Object.entries(SERIES).map(([study, series]) => [study, ofRuns(series)])),

@@ -1,8 +1,7 @@
 // node testing/results/make.ts CHECKOUT FOLDER [GROUP]: creates small results folders of each kind with the code of a
 // checkout. GROUP is rounds (the default), time, membership, live, imports, rules-1, rules-2, no-window, window, study,
 // unconverted, networks, described or programs.
-// The results are committed (format-1 …), and every later version must list, verify, resume and repeat them
-// (src/apps/cli/earlier-results.test.ts). They are created once for each format, and never again with a later version.
+// README.md says what the results prove, and when to add some.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
