@@ -2,7 +2,7 @@
 # on a quiet machine.
 #   suite NAME GROUPS MINUTES NEEDS COVERS
 
-suite bench-memory long 30 'cc shared' 'exchanges per second in memory, beside C, and the times of whole commands'
+suite bench-memory long 30 'cc data' 'exchanges per second in memory, beside C, and the times of whole commands'
 suite_bench-memory() {
   measure 'rounds and events beside C' npm run --silent bench
   measure 'all rows of rounds' npm run --silent bench -- --rows all --nodes 10000
@@ -69,10 +69,10 @@ suite_long-fuzz() {
   measure '300 simulations in lanes in Chromium' node e2e/runs/lanes-in-browser.ts 300
 }
 
-suite long-files long 30 'python shared' '100,000 graph files, and measures and families compared with networkx'
+suite long-files long 30 'python data' '100,000 graph files, and measures and families compared with networkx'
 suite_long-files() {
   measure '100,000 graphs written by networkx, csv and pandas' node e2e/graphs/graph-files.ts 100000 2
-  measure 'measures of every node of the published graphs, compared with networkx' node e2e/graphs/measures.ts --all examples ../shared/published/graphs
+  measure 'measures of every node of the published graphs, compared with networkx' node e2e/graphs/measures.ts --all examples "$GOSSIP_DATA/published/graphs"
   measure 'Holme-Kim graphs, compared with the published ones' node e2e/graphs/published-families.ts
   measure '200 graphs of each random family, compared with 200 new ones of networkx' env GOSSIP_GRAPHS=200 node e2e/graphs/families.test.ts
 }
@@ -86,11 +86,17 @@ suite_long-theory() {
   measure 'numbers of the theory under faults, within 1 to 5 %' env GOSSIP_RUNS=full uvu src 'library/fault-theory\.test\.ts$'
 }
 
-suite long-published long 30 shared 'published runs with three seeds and four wrong engines, averaging on 100 networks'
+suite long-libraries long 20 go 'all measured cases of Linux TCP and real libraries, and the real memberlist on up to 64 nodes'
+suite_long-libraries() {
+  measure 'the measured cases are within their tolerances, and docs/appendix/real-libraries.md has their numbers' node e2e/real-libraries/check.ts
+  measure 'memberlist beside swim' node e2e/programs/memberlist.ts
+}
+
+suite long-published long 30 data 'published runs with three seeds and four wrong engines, averaging on 100 networks'
 suite_long-published() {
   local seed wrong
-  measure 'averaging on 100 community networks, compared with published rates' node e2e/published/averaging.ts ../shared/sirocchi/open.csv
-  measure 'published speed-ups in docs/appendix/studies, computed again' bash -c 'node scripts/studies/published.ts ../shared && git diff --exit-code scripts/studies/published.json'
+  measure 'averaging on 100 community networks, compared with published rates' node e2e/published/averaging.ts "$GOSSIP_DATA/sirocchi/open.csv"
+  measure 'published speed-ups in docs/appendix/studies, computed again' bash -c 'node scripts/studies/published.ts && git diff --exit-code scripts/studies/published.json'
   for seed in 1 2 3; do
     measure "published runs, seed $seed" published_ends_in 0 --seed "$seed"
   done
@@ -99,7 +105,7 @@ suite_long-published() {
   done
 }
 
-suite long-kubernetes long 120 'deno go cluster root shared' 'thousands of hosts and runs, faults at 20 moments, Helm, Kueue'
+suite long-kubernetes long 120 'deno go cluster root data' 'thousands of hosts and runs, faults at 20 moments, Helm, Kueue'
 suite_long-kubernetes() {
   measure 'the API client, 200 hosts, sweeps of 10,000 runs, causes in the status, lost pods, faults at 20 moments each' e2e/kubernetes/run api many-hosts many-runs causes-in-status lost-pods 'chaos 20'
   measure '400 hosts on a machine of 300 pods' e2e/kubernetes/run 'hosts-in-waves 400'
@@ -112,6 +118,6 @@ suite_long-kubernetes() {
 
 # published_ends_in CODE FLAG…: compares our runs with the published ones, and prints the verdict. Code 0: they agree.
 published_ends_in() {
-  npm run --silent published -- ../shared/published "${@:2}" | tail -n 7
+  npm run --silent published -- "$GOSSIP_DATA/published" "${@:2}" | tail -n 7
   [ "${PIPESTATUS[0]}" = "$1" ]
 }

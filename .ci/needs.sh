@@ -3,6 +3,7 @@
 
 tools=${XDG_CACHE_HOME:-$HOME/.cache}/gossip-tools
 PYTHON_PACKAGES='networkx numpy scipy statsmodels pandas pillow pyarrow'
+GOSSIP_DATA=${GOSSIP_DATA:-../shared}
 provided=
 
 # provide NEED…: provides each thing once, as a check, and makes it known to the checks that follow.
@@ -26,17 +27,11 @@ provide() {
 
 # why_absent NEED…: prints the reason and succeeds if one of these things is absent and cannot be installed.
 why_absent() {
-  if [[ " $* " == *' shared '* && ! -d ../shared ]]; then
-    echo 'needs the published runs and graphs in ../shared, which are not in the repository'
+  if [[ " $* " == *' data '* && ! -d $GOSSIP_DATA ]]; then
+    echo 'needs public data that is not in the repository: set GOSSIP_DATA, as CONTRIBUTING.md says'
   elif [[ " $* " == *' cluster '* && -z ${KUBECONFIG:-} && ! -x ../shared/kube/build ]]; then
     echo 'needs a Kubernetes cluster: set KUBECONFIG, or provide ../shared/kube to create one'
   else return 1; fi
-}
-
-# needing NEED check|tests|lines NAME COMMAND…: provides a thing and runs a check, or skips it if the thing is absent.
-needing() {
-  local reason
-  if reason=$(why_absent "$1"); then skip "$3" "$reason"; else provide "$1" && "${@:2}"; fi
 }
 
 # from_pypi NAME PACKAGE…: keeps the packages in a virtual environment in the user's cache.
@@ -121,5 +116,5 @@ need_cluster() {
 # need_root: the user root, to mount a small disk or to create network namespaces
 need_root() { [ "$(id -u)" = 0 ] || missing 'run this suite as root: sudo -E env "PATH=$PATH" .ci/run SUITE'; }
 
-# need_shared: the published runs and graphs, which are not in the repository: ../shared/published, sirocchi, networks and cases
-need_shared() { ls -d ../shared/{published,sirocchi/open.csv,networks,cases}; }
+# need_data: public runs and networks in the folder that GOSSIP_DATA names; see CONTRIBUTING.md
+need_data() { ls -d "$GOSSIP_DATA"/{published,sirocchi/open.csv,networks}; }

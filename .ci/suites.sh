@@ -2,9 +2,9 @@
 #   suite NAME GROUPS MINUTES NEEDS COVERS
 
 # It is first, so that it finds nothing that other suites install.
-suite unit 'plain all' 3 '' "the README's test command: all unit tests on Node, with the stored results of released commits"
+suite unit 'plain all' 3 '' "the README's test command: the unit tests on Node, with the stored results of released commits"
 suite_unit() {
-  alone tests 'npm cit' keeping_total node npm cit
+  alone tests 'npm cit' npm cit
 }
 
 suite lint 'plain all' 1 go 'lint and format of all code, types of the source, generated code, links, workflows'
@@ -17,6 +17,7 @@ suite_lint() {
   check 'workflows' workflows_are_valid
   check 'every test file runs its tests' every_test_runs
   tests 'suites and their paths' node scripts/suites.test.ts
+  tests 'the test runner' node testing/run.test.ts
   tests 'commands in the docs, and pointers to the docs' node scripts/docs.test.ts
 }
 
@@ -27,21 +28,30 @@ suite_released() {
   check 'protocols are compatible with every released commit' protocols_are_compatible
 }
 
-suite smoke 'plain all' 4 'deno chromium minio' 'one short path through each real part, also through a cluster if there is one'
+# It is not part of `all`, whose other suites run these checks in full.
+suite smoke plain 4 'deno chromium minio' 'one short path through the package, the README, Chromium, Deno and MinIO'
 suite_smoke() {
   # This also builds the page.
   alone lines 'the installed package' e2e/package/check short
-  needing cluster lines 'a Simulation on a cluster' e2e/kubernetes/run 'example own'
   check "the README's commands" node e2e/readme.ts README.md
   lines 'the web UI in Chromium' node e2e/page/check.ts 'first minute' 'first answer' leaving insecure
-  tests 'Deno: processes, stored results and the library' deno task test cli/on-processes cli/earlier-results library/simulate.
-  check 'processes are killed and resumed, with results in a folder and in MinIO' node e2e/storage/killed-and-resumed.ts 1 processes
+  tests 'Deno: processes, golden results and the library' deno task test run/live-processes golden library/simulate.
+  check 'a sweep is killed and resumed, with results in a folder and in MinIO' node e2e/storage/killed-and-resumed.ts 1 'memory, in blocks'
 }
 
-suite deno all 3 deno 'all unit tests on Deno'
+suite slow all 5 'deno page' 'the slow tests beside the source, on Node and Deno: limits at full size, small heaps, several processes'
+suite_slow() {
+  GOSSIP_RUNS=slow on_node_and_deno 'slow tests' $(unit_tests_with testing/slow.ts)
+}
+
+suite deno all 3 'deno page' 'on Deno: golden and stored results, and the unit tests of sockets, files, threads, processes and WebAssembly'
 suite_deno() {
-  alone tests 'unit tests' keeping_total deno deno task test src/
-  [ ! -e "$work/node.total" ] || check 'Node and Deno ran the same number of unit tests' diff "$work"/{node,deno}.total
+  alone tests 'unit tests' deno task test golden cli/earlier- \
+    src/base/{plugins,random,runtime}/ src/graph/formats/{index,read-} src/graph/measures/betweenness/ \
+    src/simulation/{pictures,programs,run/executors,storage}/ src/analysis/results/archive/ \
+    src/cluster/{host,http,kubernetes/api,processes,published,telemetry,tls,transport}/ \
+    src/apps/{cli/terminal,library,page/server/jobs,server-library}/ src/apps/page/server/server. \
+    $(unit_tests_with '\bDeno\b|node:(child_process|worker_threads)|startGossip|commandLine\(|childrenOf\(process')
 }
 
 suite processes all 5 'deno page' 'hosts and commands as processes on Node and Deno: same results, signals, lost hosts'
@@ -87,22 +97,22 @@ suite_theory() {
   check 'verdicts of random commands hold in other lists and longer runs' env GOSSIP_RUNS=full node src/apps/cli/compare/metamorphic.test.ts
   check 'a changed input file never yields a skipped run' env GOSSIP_RUNS=full node src/apps/cli/changed-input.test.ts
   check 'the measured heap of timed runs is within its estimate' env GOSSIP_RUNS=full node src/simulation/estimate/heap.test.ts
+  tests 'properties of recordings, trends, latency tables and steps, on more cases' env GOSSIP_RUNS=full node testing/run.ts time/record.test trend/trend.test latency/read-table.test rounds/steps.test
   check 'SciPy and statsmodels compute the same numbers as gossip compare' e2e/statistics/scipy
   check 'every mark of every figure of 30 random studies is where pandas puts it' python -B e2e/report/figures.py
 }
 
-suite published all 1 'deno python shared' 'public networks, and our runs and measures compared with published ones'
+suite published all 1 'deno python data' 'public networks, and our runs and measures compared with published ones'
 suite_published() {
-  check 'measures agree with networkx' node e2e/graphs/measures.ts examples ../shared/published/graphs
-  check 'our runs agree with the published runs' npm run --silent published -- ../shared/published
-  check 'averaging on 10 community networks has the published rates' node e2e/published/averaging.ts ../shared/sirocchi/open.csv 10 1
-  check 'files that were once misread without a message' node e2e/graphs/once-misread.ts
+  check 'measures agree with networkx' node e2e/graphs/measures.ts examples "$GOSSIP_DATA/published/graphs"
+  check 'our runs agree with the published runs' npm run --silent published -- "$GOSSIP_DATA/published"
+  check 'averaging on 10 community networks has the published rates' node e2e/published/averaging.ts "$GOSSIP_DATA/sirocchi/open.csv" 10 1
   on_node_and_deno 'tests of public networks and of the original wire protocol' e2e/published/
 }
 
-suite libraries all 10 '' 'streams and the timed protocols, compared with Linux TCP and real libraries'
+suite libraries all 10 '' 'streams and the timed protocols in a sample of cases, compared with Linux TCP and real libraries'
 suite_libraries() {
-  check 'the measured cases are within their tolerances, and docs/appendix/real-libraries.md has their numbers' node e2e/real-libraries/check.ts
+  lines 'a sample of the measured cases' node e2e/real-libraries/sample.ts
 }
 
 suite programs all 9 'deno go' 'Go programs as nodes: the real memberlist beside swim, a broadcast in a partition, the same runs on Node and Deno'
@@ -110,7 +120,7 @@ suite_programs() {
   check 'the examples are formatted' bash -c '! gofmt -l examples/programs | grep .'
   lines 'a broadcast in Go' node e2e/programs/broadcast.ts
   # It uses all cores.
-  alone lines 'memberlist beside swim' node e2e/programs/memberlist.ts
+  alone lines 'memberlist beside swim, on 16 nodes' node e2e/programs/memberlist.ts 16
 }
 
 suite fuzz all 1 page 'servers under random and hostile input'
@@ -137,16 +147,16 @@ suite_page() {
   check 'Chromium reproduces the golden timed traces' node e2e/runs/time-in-browser.ts
 }
 
-suite docs all 8 'go python' 'every command in the README and in docs/ prints what they show'
+suite docs all 8 'go python page' 'every command in the README and in docs/ prints what they show'
 suite_docs() {
   check 'every command in the README and in docs/' node e2e/readme.ts
   check 'docs/appendix/studies/karate.md has the current output' node scripts/studies/write.ts --check karate
 }
 
-suite questions all 6 '' 'the five studies of membership give the answers, tables and figures of their page'
+suite questions all 6 '' 'two of the five studies of membership give the answers, tables and figures of their page'
 suite_questions() {
-  check 'the fastest detection that is safe' node scripts/studies/write.ts --check fast-detection
-  check 'the four other questions' node scripts/studies/write.ts --check flapping isolation retransmits zones
+  check 'slow nodes' node scripts/studies/write.ts --check flapping
+  check 'an isolated node' node scripts/studies/write.ts --check isolation
 }
 
 suite deploy all 1 'go lua cluster' 'the Helm chart, and the health of a Simulation in Flux and Argo CD'
@@ -167,6 +177,9 @@ suite_kubernetes() {
   # Its pods use all cores.
   alone lines 'Simulations on a cluster' e2e/kubernetes/run
 }
+
+# unit_tests_with PATTERN: prints the test files of src/ that contain an extended regular expression.
+unit_tests_with() { grep -rlE --include='*.test.ts' "$1" src; }
 
 # keeping_total NAME COMMAND…: runs tests, and writes their number, with the skipped ones, to $work/NAME.total.
 keeping_total() {

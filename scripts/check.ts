@@ -3,7 +3,7 @@
 // default, what is not committed.
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { globSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { suitesFor } from './suites.ts';
@@ -23,9 +23,9 @@ const tests = [...folders].flatMap((folder) =>
 );
 
 const [types, lint] = await Promise.all([passes('npm run -s types'), passes('npm run -s lint')]);
+const slowTests = tests.filter((file) => readFileSync(file, 'utf8').includes('testing/slow.ts'));
 const tested =
-  tests.length === 0 ||
-  spawnSync(process.execPath, ['testing/run.ts', ...tests], { stdio: 'inherit' }).status === 0;
+  testsPass(tests, process.env) && testsPass(slowTests, { ...process.env, GOSSIP_RUNS: 'slow' });
 const failed = Object.entries({ types, lint, tests: tested }).filter(([, passed]) => !passed);
 console.log(
   failed.length === 0
@@ -38,6 +38,14 @@ if (changed.length > 0) {
   console.log(`Before you submit this change, run: ${['bash .ci/run', ...names].join(' ')}`);
 } else console.log(`No file differs from ${base}. To check commits: npm run check main`);
 process.exitCode = failed.length === 0 ? 0 : 1;
+
+function testsPass(files: readonly string[], env: NodeJS.ProcessEnv): boolean {
+  if (files.length === 0) return true;
+  return (
+    spawnSync(process.execPath, ['testing/run.ts', ...files], { env, stdio: 'inherit' }).status ===
+    0
+  );
+}
 
 /** Returns the files that a command of git lists. Exits with 2 if it fails, for example on an unknown commit. */
 function filesOf(...args: readonly string[]): string[] {

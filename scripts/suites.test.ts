@@ -20,7 +20,7 @@ function run(...lines) {
 }
 
 test('a change calls for the suites of all rows that its files begin with', () => {
-  assert.equal(suitesFor(['src/apps/page/web/app.tsx']), ['deno', 'page']);
+  assert.equal(suitesFor(['src/apps/page/web/app.tsx']), ['page']);
   assert.equal(suitesFor(['docs/reference/library.md', 'Dockerfile']), [
     'docs',
     'kubernetes',
@@ -60,7 +60,7 @@ test('a suite runs each test file of e2e/', () => {
 test('GitHub runs every suite but the one that needs the published runs', () => {
   const { jobs } = parse(readFileSync('.github/workflows/ci.yml', 'utf8'));
   const run = jobs.suites.strategy.matrix.suites.flatMap((suites) => suites.split(' '));
-  assert.equal([...run, 'published'].sort(), inGroup('all').sort());
+  assert.equal([...run, 'published'].sort(), [...inGroup('all'), 'smoke'].sort());
 });
 
 test("npm scripts need no POSIX shell, except the image's", () => {
@@ -91,23 +91,22 @@ test('commands, tests and lines are counted, and skipped ones are shown', () => 
   assert.match(stdout, /\nskipped: demo: c: no data\ntook /);
 });
 
-test('checks that need a cluster or ../shared are skipped only where those are absent', () => {
+test('checks that need a cluster or public data are skipped only where those are absent', () => {
   const folder = temporaryFolder();
   mkdirSync(join(folder, 'clone'));
   const lines = (kubeconfig) => [
     '. .ci/needs.sh',
-    'provide() { :; }',
-    `cd ${folder}/clone; KUBECONFIG=${kubeconfig}`,
-    'needing cluster check pods true',
-    'needing shared check data true',
+    `cd ${folder}/clone; KUBECONFIG=${kubeconfig} GOSSIP_DATA=../data`,
+    'if why=$(why_absent cluster); then skip pods "$why"; else check pods true; fi',
+    'if why=$(why_absent data); then skip data "$why"; else check data true; fi',
   ];
   const absent = run(...lines(''));
   assert.equal([absent.status, absent.last], [0, '0 passed, 0 failed']);
   assert.match(
     absent.stdout,
-    /skipped: demo: pods: needs a Kubernetes .*\nskipped: demo: data: .*\.\.\/shared.*\ntook /,
+    /skipped: demo: pods: needs a Kubernetes .*\nskipped: demo: data: .*GOSSIP_DATA.*\ntook /,
   );
-  mkdirSync(join(folder, 'shared'));
+  mkdirSync(join(folder, 'data'));
   const present = run(...lines('config'));
   assert.is(present.last, '2 passed, 0 failed');
   assert.not.match(present.stdout, 'skipped');

@@ -22,6 +22,7 @@ jobs:
           - lint released
           - unit deno
           - processes fuzz
+          - slow
           - storage
           - libraries questions
           - programs
@@ -31,7 +32,7 @@ jobs:
           - smoke deploy
           - kubernetes
     env:
-      CLUSTER: ${{ contains(matrix.suites, 'smoke') || matrix.suites == 'kubernetes' }}
+      CLUSTER: ${{ contains(matrix.suites, 'deploy') || matrix.suites == 'kubernetes' }}
     steps:
       - uses: actions/checkout@v4
         # `released` compares with earlier commits.

@@ -71,10 +71,12 @@ function nameOf(row: Row): string {
     .join(', ');
 }
 
-/** Plays every measured row, and compares. */
-export function compareGossipsub(): Section {
+/** Simulates one in `stride` of the measured cases, and compares. */
+export function compareGossipsub(stride = 1): Section {
   const misses: string[] = [];
-  const compared = rowsOf(readFileSync(`${FOLDER}/gossipsub.csv`, 'utf8')).map((row) => {
+  const all = rowsOf(readFileSync(`${FOLDER}/gossipsub.csv`, 'utf8'));
+  const chosen = all.filter((_, index) => index % stride === 0);
+  const compared = chosen.map((row) => {
     const ours = playRow(row);
     const name = `${row.transport}, ${row.graph}, ${nameOf(row)}`;
     if (!(ours('delivered') >= MIN_DELIVERED))

@@ -11,7 +11,7 @@ const LARGE = { nodes: NODES, latency: '50ms', repetitions: 1 };
 type Judge = (what: string, theirs: string, ours: string, isMet: boolean) => string[];
 
 /** Plays the experiments of the two papers and of iroh-gossip's tests, and compares. */
-export function compareHyparview(): Section {
+export function compareHyparview(experiments = [overlay, failure, iroh]): Section {
   const misses: string[] = [];
   const judge: Judge = (what, theirs, ours, isMet) => {
     if (!isMet) misses.push(`${what}: ${ours}, against ${theirs}`);
@@ -22,11 +22,7 @@ export function compareHyparview(): Section {
 No library was measured for these two. Gossip follows their papers and the source of iroh-gossip 0.101.0, and is compared with
 published numbers.
 
-${overlay(judge)}
-
-${failure(judge)}
-
-${iroh(judge)}
+${experiments.map((experiment) => experiment(judge)).join('\n\n')}
 
 Not compared: times, bytes (their sizes are derived from iroh's types), loss, and partitions.
 `;
@@ -125,7 +121,8 @@ Here a crashed node is silent: a survivor that gets no item finds its dead neigh
 repair takes some minutes. The nodes that are missing at the end are in [islands](../guides/failure-detection.md#hyparview).`;
 }
 
-function iroh(judge: Judge): string {
+/** Runs the experiment of iroh-gossip's tests, and returns its part of the page. */
+export function iroh(judge: Judge): string {
   const small = { nodes: 100, latency: '10ms..100ms', items: 30, repetitions: 30 };
   const rows = (
     [

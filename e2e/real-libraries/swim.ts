@@ -123,13 +123,14 @@ function tableOf(verdicts: Verdict[], scenario: string): string {
   return table(head, rows);
 }
 
-/** Plays every measured case of memberlist, and compares. */
-export async function compareSwim(): Promise<Section> {
+/** Simulates one in `stride` of the measured cases of memberlist, and compares. */
+export async function compareSwim(stride = 1): Promise<Section> {
   const all = rowsOf(readFileSync('e2e/real-libraries/swim.csv', 'utf8'));
   const verdicts: Verdict[] = [];
   // Gossip has no compression, so cases that differ only in it have the same runs.
   const keyOf = (row: Case) => `${row.scenario} ${cellsOf({ ...row, compression: 'false' })}`;
-  for (const rows of Map.groupBy(all.filter(isCompared), keyOf).values()) {
+  const cases = [...Map.groupBy(all.filter(isCompared), keyOf).values()];
+  for (const rows of cases.filter((_, index) => index % stride === 0)) {
     const samples = await playCase(rows[0]);
     verdicts.push(...rows.map((row) => judge(row, samples[row.outcome])));
   }

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { parseHTML } from 'linkedom';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { slow } from '../../../testing/slow.ts';
 import { type Comparison, compare } from '../compare/index.ts';
 import { sampleOf } from '../compare/sample.fixture.ts';
 import { writeFigures, writeReport } from './index.ts';
@@ -117,7 +118,7 @@ test('writes all figures as SVG and PDF in two widths with their font', () =>
     }
   }));
 
-test('draws 150,000 runs', async () => {
+slow(test)('draws 150,000 runs', async () => {
   const rounds = Array.from({ length: 150_000 }, (_, run) => 4 + (run % 5));
   const { document } = await reportOf(compare([sampleOf('default', rounds)]), NOTHING);
   assert.match(document.querySelector('h3')!.textContent!, 'Rounds on ring');

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { slow } from '../../../testing/slow.ts';
 import { inFolder } from './command.fixture.ts';
 
 const path = (relative: string) => fileURLToPath(new URL(relative, import.meta.url));
@@ -23,7 +24,7 @@ function ask(command: string, ...paths: string[]): string {
 
 const FLAGS = '--nodes 30 --latency regions --repetitions 10 --seed 1 --jobs 1';
 
-test('a new outcome reaches the table, requirements, the report and CSV', () =>
+slow(test)('a new outcome reaches the table, requirements, the report and CSV', () =>
   inFolder({}, async (folder) => {
     const table = ask(`run ${FLAGS} --protocol flood,gossipsub --results`, folder);
     assert.match(table, /^protocol .* tail /m);
@@ -34,9 +35,10 @@ test('a new outcome reaches the table, requirements, the report and CSV', () =>
     const [head, line] = ask('results --format csv', folder).split('\n');
     const cell = (name: string) => Number(line.split(',')[head.split(',').indexOf(name)]);
     assert.ok(Math.abs(cell('tail_ms') - (cell('max_ms') - cell('p50_ms'))) < 1e-3);
-  }));
+  }),
+);
 
-test('results from before it are compared, verified and resumed without it', () =>
+slow(test)('results from before it are compared, verified and resumed without it', () =>
   inFolder({}, async (folder) => {
     const stored = path('../../../testing/results');
     cpSync(join(stored, 'format-2/time-half-finished'), folder, { recursive: true });
@@ -47,9 +49,10 @@ test('results from before it are compared, verified and resumed without it', () 
     assert.match(ask('verify --jobs 1', join(folder, 'calls-default-c8fc32f5')), '5 of 5 equal');
     const { stderr } = gossip('compare --outcome tail_ms', folder);
     assert.match(stderr, 'these runs were stored before Gossip recorded this outcome');
-  }));
+  }),
+);
 
-test('a counter of a custom protocol keeps the name', () => {
+slow(test)('a counter of a custom protocol keeps the name', () => {
   const counted = `export default {
     summary: 'counts what it publishes',
     counters: { tail_ms: 'published items' },

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { slow } from '../../../testing/slow.ts';
 import { gossip, inFolder, startGossip } from './command.fixture.ts';
 
 const read = (path: string) => readFileSync(new URL(path, import.meta.url), 'utf8');
@@ -61,14 +62,15 @@ test('a renamed copy of swim has its answer, its report and its plan', () =>
     assert.match(copied[6], 'faults that affect fewer nodes');
   }));
 
-test('gossip/protocols can be imported outside a project, also by worker threads', () =>
+slow(test)('gossip/protocols can be imported outside a project, also by worker threads', () =>
   inFolder(COPY, async (folder) => {
     const flags = 'run --protocol swix --nodes 10 --repetitions 4 --jobs 2'.split(' ');
     const places = ['--protocols', join(folder, 'p'), '--results', join(folder, 'results')];
     const { code, stdout, stderr } = await startGossip(...flags, ...places).ended;
     assert.is(code, 0, stderr);
     assert.match(stdout, /^protocol +false suspicions /m);
-  }));
+  }),
+);
 
 test('a detector without probes and suspicions is ranked beside swim, and nothing is said of either', () =>
   inFolder({}, async (folder) => {
@@ -86,19 +88,22 @@ test('a detector without probes and suspicions is ranked beside swim, and nothin
     }
   }));
 
-test('a membership protocol with flooding on top has one plan under both of its names', async () => {
-  const [alone, joined] = await Promise.all(
-    ['heartbeat', 'flood+heartbeat'].map(async (name) => {
-      const flags = `--protocol ${name} --nodes 40000 --items 20 --format json`.split(' ');
-      const { stdout } = await startGossip('plan', ...flags, '--protocols', EXAMPLES).ended;
-      const [{ events, memory, time }] = JSON.parse(stdout).simulations;
-      // The ratio does not depend on the measured speed of the machine.
-      return { events, memory, playing: (time.playing / time.storing).toPrecision(12) };
-    }),
-  );
-  assert.equal(alone, joined);
-  assert.ok(alone.events.byGraph[0] > 20 * 40_000 ** 2);
-});
+slow(test)(
+  'a membership protocol with flooding on top has one plan under both of its names',
+  async () => {
+    const [alone, joined] = await Promise.all(
+      ['heartbeat', 'flood+heartbeat'].map(async (name) => {
+        const flags = `--protocol ${name} --nodes 40000 --items 20 --format json`.split(' ');
+        const { stdout } = await startGossip('plan', ...flags, '--protocols', EXAMPLES).ended;
+        const [{ events, memory, time }] = JSON.parse(stdout).simulations;
+        // The ratio does not depend on the measured speed of the machine.
+        return { events, memory, playing: (time.playing / time.storing).toPrecision(12) };
+      }),
+    );
+    assert.equal(alone, joined);
+    assert.ok(alone.events.byGraph[0] > 20 * 40_000 ** 2);
+  },
+);
 
 const relay = (fields: string) => ({
   'p/relay.js': `export default {

@@ -2,6 +2,7 @@ import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { slow } from '../../../testing/slow.ts';
 import { filesBelow, gossip, inFolder, KARATE } from './command.fixture.ts';
 
 const table = (...lines: string[]) => `source,target,weight\n${lines.join('\n')}\n`;
@@ -25,24 +26,33 @@ function filesNamed(folder: string, ending: string): string[] {
   return files.filter(([path]) => path.endsWith(ending)).map(([, text]) => text);
 }
 
-test('weights give the same runs in threads and on processes, and verify without their file', () =>
-  inFolder({ 'calls.csv': CALLS, 'own/learner.js': LEARNER }, async (folder) => {
-    const file = join(folder, 'calls.csv');
-    const own = ['--strategies', join(folder, 'own')];
-    await succeed('strategies', 'check', join(folder, 'own/learner.js'));
-    const play = async (name: string, ...flags: string[]) => {
-      const results = join(folder, name);
-      const all = ['--algorithm', 'edge_weighted_complex_memory,learner', '--seed', '3', ...flags];
-      await succeed('run', file, ...own, ...all, '--repetitions', '4', '--results', results);
-      return filesNamed(results, 'runs.csv');
-    };
-    const rows = await play('one', '--jobs', '1');
-    assert.is(rows.length, 2);
-    assert.equal(await play('two', '--jobs', '2'), rows);
-    assert.equal(await play('processes', '--on', 'processes', '--processes', '2'), rows);
-    rmSync(file);
-    assert.match((await succeed('verify', join(folder, 'one'), ...own)).stdout, '8 of 8 equal');
-  }));
+slow(test)(
+  'weights give the same runs in threads and on processes, and verify without their file',
+  () =>
+    inFolder({ 'calls.csv': CALLS, 'own/learner.js': LEARNER }, async (folder) => {
+      const file = join(folder, 'calls.csv');
+      const own = ['--strategies', join(folder, 'own')];
+      await succeed('strategies', 'check', join(folder, 'own/learner.js'));
+      const play = async (name: string, ...flags: string[]) => {
+        const results = join(folder, name);
+        const all = [
+          '--algorithm',
+          'edge_weighted_complex_memory,learner',
+          '--seed',
+          '3',
+          ...flags,
+        ];
+        await succeed('run', file, ...own, ...all, '--repetitions', '4', '--results', results);
+        return filesNamed(results, 'runs.csv');
+      };
+      const rows = await play('one', '--jobs', '1');
+      assert.is(rows.length, 2);
+      assert.equal(await play('two', '--jobs', '2'), rows);
+      assert.equal(await play('processes', '--on', 'processes', '--processes', '2'), rows);
+      rmSync(file);
+      assert.match((await succeed('verify', join(folder, 'one'), ...own)).stdout, '8 of 8 equal');
+    }),
+);
 
 test('a graph that is not stored verifies with its file, but not with other weights', () =>
   inFolder({ 'calls.csv': CALLS }, async (folder) => {

@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { slow } from '../../../testing/slow.ts';
 import { filesBelow, gossip, inFolder, KARATE } from './command.fixture.ts';
 
 const STRATEGIES = fileURLToPath(new URL('../../../examples/strategies', import.meta.url));
@@ -27,31 +28,34 @@ function rowsBelow(results: string): string[] {
   return files.filter(([path]) => path.endsWith('runs.csv')).map(([, text]) => text);
 }
 
-test('strategies that learn play the same runs in one thread, in several, and on processes', () =>
-  inFolder({}, async (folder) => {
-    const play = async (name: string, algorithm: string, ...more: string[]) => {
-      const results = join(folder, name);
-      const flags = ['--algorithm', algorithm, '--strategies', STRATEGIES, '--repetitions', '3'];
-      const all = [...flags, '--seed', '7', '--results', results, ...more];
-      const { code, stderr } = await gossip('run', KARATE, ...all);
-      assert.is(code, 0, stderr);
-      return rowsBelow(results);
-    };
-    const all = 'community_label_propagation,least_recently_met,least_loaded_memory';
-    const one = await play('one', all, '--jobs', '1');
-    assert.is(one.length, 3);
-    assert.equal(await play('two', all, '--jobs', '2'), one);
-    const builtin = await play('memory', 'community_label_propagation');
-    const processes = ['--on', 'processes', '--processes', '3'];
-    assert.equal(await play('processes', 'community_label_propagation', ...processes), builtin);
-    const { code, stdout } = await gossip(
-      'verify',
-      join(folder, 'one'),
-      '--strategies',
-      STRATEGIES,
-    );
-    assert.is(code, 0, stdout);
-  }));
+slow(test)(
+  'strategies that learn play the same runs in one thread, in several, and on processes',
+  () =>
+    inFolder({}, async (folder) => {
+      const play = async (name: string, algorithm: string, ...more: string[]) => {
+        const results = join(folder, name);
+        const flags = ['--algorithm', algorithm, '--strategies', STRATEGIES, '--repetitions', '3'];
+        const all = [...flags, '--seed', '7', '--results', results, ...more];
+        const { code, stderr } = await gossip('run', KARATE, ...all);
+        assert.is(code, 0, stderr);
+        return rowsBelow(results);
+      };
+      const all = 'community_label_propagation,least_recently_met,least_loaded_memory';
+      const one = await play('one', all, '--jobs', '1');
+      assert.is(one.length, 3);
+      assert.equal(await play('two', all, '--jobs', '2'), one);
+      const builtin = await play('memory', 'community_label_propagation');
+      const processes = ['--on', 'processes', '--processes', '3'];
+      assert.equal(await play('processes', 'community_label_propagation', ...processes), builtin);
+      const { code, stdout } = await gossip(
+        'verify',
+        join(folder, 'one'),
+        '--strategies',
+        STRATEGIES,
+      );
+      assert.is(code, 0, stdout);
+    }),
+);
 
 test('numeric node attributes set weights and rates, change the id, and are stored with the results', () =>
   inFolder({ 'team.json': TEAM, 'own/charged.js': CHARGED }, async (folder) => {

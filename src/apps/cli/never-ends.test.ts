@@ -1,12 +1,13 @@
 import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { slow } from '../../../testing/slow.ts';
 import { inFolder, KARATE, startGossip } from './command.fixture.ts';
 
 /** First statements of a strategy. */
 const WRONG = { exits: 'process.exit(0);', waits: 'await new Promise(() => {});' };
 
-test('does not exit with 0 if a strategy exits the process or never returns', () =>
+slow(test)('does not exit with 0 if a strategy exits the process or never returns', () =>
   inFolder(
     Object.fromEntries(
       Object.entries(WRONG).map(([name, before]) => [
@@ -29,6 +30,7 @@ export default {
         assert.match(stderr, /never/);
       }
     },
-  ));
+  ),
+);
 
 test.run();

@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { slow } from '../../../testing/slow.ts';
 import { childrenOf } from '../../cluster/processes/processes.fixture.ts';
 import {
   filesBelow,
@@ -24,7 +25,7 @@ function reproducible(files: Record<string, string>): Record<string, string> {
 
 const SYNCHRONOUS_MEAN = ['--schedule', 'synchronous', '--aggregate', 'mean'];
 
-test('writes the same files for one seed in memory, on one process and on four', () =>
+slow(test)('writes the same files for one seed in memory, on one process and on four', () =>
   inFolder({}, async (folder) => {
     const play = async (name: string, ...more: string[]) => {
       const results = join(folder, name);
@@ -55,7 +56,8 @@ test('writes the same files for one seed in memory, on one process and on four',
     const again = await play('p4');
     assert.equal(again.files, before);
     assert.not.ok(Object.keys(memory.files).some((path) => path.endsWith('/timings.csv')));
-  }));
+  }),
+);
 
 function checkTimings(text: string, processes: number): void {
   const [header, ...lines] = text.trim().split('\n');
@@ -77,7 +79,7 @@ function checkTimings(text: string, processes: number): void {
   assert.ok(sent > 2000, String(sent));
 }
 
-test('timings.csv has the bytes of each run, also if runs share processes', () =>
+slow(test)('timings.csv has the bytes of each run, also if runs share processes', () =>
   inFolder({}, async (folder) => {
     for (const atOnce of ['1', '5']) {
       const results = join(folder, atOnce);
@@ -99,7 +101,8 @@ test('timings.csv has the bytes of each run, also if runs share processes', () =
       // Each node is a host, so each exchange has a request and a reply. Fields that are 0 take no bytes.
       assert.ok(Math.min(...each) > 30 && Math.max(...each) < 1.25 * Math.min(...each), `${each}`);
     }
-  }));
+  }),
+);
 
 const FAULTS = `
   faults:
@@ -112,7 +115,7 @@ const FAULTS = `
   until: {rounds: 2}`;
 const FAULTY = simulationYaml('faulty', FAULTS.trim()).replace('series: tests', 'name: karate');
 
-test('simulated faults are the same in memory and on processes, and delay no host', () =>
+slow(test)('simulated faults are the same in memory and on processes, and delay no host', () =>
   inFolder({ 'faulty.yaml': FAULTY }, async (folder) => {
     const play = async (name: string, ...flags: string[]) => {
       const results = join(folder, name);
@@ -132,7 +135,8 @@ test('simulated faults are the same in memory and on processes, and delay no hos
       assert.is(processes.stdout, memory.stdout);
       assert.equal(processes.files, memory.files);
     }
-  }));
+  }),
+);
 
 test('rejects contradicting flags and simulations that processes cannot run, before it starts any', () =>
   inFolder(

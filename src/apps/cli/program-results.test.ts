@@ -2,6 +2,7 @@ import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { slow } from '../../../testing/slow.ts';
 import { floodModule } from '../../simulation/programs/programs.fixture.ts';
 import { csvRecords } from '../../simulation/storage/index.ts';
 import { gossip, inFolder } from './command.fixture.ts';
@@ -122,30 +123,33 @@ test('unknown senders and unknown duplicates do not imply each other', () =>
     }
   }));
 
-test('a plan for Kubernetes adds memory for a module, and only for a module, as the operator does', () =>
-  withModule(FLOOD, async (folder) => {
-    const code = flooding('from', true);
-    const cost = 'estimateCost: () => ({ externalBytes: 1 }), start';
-    writeFileSync(join(folder, 'plain.js'), code);
-    writeFileSync(join(folder, 'external.js'), code.replace('start', cost));
-    const requestOf = async (protocol: string) => {
-      const flags = [
-        '--nodes',
-        '6',
-        '--protocols',
-        folder,
-        '--on',
-        'kubernetes',
-        '--format',
-        'json',
-      ];
-      const text = await output('plan', ...flags, '--protocol', protocol);
-      return Number(/"requests": ?{[^}]*"memory": ?"(\d+)Mi"/.exec(text)![1]);
-    };
-    const plain = await requestOf('plain');
-    assert.is(await requestOf('external'), plain);
-    assert.ok((await requestOf('mine')) > plain);
-  }));
+slow(test)(
+  'a plan for Kubernetes adds memory for a module, and only for a module, as the operator does',
+  () =>
+    withModule(FLOOD, async (folder) => {
+      const code = flooding('from', true);
+      const cost = 'estimateCost: () => ({ externalBytes: 1 }), start';
+      writeFileSync(join(folder, 'plain.js'), code);
+      writeFileSync(join(folder, 'external.js'), code.replace('start', cost));
+      const requestOf = async (protocol: string) => {
+        const flags = [
+          '--nodes',
+          '6',
+          '--protocols',
+          folder,
+          '--on',
+          'kubernetes',
+          '--format',
+          'json',
+        ];
+        const text = await output('plan', ...flags, '--protocol', protocol);
+        return Number(/"requests": ?{[^}]*"memory": ?"(\d+)Mi"/.exec(text)![1]);
+      };
+      const plain = await requestOf('plain');
+      assert.is(await requestOf('external'), plain);
+      assert.ok((await requestOf('mine')) > plain);
+    }),
+);
 
 test('a membership program has no suspicions unless it declares that it reports them', async () => {
   const membership = { views: 'full' };

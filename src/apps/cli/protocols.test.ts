@@ -3,6 +3,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { slow } from '../../../testing/slow.ts';
 import { filesBelow, gossip, inFolder, KARATE, timeless } from './command.fixture.ts';
 
 const EXAMPLE = fileURLToPath(
@@ -80,7 +81,7 @@ test('gossip protocols lists membership protocols with their names elsewhere, de
   }
 });
 
-test('gossip protocols check accepts a membership protocol without publish', async () => {
+slow(test)('gossip protocols check accepts a membership protocol without publish', async () => {
   const { code, stdout } = await gossip(
     'protocols',
     'check',
@@ -129,7 +130,7 @@ for (const [what, text, code, printed] of [
     }));
 }
 
-test('gossip protocols check exits with 1 if there are problems', () =>
+slow(test)('gossip protocols check exits with 1 if there are problems', () =>
   inFolder(FILES, async (folder) => {
     const file = join(folder, 'mine/hear-twice.ts');
     const good = await gossip('protocols', 'check', file);
@@ -138,7 +139,8 @@ test('gossip protocols check exits with 1 if there are problems', () =>
     const bad = await gossip('protocols', 'check', file);
     assert.is(bad.code, 1);
     assert.match(bad.stdout, `${file}: news: `);
-  }));
+  }),
+);
 
 test('a custom protocol plays the same runs in memory, in threads and on processes', () =>
   inFolder(FILES, async (folder) => {

@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { slow } from '../../../testing/slow.ts';
 import { publishedObjects } from '../../analysis/results/storage.fixture.ts';
 import {
   asStored,
@@ -237,7 +238,7 @@ test('exports a simulation to one file and imports it unchanged', () =>
     assert.is((await gossip('results', 'import', file, '--most', '0.00001')).code, 2);
   }));
 
-test('exports a simulation to a pipe, and ignores that the reader closes it', () =>
+slow(test)('exports a simulation to a pipe, and ignores that the reader closes it', () =>
   inResults(async (results, folder) => {
     const args = ['results', 'export', results, 'karate-default', '--output'];
     const file = join(folder, 'a.tgz');
@@ -255,6 +256,7 @@ test('exports a simulation to a pipe, and ignores that the reader closes it', ()
     child.stdout!.destroy();
     const { code, stderr } = await ended;
     assert.equal([code, stderr], [0, '']);
-  }));
+  }),
+);
 
 test.run();

@@ -6,6 +6,7 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { slow } from '../../../testing/slow.ts';
 import { within } from '../../cluster/transport/within.fixture.ts';
 import { gossip, inFolder, startGossip } from './command.fixture.ts';
 
@@ -24,7 +25,7 @@ async function said(child: ReturnType<typeof startGossip>['child']): Promise<str
   );
 }
 
-test('prints its address, answers, and exits on SIGINT', () =>
+slow(test)('prints its address, answers, and exits on SIGINT', () =>
   inFolder({}, async (folder) => {
     const results = join(folder, 'results');
     const { child, ended } = startGossip('serve', '--port', '0', '--results', results);
@@ -47,9 +48,10 @@ test('prints its address, answers, and exits on SIGINT', () =>
     } finally {
       if (child.exitCode === null) process.kill(child.pid!, 'SIGKILL');
     }
-  }));
+  }),
+);
 
-test('serves HTTPS with a certificate, and exits on SIGTERM', () =>
+slow(test)('serves HTTPS with a certificate, and exits on SIGTERM', () =>
   inFolder({}, async (folder) => {
     await gossip('certificates', folder);
     const [ca, cert, key] = ['ca', 'runner', 'runner-key'].map((name) =>
@@ -73,7 +75,8 @@ test('serves HTTPS with a certificate, and exits on SIGTERM', () =>
     } finally {
       if (child.exitCode === null) process.kill(child.pid!, 'SIGKILL');
     }
-  }));
+  }),
+);
 
 test('rejects invalid flags before it serves anything', async () => {
   const { GOSSIP_TOKEN } = process.env;
@@ -107,7 +110,7 @@ test('rejects the folder of a single simulation', () =>
     assert.match(stderr, `is the folder of a single simulation: use its parent folder, ${folder}`);
   }));
 
-test('waits for a storage that starts later', async () => {
+slow(test)('waits for a storage that starts later', async () => {
   let isThere = false;
   const store = createServer((request, response) => {
     if (!isThere) request.socket.destroy();

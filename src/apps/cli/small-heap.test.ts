@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { slow } from '../../../testing/slow.ts';
 import { HEAP_VARIABLE } from '../../base/runtime/memory.ts';
 import { commandLine, inFolder } from './command.fixture.ts';
 
@@ -13,7 +14,7 @@ function runWithHeap(mebibytes: number | string, command: string, cwd: string) {
   return { status, output: `${stdout}${stderr}`.replaceAll(/\s+/g, ' ') };
 }
 
-test('refuses a run that cannot fit the heap, before anything is stored', () =>
+slow(test)('refuses a run that cannot fit the heap, before anything is stored', () =>
   inFolder({ 'study.yaml': STUDY }, async (folder) => {
     const flags = '--nodes 100000 --seed 1 --protocol gossipsub';
     for (const command of [
@@ -27,10 +28,11 @@ test('refuses a run that cannot fit the heap, before anything is stored', () =>
       assert.is(status, 2, output);
       assert.equal(readdirSync(folder), ['study.yaml']);
     }
-  }));
+  }),
+);
 
 // On Deno, the known limit includes the space for new objects, which is most of such a small heap.
-const testOnNode = 'Deno' in globalThis ? test.skip : test;
+const testOnNode = 'Deno' in globalThis ? test.skip : slow(test);
 
 testOnNode('both fixes of the refusal work', () =>
   inFolder({}, async (folder) => {

@@ -10,6 +10,7 @@ import { dirname, join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { slow } from '../../../testing/slow.ts';
 import { filesBelow, gossip, inFolder, KARATE, timeless } from './command.fixture.ts';
 import { initStudy } from './study/init.ts';
 
@@ -56,7 +57,7 @@ test('gives the same results as gossip run under each of the conditions', () =>
     assert.equal(compared.stdout.split('\n').sort(), stdout.split('\n').sort());
   }));
 
-test('writes a report, figures and tables if the file or flags ask for them', () =>
+slow(test)('writes a report, figures and tables if the file or flags ask for them', () =>
   inFolder({}, async (folder) => {
     const figures = join(folder, 'other');
     const asked = `${STUDY}report: club.html\nfigures: figures\ntable: club.tex\n`;
@@ -79,7 +80,8 @@ test('writes a report, figures and tables if the file or flags ask for them', ()
     const whole = join(folder, 'whole.html');
     assert.is((await study(folder, `${STUDY}report: ${whole}\n`)).code, 0);
     assert.ok(existsSync(whole));
-  }));
+  }),
+);
 
 test('plays all algorithms with each kind of faults', () =>
   inFolder({}, async (folder) => {
@@ -370,7 +372,7 @@ test('--dry-run estimates the needs of a study and stores nothing', () =>
     assert.is(JSON.parse(most.stdout).runs, 4 * 2000);
   }));
 
-test('the studies in examples/ have the size of the published ones', async () => {
+slow(test)('the studies in examples/ have the size of the published ones', async () => {
   const sizes: Record<string, [graphs: number, runs: number]> = {
     // The studies have 17, 7, 13 and 18 combinations of algorithm and parameters.
     'high-modularity': [17, 17 * 17 * 20],

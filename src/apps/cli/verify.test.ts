@@ -2,6 +2,7 @@ import { renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { slow } from '../../../testing/slow.ts';
 import { publishedObjects } from '../../analysis/results/storage.fixture.ts';
 import { filesBelow, gossip, graphYaml, inFolder, simulationYaml } from './command.fixture.ts';
 
@@ -111,7 +112,7 @@ test('compares the summary, the row and the line in runs.csv of each run', () =>
     assert.is(lines.at(-1), '11 of 16 equal');
   }));
 
-test('compares pictures', () =>
+slow(test)('compares pictures', () =>
   inFolder({ 'pair.yaml': graphYaml('pair', ['0 1', '1']) }, async (folder) => {
     const pair = join(folder, 'pair.yaml');
     const results = await play(folder, pair, '--repetitions', '1', '--visualize');
@@ -122,7 +123,8 @@ test('compares pictures', () =>
     const lines = await verified(1, results);
     assert.is(lines.length, 2);
     assert.ok(lines[0].startsWith(`${drawn}, line `), lines[0]);
-  }));
+  }),
+);
 
 test('rebuilds graphs from the results, even if the original file has changed', () =>
   inFolder(

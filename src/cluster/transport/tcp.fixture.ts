@@ -8,8 +8,12 @@ const HOUR = 3_600_000;
 export type CreateTcp = (settings?: TcpSettings) => TcpTransport;
 
 /** Defines a test of TCP transports with a time limit. */
-export function tcpTest(title: string, body: (create: CreateTcp) => Promise<void>): void {
-  test(title, async () => {
+export function tcpTest(
+  title: string,
+  body: (create: CreateTcp) => Promise<void>,
+  declare: typeof test.only = test,
+): void {
+  declare(title, async () => {
     const made: TcpTransport[] = [];
     const create: CreateTcp = (settings) => {
       const limits = { handshake: HOUR, ...settings?.limits };

@@ -1,5 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { slow } from '../../../testing/slow.ts';
 import { deriveKey, sequence } from '../../base/random/index.ts';
 import { complete, randomRegular, ring, star } from '../../graph/generators/index.ts';
 import { graphFromEdges } from '../../graph/index.ts';
@@ -120,7 +121,7 @@ test('after amnesia, a node ignores the replies to its earlier requests', () => 
   assert.ok(withCrash(true).duration > 2200);
 });
 
-test('a complete graph takes no memory for its pairs', () => {
+slow(test)('a complete graph takes no memory for its pairs', () => {
   const [{ spread }] = playMany({ graph: bare(1e6), isComplete: true, duration: 10_000 }, 1);
   assert.is(spread.pairs, 999_999);
   assert.throws(

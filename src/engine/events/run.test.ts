@@ -1,6 +1,7 @@
 /** Small runs whose numbers follow by hand from the rules in docs/concepts/time.md. */
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { slow } from '../../../testing/slow.ts';
 import { GossipError } from '../../base/errors/index.ts';
 import { complete, ring, star } from '../../graph/generators/index.ts';
 import { graphFromEdges } from '../../graph/index.ts';
@@ -233,7 +234,7 @@ test('a wrong call says what would be right', () => {
   );
 });
 
-test('a protocol that runs away is stopped', () => {
+slow(test)('a protocol that runs away is stopped', () => {
   const again = (node) => node.setTimer(0, 0);
   assert.match(errorOf({ publish: again, timeout: again }), 'the simulation cannot advance');
   const receive = (node) => {

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { slow } from '../../../testing/slow.ts';
 import { complete, star } from '../../graph/generators/index.ts';
 import {
   BASE,
@@ -14,6 +15,7 @@ import { createFaults } from '../../model/faults/faults.ts';
 import { computeRunStart } from '../../model/node/progress.ts';
 import { SCHEDULES } from '../../model/schedule/schedule.ts';
 import { createHost } from '../host.ts';
+import { runsOf } from '../theory.fixture.ts';
 import { createShards } from './shards/shards.ts';
 import { createSteps, type RoundExchanges } from './steps.ts';
 
@@ -134,7 +136,7 @@ test('useful counts the exchanges in which a node hears a better value than it h
     }
     seen.add(`${protocol} ${schedule}`);
   });
-  await fc.assert(property, { seed: 3, numRuns: 1500 });
+  await fc.assert(property, { seed: 3, numRuns: runsOf(500, 1500) });
   // Flow updating has no synchronous rounds.
   assert.is(seen.size, 5 * SCHEDULES.length - 1);
 });
@@ -162,7 +164,7 @@ for (const [name, graph] of [
   ['a star', star(80)],
   ['a complete graph', complete(70)],
 ] as const) {
-  test(`records and explains the same on ${name}, with large degrees`, async () => {
+  slow(test)(`records and explains the same on ${name}, with large degrees`, async () => {
     for (const schedule of SCHEDULES) {
       for (const memory of MEMORIES) {
         for (const weights of [null, randomWeights(graph, 1)]) {

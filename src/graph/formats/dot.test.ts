@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { slow } from '../../../testing/slow.ts';
 import { readDot } from './dot.ts';
 import { attributesOf, listedOf, messageOf, readWith } from './temporary-file.fixture.ts';
 
@@ -44,7 +45,6 @@ test('reads the edges of a digraph as arcs, unless they have two arrows or none'
 });
 
 test('rejects invalid and excessive files', async () => {
-  const group = `{${Array.from({ length: 2000 }, (_, node) => node).join(' ')}}`;
   for (const [content, message] of [
     ['graph {\n/*\n*/ a -- ; }', /g\.dot, line 3: cannot read this DOT file: ";" is unexpected/],
     ['graph { a -- b', /the file ends too early/],
@@ -52,7 +52,6 @@ test('rejects invalid and excessive files', async () => {
     ['graph { a -- subgraph "s" { b } }', /"subgraph" is a keyword/],
     ['graph { }', /the graph is empty/],
     [`graph ${'{'.repeat(1e5)}`, /cannot read this DOT file/],
-    [`graph { ${group} -- ${group} }`, /at most 2097152 nodes, edges and attributes/],
     [' '.repeat(5 << 20), /at most 4 MiB/],
   ] as const)
     assert.match(await messageOf(read(content)), message);
@@ -72,5 +71,11 @@ test('reads or rejects any text', () =>
     ),
     { seed: 1, numRuns: 500 },
   ));
+
+slow(test)('rejects a short file that describes too many edges', async () => {
+  const group = `{${Array.from({ length: 2000 }, (_, node) => node).join(' ')}}`;
+  const message = await messageOf(read(`graph { ${group} -- ${group} }`));
+  assert.match(message, 'at most 2097152 nodes, edges and attributes');
+});
 
 test.run();

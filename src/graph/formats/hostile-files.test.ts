@@ -2,6 +2,7 @@ import { runInNewContext } from 'node:vm';
 import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { slow } from '../../../testing/slow.ts';
 import { GossipError } from '../../base/errors/errors.ts';
 import { readGraphFile } from './graph-file.ts';
 import { hostileFile } from './hostile-files.fixture.ts';
@@ -45,7 +46,7 @@ test('reads a table with hardly any edges', async () => {
   assert.is(await refusal('.csv', `a,b\n${'""\n'.repeat(1_000_000)}`), '');
 });
 
-test('compares long labels that look like numbers in linear time', async () => {
+slow(test)('compares long labels that look like numbers in linear time', async () => {
   const lines = Array.from({ length: 20_000 }, (_, i) => `a${i} ${'0'.repeat(990)}x${i}\n`);
   assert.is(await refusal('.txt', lines.join('')), '');
   // With a label of this length, quadratic work takes hours. Only `vm` can end code that never yields.

@@ -1,5 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { slow } from '../../../testing/slow.ts';
 import { ring } from '../../graph/generators/index.ts';
 import { adjacencyText, type Graph } from '../../graph/index.ts';
 import { createPictures, type PicturedRun, type PictureObject } from './pictures.ts';
@@ -62,7 +63,7 @@ function readGif(gif: Buffer): { size: number[]; delays: number[] } {
   return { size: [gif.readUInt16LE(6), gif.readUInt16LE(8)], delays };
 }
 
-test('draws one GEXF file per round, a GIF and a PNG, with reproducible bytes', async () => {
+slow(test)('draws one GEXF file per round, a GIF and a PNG, with reproducible bytes', async () => {
   const objects = await drawn(ring(6));
   assert.equal(
     objects.map(({ key, contentType }) => [key, contentType]),

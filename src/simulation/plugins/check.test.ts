@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
+import { slow } from '../../../testing/slow.ts';
 import { GossipError } from '../../base/errors/errors.ts';
 import { checkProtocolFile, checkStrategyFile } from './index.ts';
 
@@ -95,7 +96,7 @@ test('time without a core does not count toward the limit', async ({ directory }
   assert.equal(await checkStrategyFile(file, 2), []);
 });
 
-test('the limit applies to each case of a timed protocol', async ({ directory }) => {
+slow(test)('the limit applies to each case of a timed protocol', async ({ directory }) => {
   const flood = new URL('../../model/protocols/builtin/flood.ts', import.meta.url);
   const file = join(directory, 'costly.js');
   // The five cases publish five items each, so together they exceed the limit.
@@ -115,7 +116,7 @@ export default {
 });
 
 // Keep this last: on Deno, a terminated thread stays in its endless loop, and uses CPU time of this process.
-test('rejects code that exits, blocks or outlives the check', async ({ directory }) => {
+slow(test)('rejects code that exits, blocks or outlives the check', async ({ directory }) => {
   const refused = async ([source, expected]: Wrong, index: number, seconds?: number) => {
     const file = join(directory, `wrong_${index}.js`);
     writeFileSync(file, source);

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { slow } from '../../../testing/slow.ts';
 import { TIMED_PROTOCOLS } from '../../model/protocols/timed-protocols.ts';
 import { loadWasmProtocol } from '../programs/index.ts';
 import { floodModule } from '../programs/programs.fixture.ts';
@@ -13,7 +14,7 @@ const { flood } = TIMED_PROTOCOLS;
 const folder = mkdtempSync(join(tmpdir(), 'gossip-check-'));
 test.after(() => rmSync(folder, { recursive: true }));
 
-test('accepts a program that draws random numbers and writes to any node', async () => {
+slow(test)('accepts a program that draws random numbers and writes to any node', async () => {
   const onItem = `if (random() < 128) send("n1", '"type":"hello"')`;
   const file = join(folder, 'mine.wasm');
   writeFileSync(file, await floodModule(onItem));
@@ -29,13 +30,13 @@ for (const [fault, onItem, finding] of [
     /^ends: .*only the first time that it arrives/,
   ],
 ]) {
-  test(`reports a program that ${fault}`, async () => {
+  slow(test)(`reports a program that ${fault}`, async () => {
     const findings = checkTimedProtocol(loadWasmProtocol(await floodModule(onItem)), 'mine.wasm');
     assert.match(findings.map(({ check, message }) => `${check}: ${message}`).join('\n'), finding);
   });
 }
 
-test('accepts a node that catches up on its deadlines when a message wakes it', () => {
+slow(test)('accepts a node that catches up on its deadlines when a message wakes it', () => {
   function tick(node) {
     if (node.now < node.state.due) return;
     node.state.due = node.now + 40;

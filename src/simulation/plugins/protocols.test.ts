@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
+import { slow } from '../../../testing/slow.ts';
 import { GossipError } from '../../base/errors/errors.ts';
 import { isTimedProtocol } from '../../model/protocols/timed-protocol.ts';
 import { findMissingCode } from '../plan/index.ts';
@@ -120,7 +121,7 @@ test('stored code is missing although a built-in one has got its name', ({ direc
   assert.is(missing({ strategy: null, protocol: stored }, [directory]), undefined);
 });
 
-test('checks a file in its own thread', async ({ directory }) => {
+slow(test)('checks a file in its own thread', async ({ directory }) => {
   const file = join(directory, 'checked.js');
   writeFileSync(file, GOOD);
   assert.equal(await checkProtocolFile(file), []);

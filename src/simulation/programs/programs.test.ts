@@ -1,5 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { slow } from '../../../testing/slow.ts';
 import { outage } from '../../engine/events/membership.fixture.ts';
 import { broadcastOf, playTraced } from '../../engine/events/run.fixture.ts';
 import { buildFromEdges } from '../../graph/csr.ts';
@@ -206,6 +207,8 @@ const FAILURES = [
   ['proc_exit(3)', /the program exited with status 3/],
   ['unreachable()', /the program crashed \(unreachable\)/],
   ['log("failed to spawn thread"); unreachable()', /\nA module cannot start threads/],
+];
+const RUNAWAYS = [
   ['while (true) {}', /more than 1,073,741,824 calls and loop iterations without waiting/],
   ['while (true) memory.fill(input, 0, INPUT_BYTES)', /calls and loop iterations without waiting/],
   ['while (true) now()', /more than 1,048,576 system calls without waiting/],
@@ -213,12 +216,12 @@ const FAILURES = [
   ['{ const text = "x".repeat(60000); while (true) write(1, text); }', /more than 32 MiB/],
 ];
 
-test('an error names the node, the time and the last lines of stderr', async () => {
-  const cases = FAILURES.map(([code], index) => `if (item == "${index}") { ${code}; }`);
+async function assertFailures(failures) {
+  const cases = failures.map(([code], index) => `if (item == "${index}") { ${code}; }`);
   // Item k triggers failure k. Each run below sends one such item to node 1, in place of the first broadcast.
   const protocol = loadWasmProtocol(await floodModule(`if (id == "n1") { ${cases.join('\n')} }`));
   const graph = buildFromEdges(2, Uint32Array.of(0), Uint32Array.of(1)).graph;
-  for (const [index, [, expected]] of FAILURES.entries()) {
+  for (const [index, [, expected]] of failures.entries()) {
     const line = `{"src":"n0","dest":"n1","body":{"type":"broadcast","message":${index},"ttl":0}}`;
     const sending = { ...protocol, publish: (node) => node.send(1, { line }, 0) };
     assert.throws(
@@ -231,6 +234,11 @@ test('an error names the node, the time and the last lines of stderr', async () 
       },
     );
   }
-});
+}
+
+test('an error names the node, the time and the last lines of stderr', () =>
+  assertFailures(FAILURES));
+
+slow(test)('a program that runs away is stopped', () => assertFailures(RUNAWAYS));
 
 test.run();

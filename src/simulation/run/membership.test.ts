@@ -2,6 +2,7 @@ import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { slow } from '../../../testing/slow.ts';
 import { filesBelow, gossip, inFolder, timeless } from '../../apps/cli/command.fixture.ts';
 import { onMembership, simulate } from '../../apps/library/index.ts';
 import { UNRESERVED } from '../record/outcomes.ts';
@@ -83,7 +84,7 @@ test('swim plays all parts of a graph, and is exported beside runs with items', 
   }));
 
 for (const protocol of ['relay+hyparview', 'plumtree+ring', 'ring']) {
-  test(`${protocol}: threads write the same files, which are verified and resumed`, () =>
+  slow(test)(`${protocol}: threads write the same files, which are verified and resumed`, () =>
     inFolder(CODE, async (folder) => {
       const [one, two, own] = ['one', 'two', 'own'].map((name) => join(folder, name));
       // Runs this long get threads, and without shuffles they have few events.
@@ -100,7 +101,8 @@ for (const protocol of ['relay+hyparview', 'plumtree+ring', 'ring']) {
         rmSync(join(two, path));
       await runIn(two, `${flags} --resume`, '--protocols', own);
       assert.equal(timeless(filesBelow(two)), whole);
-    }));
+    }),
+  );
 }
 
 test('the library plays swim, and two custom protocols as one', async () => {

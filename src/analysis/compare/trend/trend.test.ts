@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { runsOf } from '../../../engine/theory.fixture.ts';
 import { settingValues } from '../../../model/setting-values.ts';
 import { simulationSpec } from '../../../model/settings.ts';
 import { captionOf, conclusionsOf, tablesOf, warningsOf } from '../answer.fixture.ts';
@@ -335,7 +336,7 @@ test('never mixes samples that differ in any setting, and drops none', () => {
       for (const { lines } of trend.panels)
         assert.is(new Set(lines.map(({ name }) => name)).size, lines.length);
     }),
-    { seed: 37, numRuns: 300 },
+    { seed: 37, numRuns: runsOf(60, 300) },
   );
 });
 

@@ -2,6 +2,7 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { slow } from '../../../../testing/slow.ts';
 import { filesBelow, gossip, inFolder, KARATE } from '../command.fixture.ts';
 
 const STUDY = `graphs:
@@ -45,22 +46,25 @@ repetitions: 20
 figures: figures
 `;
 
-test('a study of loss gives one figure of rounds against loss, and says which protocol degrades least', () =>
-  inFolder({ 'loss.yaml': LOSS }, async (folder) => {
-    const [study, results] = [join(folder, 'loss.yaml'), join(folder, 'results')];
-    const { stdout } = await gossip('study', study, '--results', results, '--explain');
-    // By pandas, the mean rounds are 70.30 and 49.55 on ba, and 44.95 and 33.15 on ws.
-    assert.match(
-      stdout,
-      /push degrades least at fan-out 1, with a ratio of 1\.42 \(.*?\) on barabasi-albert and 1\.36 /,
-    );
-    assert.equal(readdirSync(join(folder, 'figures')).sort(), [
-      'captions.md',
-      'captions.tex',
-      'rounds-by-loss-2-columns.pdf',
-      'rounds-by-loss-2-columns.svg',
-    ]);
-  }));
+slow(test)(
+  'a study of loss gives one figure of rounds against loss, and says which protocol degrades least',
+  () =>
+    inFolder({ 'loss.yaml': LOSS }, async (folder) => {
+      const [study, results] = [join(folder, 'loss.yaml'), join(folder, 'results')];
+      const { stdout } = await gossip('study', study, '--results', results, '--explain');
+      // By pandas, the mean rounds are 70.30 and 49.55 on ba, and 44.95 and 33.15 on ws.
+      assert.match(
+        stdout,
+        /push degrades least at fan-out 1, with a ratio of 1\.42 \(.*?\) on barabasi-albert and 1\.36 /,
+      );
+      assert.equal(readdirSync(join(folder, 'figures')).sort(), [
+        'captions.md',
+        'captions.tex',
+        'rounds-by-loss-2-columns.pdf',
+        'rounds-by-loss-2-columns.svg',
+      ]);
+    }),
+);
 
 test('a question that cannot be answered is refused before any run', () =>
   inFolder({ 'study.yaml': STUDY }, async (folder) => {

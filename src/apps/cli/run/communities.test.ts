@@ -2,6 +2,7 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { slow } from '../../../../testing/slow.ts';
 import { filesBelow, gossip, inFolder, simulationYaml } from '../command.fixture.ts';
 
 const RING = '0 1\n1 2\n2 3\n3 4\n4 5\n5 0\n';
@@ -55,7 +56,7 @@ test('stores the communities of a file with the results, where a repeat finds th
     },
   ));
 
-test('finds a graph that is too large for the results, with and without communities', () => {
+slow(test)('finds a graph that is too large for the results, with and without communities', () => {
   const nodes = Array.from({ length: 90_000 }, (_, node) => node);
   const edges = nodes.map((node) => `${node} ${(node + 1) % nodes.length}\n`).join('');
   const communities = nodes.map((node) => `${node % 3}\n`).join('');

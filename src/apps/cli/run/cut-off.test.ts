@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { slow } from '../../../../testing/slow.ts';
 import { simulate } from '../../library/index.ts';
 import {
   filesBelow,
@@ -73,7 +74,7 @@ for (const settings of [
   ['--aggregate', 'mean', '--protocol', 'push-sum', '--tolerance', '0.05'],
   ['--start', 'source', '--interest', 'feedback,counter,3', '--schedule', 'synchronous'],
 ]) {
-  test(`processes end the same runs as memory: ${settings.join(' ')}`, () =>
+  slow(test)(`processes end the same runs as memory: ${settings.join(' ')}`, () =>
     inFolder({}, async (folder) => {
       const play = async (name: string, ...on: string[]) => {
         const flags = ['--crash', '3@2', '--seed', '1', '--repetitions', '12', '--format', 'csv'];
@@ -85,7 +86,8 @@ for (const settings of [
       assert.match(rows, /,\d\d?,false,/);
       assert.not.match(rows, ',10000,false,');
       assert.is(await play('processes', '--on', 'processes', '--processes', '2'), rows);
-    }));
+    }),
+  );
 }
 
 test('only simulations that can be cut off have the rule', () =>

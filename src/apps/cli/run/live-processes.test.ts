@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { slow } from '../../../../testing/slow.ts';
 import { childrenOf } from '../../../cluster/processes/processes.fixture.ts';
 import { filesBelow, gossip, inFolder } from '../command.fixture.ts';
 
@@ -70,7 +71,7 @@ test('flooding delivers to all, with exactly the copies and bytes of the predict
     assert.is(measured.bytes_per_item, predicted.bytes_per_item);
   }));
 
-test('a repeat has a folder of its own, and --resume completes the latest one', () =>
+slow(test)('a repeat has a folder of its own, and --resume completes the latest one', () =>
   inFolder({}, async (results) => {
     await play(results, ...SHORT, '--seed', '1');
     const [earlier] = readdirSync(results);
@@ -89,9 +90,10 @@ test('a repeat has a folder of its own, and --resume completes the latest one', 
     assert.not.match(again, 'plus the time');
     assert.is(readdirSync(results).length, 2);
     assert.equal(filesBelow(join(results, earlier)), unfinished);
-  }));
+  }),
+);
 
-test('--from completes a measurement in its folder, and begins another one elsewhere', () =>
+slow(test)('--from completes a measurement in its folder, and begins another one elsewhere', () =>
   inFolder({}, async (folder) => {
     const [results, other] = [join(folder, 'results'), join(folder, 'other')];
     await play(results, ...SHORT);
@@ -103,7 +105,8 @@ test('--from completes a measurement in its folder, and begins another one elsew
     assert.match(await play(other, ...from), '2 live runs take');
     assert.is(readdirSync(other).length, 1);
     assert.is.not(readdirSync(other)[0], name);
-  }));
+  }),
+);
 
 const THROWS = `export default {
   summary: 'throws',
@@ -112,7 +115,7 @@ const THROWS = `export default {
   receive() {},
 };`;
 
-test('a protocol that throws gives one error, and its run is not played again', () =>
+slow(test)('a protocol that throws gives one error, and its run is not played again', () =>
   inFolder({ 'protocols/broken.ts': THROWS }, async (folder) => {
     const code = ['--protocol', 'broken', '--protocols', join(folder, 'protocols')];
     const where = [...ON, '--results', join(folder, 'results')];
@@ -123,6 +126,7 @@ test('a protocol that throws gives one error, and its run is not played again', 
     assert.match(said.stderr, 'broken.ts');
     assert.not.match(said.stderr, 'retrying the run');
     assert.equal(childrenOf(process.pid), before);
-  }));
+  }),
+);
 
 test.run();

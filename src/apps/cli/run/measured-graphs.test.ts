@@ -2,6 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { slow } from '../../../../testing/slow.ts';
 import { gossip, inFolder, KARATE } from '../command.fixture.ts';
 import { renderAnswers } from '../terminal/answer.ts';
 import { measuresAnswer } from './measured-graphs.ts';
@@ -76,7 +77,7 @@ test('prints measures with their errors, in several tables if the columns do not
   assert.is(renderAnswers([answer], { width: 25 }).match(/^graph/gm).length, 2);
 });
 
-test('prints a notice about estimates for JSON and CSV, which have no errors', () =>
+slow(test)('prints a notice about estimates for JSON and CSV, which have no errors', () =>
   inFolder({ 'large.txt': ring(25_000).replace(/.*\n$/, '') }, async (folder) => {
     const args = ['--repetitions', '1', '--max-rounds', '1', '--results', join(folder, 'results')];
     const measured = ['--with-measures', 'averagePathLength', '--format', 'csv'];
@@ -86,6 +87,7 @@ test('prints a notice about estimates for JSON and CSV, which have no errors', (
       /^gossip: large: values shown with an error bound are estimated from \d+ of 25000/m,
     );
     assert.match(stderr, /^gossip: large: estimated: averagePathLength ± \d+/m);
-  }));
+  }),
+);
 
 test.run();

@@ -2,6 +2,7 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { slow } from '../../../../testing/slow.ts';
 import { filesBelow, gossip, inFolder, KARATE, startGossip } from '../command.fixture.ts';
 
 const ALGORITHMS = ['--algorithm', 'default,default_memory'];
@@ -113,7 +114,7 @@ test('--resume rejects a simulation with another name, spec, graph or seed', () 
     assert.equal(results(folder), before);
   }));
 
-test('two processes can run the same simulation at once and write the same files', () =>
+slow(test)('two processes can run the same simulation at once and write the same files', () =>
   inFolder({}, async (folder) => {
     const args = ['run', KARATE, '--repetitions', '100', '--format', 'csv', ...ALGORITHMS];
     args.push('--seed', '2', '--results');
@@ -128,7 +129,8 @@ test('two processes can run the same simulation at once and write the same files
       assert.is(stdout, ends[2].stdout);
     }
     assert.equal(results(shared), results(join(folder, 'alone')));
-  }));
+  }),
+);
 
 test('--resume does not take a folder without a manifest for another simulation', () =>
   inFolder({}, async (folder) => {

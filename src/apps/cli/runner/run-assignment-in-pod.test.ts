@@ -9,6 +9,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { parse } from 'yaml';
+import { slow } from '../../../../testing/slow.ts';
 import {
   accepted,
   comparable,
@@ -279,7 +280,7 @@ timedTest('a pod exits with 143 and a termination message after SIGTERM', async 
   });
 });
 
-timedTest('a pod reports an unreachable storage, and exits after SIGTERM', () =>
+slow(test)('a pod reports an unreachable storage, and exits after SIGTERM', () =>
   withPod({ storage: 's3://results' }, async (pod) => {
     const minio = { MINIO_ENDPOINT: '127.0.0.1:1', MINIO_USER: 'u', MINIO_PASSWORD: 'p' };
     const [program, args] = commandLine(...pod.args);

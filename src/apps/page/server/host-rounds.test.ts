@@ -1,5 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { slow } from '../../../../testing/slow.ts';
 import { createRoundJoiner } from './host-rounds.ts';
 
 const piece = (repetition: number, round: number, nodes: readonly [number, number][]) =>
@@ -70,7 +71,7 @@ test('shows one of several simultaneous runs until it is finished', () => {
   assert.is(shown(3, 4, 1, 2), true);
 });
 
-test('discards rounds that never become complete', () => {
+slow(test)('discards rounds that never become complete', () => {
   const joiner = createRoundJoiner(1 << 20);
   joiner.add(piece(1, 1, [[0, 1]]));
   for (let round = 2; round < 30; round++) joiner.add(piece(1, round, [[0, 1]]));

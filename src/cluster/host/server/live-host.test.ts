@@ -5,6 +5,7 @@ import { create } from '@bufbuild/protobuf';
 import { Code, ConnectError, createClient, createRouterTransport } from '@connectrpc/connect';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { slow } from '../../../../testing/slow.ts';
 import * as proto from '../../../base/gen/gossip/v1/host_pb.ts';
 import { graphFromEdges } from '../../../graph/index.ts';
 import { writeHello, writeMessage } from '../../transport/frames.ts';
@@ -223,7 +224,7 @@ timedTest('invalid messages close their own connections, and the run completes',
   }),
 );
 
-timedTest('a peer that does not read fails the run, and the next run has no backlog', () =>
+slow(test)('a peer that does not read fails the run, and the next run has no backlog', () =>
   withHosts(1, async (hosts) => {
     const deaf = await listenAsStranger((socket) => socket.pause());
     // Node 0 sends each item to node 1, which is the peer's.

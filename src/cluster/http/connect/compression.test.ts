@@ -1,6 +1,7 @@
 import { Code, type ConnectError } from '@connectrpc/connect';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { slow } from '../../../../testing/slow.ts';
 import { MAX_SMALL_MESSAGE_BYTES } from '../gate/message.ts';
 import { createCompressions } from './compression.ts';
 
@@ -40,14 +41,17 @@ test('refuses large messages while the queue is full, and accepts them afterward
   assert.is(await send(), 'ok');
 });
 
-test('beyond 16 MiB, a message may grow more than a hundredfold, but not two in a row', async () => {
-  const maxBytes = 2 ** 28;
-  const bytes = await gzip.compress(createMessage(2 ** 24 + 1));
-  assert.is(await statusOf(gzip.decompress(bytes, maxBytes)), 'ok');
-  const error = await gzip.decompress(bytes, maxBytes).catch((error) => error);
-  assert.is(error.code, Code.ResourceExhausted);
-  assert.match(error.message, 'send it uncompressed');
-  assert.is(await statusOf(gzip.decompress(Buffer.concat([bytes], 2 ** 18), maxBytes)), 'ok');
-});
+slow(test)(
+  'beyond 16 MiB, a message may grow more than a hundredfold, but not two in a row',
+  async () => {
+    const maxBytes = 2 ** 28;
+    const bytes = await gzip.compress(createMessage(2 ** 24 + 1));
+    assert.is(await statusOf(gzip.decompress(bytes, maxBytes)), 'ok');
+    const error = await gzip.decompress(bytes, maxBytes).catch((error) => error);
+    assert.is(error.code, Code.ResourceExhausted);
+    assert.match(error.message, 'send it uncompressed');
+    assert.is(await statusOf(gzip.decompress(Buffer.concat([bytes], 2 ** 18), maxBytes)), 'ok');
+  },
+);
 
 test.run();

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { slow } from '../../../../testing/slow.ts';
 import { complete, generate, ring, star } from '../../../graph/generators/index.ts';
 import { BASE, configurations, randomWeights } from '../../../model/configuration.fixture.ts';
 import type { HostConfiguration } from '../../../model/configuration.ts';
@@ -74,7 +75,7 @@ test('lanes play the same rounds as a host', async () => {
   );
 });
 
-test('nodes of a high degree receive more exchanges than a counter holds', async () => {
+slow(test)('nodes of a high degree receive more exchanges than a counter holds', async () => {
   for (const graph of [star(700), complete(300)]) {
     for (const weights of [null, randomWeights(graph, 1)]) {
       for (const schedule of ['ascending', 'synchronous'] as const) {

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { strToU8, unzipSync, zipSync } from 'fflate';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { slow } from '../../../../testing/slow.ts';
 import { readChunksFromBytes } from '../read-chunks.ts';
 import { messageOf } from '../temporary-file.fixture.ts';
 import { sheetAsCsv } from './xlsx.ts';
@@ -38,9 +39,12 @@ test('rejects other archives, damaged files, and small files that claim much mem
     ],
     [withRows('<row r="99999999999"/>'), /extends to row 99999999999/],
     [withRows('<row r="1e9"/>'), /invalid address/],
-    [withRows(' '.repeat(65 << 20)), /at most 64 MiB/],
   ] as const)
     assert.match(await messageOf(read(bytes)), message);
+});
+
+slow(test)('rejects a sheet that is too large after decompression', async () => {
+  assert.match(await messageOf(read(withRows(' '.repeat(65 << 20)))), 'at most 64 MiB');
 });
 
 test.run();

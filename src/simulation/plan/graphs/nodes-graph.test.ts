@@ -2,6 +2,7 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { slow } from '../../../../testing/slow.ts';
 import { filesBelow, gossip, inFolder, KARATE } from '../../../apps/cli/command.fixture.ts';
 import { components, degreeOf } from '../../../graph/index.ts';
 import { openStrategies } from '../../plugins/index.ts';
@@ -83,31 +84,43 @@ test('explains graphs that cannot be', async () => {
   assert.match(stderr, /remove --peers/);
 });
 
-test('graphs that are not stored are generated again to verify, repeat and resume', async () => {
-  for (const [flags, edges] of [
-    [['--nodes', '1100'], 604_450],
-    [['--nodes', '300', '--latency', '5ms'], 44_850],
-    [['--nodes', '1100', '--peers', '1000', '--protocol', 'flood', '--items', '1'], 550_000],
-  ]) {
-    await inFolder({}, async (folder) => {
-      const [first, again] = ['first', 'again'].map((one) => join(folder, one));
-      const run = ['run', ...flags, '--repetitions', '1', '--history', 'none', '--results', first];
-      assert.is((await gossip(...run)).code, 0);
-      assert.not(Object.keys(filesBelow(first)).some((path) => path.endsWith('graph.json')));
-      const [row] = JSON.parse((await gossip('results', first, '--format', 'json')).stdout);
-      assert.is(row.edges, edges);
-      assert.is((await gossip('verify', first)).stdout, '1 of 1 equal\n');
-      const [simulation] = readdirSync(first);
-      await gossip('run', '--from', join(first, simulation, 'manifest.json'), '--results', again);
-      assert.is(
-        filesBelow(again)[`${simulation}/runs.csv`],
-        filesBelow(first)[`${simulation}/runs.csv`],
-      );
-      assert.is((await gossip(...run, '--resume')).code, 0);
-      assert.equal(readdirSync(first), [simulation]);
-    });
-  }
-});
+slow(test)(
+  'graphs that are not stored are generated again to verify, repeat and resume',
+  async () => {
+    for (const [flags, edges] of [
+      [['--nodes', '1100'], 604_450],
+      [['--nodes', '300', '--latency', '5ms'], 44_850],
+      [['--nodes', '1100', '--peers', '1000', '--protocol', 'flood', '--items', '1'], 550_000],
+    ]) {
+      await inFolder({}, async (folder) => {
+        const [first, again] = ['first', 'again'].map((one) => join(folder, one));
+        const run = [
+          'run',
+          ...flags,
+          '--repetitions',
+          '1',
+          '--history',
+          'none',
+          '--results',
+          first,
+        ];
+        assert.is((await gossip(...run)).code, 0);
+        assert.not(Object.keys(filesBelow(first)).some((path) => path.endsWith('graph.json')));
+        const [row] = JSON.parse((await gossip('results', first, '--format', 'json')).stdout);
+        assert.is(row.edges, edges);
+        assert.is((await gossip('verify', first)).stdout, '1 of 1 equal\n');
+        const [simulation] = readdirSync(first);
+        await gossip('run', '--from', join(first, simulation, 'manifest.json'), '--results', again);
+        assert.is(
+          filesBelow(again)[`${simulation}/runs.csv`],
+          filesBelow(first)[`${simulation}/runs.csv`],
+        );
+        assert.is((await gossip(...run, '--resume')).code, 0);
+        assert.equal(readdirSync(first), [simulation]);
+      });
+    }
+  },
+);
 
 test('flags, studies and Simulations take nodes', () =>
   inFolder(

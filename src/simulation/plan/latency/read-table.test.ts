@@ -3,6 +3,7 @@ import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { inFolder } from '../../../apps/cli/command.fixture.ts';
+import { runsOf } from '../../../engine/theory.fixture.ts';
 import { regionDelays } from '../../../model/time/regions.ts';
 import { readLatencyTables } from './read-table.ts';
 
@@ -219,7 +220,7 @@ test('every form of a random table gives its numbers, also when they are packed'
       ms.flat().map((cell) => cell * (title ? 500 : 1000)),
     );
   });
-  await fc.assert(property, { seed: 1, numRuns: 150 });
+  await fc.assert(property, { seed: 1, numRuns: runsOf(40, 150) });
 });
 
 test.run();

@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { LineCounter } from 'yaml';
+import { slow } from '../../../../testing/slow.ts';
 import { GossipError } from '../../../base/errors/errors.ts';
 import { parseResources } from '../resources.ts';
 import { parseDocuments } from './documents.ts';
@@ -131,7 +132,7 @@ test('refuses directives other than YAML 1.2', async () => {
   assert.is((await parse(`%YAML 1.2\n---\n${simulation()}`)).simulations.length, 1);
 });
 
-test('reads long files of any kind in linear time', async () => {
+slow(test)('reads long files of any kind in linear time', async () => {
   for (const [kind, textOf] of Object.entries(LONG_YAML)) {
     const count = kind === 'ordered keys' ? 50_000 : 5000;
     assert.ok((await refusal(textOf(count))).length < 400, kind);

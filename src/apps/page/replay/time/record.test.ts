@@ -4,6 +4,7 @@ import * as assert from 'uvu/assert';
 import { MessageFate, StepKind } from '../../../../base/gen/gossip/v1/recording_pb.ts';
 import { broadcastOf, exchangesOf, playTraced } from '../../../../engine/events/run.fixture.ts';
 import { playOnHosts } from '../../../../engine/live/hosts.fixture.ts';
+import { runsOf } from '../../../../engine/theory.fixture.ts';
 import { graphFromEdges } from '../../../../graph/index.ts';
 import { TIMED_PROTOCOLS } from '../../../../model/protocols/timed-protocols.ts';
 import { TIMED_OUTCOME_LIST } from '../../../../simulation/record/outcomes.ts';
@@ -180,7 +181,7 @@ test('in any run, steps add up to the times of deliveries, and counts are those 
         );
       },
     ),
-    { seed: 1, numRuns: 80 },
+    { seed: 1, numRuns: runsOf(25, 80) },
   ));
 
 test('has each message of a whole run, with its fate', async () => {

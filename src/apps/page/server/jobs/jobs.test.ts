@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { Code } from '@connectrpc/connect';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { slow } from '../../../../../testing/slow.ts';
 import { type Job, JobState, type Run } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { createDirectoryStorage, parseRunsCsv } from '../../../../simulation/storage/index.ts';
 import { filesBelow, gossip } from '../../../cli/command.fixture.ts';
@@ -149,7 +150,7 @@ test('runs one simulation at a time, and queues others, which can be canceled', 
   assert.is((await refused(nobody.next())).code, Code.NotFound);
 });
 
-test('does not run the same simulation twice', async () => {
+slow(test)('does not run the same simulation twice', async () => {
   const sim = file('a.yaml', simulationYaml('a', 'ring', 'repetitions: 3', 'seed: 1'));
   const [first] = await start(started, RING, sim);
   const [same] = await start(started, RING, sim);
@@ -165,7 +166,7 @@ test('does not run the same simulation twice', async () => {
   assert.ok([...started.jobs.graphs.values()].some(({ name }) => name === 'ring'));
 });
 
-test('a canceled simulation reports only runs in completed blocks', async () => {
+slow(test)('a canceled simulation reports only runs in completed blocks', async () => {
   // Runs with so many possible rounds are stored without history.
   const lines = ['repetitions: 50000', 'maxRounds: 1000000', 'seed: 2'];
   const [job] = await start(
@@ -227,12 +228,13 @@ test('stopping cancels all simulations and closes all streams', async () => {
   assert.is((await followed).state, JobState.CANCELED);
 });
 
-test('a job on a graph in parts stores what was left out, in the folder that it names', () =>
+slow(test)('a job on a graph in parts stores what was left out, in the folder that it names', () =>
   withJobs({}, async (own) => {
     const [job] = await start(own, PARTS, file('a.yaml', simulationYaml('a', 'parts', 'seed: 1')));
     assert.is((await ended(own, job.id)).state, JobState.FINISHED);
     const runs = filesBelow(own.results)[`${job.folder}/runs.csv`];
     assert.match(runs, /,left_out_nodes\n.*,2\n$/);
-  }));
+  }),
+);
 
 test.run();

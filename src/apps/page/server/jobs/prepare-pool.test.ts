@@ -1,6 +1,7 @@
 import { Code, ConnectError } from '@connectrpc/connect';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { slow } from '../../../../../testing/slow.ts';
 import { file } from './jobs.fixture.ts';
 import type { PrepareRequest } from './prepare.ts';
 import { createPreparePool } from './prepare-pool.ts';
@@ -17,7 +18,7 @@ const request = (...files: PrepareRequest['files']): PrepareRequest => ({
 const LONG = file('a.csv', '"a","b"\n'.repeat(5_000_000));
 const SHORT = file('a.txt', '0 1\n');
 
-test('rejects files that take too long, without blocking other requests', async () => {
+slow(test)('rejects files that take too long, without blocking other requests', async () => {
   const preparing = createPreparePool(2);
   const ended: string[] = [];
   const prepare = async (name: string, request: PrepareRequest) => {

@@ -3,6 +3,7 @@ import { gzipSync } from 'node:zlib';
 import { Code, ConnectError } from '@connectrpc/connect';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { slow } from '../../../../../testing/slow.ts';
 import { readGraphFile } from '../../../../graph/formats/graph-file.ts';
 import { readResources } from '../../../../simulation/plan/index.ts';
 import { examples } from './index.ts';
@@ -205,7 +206,7 @@ test('treats markup in names as text', async () => {
   assert.equal(jobs[0].graphs, ['img-src-x-onerror-alert-1']);
 });
 
-test('rejects files designed to exhaust memory or time', async () => {
+slow(test)('rejects files designed to exhaust memory or time', async () => {
   const aliases = `a: &a [x, x, x, x, x, x, x, x, x]\n${['b', 'c', 'd', 'e', 'f', 'g', 'h', 'i']
     .map((name, i) => `${name}: &${name} [${Array(9).fill(`*${'abcdefgh'[i]}`).join(', ')}]\n`)
     .join('')}`;

@@ -1,6 +1,7 @@
 import { Code } from '@connectrpc/connect';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { slow } from '../../../../../testing/slow.ts';
 import { complete, ring } from '../../../../graph/generators/index.ts';
 import { createGraphWorker } from './graph-analyzer.ts';
 import { doGraphWork, type GraphWork } from './graph-work.ts';
@@ -12,7 +13,7 @@ function work(wanted: GraphWork['wanted'], seed = 1, graph = ring(31)): GraphWor
   return { graph, name: 'ring', words: [1, 2, 3, 4], wanted, seed, sample: null };
 }
 
-test('threads return the same results as the main thread', async () => {
+slow(test)('threads return the same results as the main thread', async () => {
   const labels = Array.from({ length: 31 }, (_, node) => `node ${node}`);
   const threads = createGraphWorker(never, { atOnce: 2, waiting: 0, small: 0 });
   const workOn = createGraphWorker(never);

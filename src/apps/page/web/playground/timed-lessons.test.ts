@@ -1,5 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { slow } from '../../../../../testing/slow.ts';
 import type { TimedRow } from '../../../library/simulation.ts';
 import { columnValues, completeShare } from '../views/ask/measures.ts';
 import { runTimedRequest } from '../views/ask/run-timed.ts';
@@ -28,14 +29,17 @@ test('with loss, the rumor reaches everyone, and takes longer', async () => {
   assert.is(variants.at(-1)!.played[1].options.faults!.loss, 0.5);
 });
 
-test('mesh and tree save bytes and cost time, and most copies of a flood are duplicates', async () => {
-  const [mesh, tree] = await variantsOf('broadcast');
-  assert.match(mesh.headline, /^Flooding is faster .* gossipsub sends less/);
-  assert.match(tree.headline, /^Flooding is faster .* Plumtree sends less/);
-  assert.ok(columnValues(mesh.played[0].rows, 'duplicates').every((copies) => copies > 1));
-});
+slow(test)(
+  'mesh and tree save bytes and cost time, and most copies of a flood are duplicates',
+  async () => {
+    const [mesh, tree] = await variantsOf('broadcast');
+    assert.match(mesh.headline, /^Flooding is faster .* gossipsub sends less/);
+    assert.match(tree.headline, /^Flooding is faster .* Plumtree sends less/);
+    assert.ok(columnValues(mesh.played[0].rows, 'duplicates').every((copies) => copies > 1));
+  },
+);
 
-test('haste notices a crash sooner, and has more false alarms only with loss', async () => {
+slow(test)('haste notices a crash sooner, and has more false alarms only with loss', async () => {
   const [good, bad] = await variantsOf('crash');
   assert.match(good.headline, /noticing a crash takes \d+ % less time/);
   assert.not.match(good.headline, 'false alarms');

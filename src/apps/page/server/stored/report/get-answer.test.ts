@@ -2,6 +2,7 @@ import { Code } from '@connectrpc/connect';
 import { parseHTML } from 'linkedom';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { slow } from '../../../../../../testing/slow.ts';
 import { conclusionsOf, tablesOf } from '../../../../../analysis/compare/answer.fixture.ts';
 import { buildCompletedSamples, compare } from '../../../../../analysis/compare/index.ts';
 import { memoryStorage, ownObjects } from '../../../../../analysis/results/storage.fixture.ts';
@@ -27,55 +28,58 @@ async function playSweep(storage: Storage) {
   };
 }
 
-test('a trend has the defaults, answer and table of gossip compare, and its report follows it', () =>
-  inResults(async (storage) => {
-    const { samples, contestants } = await playSweep(storage);
-    const client = reader(storage);
-    const told = await client.getTrend({ contestants: [...contestants, contestants[0]] });
-    const expected = compare(samples, { outcome: 'rounds' });
-    assert.equal([told.question!.outcome, told.question!.by], ['rounds', 'loss']);
-    assert.equal(told.answer, conclusionsOf(expected));
-    assert.match(told.answer.at(-1), 'least');
-    assert.equal(
-      told.table!.rows.map(({ cells }) => cells),
-      tablesOf(expected)[0].rows,
-    );
-    assert.is(told.figure!.title, 'Mean rounds by loss');
-    assert.equal(
-      told.variables.map(({ name }) => name),
-      ['protocol', 'fan_out', 'loss'],
-    );
-    const outcomes = new Map(told.outcomes.map(({ name, isShare }) => [name, isShare]));
-    assert.equal(
-      ['messages', 'reached_all', 'time50'].map((name) => outcomes.get(name)),
-      [false, true, undefined],
-    );
-    assert.not.ok(told.hasSeveralGraphs);
+slow(test)(
+  'a trend has the defaults, answer and table of gossip compare, and its report follows it',
+  () =>
+    inResults(async (storage) => {
+      const { samples, contestants } = await playSweep(storage);
+      const client = reader(storage);
+      const told = await client.getTrend({ contestants: [...contestants, contestants[0]] });
+      const expected = compare(samples, { outcome: 'rounds' });
+      assert.equal([told.question!.outcome, told.question!.by], ['rounds', 'loss']);
+      assert.equal(told.answer, conclusionsOf(expected));
+      assert.match(told.answer.at(-1), 'least');
+      assert.equal(
+        told.table!.rows.map(({ cells }) => cells),
+        tablesOf(expected)[0].rows,
+      );
+      assert.is(told.figure!.title, 'Mean rounds by loss');
+      assert.equal(
+        told.variables.map(({ name }) => name),
+        ['protocol', 'fan_out', 'loss'],
+      );
+      const outcomes = new Map(told.outcomes.map(({ name, isShare }) => [name, isShare]));
+      assert.equal(
+        ['messages', 'reached_all', 'time50'].map((name) => outcomes.get(name)),
+        [false, true, undefined],
+      );
+      assert.not.ok(told.hasSeveralGraphs);
 
-    const question = { outcome: 'messages:p90', by: 'fanOut', panels: ['protocol'] };
-    const other = await client.getTrend({ contestants, question, withoutFigure: true });
-    assert.equal(
-      [other.answer, other.figure],
-      [conclusionsOf(compare(samples, question)), undefined],
-    );
-    const { document } = parseHTML((await client.getReport({ contestants, question })).html);
-    assert.match(document.querySelector('.answer')!.textContent!, '90 % quantile of messages');
-    assert.is(
-      document.querySelector('pre')!.textContent,
-      `gossip compare ${contestants.map(({ folder }) => `RESULTS/${folder}`).join(' ')} --outcome messages:p90 --by fanOut --panels protocol --report report.html`,
-    );
+      const question = { outcome: 'messages:p90', by: 'fanOut', panels: ['protocol'] };
+      const other = await client.getTrend({ contestants, question, withoutFigure: true });
+      assert.equal(
+        [other.answer, other.figure],
+        [conclusionsOf(compare(samples, question)), undefined],
+      );
+      const { document } = parseHTML((await client.getReport({ contestants, question })).html);
+      assert.match(document.querySelector('.answer')!.textContent!, '90 % quantile of messages');
+      assert.is(
+        document.querySelector('pre')!.textContent,
+        `gossip compare ${contestants.map(({ folder }) => `RESULTS/${folder}`).join(' ')} --outcome messages:p90 --by fanOut --panels protocol --report report.html`,
+      );
 
-    // The answer of a ranking describes its rows, even if a fault varies.
-    const few = contestants.slice(0, 2).map(({ folder }) => ({ folder, graph: 'karate' }));
-    const ranking = await client.compareSimulations({ contestants: few });
-    assert.match(ranking.answer[1], /^On karate/);
-    assert.match(ranking.caption.join(' '), 'rounds: mean number of rounds');
-    const { html } = await client.getReport({ contestants: few, question: { by: 'loss' } });
-    assert.match(
-      parseHTML(html).document.querySelector('pre')!.textContent!,
-      /#\/compare\?with=.*&outcome=rounds&by=loss'$/,
-    );
-  }));
+      // The answer of a ranking describes its rows, even if a fault varies.
+      const few = contestants.slice(0, 2).map(({ folder }) => ({ folder, graph: 'karate' }));
+      const ranking = await client.compareSimulations({ contestants: few });
+      assert.match(ranking.answer[1], /^On karate/);
+      assert.match(ranking.caption.join(' '), 'rounds: mean number of rounds');
+      const { html } = await client.getReport({ contestants: few, question: { by: 'loss' } });
+      assert.match(
+        parseHTML(html).document.querySelector('pre')!.textContent!,
+        /#\/compare\?with=.*&outcome=rounds&by=loss'$/,
+      );
+    }),
+);
 
 test('an answer about timed runs is that of gossip compare, and so is its report', () =>
   inResults(async (storage) => {
