@@ -1,23 +1,23 @@
-// node e2e/readme.ts [FILE…]: runs every `sh` block of Markdown files in a copy of the checkout, by default of the README and
-// the manual. If a `text` block follows, compares it with the output. With --update, writes the output into the files instead.
-import { spawnSync } from 'node:child_process';
-import {
-  cpSync,
-  globSync,
-  mkdtempSync,
-  readFileSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
-import { tmpdir } from 'node:os';
+// node e2e/readme.ts [FILE…]: runs every `sh` block of Markdown files, by default of the README and the manual. If a `text`
+// block follows, compares it with the output. With --update, writes the output into the files instead.
+// Pages run side by side, each in its own folder, so no two pages may use the same port.
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { cpSync, globSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 import { join, resolve } from 'node:path';
+import { text as readText } from 'node:stream/consumers';
+import pMap from 'p-map';
+import { linkCommand } from '../testing/linked-command.ts';
+import { temporaryFolder } from '../testing/temporary-folder.ts';
 
 const BLOCKS = /(```sh\n([\s\S]*?)```)(?:(\n+```text\n)([\s\S]*?)```)?/g;
-/** What a machine that has a checkout has done already. */
-const INSTALLS = /npm (ci|cit)\b/;
+/** The steps that are done before the first page runs. */
+const INSTALLS = /^npm (ci|cit|link)( && |$)/gm;
 /** A block that fails must not leave the servers running that it started in the background. */
 const STOP_SERVERS = `trap '[ $? = 0 ] || jobs -p | xargs -r kill' EXIT`;
+/** The parts of the checkout that commands need and never change. */
+const LINKED = ['bin', 'node_modules', 'package.json', 'src'];
 
 const update = process.argv.includes('--update');
 const named = process.argv.slice(2).filter((argument) => argument !== '--update');
@@ -27,43 +27,45 @@ const files =
   named.length > 0
     ? named
     : ['README.md', ...manual].filter((file) => readFileSync(file, 'utf8').includes('```sh\n'));
-let failures = 0;
-for (const file of files) {
-  const folder = mkdtempSync(join(tmpdir(), 'gossip-readme-'));
-  try {
-    cpSync('.', folder, {
-      recursive: true,
-      verbatimSymlinks: true,
-      // Other checks write to artifacts/ meanwhile.
-      filter: (path) => !['.git', 'artifacts', 'node_modules', 'results'].includes(path),
-    });
-    // These are tens of thousands of files, which no command changes.
-    symlinkSync(resolve('node_modules'), join(folder, 'node_modules'));
-    const text = readFileSync(file, 'utf8').replace(
-      BLOCKS,
-      (block, shown: string, commands: string, fence?: string, expected?: string) => {
-        const printed = run(folder, file, commands, expected);
-        return fence === undefined ? block : `${shown}${fence}${printed}\`\`\``;
-      },
-    );
-    if (update) writeFileSync(file, text);
-  } finally {
-    rmSync(folder, { recursive: true });
-  }
-}
-process.exitCode = failures === 0 ? 0 : 1;
+const env = linkCommand();
+await pMap(files, checkPage, { concurrency: availableParallelism() });
 
-function run(folder: string, file: string, commands: string, expected?: string): string {
-  const lines = commands.split('\n').filter((line) => !INSTALLS.test(line));
-  const { status, stdout, stderr } = spawnSync(
-    'bash',
-    ['-euo', 'pipefail', '-c', [STOP_SERVERS, ...lines].join('\n')],
-    {
-      cwd: folder,
-      encoding: 'utf8',
-    },
-  );
-  if (status !== 0) fail(file, commands, `exit code ${status}\n${stdout}${stderr}`);
+async function checkPage(file: string): Promise<void> {
+  const folder = temporaryFolder();
+  cpSync('examples', join(folder, 'examples'), { recursive: true });
+  for (const name of LINKED) symlinkSync(resolve(name), join(folder, name));
+
+  const page = readFileSync(file, 'utf8');
+  const outputs: string[] = [];
+  for (const [, , commands, , expected] of page.matchAll(BLOCKS)) {
+    outputs.push(await run(folder, file, commands, expected));
+  }
+  if (!update) return;
+  const updated = page.replace(BLOCKS, (block, shown: string, _, fence?: string) => {
+    const output = outputs.shift();
+    return fence === undefined ? block : `${shown}${fence}${output}\`\`\``;
+  });
+  writeFileSync(file, updated);
+}
+
+async function run(
+  cwd: string,
+  file: string,
+  commands: string,
+  expected?: string,
+): Promise<string> {
+  const script = `${STOP_SERVERS}\n${commands.replace(INSTALLS, '')}`;
+  const shell = spawn('bash', ['-euo', 'pipefail', '-c', script], {
+    cwd,
+    env,
+    stdio: ['ignore', 'pipe', 'pipe'],
+  });
+  const [[code], stdout, stderr] = await Promise.all([
+    once(shell, 'exit'),
+    readText(shell.stdout),
+    readText(shell.stderr),
+  ]);
+  if (code !== 0) fail(file, commands, `exit code ${code}\n${stdout}${stderr}`);
   else if (expected !== undefined && !update && stdout !== expected) {
     fail(file, commands, `it printed\n${stdout}but the file has\n${expected}`);
   }
@@ -71,6 +73,6 @@ function run(folder: string, file: string, commands: string, expected?: string):
 }
 
 function fail(file: string, commands: string, what: string): void {
-  failures++;
+  process.exitCode = 1;
   console.error(`${file}: ${commands.trim()}\n${what}\n`);
 }

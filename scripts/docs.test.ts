@@ -26,7 +26,8 @@ test('a command that no suite runs says what it needs', () => {
 test('a command is in a block that is run, or in one that is marked', () => {
   assertNone(
     ({ language, text }) =>
-      !['sh', 'bash', 'console'].includes(language) && /^(\$ |npx |npm |kubectl )/m.test(text),
+      !['sh', 'bash', 'console'].includes(language) &&
+      /^(\$ |gossip |npx |npm |kubectl )/m.test(text),
   );
 });
 
@@ -35,7 +36,9 @@ test('bash blocks are only on the pages that the suite kubernetes runs', () => {
 });
 
 test('no example cuts the output of gossip', () => {
-  assertNone(({ text }) => /--no gossip (.|\\\n)*\|\s*(head|tail|sed|grep|cut|awk)\b/.test(text));
+  assertNone(({ text }) =>
+    /(?<!-n )gossip (.|\\\n)*\|\s*(head|tail|sed|grep|cut|awk)\b/.test(text),
+  );
 });
 
 test('the pages that messages, comments and scripts name exist', () => {

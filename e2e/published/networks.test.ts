@@ -6,14 +6,15 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { gossip } from '../../src/apps/cli/command.fixture.ts';
 import { testNetworks } from '../../src/apps/cli/run/networks.conformance.ts';
+import { publicData } from '../../testing/public-data.ts';
 import { temporaryFolder } from '../../testing/temporary-folder.ts';
 
-const FOLDER = '../shared/networks';
+const FOLDER = publicData('networks');
 
 testNetworks(test, FOLDER);
 
 test('the README shows what its file from SNAP gives', async () => {
-  const [, command, shown] = /\$ npx --no gossip (run p2p-.*)\n([^`]*)```/.exec(
+  const [, command, shown] = /\$ gossip (run p2p-.*)\n([^`]*)```/.exec(
     readFileSync('README.md', 'utf8'),
   );
   const [run, name, ...flags] = command.split(' ');

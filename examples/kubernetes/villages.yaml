@@ -1,7 +1,7 @@
 # Two villages of ten houses each, connected by two roads. A rumor starts at house 0. Does it spread faster if people prefer
 # to talk to the other village? On a cluster, each house is a pod, and the pods exchange values over the network:
 #   kubectl -n gossip apply -f examples/kubernetes/villages.yaml
-# The same in memory: npx --no gossip run examples/kubernetes/villages.yaml
+# The same in memory: gossip run examples/kubernetes/villages.yaml
 apiVersion: gossip.io/v1
 kind: Graph
 metadata:

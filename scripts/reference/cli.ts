@@ -13,7 +13,7 @@ export async function cliPage(): Promise<string[]> {
   const listedAt = new Map<string, string>();
   return [
     '# Command line',
-    'In a checkout, run these commands as `npx --no gossip …`. They exit with 0 on success, 1 if a run or a write failed, 2 for\nbad input, and 130 if interrupted. `-h` prints examples and the common flags, `--help` all flags, and `gossip help TOPIC` one\ngroup of flags, such as `faults`.',
+    '[Install](../start/install.md) says how to get `gossip`. Commands exit with 0 on success, 1 if a run or a write failed, 2 for\nbad input, and 130 if interrupted. `-h` prints examples and the common flags, `--help` all flags, and `gossip help TOPIC` one\ngroup of flags, such as `faults`.',
     table(
       ['command', 'purpose'],
       commands.map((command) => [

@@ -44,7 +44,7 @@ export function pageOf({ name, yaml, comparison, claims }: RenderedStudy): strin
       : ['## Does it confirm the published results?', tested.summary, markdownTable(tested.table)]),
     '## Repeat it',
     `[\`${file}\`](../../../${file}) is the study. This command runs it and writes a report with all tables and figures:`,
-    `\`\`\`sh\nnpx --no gossip study ${file} --report ${name}.html\n\`\`\``,
+    `\`\`\`sh\ngossip study ${file} --report ${name}.html\n\`\`\``,
   ]
     .filter((part) => part !== '')
     .join('\n\n')}\n`;

@@ -1,6 +1,7 @@
 /** Runs commands from the documentation unchanged. */
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
+import { linkCommand } from '../linked-command.ts';
 
 /**
  * Runs all `bash` blocks between a heading of a Markdown file and the next heading. Returns their output; throws if one
@@ -17,6 +18,7 @@ export function documented(file: string, heading: string): string {
   }
   if (commands.length === 0) throw new Error(`${file} has no commands under ${heading}`);
   return execFileSync('bash', ['-euo', 'pipefail', '-c', commands.join('\n')], {
+    env: linkCommand(),
     encoding: 'utf8',
     stdio: ['ignore', 'pipe', 'pipe'],
   });

@@ -2,7 +2,7 @@
 # connections. Each of the 5 runs takes 15 seconds.
 #   kubectl -n gossip apply -f examples/kubernetes/live
 # The same with a table that has the prediction beside the measurement:
-#   npx --no gossip run examples/kubernetes/live --on kubernetes --namespace gossip
+#   gossip run examples/kubernetes/live --on kubernetes --namespace gossip
 apiVersion: gossip.io/v1
 kind: Simulation
 metadata:
