@@ -41,7 +41,7 @@ suite_smoke() {
 
 suite slow all 5 'deno page' 'the slow tests beside the source, on Node and Deno: limits at full size, small heaps, several processes'
 suite_slow() {
-  GOSSIP_RUNS=slow on_node_and_deno 'slow tests' $(unit_tests_with testing/slow.ts)
+  GOSSIP_RUNS=slow on_node_and_deno 'slow tests' $(unit_tests_with slow.fixture.ts)
 }
 
 suite deno all 3 'deno page' 'on Deno: golden and stored results, and the unit tests of sockets, files, threads, processes and WebAssembly'

@@ -23,7 +23,7 @@ const tests = [...folders].flatMap((folder) =>
 );
 
 const [types, lint] = await Promise.all([passes('npm run -s types'), passes('npm run -s lint')]);
-const slowTests = tests.filter((file) => readFileSync(file, 'utf8').includes('testing/slow.ts'));
+const slowTests = tests.filter((file) => readFileSync(file, 'utf8').includes('slow.fixture.ts'));
 const tested =
   testsPass(tests, process.env) && testsPass(slowTests, { ...process.env, GOSSIP_RUNS: 'slow' });
 const failed = Object.entries({ types, lint, tests: tested }).filter(([, passed]) => !passed);

@@ -7,7 +7,7 @@ import * as assert from 'uvu/assert';
 import { temporaryFolder } from './temporary-folder.ts';
 
 const IMPORTS = `import { test } from '${import.meta.resolve('uvu')}';
-import { slow } from '${import.meta.resolve('./slow.ts')}';`;
+import { slow } from '${import.meta.resolve('../src/base/slow.fixture.ts')}';`;
 const PASSES = `test('passes', () => {});`;
 
 /** Runs the test runner on a file for each piece of code. */

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { parseHTML } from 'linkedom';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { slow } from '../../../testing/slow.ts';
+import { slow } from '../../base/slow.fixture.ts';
 import { type Comparison, compare } from '../compare/index.ts';
 import { sampleOf } from '../compare/sample.fixture.ts';
 import { writeFigures, writeReport } from './index.ts';

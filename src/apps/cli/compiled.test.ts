@@ -3,7 +3,7 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { slow } from '../../../testing/slow.ts';
+import { slow } from '../../base/slow.fixture.ts';
 import { commandLine, inFolder } from './command.fixture.ts';
 
 test('caches compiled code in the home folder, where other users cannot write', () =>

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { slow } from '../../../testing/slow.ts';
+import { slow } from '../../base/slow.fixture.ts';
 import { gossip, inFolder, startGossip } from './command.fixture.ts';
 
 const read = (path: string) => readFileSync(new URL(path, import.meta.url), 'utf8');

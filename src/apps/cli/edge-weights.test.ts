@@ -2,7 +2,7 @@ import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { slow } from '../../../testing/slow.ts';
+import { slow } from '../../base/slow.fixture.ts';
 import { filesBelow, gossip, inFolder, KARATE } from './command.fixture.ts';
 
 const table = (...lines: string[]) => `source,target,weight\n${lines.join('\n')}\n`;

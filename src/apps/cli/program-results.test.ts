@@ -2,7 +2,7 @@ import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { slow } from '../../../testing/slow.ts';
+import { slow } from '../../base/slow.fixture.ts';
 import { floodModule } from '../../simulation/programs/programs.fixture.ts';
 import { csvRecords } from '../../simulation/storage/index.ts';
 import { gossip, inFolder } from './command.fixture.ts';

@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { slow } from '../../../testing/slow.ts';
+import { slow } from '../../base/slow.fixture.ts';
 import { filesBelow, gossip, inFolder, KARATE, timeless } from './command.fixture.ts';
 
 const EXAMPLE = fileURLToPath(

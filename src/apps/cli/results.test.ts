@@ -4,8 +4,8 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { slow } from '../../../testing/slow.ts';
 import { publishedObjects } from '../../analysis/results/storage.fixture.ts';
+import { slow } from '../../base/slow.fixture.ts';
 import {
   asStored,
   commandLine,

@@ -6,7 +6,7 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { slow } from '../../../testing/slow.ts';
+import { slow } from '../../base/slow.fixture.ts';
 import { within } from '../../cluster/transport/within.fixture.ts';
 import { gossip, inFolder, startGossip } from './command.fixture.ts';
 

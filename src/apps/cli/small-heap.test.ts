@@ -2,8 +2,8 @@ import { spawnSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { slow } from '../../../testing/slow.ts';
 import { HEAP_VARIABLE } from '../../base/runtime/memory.ts';
+import { slow } from '../../base/slow.fixture.ts';
 import { commandLine, inFolder } from './command.fixture.ts';
 
 const STUDY = 'nodes: 100000\nprotocol: gossipsub\nseed: 1\n';

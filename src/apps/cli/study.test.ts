@@ -10,7 +10,7 @@ import { dirname, join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { slow } from '../../../testing/slow.ts';
+import { slow } from '../../base/slow.fixture.ts';
 import { filesBelow, gossip, inFolder, KARATE, timeless } from './command.fixture.ts';
 import { initStudy } from './study/init.ts';
 

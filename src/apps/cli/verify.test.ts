@@ -2,8 +2,8 @@ import { renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { slow } from '../../../testing/slow.ts';
 import { publishedObjects } from '../../analysis/results/storage.fixture.ts';
+import { slow } from '../../base/slow.fixture.ts';
 import { filesBelow, gossip, graphYaml, inFolder, simulationYaml } from './command.fixture.ts';
 
 const FILES = {

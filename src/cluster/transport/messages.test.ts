@@ -3,8 +3,8 @@ import { create as createMessage, toBinary } from '@bufbuild/protobuf';
 import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { slow } from '../../../testing/slow.ts';
 import { PeerFrameSchema } from '../../base/gen/gossip/v1/peer_pb.ts';
+import { slow } from '../../base/slow.fixture.ts';
 import { MAX_LIVE_MESSAGE_BYTES } from '../../model/time/settings.ts';
 import { makeCertificates } from '../tls/make-certificates.ts';
 import {

@@ -1,7 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { slow } from '../../../testing/slow.ts';
 import { deriveKey, sequence } from '../../base/random/index.ts';
+import { slow } from '../../base/slow.fixture.ts';
 import { complete, randomRegular, ring, star } from '../../graph/generators/index.ts';
 import { graphFromEdges } from '../../graph/index.ts';
 import { randomWeights } from '../../model/configuration.fixture.ts';

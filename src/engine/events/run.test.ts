@@ -1,8 +1,8 @@
 /** Small runs whose numbers follow by hand from the rules in docs/concepts/time.md. */
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { slow } from '../../../testing/slow.ts';
 import { GossipError } from '../../base/errors/index.ts';
+import { slow } from '../../base/slow.fixture.ts';
 import { complete, ring, star } from '../../graph/generators/index.ts';
 import { graphFromEdges } from '../../graph/index.ts';
 import flood from '../../model/protocols/builtin/flood.ts';

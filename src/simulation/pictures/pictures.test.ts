@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { slow } from '../../../testing/slow.ts';
+import { slow } from '../../base/slow.fixture.ts';
 import { ring } from '../../graph/generators/index.ts';
 import { adjacencyText, type Graph } from '../../graph/index.ts';
 import { createPictures, type PicturedRun, type PictureObject } from './pictures.ts';

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { slow } from '../../../testing/slow.ts';
 import { GossipError } from '../../base/errors/errors.ts';
+import { slow } from '../../base/slow.fixture.ts';
 import { checkProtocolFile, checkStrategyFile } from './index.ts';
 
 const test = suite('check of a file', { directory: '' });

@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { slow } from '../../../testing/slow.ts';
+import { slow } from '../../base/slow.fixture.ts';
 import { outage } from '../../engine/events/membership.fixture.ts';
 import { broadcastOf, playTraced } from '../../engine/events/run.fixture.ts';
 import { buildFromEdges } from '../../graph/csr.ts';

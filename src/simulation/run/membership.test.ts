@@ -2,9 +2,9 @@ import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { slow } from '../../../testing/slow.ts';
 import { filesBelow, gossip, inFolder, timeless } from '../../apps/cli/command.fixture.ts';
 import { onMembership, simulate } from '../../apps/library/index.ts';
+import { slow } from '../../base/slow.fixture.ts';
 import { UNRESERVED } from '../record/outcomes.ts';
 
 /** Runs a command that must succeed, and returns its output. */

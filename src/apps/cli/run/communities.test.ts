@@ -2,7 +2,7 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { slow } from '../../../../testing/slow.ts';
+import { slow } from '../../../base/slow.fixture.ts';
 import { filesBelow, gossip, inFolder, simulationYaml } from '../command.fixture.ts';
 
 const RING = '0 1\n1 2\n2 3\n3 4\n4 5\n5 0\n';

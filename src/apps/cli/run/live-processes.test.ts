@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { slow } from '../../../../testing/slow.ts';
+import { slow } from '../../../base/slow.fixture.ts';
 import { childrenOf } from '../../../cluster/processes/processes.fixture.ts';
 import { filesBelow, gossip, inFolder } from '../command.fixture.ts';
 

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { slow } from '../../../../testing/slow.ts';
+import { slow } from '../../../base/slow.fixture.ts';
 import { floodModule } from '../../../simulation/programs/programs.fixture.ts';
 import { filesBelow, gossip, gossipFromShell, inFolder, timeless } from '../command.fixture.ts';
 

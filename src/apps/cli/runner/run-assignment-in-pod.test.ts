@@ -9,7 +9,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { parse } from 'yaml';
-import { slow } from '../../../../testing/slow.ts';
+import { slow } from '../../../base/slow.fixture.ts';
 import {
   accepted,
   comparable,

@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { slow } from '../../../../testing/slow.ts';
+import { slow } from '../../../base/slow.fixture.ts';
 import { createRoundJoiner } from './host-rounds.ts';
 
 const piece = (repetition: number, round: number, nodes: readonly [number, number][]) =>

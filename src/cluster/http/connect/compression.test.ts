@@ -1,7 +1,7 @@
 import { Code, type ConnectError } from '@connectrpc/connect';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { slow } from '../../../../testing/slow.ts';
+import { slow } from '../../../base/slow.fixture.ts';
 import { MAX_SMALL_MESSAGE_BYTES } from '../gate/message.ts';
 import { createCompressions } from './compression.ts';
 

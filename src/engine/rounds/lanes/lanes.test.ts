@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { slow } from '../../../../testing/slow.ts';
+import { slow } from '../../../base/slow.fixture.ts';
 import { complete, generate, ring, star } from '../../../graph/generators/index.ts';
 import { BASE, configurations, randomWeights } from '../../../model/configuration.fixture.ts';
 import type { HostConfiguration } from '../../../model/configuration.ts';

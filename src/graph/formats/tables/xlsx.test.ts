@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { strToU8, unzipSync, zipSync } from 'fflate';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { slow } from '../../../../testing/slow.ts';
+import { slow } from '../../../base/slow.fixture.ts';
 import { readChunksFromBytes } from '../read-chunks.ts';
 import { messageOf } from '../temporary-file.fixture.ts';
 import { sheetAsCsv } from './xlsx.ts';

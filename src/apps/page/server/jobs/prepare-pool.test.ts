@@ -1,7 +1,7 @@
 import { Code, ConnectError } from '@connectrpc/connect';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { slow } from '../../../../../testing/slow.ts';
+import { slow } from '../../../../base/slow.fixture.ts';
 import { file } from './jobs.fixture.ts';
 import type { PrepareRequest } from './prepare.ts';
 import { createPreparePool } from './prepare-pool.ts';

@@ -3,7 +3,7 @@ import { gzipSync } from 'node:zlib';
 import { Code, ConnectError } from '@connectrpc/connect';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { slow } from '../../../../../testing/slow.ts';
+import { slow } from '../../../../base/slow.fixture.ts';
 import { readGraphFile } from '../../../../graph/formats/graph-file.ts';
 import { readResources } from '../../../../simulation/plan/index.ts';
 import { examples } from './index.ts';

@@ -1,7 +1,7 @@
 import { Code } from '@connectrpc/connect';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { slow } from '../../../../../testing/slow.ts';
+import { slow } from '../../../../base/slow.fixture.ts';
 import { complete, ring } from '../../../../graph/generators/index.ts';
 import { createGraphWorker } from './graph-analyzer.ts';
 import { doGraphWork, type GraphWork } from './graph-work.ts';

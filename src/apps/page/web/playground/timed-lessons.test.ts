@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { slow } from '../../../../../testing/slow.ts';
+import { slow } from '../../../../base/slow.fixture.ts';
 import type { TimedRow } from '../../../library/simulation.ts';
 import { columnValues, completeShare } from '../views/ask/measures.ts';
 import { runTimedRequest } from '../views/ask/run-timed.ts';
