@@ -54,7 +54,7 @@ listens() {
 
 python3 -m venv "$work/venv"
 "$work/venv/bin/pip" install --quiet grpcio grpcio-tools grpcio-reflection
-GOBIN="$work/bin" GOFLAGS=-modcacherw go install github.com/fullstorydev/grpcurl/cmd/grpcurl@v1.9.4 >"$work/go.log" 2>&1 ||
+grpcurl=$(testing/go-tool github.com/fullstorydev/grpcurl/cmd/grpcurl@v1.9.4 2>"$work/go.log") ||
   failed "grpcurl does not install: $(tail -n 5 "$work/go.log")"
 
 start "$net.2" "$net.3" 7 11051
@@ -62,7 +62,7 @@ first=$started
 start "$net.3" "$net.2" 3 11052
 second=$started
 
-call() { "$work/bin/grpcurl" -plaintext "$@"; }
+call() { "$grpcurl" -plaintext "$@"; }
 services='gossip.Gossip grpc.health.v1.Health grpc.reflection.v1.ServerReflection'
 same 'grpcurl list' "$services" call "$net.2:11051" list
 same 'grpcurl list gossip.Gossip' \

@@ -32,7 +32,6 @@ import { timedBeliefs, timedItems, timedLive } from './flows/time.ts';
 import { trend } from './flows/trend.ts';
 import { waiting } from './flows/waiting.ts';
 import { words } from './flows/words.ts';
-import { openGrpcurl } from './grpcurl.ts';
 import { serve } from './served.ts';
 import type { Stage } from './stage.ts';
 
@@ -75,10 +74,8 @@ const FLOWS: Readonly<Record<string, (stage: Stage) => Promise<readonly string[]
     insecureOrigin,
   'reading only: on other addresses the form says so, and nobody starts': readingOnly,
   'token: who shows it starts, nobody else': token,
-  'protocols at once on Node: gRPC, Connect and gRPC-web': (stage) =>
-    protocols(stage, 'node', grpcurl),
-  'protocols at once on Deno: gRPC, Connect and gRPC-web': (stage) =>
-    protocols(stage, 'deno', grpcurl),
+  'protocols at once on Node: gRPC, Connect and gRPC-web': (stage) => protocols(stage, 'node'),
+  'protocols at once on Deno: gRPC, Connect and gRPC-web': (stage) => protocols(stage, 'deno'),
 };
 /** Time limit for all flows, in milliseconds. */
 const DEADLINE = 1_800_000;
@@ -91,9 +88,6 @@ setTimeout(() => {
 const wanted = process.argv.slice(2);
 const folder = await mkdtemp(join(tmpdir(), 'gossip-page-'));
 const results = join(folder, 'results');
-// Installs grpcurl in the background. The flow that needs it reports an error.
-const grpcurl = openGrpcurl(folder);
-grpcurl.catch(() => {});
 const [browser, served] = await Promise.all([
   launchChromium([RESOLVER_FLAG]),
   serve(['--results', results]),

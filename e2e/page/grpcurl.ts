@@ -1,7 +1,5 @@
 /** grpcurl, an independent gRPC client. */
 import { execFile } from 'node:child_process';
-import { existsSync } from 'node:fs';
-import { join } from 'node:path';
 import { promisify } from 'node:util';
 
 const run = promisify(execFile);
@@ -28,10 +26,10 @@ export type Grpcurl = (
 ) => Promise<Called>;
 
 /** Returns the path of grpcurl, and installs it with Go if it is not on PATH. */
-export async function openGrpcurl(folder: string): Promise<Grpcurl> {
+export async function openGrpcurl(): Promise<Grpcurl> {
   const program = await run('grpcurl', ['-version']).then(
     () => 'grpcurl',
-    () => installed(folder),
+    async () => (await run('testing/go-tool', [SOURCE])).stdout.trim(),
   );
   return async (port, method, request = {}, seconds = PATIENCE) => {
     const args = [
@@ -51,16 +49,4 @@ export async function openGrpcurl(folder: string): Promise<Grpcurl> {
       stdout.trim() === '' ? [] : JSON.parse(`[${stdout.replace(/^}\s*^{/gm, '},{')}]`);
     return { messages, code: /"?code"?:\s*"?(\w+)/i.exec(stderr)?.[1] ?? stderr.trim() };
   };
-}
-
-async function installed(folder: string): Promise<string> {
-  const env = { ...process.env, GOBIN: join(folder, 'bin'), GOFLAGS: '-modcacherw' };
-  try {
-    await run('go', ['install', SOURCE], { env });
-  } catch (error) {
-    throw new Error(`grpcurl is not on PATH, and does not install: ${(error as Error).message}`);
-  }
-  const program = join(folder, 'bin', 'grpcurl');
-  if (!existsSync(program)) throw new Error(`go install left no ${program}`);
-  return program;
 }

@@ -7,7 +7,7 @@ import { cp } from 'node:fs/promises';
 import { join } from 'node:path';
 import { isDeepStrictEqual, promisify } from 'node:util';
 import type { Page } from 'playwright-core';
-import type { Called, Grpcurl } from '../grpcurl.ts';
+import { type Called, openGrpcurl } from '../grpcurl.ts';
 import { serve } from '../served.ts';
 import { CLUBS, inTab, type Stage } from '../stage.ts';
 import { folderOf } from '../stored.ts';
@@ -31,12 +31,8 @@ const LOOKS = [2, 10, 40];
 
 type Json = Record<string, unknown>;
 
-export async function protocols(
-  stage: Stage,
-  on: 'node' | 'deno',
-  opened: Promise<Grpcurl>,
-): Promise<string[]> {
-  const grpcurl = await opened;
+export async function protocols(stage: Stage, on: 'node' | 'deno'): Promise<string[]> {
+  const grpcurl = await openGrpcurl();
   const results = join(stage.folder, `results-${on}`);
   const folders = await Promise.all(CLUBS.map((name) => folderOf(stage.results, name)));
   for (const folder of folders) {
