@@ -17,7 +17,7 @@ const INSTALLS = /^npm (ci|cit|link)( && |$)/gm;
 /** A block that fails must not leave the servers running that it started in the background. */
 const STOP_SERVERS = `trap '[ $? = 0 ] || jobs -p | xargs -r kill' EXIT`;
 /** The parts of the checkout that commands need and never change. */
-const LINKED = ['bin', 'node_modules', 'package.json', 'src'];
+const LINKED = ['bin', 'docs', 'node_modules', 'package.json', 'src'];
 
 const update = process.argv.includes('--update');
 const named = process.argv.slice(2).filter((argument) => argument !== '--update');
