@@ -2,7 +2,7 @@
 #   suite NAME GROUPS MINUTES NEEDS COVERS
 
 # It is first, so that it finds nothing that other suites install.
-suite unit 'plain all' 3 '' "the README's test command: the unit tests on Node, with the stored results of released commits"
+suite unit 'plain all' 6 '' "the README's test command: the unit tests on Node, with the stored results of released commits"
 suite_unit() {
   alone tests 'npm cit' npm cit
 }
@@ -29,22 +29,22 @@ suite_released() {
 }
 
 # It is not part of `all`, whose other suites run these checks in full.
-suite smoke plain 4 'deno chromium minio' 'one short path through the package, the README, Chromium, Deno and MinIO'
+suite smoke plain 2 'deno chromium minio' 'one short path through the package, the README, Chromium, Deno and MinIO'
 suite_smoke() {
   # This also builds the page.
   alone lines 'the installed package' e2e/package/check short
-  check "the README's commands" node e2e/readme.ts README.md
   lines 'the web UI in Chromium' node e2e/page/check.ts 'first minute' 'first answer' leaving insecure
+  check "the README's commands" node e2e/readme.ts README.md
   tests 'Deno: processes, golden results and the library' deno task test run/live-processes golden library/simulate.
   check 'a sweep is killed and resumed, with results in a folder and in MinIO' node e2e/storage/killed-and-resumed.ts 1 'memory, in blocks'
 }
 
-suite slow all 5 'deno page' 'the slow tests beside the source, on Node and Deno: limits at full size, small heaps, several processes'
+suite slow all 7 'deno page' 'the slow tests beside the source, on Node and Deno: limits at full size, small heaps, several processes'
 suite_slow() {
   GOSSIP_RUNS=slow on_node_and_deno 'slow tests' $(unit_tests_with slow.fixture.ts)
 }
 
-suite deno all 3 'deno page' 'on Deno: golden and stored results, and the unit tests of sockets, files, threads, processes and WebAssembly'
+suite deno all 2 'deno page' 'on Deno: golden and stored results, and the unit tests of sockets, files, threads, processes and WebAssembly'
 suite_deno() {
   alone tests 'unit tests' deno task test golden cli/earlier- \
     src/base/{plugins,random,runtime}/ src/graph/formats/{index,read-} src/graph/measures/betweenness/ \
@@ -102,7 +102,7 @@ suite_theory() {
   check 'every mark of every figure of 30 random studies is where pandas puts it' python -B e2e/report/figures.py
 }
 
-suite published all 1 'deno python data' 'public networks, and our runs and measures compared with published ones'
+suite published all 2 'deno python data' 'public networks, and our runs and measures compared with published ones'
 suite_published() {
   check 'measures agree with networkx' node e2e/graphs/measures.ts examples "$GOSSIP_DATA/published/graphs"
   check 'our runs agree with the published runs' npm run --silent published -- "$GOSSIP_DATA/published"
@@ -110,17 +110,16 @@ suite_published() {
   on_node_and_deno 'tests of public networks and of the original wire protocol' e2e/published/
 }
 
-suite libraries all 10 '' 'streams and the timed protocols in a sample of cases, compared with Linux TCP and real libraries'
+suite libraries all 3 '' 'streams and the timed protocols in a sample of cases, compared with Linux TCP and real libraries'
 suite_libraries() {
   lines 'a sample of the measured cases' node e2e/real-libraries/sample.ts
 }
 
-suite programs all 9 'deno go' 'Go programs as nodes: the real memberlist beside swim, a broadcast in a partition, the same runs on Node and Deno'
+suite programs all 3 'deno go' 'Go programs as nodes: the real memberlist beside swim, a broadcast in a partition, the same runs on Node and Deno'
 suite_programs() {
   check 'the examples are formatted' bash -c '! gofmt -l examples/programs | grep .'
   lines 'a broadcast in Go' node e2e/programs/broadcast.ts
-  # It uses all cores.
-  alone lines 'memberlist beside swim, on 16 nodes' node e2e/programs/memberlist.ts 16
+  lines 'memberlist beside swim, on 16 nodes' node e2e/programs/memberlist.ts 16
 }
 
 suite fuzz all 1 page 'servers under random and hostile input'
@@ -147,13 +146,13 @@ suite_page() {
   check 'Chromium reproduces the golden timed traces' node e2e/runs/time-in-browser.ts
 }
 
-suite docs all 8 'go python page' 'every command in the README and in docs/ prints what they show'
+suite docs all 3 'go python page' 'every command in the README and in docs/ prints what they show'
 suite_docs() {
   check 'every command in the README and in docs/' node e2e/readme.ts
   check 'docs/appendix/studies/karate.md has the current output' node scripts/studies/write.ts --check karate
 }
 
-suite questions all 6 '' 'two of the five studies of membership give the answers, tables and figures of their page'
+suite questions all 1 '' 'two of the five studies of membership give the answers, tables and figures of their page'
 suite_questions() {
   check 'slow nodes' node scripts/studies/write.ts --check flapping
   check 'an isolated node' node scripts/studies/write.ts --check isolation
