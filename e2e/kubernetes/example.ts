@@ -1,5 +1,5 @@
-// node e2e/kubernetes/example.ts [NAME]: plays Simulations on the cluster that KUBECONFIG names, and deletes them. Their
-// objects must be the same as those of `gossip run` in memory with the same seed. NAME: only this Simulation.
+// node e2e/kubernetes/example.ts: plays Simulations on the cluster that KUBECONFIG names, and deletes them. Their
+// objects must be the same as those of `gossip run` in memory with the same seed.
 import { existsSync, readFileSync } from 'node:fs';
 import {
   apply,
@@ -95,10 +95,6 @@ cases.push({
   flags: ['--strategies', 'examples/strategies'],
 });
 
-const [only] = process.argv.slice(2);
-const chosen = cases.filter(({ name }) => only === undefined || name === only);
-if (chosen.length === 0) throw new Error(`there is no Simulation ${only} in this check`);
-
 try {
   apply({
     apiVersion: 'v1',
@@ -109,8 +105,8 @@ try {
     },
   });
   // Plays them concurrently, like several users.
-  for (const { resources } of chosen) apply(...resources);
-  for (const each of chosen) await sameObjects(each);
+  for (const { resources } of cases) apply(...resources);
+  for (const each of cases) await sameObjects(each);
 } finally {
   kubectl(['-n', NAMESPACE, 'delete', '--ignore-not-found', 'configmap', 'strategies']);
 }
