@@ -131,6 +131,10 @@ for (const { words, command } of commands) {
 }
 
 test('rejects an unknown flag, and suggests another one only if it is similar', async () => {
+  const owners: Record<string, string> = {
+    '--namespaces': 'gossip operator',
+    '--hosts': 'gossip serve, gossip runner, gossip logs',
+  };
   for (const { words, command } of commands) {
     const args = [...words, ...neededBy(command)];
     const { stderr } = await gossip(...args, '--xyzzy');
@@ -141,7 +145,9 @@ test('rejects an unknown flag, and suggests another one only if it is similar', 
       if (command.options.some((option) => option.long === wrong)) continue;
       const { code, stderr } = await gossip(...args, wrong);
       assert.is(code, 2);
-      if (long!.length > 5) assert.match(stderr, `did you mean ${long}?`);
+      const owner = wrong in owners ? `it is a flag of ${owners[wrong]}; ` : '';
+      if (long!.length > 5)
+        assert.match(stderr, `unknown option '${wrong}'; ${owner}did you mean ${long}?`);
     }
   }
 });
