@@ -56,4 +56,10 @@ test('GOSSIP_RUNS selects the quick tests, the slow ones, or both', () => {
   assert.equal(['', 'slow', 'full'].map(count), ['2', '1', '3']);
 });
 
+test('the command to repeat a failed slow test selects the slow tests', () => {
+  const code = `slow(test)('fails', () => { throw new Error('no'); });`;
+  const { stdout } = runTests([code], { GOSSIP_RUNS: 'slow' });
+  assert.match(stdout, 'failed: GOSSIP_RUNS=slow npm test -- src/0.test.ts');
+});
+
 test.run();

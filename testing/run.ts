@@ -48,7 +48,8 @@ console.log(`\n  Total:     ${total.tests}`);
 console.log(`  Passed:    ${total.passed}`);
 console.log(`  Skipped:   ${total.skipped}`);
 console.log(`  Duration:  ${secondsSince(begin)} s`);
-for (const file of failed) console.log(`\n  failed: npm test -- ${file}`);
+const selection = process.env.GOSSIP_RUNS ? `GOSSIP_RUNS=${process.env.GOSSIP_RUNS} ` : '';
+for (const file of failed) console.log(`\n  failed: ${selection}npm test -- ${file}`);
 process.exitCode = failed.length === 0 ? 0 : 1;
 
 /**
@@ -68,6 +69,7 @@ async function runFilesFrom(first: string): Promise<void> {
   }
 
   while (files.length > 0) {
+    // If none is left from `first` on, the index -1 selects the last file.
     const next = files.findIndex((file) => file >= first);
     const [file] = files.splice(next, 1);
     const began = performance.now();
