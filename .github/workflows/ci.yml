@@ -78,3 +78,4 @@ jobs:
         with: { node-version: '${{ matrix.node }}', cache: npm }
       - run: npm ci
       - run: node testing/run.ts
+      - run: git grep -l slow.fixture.ts -- 'src/*.test.ts' | GOSSIP_RUNS=slow xargs node testing/run.ts
