@@ -65,7 +65,7 @@ suite_long-fuzz() {
   measure '20,000 randomly changed archives' env GOSSIP_FUZZ=20000 uvu src/analysis/results 'changed-archives\.test\.ts$'
   measure '20,000 changed files of each kind' env GOSSIP_FUZZ=20000 uvu src '(yaml/yaml|formats/hostile-files|lists/(other-formats|tables))\.test\.ts$'
   measure '20,000 configurations, each played in all ways' env GOSSIP_FUZZ=20000 uvu src '(node/exchange|faults/sum-balance)\.test\.ts$'
-  measure '2,000 configurations and 2,000 simulations, with repetitions in lanes and one by one' env GOSSIP_FUZZ=2000 uvu src '(lanes/lanes|players/play-lanes)\.test\.ts$'
+  measure '2,000 configurations and 2,000 simulations, with repetitions in lanes and one by one' env GOSSIP_FUZZ=2000 uvu src '(lanes/lanes|executors/execute-lanes)\.test\.ts$'
   measure '300 simulations in lanes in Chromium' node e2e/runs/lanes-in-browser.ts 300
 }
 
