@@ -1,12 +1,17 @@
 // node testing/results/make.ts CHECKOUT FOLDER [GROUP]: creates small results folders of each kind with the code of a
 // checkout. GROUP is rounds (the default), time, membership, live, imports, rules-1, rules-2, no-window, window, study,
-// unconverted, networks, described or programs.
+// unconverted, networks, described, programs, means or sweeps.
 // README.md says what the results prove, and when to add some.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { CORRECTED, CORRECTED_STREAMS } from '../../src/apps/cli/corrected.fixture.ts';
+import {
+  CORRECTED,
+  CORRECTED_STREAMS,
+  UNEQUAL_SWEEPS,
+  WITHOUT_HISTOGRAMS,
+} from '../../src/apps/cli/corrected.fixture.ts';
 import { moduleFromText } from '../../src/simulation/programs/programs.fixture.ts';
 
 /**
@@ -33,6 +38,8 @@ try {
   else if (process.argv[4] === 'networks') makeNetworks();
   else if (process.argv[4] === 'described') makeDescribed();
   else if (process.argv[4] === 'programs') await makePrograms();
+  else if (process.argv[4] === 'means') makeCorrected('means', WITHOUT_HISTOGRAMS);
+  else if (process.argv[4] === 'sweeps') makeSweeps();
   else makeInRounds();
 } finally {
   rmSync(STUDY, { recursive: true });
@@ -168,6 +175,10 @@ async function makePrograms(): Promise<void> {
   rmSync(join(folder, 'module', simulation, '_gossip/_protocols'), { recursive: true });
   const live = '--live --on processes --processes 1 --duration 1s';
   play('executable', ...`${common} programs/chain ${live}`.split(' '));
+}
+
+function makeSweeps(): void {
+  for (const [name, flags] of Object.entries(UNEQUAL_SWEEPS)) play(name, ...flags.split(' '));
 }
 
 function makeStudy(): void {

@@ -15,3 +15,16 @@ export const CORRECTED_STREAMS: Readonly<Record<string, string>> = {
   blocks: `${COMMON} --protocol gossipsub --item-size 16KiB --items 60 --item-interval 10ms --upload 5Mbit --loss 0.01`,
   reliable: `${COMMON} --protocol gossipsub --streams reliable --items 8 --partition 0.5@1s-15s`,
 };
+
+/** The same for commit b7a8d986, whose runs have only means over items, and no histogram of their deliveries. */
+export const WITHOUT_HISTOGRAMS: Readonly<Record<string, string>> = {
+  flood: '--nodes 10 --protocol flood --latency 10ms..50ms --repetitions 10',
+  swim: `${COMMON} --protocol swim --items 3 --partition name=0@0s-40s`,
+  exchange: `${COMMON} --latency 50ms`,
+};
+
+/** The flags of sweeps in which commit b7a8d986 gave each row its own number of items, by the name of their fixture. */
+export const UNEQUAL_SWEEPS: Readonly<Record<string, string>> = {
+  pauses: `${COMMON} --protocol flood --pause 2@0s-55s,2@0s-65s`,
+  protocols: `${COMMON} --protocol push-pull,flood`,
+};
