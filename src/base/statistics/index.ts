@@ -1,12 +1,31 @@
 export { binomialTail, quantileInterval, shareInterval } from './binomial.ts';
 export { boundedMeanTest } from './bounded-mean.ts';
 export {
+  countDelays,
+  countIn,
+  createDelayRecorder,
+  type Delays,
+  delayQuantile,
+  formatDelays,
+  parseDelays,
+  poolDelays,
+  surroundingEdges,
+} from './delays.ts';
+export {
   createHistogram,
   type Histogram,
   histogramQuantile,
   mergeHistogram,
   recordInHistogram,
 } from './histogram.ts';
+export {
+  delayQuantileInterval,
+  type LateCount,
+  lateShareInterval,
+  minRunsForQuantile,
+  type ShareTest,
+  testLateShare,
+} from './late-share.ts';
 export { normalQuantile } from './normal.ts';
 export { rateInterval } from './rate.ts';
 export {
