@@ -9,6 +9,8 @@ import { code, table, text } from './markdown.ts';
 const SUMMARIES = {
   mean: 'mean',
   interval: 'mean with interval',
+  pooled: '[pooled, with interval](../concepts/statistics.md#delivery-times)',
+  maximum: 'largest in any run',
   rate: '[rate with interval](../concepts/statistics.md#rates-of-false-alarms)',
   censored: 'mean with interval, median',
 };
@@ -23,7 +25,7 @@ export function outcomesPage(): string[] {
     outcomesTable(OUTCOMES),
     'In a synchronous round, all nodes use the values that they had at its start. Several exchanges can then bring a node the same\nvalue, and each of them is `useful`, so a rumor can have more useful exchanges than there are nodes. A custom protocol says\nwith `isNews` which values count.',
     '## Timed simulations',
-    'With an exchange protocol, the final value is the only item. A time is empty if nothing was delivered, and a rate is empty if\nthe run ends at once.',
+    'With an exchange protocol, the final value is the only item. A time is empty if nothing was delivered, and a rate is empty if\nthe run ends at once. A `delivery_` time is also empty if it falls on a missing delivery. In it and in `delivered_in_time`, a\nsuperseded update counts as delivered when the newer one arrives.',
     outcomesTable(TIMED_OUTCOME_LIST),
     'A timed protocol adds a column `bytes_per_s_KIND` for each kind of message that it declares, and one for each of its counters.\n[Protocols and strategies](protocols.md) lists those of the built-in protocols.',
   ];

@@ -561,10 +561,15 @@ export const SETTINGS = {
     ...positiveTime,
     help: 'the length of a run after the warm-up; a run of an exchange protocol ends earlier if the surviving nodes agree',
     defaultText:
-      'the number of items multiplied by the item interval, plus 10s; a membership protocol also gets enough time to react to the last fault; an exchange protocol runs until 1000 periods after the last fault',
+      'the number of items multiplied by the item interval, plus 10s or the deadline if that is longer; a membership protocol also gets enough time to react to the last fault; an exchange protocol runs until 1000 periods after the last fault',
     role: 'other',
     // The name duration_ms is taken by the outcome that reports how long a run actually took.
     column: 'max_duration_ms',
+  },
+  deadline: {
+    ...positiveTime,
+    help: 'adds the outcome "delivered_in_time": the share of the expected deliveries that happen within this time of the publication of their item',
+    role: 'condition',
   },
   period: {
     ...positiveTime,

@@ -275,6 +275,7 @@ const time = z.strictObject({
   itemBytes: count,
   warmUp: delay,
   duration: delay,
+  deadline: delay.optional(),
   isLive: z.literal(true).optional(),
 });
 

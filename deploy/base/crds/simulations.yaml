@@ -232,6 +232,9 @@ spec:
                 - rule: has(self.duration) == has(oldSelf.duration) && (!has(self.duration) || self.duration == oldSelf.duration)
                   message: "spec.duration cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
+                - rule: has(self.deadline) == has(oldSelf.deadline) && (!has(self.deadline) || self.deadline == oldSelf.deadline)
+                  message: "spec.deadline cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
                 - rule: has(self.period) == has(oldSelf.period) && (!has(self.period) || self.period == oldSelf.period)
                   message: "spec.period cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
@@ -1034,7 +1037,13 @@ spec:
                   maxLength: 1000
                   x-kubernetes-int-or-string: true
                 duration:
-                  description: "the length of a run after the warm-up; a run of an exchange protocol ends earlier if the surviving nodes agree (default: the number of items multiplied by the item interval, plus 10s; a membership protocol also gets enough time to react to the last fault; an exchange protocol runs until 1000 periods after the last fault)"
+                  description: "the length of a run after the warm-up; a run of an exchange protocol ends earlier if the surviving nodes agree (default: the number of items multiplied by the item interval, plus 10s or the deadline if that is longer; a membership protocol also gets enough time to react to the last fault; an exchange protocol runs until 1000 periods after the last fault)"
+                  minimum: -9007199254740991
+                  maximum: 9007199254740991
+                  maxLength: 1000
+                  x-kubernetes-int-or-string: true
+                deadline:
+                  description: 'adds the outcome "delivered_in_time": the share of the expected deliveries that happen within this time of the publication of their item (default: none)'
                   minimum: -9007199254740991
                   maximum: 9007199254740991
                   maxLength: 1000

@@ -571,6 +571,12 @@ spec:
                     - largest
                     - none
                   type: string
+                deadline:
+                  description: 'adds the outcome "delivered_in_time": the share of the expected deliveries that happen within this time of the publication of their item (default: none)'
+                  maxLength: 1000
+                  maximum: 9007199254740991
+                  minimum: -9007199254740991
+                  x-kubernetes-int-or-string: true
                 deployment:
                   description: 'how to use the cluster: with "hosts", the nodes run in pods that communicate over the network; with "memory", each worker pod simulates whole runs in memory (default: hosts)'
                   enum:
@@ -578,7 +584,7 @@ spec:
                     - memory
                   type: string
                 duration:
-                  description: "the length of a run after the warm-up; a run of an exchange protocol ends earlier if the surviving nodes agree (default: the number of items multiplied by the item interval, plus 10s; a membership protocol also gets enough time to react to the last fault; an exchange protocol runs until 1000 periods after the last fault)"
+                  description: "the length of a run after the warm-up; a run of an exchange protocol ends earlier if the surviving nodes agree (default: the number of items multiplied by the item interval, plus 10s or the deadline if that is longer; a membership protocol also gets enough time to react to the last fault; an exchange protocol runs until 1000 periods after the last fault)"
                   maxLength: 1000
                   maximum: 9007199254740991
                   minimum: -9007199254740991
@@ -1666,6 +1672,9 @@ spec:
                 - message: "spec.duration cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
                   rule: has(self.duration) == has(oldSelf.duration) && (!has(self.duration) || self.duration == oldSelf.duration)
+                - message: "spec.deadline cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                  rule: has(self.deadline) == has(oldSelf.deadline) && (!has(self.deadline) || self.deadline == oldSelf.deadline)
                 - message: "spec.period cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
                   rule: has(self.period) == has(oldSelf.period) && (!has(self.period) || self.period == oldSelf.period)

@@ -22,6 +22,7 @@ const ROW_TYPES: Readonly<Record<Exclude<keyof RunRow, OutcomeName>, Type>> = {
   seed: 'INT64',
   converged: 'BOOLEAN',
   value: 'DOUBLE',
+  delivery_histogram: 'STRING',
 };
 const TYPES: Readonly<Record<Column['type'], Type>> = {
   text: 'STRING',

@@ -10,7 +10,12 @@ import { withAllEdges } from '../../simulation/plan/graphs/nodes-graph.ts';
 import { timedKindOf } from '../../simulation/plan/manifest.ts';
 import { listRunOutcomes } from '../../simulation/record/create-record.ts';
 import { CONNECTION_COLUMNS, LIVE_COLUMNS } from '../../simulation/record/describe-runs.ts';
-import { hasOutcome, OUTCOME, TIMED_OUTCOME_LIST } from '../../simulation/record/outcomes.ts';
+import {
+  hasOutcome,
+  OUTCOME,
+  preferredOutcome,
+  TIMED_OUTCOME_LIST,
+} from '../../simulation/record/outcomes.ts';
 import type { TidyRuns } from '../../simulation/record/tidy-runs.ts';
 import {
   type DescribedRow,
@@ -82,7 +87,12 @@ export function runsTable(
       )
       .map(({ name }) => name),
   );
-  const shown = SHOWN_TIMED_OUTCOMES.filter((name) => outcomes.has(name));
+  const kinds = simulations
+    .map(({ manifest }) => ({ timedKind: timedKindOf(manifest) }))
+    .filter(({ timedKind }) => timedKind);
+  const shown = SHOWN_TIMED_OUTCOMES.filter(
+    (name) => outcomes.has(name) && preferredOutcome(kinds, name) === name,
+  );
   const displayColumns = [
     ...shown.map((name) => ({ name, type: OUTCOME[name].type })),
     ...findDistinguishingColumns(columns, simulations),

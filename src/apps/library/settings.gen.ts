@@ -258,8 +258,10 @@ export interface SettingOptions {
   readonly itemInterval?: number | string;
   /** length of the initial period in which no items are published, no faults start and no outcomes are counted; all other times are measured from the end of this period (default: set by the protocol) */
   readonly warmUp?: number | string;
-  /** the length of a run after the warm-up; a run of an exchange protocol ends earlier if the surviving nodes agree (default: the number of items multiplied by the item interval, plus 10s; a membership protocol also gets enough time to react to the last fault; an exchange protocol runs until 1000 periods after the last fault) */
+  /** the length of a run after the warm-up; a run of an exchange protocol ends earlier if the surviving nodes agree (default: the number of items multiplied by the item interval, plus 10s or the deadline if that is longer; a membership protocol also gets enough time to react to the last fault; an exchange protocol runs until 1000 periods after the last fault) */
   readonly duration?: number | string;
+  /** adds the outcome "delivered_in_time": the share of the expected deliveries that happen within this time of the publication of their item (default: none) */
+  readonly deadline?: number | string;
   /** for an exchange protocol, the time between two turns of a node (default: 200ms if "latency" is set; otherwise the simulation has no period and runs in rounds) */
   readonly period?: number | string;
   /** a named set of parameter values for a broadcast or membership protocol; run "gossip protocols" for a list (default: none) */
@@ -302,5 +304,6 @@ export type ListedSetting =
   | 'itemInterval'
   | 'warmUp'
   | 'duration'
+  | 'deadline'
   | 'period'
   | 'preset';

@@ -117,13 +117,23 @@ export interface TimedRow extends Pick<Row, SharedColumn> {
   readonly delivered: number;
   /**
    * The latency from publishing an item to its first delivery at a node. Each statistic is computed over the nodes that
-   * the item reached, and then averaged over items. Null if no item reached a node.
+   * the item reached, and then averaged over items, so `max_ms` is no maximum. Null if no item reached a node.
    */
   readonly mean_ms: number | null;
   readonly p50_ms: number | null;
   readonly p90_ms: number | null;
   readonly p99_ms: number | null;
   readonly max_ms: number | null;
+  /**
+   * The quantiles and the maximum of that latency over all expected deliveries of this run. Quantiles are up to 1 % too
+   * high. Null if the value falls on a missing delivery, or if no item was published.
+   */
+  readonly delivery_p50_ms: number | null;
+  readonly delivery_p90_ms: number | null;
+  readonly delivery_p99_ms: number | null;
+  readonly delivery_max_ms: number | null;
+  /** The share of the expected deliveries that happened within the option `deadline`. Absent without that option. */
+  readonly delivered_in_time?: number | null;
   /**
    * The number of duplicate copies that a surviving node receives per item. With `aggregate: 'mean'`, this field is
    * absent, and so are `hops` and `max_hops`. It is also absent if the protocol does not report duplicates, as a plain
@@ -142,6 +152,8 @@ export interface TimedRow extends Pick<Row, SharedColumn> {
   readonly bytes_per_s: number | null;
   readonly datagrams_per_s: number | null;
   readonly busiest_bytes_per_s: number | null;
+  /** Like `bytes_per_s`, but only while items are published. Null if they are all published at once. */
+  readonly load_bytes_per_s: number | null;
   /**
    * Further columns by name: other outcomes, settings and parameters. They include the outcomes of membership
    * protocols, such as `all_dead_ms`, and any outcomes that a protocol declares itself. A name that is not a column

@@ -129,18 +129,27 @@ export function createAgreement(
     const times = Float64Array.from(reached, (node) => (isMean ? end : since[node])).sort();
     // Reuse `Deliveries` to compute the quantiles and the curve of the delivery times. It does not matter who sent the
     // value, so record all deliveries as coming from a dummy node 0.
-    const deliveries = createDeliveries(pairs.length + 1, {
-      ...faults,
-      hasOutages: false,
-      goneAt: new Float64Array(pairs.length + 1).fill(Infinity),
-    });
+    const goneAt = new Float64Array(pairs.length + 1).fill(Infinity);
+    const deliveries = createDeliveries(
+      goneAt.length,
+      { ...faults, hasOutages: false, goneAt },
+      time,
+    );
+    // A value was never published if all nodes that start with it were down from the start and never passed it on.
+    const isPublished =
+      isMean ||
+      reached.length > 0 ||
+      start.some((value, node) => value === final && !faults.isCrashed(node, time.warmUp));
     deliveries.publish([0], time.warmUp);
     for (const [index, when] of times.entries()) deliveries.deliver(index + 1, 0, 0, when);
     const mean = reached.reduce((sum, node) => sum + paths[node] - 1, 0) / reached.length;
     const max = reached.reduce((maxHops, node) => Math.max(maxHops, paths[node] - 1), 0);
     const copies = survivors.reduce((sum, node) => sum + duplicates[node], 0);
+    // If the nodes agreed while none was down, nothing would have changed in the rest of the run.
+    const isSettled = agreedAt === null || survivors.every((node) => isUp(node, end));
     return {
-      ...deliveries.end(),
+      ...deliveries.end(isSettled ? time.warmUp + time.duration : end),
+      ...(!isPublished && { published: 0, delays: { arrived: [], missing: [] } }),
       hops: max > 0 ? { mean, max } : null,
       duplicates: copies,
       firstDuplicates: copies,

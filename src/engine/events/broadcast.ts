@@ -25,7 +25,9 @@ export function createBroadcast(
   const { configuration, time, faults } = run;
   const { protocol: origin, parameters, items, interval } = broadcast;
   const protocol = configuration.timedProtocol!;
-  const deliveries = factories.createDeliveries(configuration.graph.nodeCount, faults);
+  const supersedes = isMembership(protocol) && protocol.membership.supersedes;
+  const { nodeCount } = configuration.graph;
+  const deliveries = factories.createDeliveries(nodeCount, faults, time, supersedes);
   const views = isMembership(protocol)
     ? factories.createViews(run, hasFullViews(protocol))
     : undefined;
@@ -58,7 +60,7 @@ export function createBroadcast(
   if (views && recovery !== null) driver.at(recovery, () => views.recover(recovery), 0);
   const end: Workload['end'] = () => ({
     spread: {
-      ...deliveries.end(isMembership(protocol) && protocol.membership.supersedes),
+      ...deliveries.end(time.warmUp + time.duration),
       ...(protocol.reportsDuplicates === false && { duplicates: null, firstDuplicates: null }),
     },
     value: null,

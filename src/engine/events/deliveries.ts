@@ -1,11 +1,13 @@
 import type { TimedFaults } from '../../model/time/faults.ts';
+import type { TimeSettings } from '../../model/time/settings.ts';
+import { createDeliveryTimes } from './delivery-times.ts';
 import { curveTime, type Spread, type Updates } from './measurements.ts';
 
 /** Tracks which nodes have which items, and when they received them. Times are microseconds since the nodes started. */
 export interface Deliveries {
   /**
    * Records the publication of the next item, which the nodes in `sources` have from now on. Throws if too many items
-   * have not yet reached all nodes.
+   * have not yet reached all nodes. An item without a source that is up counts as never published.
    */
   publish(sources: readonly number[], time: number): void;
   /**
@@ -24,9 +26,9 @@ export interface Deliveries {
   /**
    * Returns how the items have spread. Nothing may be recorded afterward.
    *
-   * @param supersedes whether an item replaces earlier items from the same source
+   * @param time until when missing deliveries were watched
    */
-  end(supersedes?: boolean): Spread;
+  end(time: number): Spread;
 }
 
 /** An item that at least one node may still receive. Once all nodes have the item, only its totals are kept. */
@@ -56,14 +58,26 @@ interface Origin {
 
 /**
  * Upper limit for the number of nodes multiplied by the number of unfinished items. An item is unfinished until it has
- * reached all nodes, and takes up to 12 bytes per node until then.
+ * reached all nodes, and takes up to 13 bytes per node until then.
  */
 const MAX_UNFINISHED = 2 ** 27;
 
 const QUANTILES = { p50: 50, p90: 90, p99: 99, max: 100 } as const;
 
-/** Creates the delivery tracker for a run, with no items yet. */
-export function createDeliveries(nodeCount: number, faults: TimedFaults): Deliveries {
+/** Sums of the per-item statistics over all items with deliveries. `items` is the number of those items. */
+type ItemSums = Record<keyof typeof QUANTILES | 'mean' | 'hops' | 'maxHops' | 'items', number>;
+
+/**
+ * Creates the delivery tracker for a run, with no items yet.
+ *
+ * @param supersedes whether an item replaces earlier items from the same source
+ */
+export function createDeliveries(
+  nodeCount: number,
+  faults: TimedFaults,
+  settings: TimeSettings,
+  supersedes = false,
+): Deliveries {
   const { hasOutages, goneAt } = faults;
   /** The state of each item, or null once the item is finished. */
   const items: (Unfinished | null)[] = [];
@@ -76,8 +90,7 @@ export function createDeliveries(nodeCount: number, faults: TimedFaults): Delive
    */
   let hasPaths = true;
   const counts = { pairs: 0, delivered: 0, duplicates: 0, firstDuplicates: 0 };
-  /** Sums of the per-item statistics over all items with deliveries. `items` is the number of those items. */
-  const sums = { mean: 0, p50: 0, p90: 0, p99: 0, max: 0, hops: 0, maxHops: 0, items: 0 };
+  const sums: ItemSums = { mean: 0, p50: 0, p90: 0, p99: 0, max: 0, hops: 0, maxHops: 0, items: 0 };
   /**
    * The increments of the cumulative delivery curve: `steps[k]` is the number of deliveries whose delay falls between
    * points k - 1 and k of the curve.
@@ -86,6 +99,7 @@ export function createDeliveries(nodeCount: number, faults: TimedFaults): Delive
 
   const isCounted = (node: number, published: number) =>
     !hasOutages || (goneAt[node] === Infinity && !faults.isCrashed(node, published));
+  const deliveryTimes = createDeliveryTimes(nodeCount, settings, isCounted, supersedes);
 
   function requireItem(item: number): Unfinished | null {
     const state = items[item];
@@ -94,19 +108,15 @@ export function createDeliveries(nodeCount: number, faults: TimedFaults): Delive
   }
 
   function finish(item: number): void {
-    const { times, totalHops, maxHops } = items[item]!;
+    const state = items[item]!;
+    const { times } = state;
     items[item] = null;
     unfinished.delete(item);
+    deliveryTimes.finish(item);
     if (times.length === 0) return;
     addToCurve(steps, times);
     counts.delivered += times.length;
-    sums.items++;
-    sums.mean += times.reduce((total, time) => total + time, 0) / times.length;
-    for (const [name, percent] of Object.entries(QUANTILES)) {
-      sums[name as keyof typeof QUANTILES] += times[Math.ceil((percent * times.length) / 100) - 1];
-    }
-    sums.hops += totalHops / times.length;
-    sums.maxHops += maxHops;
+    addToSums(sums, state);
   }
 
   function deliverFirst(
@@ -127,6 +137,7 @@ export function createDeliveries(nodeCount: number, faults: TimedFaults): Delive
       state.totalHops += path;
       if (path > state.maxHops) state.maxHops = path;
     }
+    deliveryTimes.deliver(node, item, time);
     if (--state.missing === 0) finish(item);
   }
 
@@ -146,6 +157,8 @@ export function createDeliveries(nodeCount: number, faults: TimedFaults): Delive
       counts.pairs += pairs;
       origins.push({ source: sources[0], pairs });
       const missing = present - sources.filter((source) => goneAt[source] > published).length;
+      if (sources.some((source) => !hasOutages || !faults.isCrashed(source, published)))
+        deliveryTimes.publish(items.length, sources[0], pairs, published);
       unfinished.add(items.length);
       const since = published;
       items.push({ published, since, hops, times: [], totalHops: 0, maxHops: 0, missing });
@@ -153,6 +166,7 @@ export function createDeliveries(nodeCount: number, faults: TimedFaults): Delive
     postpone(item, time) {
       const state = requireItem(item);
       if (state !== null) state.since = time;
+      deliveryTimes.postpone(item, time);
     },
     has(node, item) {
       const state = requireItem(item);
@@ -176,22 +190,20 @@ export function createDeliveries(nodeCount: number, faults: TimedFaults): Delive
         if (state.hops[node] === 0 && --state.missing === 0) finish(item);
       }
     },
-    end(supersedes) {
+    end(time) {
+      const histogram = deliveryTimes.end(time);
       const updates = supersedes && countUpdates(origins, items, nodeCount, isCounted);
       for (const item of unfinished) finish(item);
-      const ms = (sum: number) => sum / sums.items / 1000;
-      const { mean, p50, p90, p99, max } = sums;
-      const times = { mean: ms(mean), p50: ms(p50), p90: ms(p90), p99: ms(p99), max: ms(max) };
-      const hops = { mean: sums.hops / sums.items, max: sums.maxHops / sums.items };
       const curve = [...steps];
       for (let entry = 1; entry < curve.length; entry++) curve[entry] += curve[entry - 1];
-      const any = sums.items > 0;
+      const { times, hops } = averageOverItems(sums);
       return {
         ...counts,
         items: items.length,
-        times: any ? times : null,
-        hops: any && hasPaths ? hops : null,
+        times,
+        hops: hasPaths ? hops : null,
         curve,
+        ...histogram,
         ...(updates && { updates }),
       };
     },
@@ -203,6 +215,26 @@ export function invalidSender(item: number, from: number | null, nodeCount: numb
   return new Error(
     `deliver(${item}, ${from}) has an invalid sender: the second argument must be the index of another node, from 0 to ${nodeCount - 1}`,
   );
+}
+
+function addToSums(sums: ItemSums, { times, totalHops, maxHops }: Unfinished): void {
+  sums.items++;
+  sums.mean += times.reduce((total, time) => total + time, 0) / times.length;
+  for (const [name, percent] of Object.entries(QUANTILES)) {
+    sums[name as keyof typeof QUANTILES] += times[Math.ceil((percent * times.length) / 100) - 1];
+  }
+  sums.hops += totalHops / times.length;
+  sums.maxHops += maxHops;
+}
+
+function averageOverItems(sums: ItemSums): Pick<Spread, 'times' | 'hops'> {
+  const { mean, p50, p90, p99, max, hops, maxHops, items } = sums;
+  if (items === 0) return { times: null, hops: null };
+  const ms = (sum: number) => sum / items / 1000;
+  return {
+    times: { mean: ms(mean), p50: ms(p50), p90: ms(p90), p99: ms(p99), max: ms(max) },
+    hops: { mean: hops / items, max: maxHops / items },
+  };
 }
 
 /** Counts delays, in ascending order and in microseconds, in the increments of the delivery curve. */

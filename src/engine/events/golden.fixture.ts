@@ -154,7 +154,9 @@ export function goldenTraces() {
     // The hashes are those of the first release, which measured none of these.
     delete measured.counters.dropped_frames;
     delete measured.traffic.backlogBytes;
-    delete measured.spread.updates;
+    delete measured.traffic.load;
+    delete measured.membership?.deathsAmongHealthy;
+    for (const field of ['updates', 'published', 'delays', 'inTime']) delete measured.spread[field];
     return [name, { messages: trace.length, trace: hash(trace), measurements: hash(measured) }];
   });
   return Object.fromEntries(played);

@@ -2,6 +2,7 @@
  * The measurements of the event engine. Times are in milliseconds since the end of the warm-up, and nothing during the
  * warm-up is counted.
  */
+import type { Delays } from '../../base/statistics/delays.ts';
 
 /**
  * The measurements of a timed run. They cover only what surviving nodes send, receive and count. `liveNodes` is the
@@ -97,6 +98,15 @@ export interface Spread {
    * of the item's publication. The list ends with the first entry that includes every delivery.
    */
   readonly curve: readonly number[];
+  /** Number of items whose source was up when they were due. The other items were never published. */
+  readonly published: number;
+  /**
+   * The delivery times of all expected deliveries of the published items, including the missing ones. A superseded item
+   * counts as delivered when the newer one arrives.
+   */
+  readonly delays: Delays;
+  /** How many of these deliveries happened within the deadline. Without a deadline, all that happened. */
+  readonly inTime: number;
   /** Present only if an item supersedes earlier items from the same source. */
   readonly updates?: Updates;
 }
@@ -147,6 +157,8 @@ export interface Membership {
    */
   readonly falseDeaths: number;
   readonly healthyDeaths: number;
+  /** Like `healthyDeaths`, but only the beliefs of healthy nodes count. */
+  readonly deathsAmongHealthy: number;
   /**
    * The fraction of its peers about which a node's view is wrong, averaged over nodes and time. A view is wrong if it
    * includes a peer that is down, or omits a peer that is up. Null unless every node tracks all other nodes (full
@@ -190,6 +202,11 @@ export interface Traffic {
   readonly datagrams: number;
   /** The bytes sent by the node that sent the most. */
   readonly busiestBytes: number;
+  /**
+   * The bytes sent while items were being published, and the length of that time: the number of items times their
+   * interval, but at most the run. Without items, and with an exchange protocol, this is the whole run.
+   */
+  readonly load: { readonly bytes: number; readonly duration: number };
   /** Bytes for each of the protocol's `kinds`, in their declared order. Empty if the protocol declares no kinds. */
   readonly bytesByKind: Readonly<Record<string, number>>;
   /** Bytes to nodes in other regions; 0 without regions. */

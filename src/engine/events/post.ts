@@ -95,10 +95,10 @@ export function createPost(
   const { event } = scheduler.queue;
   const { nodeCount } = configuration.graph;
   const { warmUp } = time;
-  const { streams, streamTimeout, latency } = time.network;
+  const { streams, streamTimeout } = time.network;
   const network = createNetwork(configuration, time, faults, repetition, hosting !== undefined);
   const { travel } = network;
-  const { add: count, end } = createTrafficMeter(faults, latency, kinds);
+  const { add: count, end } = createTrafficMeter(faults, time, kinds);
   const uplinks = createUplinks(time.network, scheduler, (outgoing) =>
     onSent(outgoing, travel(outgoing.from, outgoing.to, outgoing.transport, event.time)),
   );
@@ -146,7 +146,7 @@ export function createPost(
     sent: number,
   ): void {
     const now = event.time;
-    if (now >= warmUp) count(from, to, transport, kind, bytes);
+    if (now >= warmUp) count(from, to, transport, kind, bytes, now);
     if (hosting !== undefined) hosting.carry(arrival, from, to, transport, message, bytes, kind);
     else if (arrival >= 0) schedule(scheduler, arrival, RECEIVE, to, from, message);
     if (arrival === TIMED_OUT) onTimeout(from, to, now + streamTimeout);

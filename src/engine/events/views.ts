@@ -49,7 +49,10 @@ export function createViews(run: RunContext, isFull: boolean): Views {
   const beliefs = isFull ? createFullBeliefs(up) : createPartialBeliefs(nodeCount);
   const tally = createTally(up, isFull, warmUp);
   const detections = createDetections();
-  const alarms = { falseSuspicions: 0, falseDeaths: 0, healthyDeaths: 0 };
+  const alarms = { falseSuspicions: 0, falseDeaths: 0, healthyDeaths: 0, deathsAmongHealthy: 0 };
+  const healthy = Uint8Array.from(up, (_, node) => +faults.isHealthy(node));
+  /** For each healthy node, how many healthy nodes consider it dead. These never stop, so only `believe` changes it. */
+  const healthyAccusers = new Uint32Array(nodeCount);
   /** When each node last lost its state and started afresh, or 0 if the node has not lost its state during the run. */
   const started = new Float64Array(nodeCount);
   let recovered = Infinity;
@@ -77,7 +80,7 @@ export function createViews(run: RunContext, isFull: boolean): Views {
     if (up[peer] === 0) detections.reach(peer, FIRST_DEAD, time);
     else if (time >= warmUp && tally.count(peer, DEAD) === 0) {
       alarms.falseDeaths++;
-      if (faults.isHealthy(peer)) alarms.healthyDeaths++;
+      if (healthy[peer] === 1) alarms.healthyDeaths++;
     }
   }
 
@@ -102,6 +105,11 @@ export function createViews(run: RunContext, isFull: boolean): Views {
       const before = beliefs.get(node, checkPeer(node, peer));
       if (belief === before) return;
       if (belief === DEAD) onDeath(peer, time);
+      if (isFull && healthy[node] === 1 && healthy[peer] === 1) {
+        if (before === DEAD) healthyAccusers[peer]--;
+        if (belief === DEAD && healthyAccusers[peer]++ === 0 && time >= warmUp)
+          alarms.deathsAmongHealthy++;
+      }
       tally.advance(time);
       tally.add(peer, before, -1);
       tally.add(peer, beliefs.set(node, peer, belief), 1);

@@ -163,7 +163,7 @@ function createMeters(configuration: HostConfiguration, repetition: number, obse
       ? createBroadcast(run, time.workload, observer?.meters)
       : createExchanges(run, time.workload, observer?.meters);
   const kinds = agreement ? EXCHANGE_KINDS : (timedProtocol!.kinds ?? []);
-  const traffic = createTrafficMeter(faults, time.network.latency, kinds);
+  const traffic = createTrafficMeter(faults, time, kinds);
   const counters = tracedCounters(configuration).map((name): [string, number] => [name, 0]);
   const isBelow = (number: number, limit: number) => number >>> 0 === number && number < limit;
 
@@ -191,7 +191,7 @@ function createMeters(configuration: HostConfiguration, repetition: number, obse
     if (!advanceTo(now, type === FACT.publish ? now : now - 1)) return false;
     const isSize = amount >= 0 && amount <= MAX_LIVE_MESSAGE_BYTES;
     if (isBelow(type, FACT.publish) && isBelow(detail, kinds.length || 1) && isSize) {
-      traffic.add(node, peer, FACTS[type] as Transport, detail, amount);
+      traffic.add(node, peer, FACTS[type] as Transport, detail, amount, now);
     } else if (deliveries && type === FACT.deliver)
       deliveries.deliver(node, detail, peer === node ? null : peer, now);
     else if (deliveries && type === FACT.publish) deliveries.postpone(detail, now);

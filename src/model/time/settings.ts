@@ -127,6 +127,8 @@ export interface TimeSettings {
   readonly warmUp: number;
   /** The length of a run after the warm-up. */
   readonly duration: number;
+  /** The time after its publication within which an item counts as delivered in time. */
+  readonly deadline?: number;
   /** Whether hosts execute the runs with real timers and connections, instead of the event engine simulating them. */
   readonly isLive?: true;
 }

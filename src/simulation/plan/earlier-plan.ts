@@ -9,7 +9,7 @@ import { hasWindow } from '../../model/time/settings.ts';
 import { simulationFolder } from '../storage/layout.ts';
 import { type Manifest, rulesOf, timedKindOf } from './manifest.ts';
 import type { SimulationPlan } from './plan.ts';
-import { hasUplinks, withStoredParameters } from './rules.ts';
+import { CORRECTIONS, currentRules, hasUplinks, withStoredParameters } from './rules.ts';
 import { simulationId } from './simulation-id.ts';
 
 /**
@@ -69,6 +69,15 @@ export function findEarlierPlan(
   };
 }
 
+/** Returns the plan that a version of Gossip would have made whose latest revision of the rules was `latestRules`. */
+export function planWithRules(plan: SimulationPlan, latestRules: number): SimulationPlan {
+  const rules = currentRules(plan, latestRules);
+  if (rules >= plan.rules) return plan;
+  const { addedOutcomes: _, ...timedKind } = plan.timedKind!;
+  const id = simulationId(plan.spec, plan.executions, { ...plan, rules }, plan.graphs);
+  return { ...plan, rules, timedKind, id, folder: simulationFolder(plan.name, id) };
+}
+
 /**
  * Returns the plan that a version of Gossip without congestion windows would have made for the same command. Unlike
  * `findEarlierPlan`, it needs no manifest. When an interrupted command is resumed, the simulations that never started
@@ -78,13 +87,15 @@ export function findEarlierPlan(
  * @param latestRules the latest revision of the simulation rules that the earlier version supported
  */
 export function planWithoutWindow(
-  plan: SimulationPlan,
+  current: SimulationPlan,
   given: SimulationSpec,
   latestRules: number,
 ): SimulationPlan {
-  if (plan.timedKind === undefined || hasWindow(given.streams)) return plan;
-  const rules = Math.min(plan.rules, latestRules);
-  const { hasBacklog, hasUpdates, ...kind } = plan.timedKind;
+  if (current.timedKind === undefined || hasWindow(given.streams)) return current;
+  // Congestion windows came before revision 3.
+  const plan = planWithRules(current, Math.min(latestRules, CORRECTIONS.tails.revision - 1));
+  const { rules } = plan;
+  const { hasBacklog, hasUpdates, ...kind } = plan.timedKind!;
   const isBuiltIn = plan.protocol.sha256 === null;
   const { dropped_frames: _, ...counters } = kind.counters;
   const spec = withFormerStreams(
@@ -93,7 +104,7 @@ export function planWithoutWindow(
     defaultedStreams(plan, given),
   );
   const executions = isBuiltIn ? withStoredParameters(plan, []) : plan.executions;
-  const id = simulationId(spec, executions, { ...plan, rules }, plan.graphs);
+  const id = simulationId(spec, executions, plan, plan.graphs);
   const timedKind = {
     ...kind,
     ...(isBuiltIn && { counters }),
@@ -102,7 +113,6 @@ export function planWithoutWindow(
   };
   return {
     ...plan,
-    rules,
     spec,
     executions,
     timedKind,

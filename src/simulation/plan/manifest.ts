@@ -101,6 +101,7 @@ const timedKind: z.ZodType<TimedKind> = z.strictObject({
   isLive: z.literal(true).optional(),
   hasBacklog: z.literal(true).optional(),
   hasUpdates: z.literal(true).optional(),
+  hasDeadline: z.literal(true).optional(),
   addedOutcomes: z.array(column).max(1000).optional(),
   kinds: z.array(column).max(1000),
   counters: createMapSchema(200, z.string(), 1000),

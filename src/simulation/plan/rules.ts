@@ -26,6 +26,8 @@ export interface Correction {
   readonly revision: number;
   /** What is wrong with the results of earlier revisions, as a clause to insert into a warning. */
   readonly problem: string;
+  /** Set if the correction only adds outcomes, so that earlier runs stay comparable with later ones. */
+  readonly onlyAdds?: true;
   affects(simulation: Simulation): boolean;
 }
 
@@ -48,6 +50,12 @@ export const CORRECTIONS = {
     revision: 2,
     problem: 'its runs do not distinguish updates that were superseded from updates that were lost',
     affects: ({ spec }) => spec.protocol === 'swim' && spec.items! > 1,
+  },
+  tails: {
+    revision: 3,
+    problem: 'its runs lack the newer outcomes, such as delivery_p99_ms and load_bytes_per_s',
+    onlyAdds: true,
+    affects: ({ timedKind }) => timedKind !== undefined,
   },
 } as const satisfies Record<string, Correction>;
 
@@ -90,7 +98,12 @@ export function missingCorrections(simulation: Simulation, rules: number): Corre
   return ALL.filter(({ revision, affects }) => revision > rules && affects(simulation));
 }
 
-/** Returns the lowest revision that includes all corrections that affect a simulation. */
-export function currentRules(simulation: Simulation): number {
-  return Math.max(1, ...missingCorrections(simulation, 1).map(({ revision }) => revision));
+/**
+ * Returns the lowest revision that includes all corrections that affect a simulation.
+ *
+ * @param latest the latest revision to consider, in order to plan as an earlier version did
+ */
+export function currentRules(simulation: Simulation, latest = LATEST_RULES): number {
+  const revisions = missingCorrections(simulation, 1).map(({ revision }) => revision);
+  return Math.max(1, ...revisions.filter((revision) => revision <= latest));
 }

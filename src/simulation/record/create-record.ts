@@ -1,3 +1,4 @@
+import { formatDelays } from '../../base/statistics/index.ts';
 import type { TimedMeasurements } from '../../engine/events/measurements.ts';
 import type { Aggregate } from '../../model/index.ts';
 import { BUILTIN_PROTOCOLS, type Protocol } from '../../model/protocols/index.ts';
@@ -7,8 +8,14 @@ import type { Parameters } from '../../model/strategies/index.ts';
 import { CORRECTIONS } from '../plan/rules.ts';
 import type { RunResult } from '../run/executors/tally.ts';
 import type { RunPlace, RunRecord, Summary } from '../storage/index.ts';
-import { namedOutcomes, OUTCOMES, type RunOutcome, recordedOutcomes } from './outcomes.ts';
-import { outcomesOfProtocol, type TimedKind } from './timed-outcomes.ts';
+import {
+  isPooled,
+  namedOutcomes,
+  OUTCOMES,
+  type RunOutcome,
+  recordedOutcomes,
+} from './outcomes.ts';
+import { HISTOGRAM_COLUMN, outcomesOfProtocol, type TimedKind } from './timed-outcomes.ts';
 
 /** The values that all rows of an execution share. */
 export interface RowsOrigin {
@@ -84,7 +91,10 @@ export function createRunRecord(
     record[name] = rounded(of(result as never), storedDecimals);
   }
   if ('rounds' in result) record[aggregate === 'mean' ? 'spread' : 'holding'] = result.curve;
-  else record.delivery = computeDeliveryCurve(result);
+  else {
+    if (outcomes.some(isPooled)) record[HISTOGRAM_COLUMN] = formatDelays(result.spread.delays);
+    record.delivery = computeDeliveryCurve(result);
+  }
   return record as RunRecord;
 }
 

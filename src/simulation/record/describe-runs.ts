@@ -1,10 +1,18 @@
 import { splitCamelCase } from '../../base/errors/index.ts';
-import { isInteger, settingsWhere, settingText, toNumericColumn } from '../../model/settings.ts';
+import {
+  isInteger,
+  SETTINGS,
+  type Setting,
+  settingsWhere,
+  settingText,
+  toNumericColumn,
+} from '../../model/settings.ts';
 import { connectionOf, type Manifest } from '../plan/manifest.ts';
 import { ROUNDS_FORM, type RowForm, timedForm } from '../storage/run-record.ts';
 import { type Cell, RUN_COLUMNS } from '../storage/runs-csv.ts';
 import { listRunOutcomes, type OutcomesOrigin } from './create-record.ts';
-import { hasOutcome, OUTCOME, UNRESERVED } from './outcomes.ts';
+import { hasOutcome, isPooled, OUTCOME, UNRESERVED } from './outcomes.ts';
+import { HISTOGRAM_COLUMN } from './timed-outcomes.ts';
 
 /** A column of a table of runs. */
 export interface Column {
@@ -80,6 +88,7 @@ const ADDED_SETTINGS = [
   'roundTrip',
   'latencyUnit',
   'latencyColumn',
+  'deadline',
 ] as const;
 
 /**
@@ -92,19 +101,21 @@ export function isReservedColumn(
   spec: Partial<Manifest['spec']> = {},
 ): boolean {
   const { live: isLive = false } = spec;
-  const added = ADDED_SETTINGS.find((field) => splitCamelCase(field, '_') === name);
+  const added = ADDED_SETTINGS.find((field) => columnNames(field, SETTINGS[field]).includes(name));
   if (added !== undefined) return spec[added] !== undefined;
   if (LIVE_COLUMNS.includes(name)) return isLive;
   const timedKind = { ...(isMembership && { views: 'full' as const }), ...(isLive && { isLive }) };
   if (UNRESERVED.includes(name)) return hasOutcome({ timedKind }, name);
-  const settings = settingsWhere(() => true).flatMap(([field, setting]) => [
-    splitCamelCase(field, '_'),
-    setting.column ?? toNumericColumn(field, setting, '0')?.[0],
-  ]);
+  const settings = settingsWhere(() => true).flatMap((entry) => columnNames(...entry));
   // Stored records keep the curves next to the outcomes, so the curves' names are reserved too.
   const outcomes = [...Object.keys(OUTCOME), 'holding', 'spread', 'delivery'];
   const others = [...RUN_COLUMNS, ...Object.keys(FIXED), ...CONNECTION_COLUMNS, 'loss', 'family'];
   return PREFIXES.test(name) || [...others, ...outcomes, ...settings].includes(name);
+}
+
+/** Returns the names that a setting's column can have: without and with its unit. */
+function columnNames(field: string, setting: Setting): (string | undefined)[] {
+  return [splitCamelCase(field, '_'), setting.column ?? toNumericColumn(field, setting, '0')?.[0]];
 }
 
 /** A plan or a manifest; null for a simulation from the original Python implementation. */
@@ -158,9 +169,11 @@ export function describeRuns(manifest: Manifest): RunsDescription {
   const customParameters = Object.entries(executions[0] ?? {})
     .filter(([name, value]) => !BUILT_IN.includes(name) || isWord(name, value))
     .map(([name]) => name);
-  const counted = listRunOutcomes(manifest)
+  const outcomes = listRunOutcomes(manifest);
+  const counted = outcomes
     .filter(({ name }) => !RUN_COLUMNS.includes(name))
     .map(({ name, type }): Column => ({ name, type }));
+  if (outcomes.some(isPooled)) counted.push({ name: HISTOGRAM_COLUMN, type: 'text' });
   const settings = describeSettings(spec);
   const connected = spec.connect === undefined ? [] : [spec.connect === 'edges' ? ADDED : LEFT_OUT];
   const taken: readonly string[] = [

@@ -47,6 +47,7 @@ export interface EndedRun {
   readonly mean_ms?: number | null;
   readonly crashes?: number;
   readonly detected?: number | null;
+  readonly delivery_histogram?: string;
 }
 
 /**
@@ -94,6 +95,10 @@ export interface OutcomeDeclaration {
   readonly isNullable?: true;
   /** How to treat unfinished runs. If absent, a null value means unknown. */
   readonly missing?: MissingValues;
+  /**
+   * The outcome that measures what this outcome's name suggests. Answers show that one instead, if the runs record it.
+   */
+  readonly replacedBy?: string;
   /** Number of decimal places in stored rows (default: full precision). */
   readonly storedDecimals?: number;
   /** Whether the outcome appears only in files, and not in the web UI's runs table. */
@@ -126,8 +131,12 @@ export interface OutcomeSummary {
    * - interval: the mean with its 95% confidence interval, clamped to the outcome's bounds
    * - censored: like `interval`, plus the median, in which a run that did not converge counts as infinite
    * - rate: events per node-hour. A run's event count is its value times its `node_hours`, and may be small or zero
+   * - pooled: a quantile or a share of the deliveries of all runs together, read from the runs' histograms
+   * - maximum: the largest delivery time in any run, which has no interval
    */
-  readonly kind: 'mean' | 'interval' | 'censored' | 'rate';
+  readonly kind: 'mean' | 'interval' | 'censored' | 'rate' | 'pooled' | 'maximum';
+  /** The probability of a pooled quantile, such as 0.99. */
+  readonly probability?: number;
   /**
    * Number of decimal places in tables. It is ignored for dimensions that are displayed with an automatically chosen
    * unit.

@@ -1,7 +1,7 @@
 /**
  * Declares each outcome of a round-based run once. Rows, runs.csv, Parquet files, summaries, tables, captions and the
- * web UI are all derived from this table and from the table in timed-outcomes.ts. Both modules import only types from
- * elsewhere, so that a browser loads no other code.
+ * web UI are all derived from this table and from the table in timed-outcomes.ts. Browsers load both modules, so their
+ * imports must stay small.
  */
 import type { Counts } from '../../model/node/counters.ts';
 import type { Protocol } from '../../model/protocols/index.ts';
@@ -335,7 +335,10 @@ export type CommonOutcomeCells = {
 };
 
 /** The outcomes in a run's row. A row has either round-based or timed outcomes, never both. */
-export type OutcomeCells = { readonly [Name in OutcomeName]?: ValueOf<Name> };
+export type OutcomeCells = { readonly [Name in OutcomeName]?: ValueOf<Name> } & {
+  /** The delivery times of a timed run, as written by `formatDelays`. */
+  readonly delivery_histogram?: string;
+};
 
 /** A round-based or timed outcome, with its name. */
 export interface RunOutcome extends OutcomeDeclaration, Pick<RoundsOutcomeDeclaration, 'implied'> {
@@ -435,6 +438,23 @@ export function hasOutcome(
     return timedKind?.addedOutcomes?.includes(name) ?? false;
   }
   return timedKind?.[RESERVED_BY.get(name) ?? 'views'] !== undefined;
+}
+
+/** Checks whether an outcome is summarized from the histograms of the runs. */
+export function isPooled({ summary }: Pick<OutcomeDeclaration, 'summary'>): boolean {
+  return summary?.kind === 'pooled' || summary?.kind === 'maximum';
+}
+
+/** Returns the outcome that replaces the named one if all these simulations record it, and otherwise `name` itself. */
+export function preferredOutcome(
+  simulations: readonly { readonly timedKind?: Partial<TimedKind> }[],
+  name: OutcomeName,
+): OutcomeName {
+  const replacement = OUTCOME[name]?.replacedBy as OutcomeName | undefined;
+  const isRecorded =
+    replacement !== undefined &&
+    simulations.every((simulation) => hasOutcome(simulation, replacement));
+  return isRecorded ? replacement : name;
 }
 
 /** Checks whether a row belongs to a timed run. */

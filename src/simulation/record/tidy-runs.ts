@@ -19,6 +19,7 @@ import { type Cell, type PartialRunRow, RUN_COLUMNS } from '../storage/runs-csv.
 import { listRunOutcomes } from './create-record.ts';
 import { type Cells, type Column, describeRuns, mergeColumns } from './describe-runs.ts';
 import { isTimedRow, OUTCOME, OUTCOMES, UNRESERVED } from './outcomes.ts';
+import { HISTOGRAM_COLUMN } from './timed-outcomes.ts';
 
 /**
  * The layout of an export of several simulations: the columns that follow `RUN_COLUMNS`, and the functions that fill in
@@ -198,7 +199,7 @@ export function tidyRuns(
     manifests
       .flatMap((manifest) => (manifest ? listRunOutcomes(manifest) : []))
       .map(({ name }) => name),
-  );
+  ).add(HISTOGRAM_COLUMN);
   const appended = mergeColumns([
     hasRounds ? IMPLIED.map(({ name, type }) => ({ name, type })) : [],
     ...manifests.flatMap((manifest, index) => [

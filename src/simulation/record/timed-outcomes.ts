@@ -1,4 +1,5 @@
-/** Declares each outcome of a timed run once. Like outcomes.ts, this module imports only types. */
+/** Declares each outcome of a timed run once. As in outcomes.ts, imports must stay small. */
+import { countDelays, delayQuantile } from '../../base/statistics/delays.ts';
 import type {
   Membership,
   Spread,
@@ -28,6 +29,8 @@ export interface TimedKind {
   readonly hasBacklog?: true;
   /** Set if runs record which items were superseded by newer items from the same source. */
   readonly hasUpdates?: true;
+  /** Set if the simulation has a deadline. */
+  readonly hasDeadline?: true;
   /** The names of the outcomes that are marked `isAdded` in their declaration and that these runs record. */
   readonly addedOutcomes?: readonly string[];
   /** The kinds of messages and the counters that a timed protocol declares. */
@@ -109,22 +112,64 @@ const time = (name: keyof NonNullable<Spread['times']>, what: string) =>
     summary: interval(1),
   }) as const;
 
+/** Declares a quantile that is computed for each item and then averaged, so that it hides the slowest items. */
+const meanOverItems = (name: 'p50' | 'p90' | 'p99' | 'max', what: string) =>
+  ({
+    ...time(name, what),
+    heading: `mean ${name}`,
+    label: `${name} time per item`,
+    replacedBy: `delivery_${name}_ms`,
+  }) as const;
+
+/** The column of runs.csv with a run's delivery times, as written by `formatDelays`. */
+export const HISTOGRAM_COLUMN = 'delivery_histogram';
+
+/** What the outcomes that are read from the histogram have in common. */
+const POOLED = {
+  existsWith: WITH_ITEMS.existsWith,
+  exists: (kind: TimedKind) =>
+    WITH_ITEMS.exists(kind) && !Object.hasOwn(kind.counters, HISTOGRAM_COLUMN),
+  isAdded: true,
+  isNullable: true,
+  missing: {
+    policy: 'censored',
+    reason: 'left deliveries missing',
+    isMoot: (run: EndedRun) => run.delivery_histogram === '',
+  },
+} as const;
+
+const deliveryQuantile = (name: string, probability: number, what: string) =>
+  ({
+    ...TIME,
+    ...POOLED,
+    heading: name,
+    label: `${name} delivery time`,
+    subject: 'delivery time',
+    definition: `${what} from publishing an item to its first delivery at a node, over all expected deliveries of the published items; a missing delivery counts as later than any other`,
+    of: ({ spread }: TimedMeasurements) => delayQuantile(spread.delays, probability),
+    summary: { kind: probability === 1 ? 'maximum' : 'pooled', probability, decimals: 1 },
+  }) as const;
+
 /** Divides a total by the number of surviving nodes. If no node survives, the total is 0, and so is the result. */
 const perNode = ({ liveNodes }: TimedMeasurements, total: number) => total / Math.max(1, liveNodes);
 
-/** Declares a byte rate. It is null for a run whose duration is 0. */
+const TRAFFIC_RATE = {
+  ...AMOUNT,
+  dimension: 'byte rate',
+  unit: 'bytes per second',
+  subject: 'traffic rate',
+  isNullable: true,
+  summary: interval(0),
+} as const;
+
+/** Declares a byte rate over the whole run. It is null for a run whose duration is 0. */
 const rate = (heading: string, definition: string, total: (run: TimedMeasurements) => number) =>
   ({
-    ...AMOUNT,
+    ...TRAFFIC_RATE,
     heading,
-    dimension: 'byte rate',
-    unit: 'bytes per second',
-    subject: 'traffic rate',
     definition,
-    isNullable: true,
     of: (run: TimedMeasurements) =>
       run.duration === 0 ? null : total(run) / (run.duration / 1000),
-    summary: interval(0),
   }) as const;
 
 const detection = (name: keyof Membership['times'], heading: string, until: string) =>
@@ -174,7 +219,7 @@ const HOUR = 3_600_000;
  * and `node_hours`.
  */
 const alarms = (
-  name: 'falseSuspicions' | 'falseDeaths' | 'healthyDeaths',
+  name: 'falseSuspicions' | 'falseDeaths' | 'healthyDeaths' | 'deathsAmongHealthy',
   heading: string,
   definition: string,
 ) =>
@@ -242,10 +287,10 @@ export const TIMED_OUTCOMES = {
     summary: interval(1),
   },
   mean_ms: { ...time('mean', 'mean time'), label: 'time to delivery', priority: 1 },
-  p50_ms: { ...time('p50', 'median time'), priority: 4 },
-  p90_ms: time('p90', '90th percentile of the time'),
-  p99_ms: { ...time('p99', '99th percentile of the time'), priority: 1 },
-  max_ms: { ...time('max', 'longest time'), priority: 3 },
+  p50_ms: { ...meanOverItems('p50', 'median time'), priority: 4 },
+  p90_ms: meanOverItems('p90', '90th percentile of the time'),
+  p99_ms: { ...meanOverItems('p99', '99th percentile of the time'), priority: 1 },
+  max_ms: { ...meanOverItems('max', 'longest time'), priority: 3 },
   duplicates: {
     ...COPIES,
     ...WITH_COPIES,
@@ -314,10 +359,13 @@ export const TIMED_OUTCOMES = {
     summary: interval(0),
   },
   bytes_per_s: {
-    ...rate('bytes/s', 'bytes that a surviving node sends per second of the run', (run) =>
-      perNode(run, run.traffic.bytes),
+    ...rate(
+      'bytes/s of run',
+      'bytes that a surviving node sends per second of the run, including the idle time after the last item',
+      (run) => perNode(run, run.traffic.bytes),
     ),
-    label: 'bytes per second',
+    label: 'bytes per second of the run',
+    replacedBy: 'load_bytes_per_s',
     priority: 1,
   },
   datagrams_per_s: {
@@ -439,10 +487,11 @@ export const TIMED_OUTCOMES = {
   healthy_deaths: {
     ...alarms(
       'healthyDeaths',
-      'healthy deaths',
-      'false deaths of healthy nodes; a node is healthy if it is not affected by any fault during the run, except for message loss',
+      'healthy declared dead by any',
+      'false deaths of healthy nodes, including those that only slow, paused or cut-off nodes believe in; a node is healthy if it is not affected by any fault during the run, except for message loss',
     ),
-    label: 'false deaths of healthy nodes',
+    label: 'false deaths of healthy nodes in any view',
+    replacedBy: 'deaths_among_healthy',
     priority: 1,
   },
   agreed_ms: {
@@ -564,6 +613,80 @@ export const TIMED_OUTCOMES = {
       const { newestPairs, newestDelivered } = spread.updates!;
       return newestPairs === 0 ? Math.min(1, liveNodes) : newestDelivered / newestPairs;
     },
+  },
+  published: {
+    ...SHARE,
+    ...WITH_ITEMS,
+    heading: 'published',
+    label: 'share of items published',
+    subject: 'delivery share',
+    priority: 1,
+    unit: 'share of items',
+    definition:
+      'share of the items that were published; an item is never published if its source is down when the item is due',
+    lessIsBetter: false,
+    isAdded: true,
+    of: ({ spread }) => spread.published / spread.items,
+    summary: { ...interval(1), omittedAt: 1 },
+  },
+  delivered_in_time: {
+    ...SHARE,
+    ...POOLED,
+    heading: 'in time',
+    label: 'share delivered in time',
+    subject: 'delivery share',
+    priority: 1,
+    unit: 'share of pairs',
+    definition:
+      'share of the expected deliveries of the published items that happened within the deadline',
+    lessIsBetter: false,
+    exists: (kind) => kind.hasDeadline === true && POOLED.exists(kind),
+    existsWith: '`items` above 0, and a `deadline`',
+    of({ spread: { delays, inTime } }) {
+      const expected = countDelays(delays);
+      return expected === 0 ? null : inTime / expected;
+    },
+    summary: { kind: 'pooled', decimals: 1 },
+  },
+  delivery_p50_ms: { ...deliveryQuantile('p50', 0.5, 'median time'), priority: 4 },
+  delivery_p90_ms: deliveryQuantile('p90', 0.9, '90th percentile of the time'),
+  delivery_p99_ms: { ...deliveryQuantile('p99', 0.99, '99th percentile of the time'), priority: 1 },
+  delivery_max_ms: { ...deliveryQuantile('max', 1, 'longest time'), priority: 2 },
+  load_bytes_per_s: {
+    ...TRAFFIC_RATE,
+    heading: 'load',
+    priority: 1,
+    definition:
+      'bytes that a surviving node sends per second while items are published, that is, during the number of items times their interval; without items and with an exchange protocol, during the whole run',
+    isAdded: true,
+    of(run) {
+      const { bytes, duration } = run.traffic.load;
+      return duration === 0 ? null : perNode(run, bytes) / (duration / 1000);
+    },
+  },
+  messages_per_item: {
+    ...AMOUNT,
+    ...WITH_ITEMS,
+    heading: 'messages/item',
+    label: 'messages per item',
+    dimension: 'messages',
+    subject: 'item cost',
+    priority: 4,
+    unit: 'messages per node and item',
+    definition: 'all messages that a surviving node sends, divided by the number of items',
+    isAdded: true,
+    of: (run) => perNode(run, run.traffic.messages) / run.spread.items,
+    summary: interval(2),
+  },
+  deaths_among_healthy: {
+    ...alarms(
+      'deathsAmongHealthy',
+      'among healthy',
+      'false deaths that healthy nodes hold about healthy nodes; a declaration counts only if no other healthy node already considers that node dead. A node is healthy if no fault except message loss affects it during the run; in a partition, that is the side that was not selected',
+    ),
+    label: 'false deaths among healthy nodes',
+    priority: 1,
+    isAdded: true,
   },
 } as const satisfies Record<string, TimedOutcomeDeclaration>;
 

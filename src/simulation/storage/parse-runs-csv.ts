@@ -1,9 +1,8 @@
+import * as z from 'zod';
 import { inputError } from '../../base/errors/index.ts';
 import { csvRecords, firstLines } from './csv-records.ts';
 import { ROUNDS_FORM } from './run-record.ts';
 import { RUN_COLUMNS, type RunRow } from './runs-csv.ts';
-
-const STRING_COLUMNS: readonly string[] = ['simulation', 'graph', 'algorithm'];
 
 /**
  * Parses a runs.csv as written by `runsCsv`, and yields its rows one at a time. The columns that describe the
@@ -35,6 +34,7 @@ export function* parseRunsCsv(
   // The table of a timed simulation omits any `RUN_COLUMNS` that would always be empty. Fill those columns with null.
   const empty = RUN_COLUMNS.filter((name) => name in row.shape && !first.includes(name));
   const nulls = empty.map((name) => [name, null]);
+  const isText = columns.map((column) => row.shape[column] instanceof z.ZodString);
   let record = 0;
   const rowError = (why: string, field = '') =>
     invalidFileError(
@@ -47,7 +47,10 @@ export function* parseRunsCsv(
     if (fields.length !== header.length) {
       throw rowError(`it has ${fields.length} fields, not ${header.length}`);
     }
-    const entries = columns.map((column, index) => [column, parseCell(column, fields[index])]);
+    const entries = columns.map((column, index) => [
+      column,
+      isText[index] ? fields[index] : parseCell(fields[index]),
+    ]);
     const result = row.safeParse(Object.fromEntries([...nulls, ...entries]));
     if (!result.success) {
       const { path, message } = result.error.issues[0];
@@ -57,8 +60,7 @@ export function* parseRunsCsv(
   }
 }
 
-function parseCell(column: string, text: string): string | number | boolean | null {
-  if (STRING_COLUMNS.includes(column)) return text;
+function parseCell(text: string): string | number | boolean | null {
   if (text === '') return null;
   if (text === 'true' || text === 'false') return text === 'true';
   // Number() would convert whitespace to 0.

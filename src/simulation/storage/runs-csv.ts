@@ -1,10 +1,13 @@
 import * as z from 'zod';
+import { parseDelays } from '../../base/statistics/index.ts';
 import {
   COMMON_OUTCOMES,
+  isPooled,
   OUTCOMES,
   type OutcomeCells,
   type RunOutcome,
 } from '../record/outcomes.ts';
+import { HISTOGRAM_COLUMN } from '../record/timed-outcomes.ts';
 import { csvField } from './csv-field.ts';
 import { pythonFloat } from './python-json.ts';
 
@@ -44,6 +47,10 @@ const end = {
   value: z.number().nullable(),
 };
 
+const histogram = z
+  .string()
+  .refine((text) => parseDelays(text) !== null, 'it must be TIME=COUNT pairs in ascending order');
+
 /** One run, with the column names of runs.csv. */
 export type RunRow = Readonly<z.infer<z.ZodObject<typeof identity & typeof end>>> & OutcomeCells;
 
@@ -55,7 +62,8 @@ export type RunRow = Readonly<z.infer<z.ZodObject<typeof identity & typeof end>>
 export function rowSchema(timedOutcomes?: readonly RunOutcome[]): z.ZodObject {
   if (timedOutcomes !== undefined) {
     const outcomes = timedOutcomes.map((outcome) => [outcome.name, createOutcomeSchema(outcome)]);
-    return z.strictObject({ ...identity, ...end, ...Object.fromEntries(outcomes) });
+    const delays = timedOutcomes.some(isPooled) && { [HISTOGRAM_COLUMN]: histogram };
+    return z.strictObject({ ...identity, ...end, ...Object.fromEntries(outcomes), ...delays });
   }
   const { num_rounds, ...outcomes } = Object.fromEntries(
     OUTCOMES.map((outcome) => [

@@ -146,7 +146,7 @@ const SETTINGS_BY_TOPIC: Readonly<Partial<Record<Topic, readonly SettingName[]>>
     'streams',
     'streamTimeout',
   ],
-  workload: ['items', 'itemSize', 'itemInterval', 'warmUp', 'duration'],
+  workload: ['items', 'itemSize', 'itemInterval', 'warmUp', 'duration', 'deadline'],
   output: ['visualize'],
 };
 

@@ -1,4 +1,4 @@
-import { planWithoutWindow } from '../../../simulation/plan/earlier-plan.ts';
+import { planWithoutWindow, planWithRules } from '../../../simulation/plan/earlier-plan.ts';
 import { LATEST_RULES } from '../../../simulation/plan/rules.ts';
 import type { Storage } from '../../../simulation/storage/index.ts';
 import { runsCsvKey } from '../../../simulation/storage/layout.ts';
@@ -6,9 +6,9 @@ import { readStudyManifest, studyId, studyKey } from './manifest.ts';
 import type { PlannedStudy } from './simulations.ts';
 
 /**
- * Looks for an unfinished copy of this study that an earlier version of Gossip started. This applies only to versions
- * in which streams had no congestion window. Returns the study as that version planned it. Returns null if there is no
- * such copy, or if the current version has already started the study.
+ * Looks for an unfinished copy of this study that an earlier version of Gossip started, with earlier rules or without
+ * congestion windows. Returns the study as that version planned it. Returns null if there is no such copy, or if the
+ * current version has already started the study.
  */
 export async function findEarlierStudy(
   { study, simulations: current }: PlannedStudy,
@@ -17,13 +17,17 @@ export async function findEarlierStudy(
   const readManifest = (simulations: PlannedStudy['simulations']) =>
     readStudyManifest(storage, studyKey({ study: study.name, id: studyId(study, simulations) }));
   if (!current.some(({ plan }) => plan.timedKind) || (await readManifest(current))) return null;
-  for (let rules = LATEST_RULES; rules >= 1; rules--) {
-    const simulations = current.map((planned) => ({
-      ...planned,
-      plan: planWithoutWindow(planned.plan, planned.simulation.spec, rules),
-    }));
-    for (const folder of (await readManifest(simulations))?.simulations ?? [])
-      if ((await storage.get(runsCsvKey(folder))) === null) return { study, simulations };
+  for (let rules = LATEST_RULES - 1; rules >= 1; rules--) {
+    for (const hasWindows of [true, false]) {
+      const simulations = current.map((planned) => ({
+        ...planned,
+        plan: hasWindows
+          ? planWithRules(planned.plan, rules)
+          : planWithoutWindow(planned.plan, planned.simulation.spec, rules),
+      }));
+      for (const folder of (await readManifest(simulations))?.simulations ?? [])
+        if ((await storage.get(runsCsvKey(folder))) === null) return { study, simulations };
+    }
   }
   return null;
 }

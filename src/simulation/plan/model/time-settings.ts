@@ -299,6 +299,7 @@ export function createTimeSettings(
     itemBytes: parseAmount(spec.itemSize!, 'size')!,
     warmUp: time(spec.warmUp),
     duration: time(spec.duration),
+    ...(spec.deadline && { deadline: time(spec.deadline) }),
     ...(spec.live && { isLive: true }),
   };
 }
@@ -340,6 +341,7 @@ export function inferTimedKind(
     ...(membership?.supersedes &&
       spec.items! > 1 &&
       !('superseded' in counters || 'newest_delivered' in counters) && { hasUpdates: true }),
+    ...(spec.deadline && { hasDeadline: true }),
     kinds,
     counters,
     ...(description && { description }),

@@ -148,7 +148,14 @@ export function resolveWorkload(
       `itemSize is ${itemSize}, but ${name} limits items to ${maxItemSize}: lower the item size (--item-size ${maxItemSize})`,
     );
   }
-  const itemsDuration = items === 0 ? 1 : items * interval + DEFAULT_TAIL_MS * 1000;
+  if (items === 0 && spec.deadline !== undefined) {
+    throw specError(
+      'deadline',
+      `deadline applies to the delivery of items, but ${name} runs without items: add some (--items ${DEFAULTS.items}), or remove the deadline (--deadline)`,
+    );
+  }
+  const tail = Math.max(DEFAULT_TAIL_MS * 1000, microseconds(spec.deadline ?? '0s'));
+  const itemsDuration = items === 0 ? 1 : items * interval + tail;
   // Decide whether to extend the run by `afterFaults`. Do not extend it if there are no faults and the protocol's
   // purpose is to spread items, because idle time after the last item would lower the average traffic.
   const hasFaults = Object.entries(spec.faults ?? {}).some(

@@ -196,8 +196,8 @@ function createCopies(faults: TimedFaults, followed: number, messages: Messages)
   const counts = (node: number, item: number) =>
     goneAt[node] === Infinity && !faults.isCrashed(node, items[item].published);
 
-  const createRecordingDeliveries: typeof createDeliveries = (nodeCount) => {
-    const deliveries = createDeliveries(nodeCount, faults);
+  const createRecordingDeliveries: typeof createDeliveries = (nodeCount, ...others) => {
+    const deliveries = createDeliveries(nodeCount, ...others);
     return {
       ...deliveries,
       publish(sources, time) {
