@@ -1,4 +1,5 @@
 import { GossipError, inputError } from '../../base/errors/index.ts';
+import { hasOutcome } from '../../simulation/record/outcomes.ts';
 import { type Choice, type ChoiceRequest, computeChoice } from './choice/choice.ts';
 import { PLAIN_TEXTS } from './combination.ts';
 import { type ComparedGraph, compareOnGraph } from './compared-graph.ts';
@@ -142,10 +143,15 @@ function compareSameKind(samples: readonly Sample[], by: ComparisonRequest): Com
   return excluded.length === 0 ? comparison : { ...comparison, excluded };
 }
 
-function compareWithoutLateRuns(given: readonly Sample[], by: ComparisonRequest): Comparison {
+function compareWithoutLateRuns(given: readonly Sample[], request: ComparisonRequest): Comparison {
   const samples = withNames(given);
-  const { ranking, control } = rank(samples, by);
-  const choice = computeChoice(samples, by);
+  const { ranking, control } = rank(samples, request);
+  const choice = computeChoice(samples, request);
+  // A deadline is a question about the share that meets it.
+  const hasDeadline = !choice && samples.every((sample) => hasOutcome(sample, 'delivered_in_time'));
+  const by = hasDeadline
+    ? { ...request, outcome: request.outcome ?? 'delivered_in_time' }
+    : request;
   const trend =
     choice && (by.by ?? by.panels) === undefined ? null : computeTrend(samples, by, control);
   // If there is only one ranking table and the user asked no specific question, that table is the answer. Omit the

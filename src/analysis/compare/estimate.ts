@@ -22,6 +22,7 @@ import {
   shareRangeText,
   textCell,
 } from '../answer/format.ts';
+import { pooledInterval, pooledValue, poolsRuns, readDeliveries } from './pooled.ts';
 import { isDetection, measuredIn, outcomeBounds, type Statistic, valuesIn } from './statistic.ts';
 import type { Experiment } from './support/claim.ts';
 import { isLowerBound } from './support/cut-short.ts';
@@ -66,8 +67,8 @@ export interface Estimate extends Omit<Mean, 'value'> {
 
 /**
  * Estimates a statistic from all runs of the given experiments. Uses Student's t interval for a mean, an exact interval
- * for a share or a quantile, and a Poisson interval for a rate. If the runs are on several graphs, the interval
- * generalizes to further runs on those graphs, not to other graphs.
+ * for a share or a quantile, a Poisson interval for a rate, and `pooledInterval` for pooled deliveries. If the runs are
+ * on several graphs, the interval generalizes to further runs on those graphs, not to other graphs.
  */
 export function estimate(
   experiments: readonly Experiment[],
@@ -76,7 +77,9 @@ export function estimate(
 ): Estimate {
   const values = valuesIn(experiments, statistic);
   const allRuns = experiments.reduce((sum, { runs }) => sum + runs.length, 0);
-  const whole = summarizeValues(values, statistic, level);
+  const whole = poolsRuns(statistic)
+    ? summarizePooled(experiments, statistic, level)
+    : summarizeValues(values, statistic, level);
   const measured =
     statistic.kind === 'mean' && (whole === null || values.length < allRuns)
       ? summarizeValues(measuredIn(experiments, statistic), statistic, level)
@@ -85,7 +88,8 @@ export function estimate(
   const delivered = statistic.outcome === 'delivered' ? 1 : deliveredIn(experiments);
   return {
     ...(whole ?? { value: null, interval: null, runs: values.length, isAlike: false }),
-    unfinished: values.filter((value) => value === Infinity).length,
+    unfinished:
+      whole && poolsRuns(statistic) ? 0 : values.filter((value) => value === Infinity).length,
     ...(measured && { partial: { ...measured, allRuns } }),
     ...(isLowerBound(experiments, statistic) && { isLowerBound: true }),
     ...(delivered < 1 && { delivered }),
@@ -118,6 +122,27 @@ function summarizeValues(values: number[], statistic: Statistic, level: number):
   const { min, max } = outcomeBounds(statistic);
   const [low, high] = [Math.max(min, interval.low), Math.min(max, interval.high)];
   return { value, interval: { low, high }, runs, isAlike: allEqual };
+}
+
+function summarizePooled(
+  experiments: readonly Experiment[],
+  statistic: Statistic,
+  level: number,
+): Mean | null {
+  const runs = readDeliveries(experiments, statistic);
+  const value = pooledValue(runs, statistic);
+  if (value === null) return null;
+  const interval =
+    statistic.kind === 'pooled' && runs.length >= MIN_VALUES_FOR_INTERVAL
+      ? pooledInterval(experiments, statistic, level)
+      : null;
+  const width = interval === null ? Infinity : interval.high - interval.low;
+  return {
+    value,
+    interval: width > 0 && width < Infinity ? interval : null,
+    runs: runs.length,
+    isAlike: width === 0,
+  };
 }
 
 function estimateRate(experiments: readonly Experiment[], statistic: Statistic, level: number) {
@@ -179,6 +204,9 @@ export function measuredPart(estimate: Estimate | undefined): Pick<Estimate, key
   return estimate?.partial ?? (estimate?.value == null ? EMPTY_MEAN : estimate);
 }
 
+/** Shown for a quantile of delivery times that falls on a missing delivery. */
+export const NOT_REACHED = 'not reached';
+
 const EMPTY_MEAN = { value: null, interval: null, runs: 0, isAlike: false };
 
 /**
@@ -192,6 +220,10 @@ export function estimateCell(estimate: Estimate, statistic: Statistic, unknown =
   const { value, interval, isAlike } = measuredPart(estimate);
   const { policy, reason } = statistic.missing ?? {};
   if (value === null) {
+    if (unfinished > 0 && poolsRuns(statistic)) {
+      const remarks = delivered === undefined ? [] : [`${percentText(delivered)} delivered`];
+      return textCell(NOT_REACHED, remarks, null);
+    }
     if (unfinished > 0) {
       const isNone = unfinished === runs && unknown === '-' && statistic.kind === 'mean';
       return textCell(

@@ -5,6 +5,7 @@
 import { parseAmount } from '../../base/schema/units.ts';
 import type { Caveat, ConditionalText } from '../../model/protocols/description.ts';
 import type { StoredDescription } from '../../model/protocols/stored-description.ts';
+import { type OutcomeName, preferredOutcome } from '../../simulation/record/outcomes.ts';
 import type { TimedKind } from '../../simulation/record/timed-outcomes.ts';
 import { listText } from '../answer/format.ts';
 import { FAULTS, hasFault } from '../results/faults.ts';
@@ -82,10 +83,12 @@ export function outcomeCaveats(
   rows: readonly DescribedRow[],
   outcomes: readonly string[],
 ): string[] {
+  // A caveat about an outcome also holds for its replacement, which the protocol may not know yet.
+  const isShown = (name: string) =>
+    outcomes.includes(name) || outcomes.includes(preferredOutcome(rows, name as OutcomeName));
   return stateCaveats(
     rows,
-    ({ about = [], explainsAbsence }) =>
-      !explainsAbsence && about.some((name) => outcomes.includes(name)),
+    ({ about = [], explainsAbsence }) => !explainsAbsence && about.some(isShown),
   );
 }
 

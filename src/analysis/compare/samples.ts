@@ -15,7 +15,10 @@ import { withObserved } from './protocol-descriptions.ts';
 import { readConditions, startOn, unknownConditions } from './read-conditions.ts';
 
 /** The fields of a run that are compared. */
-export type ComparedRun = Pick<PartialRunRow, 'run' | 'converged' | 'value' | OutcomeName>;
+export type ComparedRun = Pick<
+  PartialRunRow,
+  'run' | 'converged' | 'value' | 'delivery_histogram' | OutcomeName
+>;
 
 /** The runs of one algorithm with one combination of parameters on one graph. */
 export interface Sample extends Combination {
@@ -128,7 +131,8 @@ function describeSample(
   const isKnown = manifest !== null && index >= 0;
   const parameterValues = manifest?.executions[execution - 1] ?? readRunParameters(run);
   const conditions = isKnown ? readConditions(manifest, index) : unknownConditions(graph);
-  const [correction] = manifest ? missingCorrections(manifest, rulesOf(manifest)) : [];
+  const missing = manifest ? missingCorrections(manifest, rulesOf(manifest)) : [];
+  const correction = missing.find(({ onlyAdds }) => !onlyAdds);
   return {
     conditions,
     ...(correction && { correctedIn: correction.revision }),

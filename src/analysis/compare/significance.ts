@@ -2,6 +2,7 @@
 import {
   type Interval,
   MIN_VALUES_FOR_INTERVAL,
+  minRunsForQuantile,
   pairedMeans,
   quantileInterval,
   ratioInterval,
@@ -11,6 +12,7 @@ import {
 } from '../../base/statistics/index.ts';
 import { bonferroniLevel, differenceProbability, haveSameDraws } from './contrast.ts';
 import { estimate } from './estimate.ts';
+import { itemShare, pooledInterval } from './pooled.ts';
 import type { Sample } from './samples.ts';
 import { type Statistic, valuesIn } from './statistic.ts';
 
@@ -40,7 +42,7 @@ export function computeRatios(
     );
     if (numerator === null || denominator === null || !(denominator > 0)) return null;
     const ratio = numerator / denominator;
-    const found = meansIn(first, other, statistic);
+    const found = statistic.kind === 'mean' ? meansIn(first, other, statistic) : null;
     // Runs with zero variance allow neither an interval nor a test.
     const means = found && ratioProbability(found, ratio) !== null ? found : null;
     return { ratio, interval: means && ratioInterval(means, bonferroniLevel(pairs.length)), means };
@@ -58,7 +60,7 @@ function meansIn(
 ): TwoMeans | null {
   const [numerator, denominator] = [valuesIn(first, statistic), valuesIn(other, statistic)];
   if (
-    statistic.kind !== 'mean' ||
+    !isTestedByMeans(statistic) ||
     Math.min(numerator.length, denominator.length) < MIN_VALUES_FOR_INTERVAL
   )
     return null;
@@ -68,6 +70,11 @@ function meansIn(
     first.every((sample, at) => arePaired(sample, other[at])) &&
     [numerator, denominator].every(({ length }) => length === runs);
   return isPaired ? pairedMeans(numerator, denominator) : separateMeans(numerator, denominator);
+}
+
+/** Checks whether a t-test on the values of the runs applies. It does to the share delivered in time, too. */
+function isTestedByMeans({ kind, probability }: Statistic): boolean {
+  return kind === 'mean' || (kind === 'pooled' && probability === null);
 }
 
 function arePaired(first: Sample, other: Sample): boolean {
@@ -84,7 +91,7 @@ export type TestName = 'paired' | 'welch' | 'sign' | 'overlap';
 
 /**
  * Tests whether a statistic differs between two lists of samples, both of which must have a value. Means are compared
- * with a t-test. Shares, rates and quantiles differ if their intervals do not overlap.
+ * with a t-test. Shares, rates and quantiles differ if their intervals do not overlap. Maxima have no test.
  *
  * @param level the significance level, such as 0.05
  * @param used receives the name of the test that was applied
@@ -96,10 +103,12 @@ export function differs(
   level: number,
   used?: Set<TestName>,
 ): boolean {
-  if (statistic.kind !== 'mean') {
+  if (statistic.kind === 'maximum') return false;
+  if (!isTestedByMeans(statistic)) {
     used?.add('overlap');
     const [a, b] = [first, other].map((samples) => {
-      const { probability } = statistic;
+      const { kind, probability } = statistic;
+      if (kind === 'pooled') return pooledInterval(samples, statistic, 1 - level);
       if (probability === null) return estimate(samples, statistic, 1 - level).interval;
       return quantileInterval(valuesIn(samples, statistic), probability, 1 - level);
     });
@@ -112,9 +121,22 @@ export function differs(
   return differenceProbability(means) < level;
 }
 
-/** Returns the minimum number of runs that `differs` needs to find a difference at the given significance level. */
-export function minRunsForTest({ kind, probability }: Statistic, level: number): number {
-  if (kind === 'mean') return MIN_VALUES_FOR_INTERVAL;
+/**
+ * Returns the minimum number of runs that `differs` needs to find a difference between these samples at the given
+ * significance level. Infinite if the statistic has no test.
+ */
+export function minRunsForTest(
+  statistic: Statistic,
+  level: number,
+  samples: readonly Sample[],
+): number {
+  const { kind, probability } = statistic;
+  if (isTestedByMeans(statistic)) return MIN_VALUES_FOR_INTERVAL;
+  if (kind === 'maximum') return Infinity;
+  if (kind === 'pooled') {
+    const needed = minRunsForQuantile(probability!, itemShare(samples), 1 - level);
+    return Math.max(MIN_VALUES_FOR_INTERVAL, needed);
+  }
   if (kind === 'rate') return 1;
   // Both confidence intervals must be finite, and narrow enough not to overlap.
   const likelier = Math.max(probability ?? 0.5, 1 - (probability ?? 0.5));

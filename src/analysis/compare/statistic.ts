@@ -12,6 +12,7 @@ import type {
 } from '../../simulation/record/outcome-declaration.ts';
 import {
   hasOutcome,
+  isPooled,
   isTimedRow,
   namedOutcomes,
   OUTCOME,
@@ -33,9 +34,12 @@ export interface Statistic {
   readonly name: string;
   /** The part of the name before the colon. */
   readonly outcome: string;
-  /** A rate is the total number of events divided by the total node-hours. */
-  readonly kind: 'mean' | 'quantile' | 'share' | 'rate';
-  /** The probability of a quantile, such as 0.9 for p90. Null for other kinds. */
+  /**
+   * `mean`, `quantile` and `share` summarize one value per run. A rate is the total number of events divided by the
+   * total node-hours. `pooled` and `maximum` cover the deliveries of all runs together.
+   */
+  readonly kind: 'mean' | 'quantile' | 'share' | 'rate' | 'pooled' | 'maximum';
+  /** The probability of a quantile over runs or over deliveries, such as 0.9 for p90. Null for other statistics. */
   readonly probability: number | null;
   /** The axis label: "mean rounds". */
   readonly label: string;
@@ -221,13 +225,20 @@ function listSources(kinds: Kinds): Map<string, Source> {
 /** Returns the default statistic of each outcome for which at least one run of these samples has a value. */
 export function listStatistics(samples: readonly Sample[]): Statistic[] {
   return [...listSources(samples)]
-    .map(([name, source]) => createMean(name, source))
+    .map(([name, source]) => createDefault(name, source))
     .filter((statistic) => !valuesIn(samples, statistic).every(Number.isNaN));
 }
 
-/** Returns the default statistic of an outcome: its mean, or its rate. */
+/** Returns the default statistic of an outcome: its mean, its rate, or its value in the pooled runs. */
 export function defaultStatistic(outcome: RunOutcome): Statistic {
-  return createMean(statisticName(outcome), outcome);
+  return createDefault(statisticName(outcome), outcome);
+}
+
+function createDefault(name: string, source: Omit<Source, 'read'>): Statistic {
+  const mean = createMean(name, source);
+  if (!isPooled(source)) return mean;
+  const { kind, probability = null } = source.summary!;
+  return { ...mean, kind: kind as Statistic['kind'], probability, label: source.label! };
 }
 
 function createMean(name: string, source: Omit<Source, 'read'>): Statistic {
@@ -258,7 +269,7 @@ function createMean(name: string, source: Omit<Source, 'read'>): Statistic {
  * @throws GossipError `input` if the text does not have this form
  */
 export function parseStatistic(text: string, field = '--outcome', kinds: Kinds = []): Statistic {
-  const [written, summary = 'mean', ...more] = text.trim().split(':');
+  const [written, summary, ...more] = text.trim().split(':');
   const sources = listSources(kinds);
   const outcome = (sources.has(written) ? written : columnName(written))
     .replace(/^num_rounds$/, 'rounds')
@@ -272,12 +283,17 @@ export function parseStatistic(text: string, field = '--outcome', kinds: Kinds =
   }
   const samples = kinds.filter((kind): kind is DescribedRow => 'settings' in kind);
   const caveats = outcomeCaveats(samples, [outcome]);
-  const mean = { ...createMean(outcome, source), ...(caveats.length > 0 && { caveats }) };
-  if (summary === 'mean' && more.length === 0) return mean;
+  const noted = caveats.length > 0 && { caveats };
+  if (summary === undefined) return { ...createDefault(outcome, source), ...noted };
+  const mean = { ...createMean(outcome, source), ...noted };
+  if (summary === 'mean' && more.length === 0)
+    return isPooled(source) ? { ...mean, name: `${outcome}:mean` } : mean;
   if (source.isShare) throw reject(`a share of runs has no quantiles; use "${outcome}"`);
   const percent = summary === 'median' ? 50 : Number(/^p(\d\d?(\.\d{1,3})?)$/.exec(summary)?.[1]);
   if (!(percent > 0) || more.length > 0)
-    throw reject(`use ${outcome} for the mean, ${outcome}:median, or ${outcome}:p90`);
+    throw reject(
+      `use ${outcome}${isPooled(source) ? ':mean' : ''} for the mean, ${outcome}:median, or ${outcome}:p90`,
+    );
   const { heading, label = heading } = source;
   return {
     ...mean,
@@ -312,10 +328,12 @@ export function isDetection({ subject, dimension }: Statistic): boolean {
 
 /**
  * Returns the outcome's value in each run. The value is Infinity if the run ended before the outcome could be measured,
- * and NaN if it is unknown. For detection outcomes, runs without a crash are skipped, unless no run had a crash.
+ * and NaN if it is unknown. Runs without a crash are skipped for detection outcomes, and runs without a published item for
+ * pooled outcomes, unless no other run is left.
  */
 export function valuesIn(experiments: readonly Experiment[], statistic: Statistic): number[] {
-  const { read, missing, isNullable } = findSource(statistic);
+  const source = findSource(statistic);
+  const { read, missing, isNullable } = source;
   const values = experiments.flatMap((experiment) => {
     // A missing agreement time normally means that the outcome does not apply. It means that the views failed to agree
     // only if the experiment has a fault that ends.
@@ -328,8 +346,10 @@ export function valuesIn(experiments: readonly Experiment[], statistic: Statisti
       return value ?? (isAwaited && !missing.isMoot?.(run) ? Infinity : Number.NaN);
     });
   });
-  const known =
-    statistic.subject === 'detection' ? values.filter((value) => !Number.isNaN(value)) : values;
+  const skipsMoot =
+    statistic.subject === 'detection' ||
+    (isPooled(source) && experiments.every((runs) => hasOutcome(runs, statistic.outcome)));
+  const known = skipsMoot ? values.filter((value) => !Number.isNaN(value)) : values;
   return known.length > 0 ? known : values;
 }
 
@@ -393,6 +413,9 @@ export function hasFaultsFor({ subject }: Statistic, samples: () => readonly Sam
   return subject !== 'detection' || samples().some(crashes);
 }
 
+/** How to get an outcome that stored runs lack. */
+export const RUN_AGAIN = 'repeat the original command without --resume or --from';
+
 /** Explains why the runs lack a statistic's outcome, and how to obtain it. */
 export function explainMissingOutcome(statistic: Statistic, kinds: Kinds): string {
   const { outcome } = statistic;
@@ -406,13 +429,19 @@ export function explainMissingOutcome(statistic: Statistic, kinds: Kinds): strin
   const applicable = kinds.filter(({ timedKind }) => timedKind && (exists?.(timedKind) ?? isAdded));
   if (applicable.length > 0) {
     if (!applicable.some((kind) => hasOutcome(kind, outcome)))
-      return 'these runs were stored before Gossip recorded this outcome: run them again with a different --results folder';
+      return `these runs were stored before Gossip recorded this outcome: ${RUN_AGAIN}`;
+    if (isPooled(OUTCOME[outcome as OutcomeName]))
+      return 'no item was published in these runs, because its source was down: choose another --source';
+    if (outcome === 'load_bytes_per_s')
+      return 'these runs publish all their items at once, or end at once: raise --item-interval, or use bytes_per_item';
     if (statistic.dimension === 'hops')
       return 'hop counts are undefined in these runs, since nodes received items from relays that did not have those items themselves';
     return statistic.subject === 'detection'
       ? 'no node crashes in these runs: add a crash, such as --crash 1@10s'
       : 'no fault ends during these runs: add a fault that ends, such as --partition 0.5@10s-40s, or use a longer --duration';
   }
+  if (outcome === 'delivered_in_time' && hasItems)
+    return 'these runs have no deadline: add one, such as --deadline 4s';
   const needed = OUTCOME[outcome as OutcomeName]?.existsWith?.replaceAll('`', '"');
   return `these runs do not have this outcome${needed ? `, which needs ${needed}` : ''}`;
 }

@@ -2,6 +2,7 @@
 import { type Interval, MIN_VALUES_FOR_INTERVAL, median } from '../../base/statistics/index.ts';
 import {
   hasOutcome,
+  isPooled,
   OUTCOME,
   type OutcomeName,
   type RunOutcome,
@@ -9,6 +10,7 @@ import {
 import type { PartialRunRow } from '../../simulation/storage/index.ts';
 import { type Estimate, estimate, measuredPart } from './estimate.ts';
 import { kindOf } from './kinds/index.ts';
+import { countUnpublished, type Unpublished } from './pooled.ts';
 import type { ComparedRun, Sample } from './samples.ts';
 import { defaultStatistic, outcomeIn, parseStatistic, statisticName } from './statistic.ts';
 import type { Experiment } from './support/claim.ts';
@@ -23,6 +25,8 @@ const SUMMARIZED = kindOf().summarized([]);
 export interface OutcomeMean {
   /** Null if a run has no value. For an event rate, the total number of events divided by the total node-hours. */
   readonly mean: number | null;
+  /** Set if `mean` is no mean over runs, but the outcome's value for the deliveries of all runs together. */
+  readonly isPooled?: true;
   /**
    * The 95 % confidence interval (Student's t), clamped to the outcome's bounds. Null if there are fewer than 5 runs,
    * or if the outcome is declared without an interval. For an event rate, this is instead the Poisson interval from
@@ -94,6 +98,8 @@ export interface RunsSummary {
    * end rule can stop runs early.
    */
   readonly reached?: number;
+  /** Set only if some items of timed runs were never published, because their source was down. */
+  readonly unpublished?: Unpublished;
   /** The remaining outcomes that all runs have. Absent if there are none. */
   readonly outcomes?: Means;
 }
@@ -166,13 +172,14 @@ function summarizeOutcomes(
     const statistic = defaultStatistic(outcome);
     estimates[statistic.name] = estimate(experiments, statistic);
     const hasKey = outcome.subject !== 'counter' && DEDICATED_FIELD_OUTCOMES.includes(outcome.name);
-    (hasKey ? roundMeans : outcomes)[outcome.name] = toOutcomeMean(
-      estimates[statistic.name],
-      outcome,
-    );
+    (hasKey ? roundMeans : outcomes)[outcome.name] = {
+      ...toOutcomeMean(estimates[statistic.name], outcome),
+      ...(isPooled(outcome) && { isPooled: true }),
+    };
   }
   const { num_rounds, t99, max_load, messages, residue, traffic, t_last, reached, time100 } =
     roundMeans;
+  const unpublished = countUnpublished(experiments);
   const cutOff = num_rounds ? runs.filter((run) => run.cut_off).length : 0;
   const middle = num_rounds ? median(runs.map(roundsOf)) : Number.NaN;
   return {
@@ -197,6 +204,7 @@ function summarizeOutcomes(
     }),
     ...(reached && { reached: reached.mean! }),
     ...(time100 && { time: time100.mean }),
+    ...(unpublished && { unpublished }),
     ...(Object.keys(outcomes).length > 0 && { outcomes }),
   };
 }

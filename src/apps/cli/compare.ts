@@ -1,7 +1,10 @@
 import type { Command } from 'commander';
 import { buildCompletedSamples, withoutLate } from '../../analysis/compare/index.ts';
+import { withDeadline } from '../../analysis/compare/pooled.ts';
 import { liveSummary } from '../../analysis/live/index.ts';
 import { inputError, shellWord } from '../../base/errors/index.ts';
+import { microseconds } from '../../base/schema/units.ts';
+import { SETTINGS } from '../../model/settings.ts';
 import type { SimulationPlan } from '../../simulation/plan/index.ts';
 import { openStorage } from '../../simulation/storage/index.ts';
 import {
@@ -52,6 +55,7 @@ const STORED_RESULTS_FLAGS = [
   'programs',
   'saveLatency',
   'explain',
+  'deadline',
   ...QUESTION_FLAGS,
   ...OUTPUT_FILE_FLAGS,
 ];
@@ -108,7 +112,9 @@ export function compareCommand(done: (code: number) => void): Command {
             `${long} applies to new runs only, but ${where[0]} has stored results: remove the flag`,
           );
         }
-        const { samples, liveSamples, failed } = await readSamples(results, flags, signal);
+        const deadline = parseStoredDeadline(flags);
+        const { samples: stored, liveSamples, failed } = await readSamples(results, flags, signal);
+        const samples = deadline === null ? stored : withDeadline(stored, deadline);
         checkSaveLatency(flags.saveLatency, liveSamples.length > 0);
         const live = liveSamples.length > 0 ? liveSummary(liveSamples, true) : undefined;
         const isAllLate = live !== undefined && samples.flatMap(withoutLate).length === 0;
@@ -120,6 +126,17 @@ export function compareCommand(done: (code: number) => void): Command {
         return failed === 0 ? 0 : 1;
       }),
   );
+}
+
+/** Returns the value of --deadline in milliseconds, or null. Throws GossipError `input` unless it is one duration. */
+function parseStoredDeadline({ deadline }: CompareFlags): number | null {
+  if (deadline === undefined) return null;
+  const [text, ...others] = [deadline].flat();
+  const { data, error } = SETTINGS.deadline.schema.safeParse(text);
+  if (others.length > 0)
+    throw inputError('--deadline: stored results take one deadline at a time: remove the others');
+  if (error !== undefined) throw inputError(`--deadline: ${error.issues[0].message}`);
+  return microseconds(data) / 1000;
 }
 
 function runAndCompare(

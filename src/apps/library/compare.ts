@@ -42,7 +42,7 @@ export interface CompareOptions
   /** The faults to simulate. Each fault may have a list of values to compare, as in `{ loss: [0, 0.1] }`. */
   readonly faults?: Lists<NonNullable<TimedOptions['faults']>>;
   /**
-   * Limits on outcomes, such as `p99_ms<=0.5s`. If they are given, `compare` finds the cheapest combination of settings
+   * Limits on outcomes, such as `delivery_p99_ms<=0.5s`. If they are given, `compare` finds the cheapest combination of settings
    * that meets them with 95 % confidence.
    */
   readonly require?: Sweep<string>;

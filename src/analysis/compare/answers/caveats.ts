@@ -2,6 +2,7 @@
  * Caveats that a reader needs in order to interpret the outcomes of timed runs. Unlike an `Objection`, a caveat does
  * not prevent a conclusion from being drawn.
  */
+import { formatCount } from '../../../base/errors/index.ts';
 import { SEGMENT_BYTES } from '../../../model/time/congestion.ts';
 import { hasWindow } from '../../../model/time/settings.ts';
 import type { OutcomeName } from '../../../simulation/record/outcomes.ts';
@@ -10,16 +11,32 @@ import { hasFault } from '../../results/faults.ts';
 import type { Sample } from '../samples.ts';
 import type { RunsSummary } from '../summarize.ts';
 
-type Row = Pick<RunsSummary, 'outcomes'> &
+type Row = Pick<RunsSummary, 'outcomes' | 'runs' | 'unpublished'> &
   Pick<Sample, 'name' | 'timedKind' | 'settings' | 'parameterValues'>;
 
 /** Returns the caveats of these rows, one sentence each. */
 export function caveatSentences(rows: readonly Row[]): string[] {
   return [
+    ...unpublishedSentences(rows),
     ...supersededSentences(rows),
     ...counterSentences(rows),
     ...timeoutSentences(rows),
     ...stalledSentences(rows),
+  ];
+}
+
+/** States how many items were never published. The numbers come from the row with the most such items. */
+function unpublishedSentences(rows: readonly Row[]): string[] {
+  const [worst, ...others] = rows
+    .filter(({ unpublished }) => unpublished)
+    .sort((a, b) => b.unpublished!.items - a.unpublished!.items);
+  if (worst === undefined) return [];
+  const { items, runs } = worst.unpublished!;
+  const all = worst.runs * Number(worst.settings.items ?? 1);
+  const where =
+    rows.length === 1 ? 'The' : `With ${worst.name}${others.length > 0 ? ', at worst' : ''}, the`;
+  return [
+    `${where} publisher was down in ${runs} of ${formatCount(worst.runs, 'run')}, so ${items.toLocaleString('en-US')} of ${formatCount(all, 'item')} ${items === 1 ? 'was' : 'were'} never published.`,
   ];
 }
 

@@ -25,6 +25,7 @@ import {
   textCell,
 } from '../../answer/format.ts';
 import type { Alternative, Candidate, Choice } from '../choice/choice.ts';
+import { describeExceeding } from '../choice/deadline.ts';
 import { assumesNoOutliers, type Verdict } from '../choice/requirement.ts';
 import { nameText, placeText, variableColumn } from '../distinguish/variables.ts';
 import { type Estimate, estimateCell, estimateText } from '../estimate.ts';
@@ -130,8 +131,28 @@ function listUndecided<One extends Alternative>(all: readonly One[]): One[] {
   );
 }
 
-function limitsText({ requirements }: Choice): string {
+function limitsText({ requirements }: Pick<Choice, 'requirements'>): string {
   return requirements.map(({ text }) => text).join(' and ');
+}
+
+/** States that combinations meet the limits. A limit on a maximum holds only for the runs, with no confidence level. */
+function meetsText(choice: Choice, meeting: readonly Alternative[], where: string): string {
+  const names = listText(meeting.map((alternative) => formatCandidateName(choice, alternative)));
+  const subject = `${names} ${meeting.length === 1 ? 'meets' : 'meet'}`;
+  const { maxima = [], tested = [] } = Object.groupBy(choice.requirements, ({ statistic }) =>
+    statistic.kind === 'maximum' ? 'maxima' : 'tested',
+  );
+  const confident = `With 95 % confidence, ${subject} ${limitsText({ requirements: tested })}${where}`;
+  if (maxima.length === 0) return confident;
+  const at = choice.requirements.indexOf(maxima[0]);
+  const runs = choice.cases
+    .flatMap(({ candidates }) => candidates)
+    .filter(({ name }) => meeting.some((alternative) => alternative.name === name))
+    .reduce((sum, { checks }) => sum + checks[at].runs, 0);
+  const held = `${limitsText({ requirements: maxima })}${tested.length > 0 ? '' : where} (${describeExceeding(0, runs)} it)`;
+  return tested.length > 0
+    ? `${confident}, and in these runs also ${held}`
+    : `In these runs, ${subject} ${held}`;
 }
 
 function decide(choice: Choice, all: readonly (Alternative | Candidate)[], where: string): Note[] {
@@ -161,7 +182,7 @@ function decide(choice: Choice, all: readonly (Alternative | Candidate)[], where
       'choice',
       requirements.length === 0
         ? `Without requirements, ${name(chosen)} has ${lowest}${where.replace(' in ', ' over ')}: ${amount()}.`
-        : `With 95 % confidence, ${name(chosen)} meets ${limitsText(choice)}${where}, ${price}.`,
+        : `${meetsText(choice, [chosen], where)}, ${price}.`,
     ),
     ...warnings(
       'shortfall',
@@ -194,13 +215,11 @@ function decide(choice: Choice, all: readonly (Alternative | Candidate)[], where
  */
 function describeNoChoice(choice: Choice, given: readonly Alternative[], where: string): Note[] {
   if (choice.requirements.length === 0) return findings('choice', `Nothing is chosen${where}.`);
-  const meeting = given
-    .filter(({ verdict }) => verdict === 'meets')
-    .map((candidate) => formatCandidateName(choice, candidate));
+  const meeting = given.filter(({ verdict }) => verdict === 'meets');
   if (meeting.length > 0) {
     return findings(
       'choice',
-      `With 95 % confidence, ${listText(meeting)} ${meeting.length === 1 ? 'meets' : 'meet'} ${limitsText(choice)}${where}, but nothing is chosen, because the costs are not comparable.`,
+      `${meetsText(choice, meeting, where)}, but nothing is chosen, because the costs are not comparable.`,
     );
   }
   const all = given.filter(({ objection }) => !objection);
@@ -266,7 +285,7 @@ function timedTexts({ cases, requirements, cost }: Choice, { name }: Alternative
         : `But the chosen combination delivered only ${share}; to set a minimum, add --require 'delivered>=${minDelivered < 0.999 ? 0.999 : 0.99999}'.`),
     matching[0].isExchange === true &&
       cost.outcome === 'bytes_per_item' &&
-      'The bytes per item of the chosen combination are counted only until the nodes agree, but real nodes keep sending: consider --minimize bytes_per_s.',
+      'The bytes per item of the chosen combination are counted only until the nodes agree, but real nodes keep sending: consider --minimize load_bytes_per_s.',
   ].filter((text) => text !== false);
 }
 
@@ -288,7 +307,7 @@ function membershipTexts({ cases, requirements, cost }: Choice, { name }: Altern
     minDetected < 1 &&
       `${limited.includes('detected') ? 'The chosen combination detected' : 'But the chosen combination detected only'} ${percentText(minDetected)} of the crashes${where}.`,
     deaths !== undefined &&
-      ![cost.outcome, ...limited].some((outcome) => outcome.endsWith('_deaths')) &&
+      ![cost.outcome, ...limited].some((outcome) => outcome.includes('deaths')) &&
       `But the chosen combination declared running nodes dead, at a rate of ${bareText(deaths, parseStatistic('false_deaths'))} per node and hour${where}; to set a limit, add --require 'false_deaths<${10 ** Math.floor(Math.log10(deaths.value!) - 1)}'.`,
   ].filter((text) => text !== false);
 }
@@ -334,11 +353,12 @@ function missedText({ cases, requirements, ofCases }: Choice, nearest: Alternati
     candidate.name === nearest.name && candidate.shortfall === nearest.shortfall;
   const { levels, candidates } = cases.find((choiceCase) => choiceCase.candidates.some(isWorst))!;
   const { checks } = candidates.find(isWorst)!;
-  const texts = requirements.flatMap(({ statistic }, at) =>
-    checks[at].isPromising && nearest.shortfall! > 0
-      ? []
-      : `${statistic.name} ${estimateText(checks[at], statistic)}`,
-  );
+  const texts = requirements.flatMap(({ statistic }, at) => {
+    const { isPromising, exceeding, runs } = checks[at];
+    if (isPromising && nearest.shortfall! > 0) return [];
+    const count = exceeding ? ` (${describeExceeding(exceeding, runs)} the limit)` : '';
+    return `${statistic.name} ${estimateText(checks[at], statistic)}${count}`;
+  });
   return `${listText(texts)} ${placeText(levels, ofCases)}`.trim();
 }
 
@@ -461,10 +481,14 @@ function choiceNotes(choice: Choice): Note[] {
   const counts = candidates.map(({ cost }) => cost.runs);
   const [runs, minRuns] = [rangeText(counts), Math.min(...new Set(counts))];
   const assuming = requirements.filter(assumesNoOutliers);
+  const maxima = requirements.filter(({ statistic }) => statistic.kind === 'maximum');
   const hasRates = requirements.some(({ statistic }) => statistic.kind === 'rate');
   return [
     ...warnings(
       'assumption',
+      maxima.length > 0 &&
+        candidates.some(({ verdict }) => verdict === 'meets') &&
+        `A maximum has no confidence interval: the chance that one more run exceeds the maximum of ${minRuns} is up to 1 in ${minRuns + 1}.`,
       assuming.length > 0 &&
         `Verdicts on ${listText(assuming.map(({ text }) => text))} assume no rare outliers far beyond the observed values.`,
       assuming.some(({ statistic }) => statistic.outcome === 'delivered') &&
@@ -483,8 +507,8 @@ function choiceNotes(choice: Choice): Note[] {
     ),
     ...explanations(
       'verdict',
-      requirements.length > 0 &&
-        `Verdicts are from one-sided tests${candidates.length > 1 ? `, corrected for multiple comparisons (Bonferroni, ${candidates.length} candidates)` : ''}. The probability of accepting any candidate that fails a requirement is at most 5 %.`,
+      requirements.length > maxima.length &&
+        `Verdicts${maxima.length > 0 ? ', except those on a maximum,' : ''} are from one-sided tests${candidates.length > 1 ? `, corrected for multiple comparisons (Bonferroni, ${candidates.length} candidates)` : ''}. The probability of accepting any candidate that fails a requirement is at most 5 %.`,
       assuming.length > 0 &&
         `A limit on a quantile over runs, such as ${assuming[0].statistic.outcome}:p90, needs no assumption about rare outliers.`,
       hasRates &&

@@ -4,7 +4,12 @@
  */
 import type { Interval } from '../../../base/statistics/index.ts';
 import { SUBJECTS } from '../../../simulation/record/outcome-declaration.ts';
-import type { OutcomeName, RunOutcome } from '../../../simulation/record/outcomes.ts';
+import {
+  isPooled,
+  type OutcomeName,
+  preferredOutcome,
+  type RunOutcome,
+} from '../../../simulation/record/outcomes.ts';
 import {
   type Cell,
   type ColumnSpec,
@@ -14,6 +19,7 @@ import {
 } from '../../answer/answer.ts';
 import { EMPTY_CELL, listText, rangeCell } from '../../answer/format.ts';
 import { type Estimate, estimateCell, measuredPart } from '../estimate.ts';
+import { poolsRuns } from '../pooled.ts';
 import { isMeaningful } from '../protocol-descriptions.ts';
 import type { Sample } from '../samples.ts';
 import { defaultStatistic, type Statistic, statisticName } from '../statistic.ts';
@@ -50,21 +56,30 @@ export function outcomeColumns(
   rows: readonly OutcomeRow[],
   rules: ColumnRules,
 ): OutcomeColumn[] {
-  const isInformative = (row: OutcomeRow, { name, summary, priority }: RunOutcome) => {
+  const isInformative = (row: OutcomeRow, outcome: RunOutcome) => {
+    const { name, summary, priority } = outcome;
     const estimate = shownEstimate(row, name);
     const { value } = measuredPart(estimate);
     return value === null
-      ? priority === 1 && Boolean(estimate?.unfinished)
+      ? (priority === 1 || isPooled(outcome)) && Boolean(estimate?.unfinished)
       : value !== summary!.omittedAt;
   };
   const rank = ({ subject = 'other', dimension }: RunOutcome) =>
     2 * SUBJECTS.indexOf(subject) + Number(dimension === 'share' || dimension === 'number');
-  return outcomes
-    .filter(({ priority, summary }) => priority !== undefined && summary !== undefined)
-    .filter((outcome) => rows.some((row) => isInformative(row, outcome)))
-    .filter(({ name }) => rules[name]?.(rows) ?? true)
-    .sort((a, b) => rank(a) - rank(b))
-    .map(outcomeColumn);
+  return (
+    outcomes
+      .filter(({ priority, summary }) => priority !== undefined && summary !== undefined)
+      // A replaced outcome is shown only for the sake of rows that lack its replacement.
+      .filter((outcome) =>
+        rows.some(
+          (row) =>
+            preferredOutcome([row], outcome.name) === outcome.name && isInformative(row, outcome),
+        ),
+      )
+      .filter(({ name }) => rules[name]?.(rows) ?? true)
+      .sort((a, b) => rank(a) - rank(b))
+      .map(outcomeColumn)
+  );
 }
 
 /** Returns the table column of an outcome. The outcome's declaration must have a `summary`. */
@@ -155,6 +170,9 @@ export function columnNotes(
     (column) =>
       column.statistic.missing?.policy === 'partial' && rowsWithGaps(rows, column).length > 0,
   );
+  const pooled = columns
+    .filter(({ statistic }) => poolsRuns(statistic))
+    .map(({ label }) => `"${label}"`);
   const reasons = Map.groupBy(partial, ({ statistic }) => statistic.missing!.reason);
   return [
     ...warnings(
@@ -167,7 +185,11 @@ export function columnNotes(
     ),
     ...explanations(
       'intervals',
-      `Values are means over runs. The 95 % confidence interval is shown for the main outcomes, and for other outcomes only if the interval is wider than ±${100 * WIDE_INTERVAL_FRACTION} %.`,
+      `Values are means over runs${pooled.length > 0 ? `, except for ${listText(pooled)}, which cover${pooled.length === 1 ? 's' : ''} the deliveries of all runs together` : ''}. The 95 % confidence interval is shown for the main outcomes, and for other outcomes only if the interval is wider than ±${100 * WIDE_INTERVAL_FRACTION} %.`,
+      columns.some(
+        ({ statistic }) => statistic.kind === 'pooled' && statistic.probability !== null,
+      ) &&
+        'A quantile of deliveries has an interval only if there are enough runs and items; p99 needs about 500 items in all. A maximum has none.',
     ),
   ];
 }

@@ -1,6 +1,10 @@
 /** Describes the results of membership protocols in terms that are familiar to cluster operators. */
 import { formatCount, splitCamelCase } from '../../../base/errors/index.ts';
-import { OUTCOME, type OutcomeName } from '../../../simulation/record/outcomes.ts';
+import {
+  OUTCOME,
+  type OutcomeName,
+  preferredOutcome,
+} from '../../../simulation/record/outcomes.ts';
 import { findings, type Note } from '../../answer/answer.ts';
 import {
   capitalized,
@@ -32,15 +36,16 @@ function meanText(row: OutcomeRow, name: OutcomeName): string | null {
 /** Returns all findings for one row of a membership protocol, those that users ask about most often first. */
 export function describeMembership(row: OutcomeRow): Note[] {
   const isFull = row.timedKind!.views === 'full';
-  const [main, ...details] = isFull ? alarmsTexts(row) : [overlayText(row)];
+  const [main, among, probes] = isFull ? alarmsTexts(row) : [overlayText(row)];
   const [traffic, byKind] = trafficTexts(row);
   return [
     ...findings('detection', detectionText(row, isFull)),
     ...findings('agreement', agreementText(row)),
     ...findings('delivery', deliveryText(row)),
     ...findings(isFull ? 'alarms' : 'overlay', main),
+    ...findings('alarms', among),
     ...findings('traffic', traffic),
-    ...findings('alarms', ...details),
+    ...findings('alarms', probes),
     ...findings('traffic', byKind),
   ];
 }
@@ -117,7 +122,9 @@ function pluralize(digits: string, noun: string): string {
 
 /** Returns sentences on all false deaths, the false deaths of healthy nodes, and failed probes. */
 function alarmsTexts(row: OutcomeRow): (string | false)[] {
-  const { false_deaths: deaths, healthy_deaths: healthy, false_suspicions: probes } = row.estimates;
+  const { false_deaths: deaths, false_suspicions: probes } = row.estimates;
+  const healthyName = preferredOutcome([row], 'healthy_deaths');
+  const healthy = row.estimates[healthyName];
   if (!deaths?.interval) return [];
   const nodes = row.conditions.nodes!;
   const describeEvents = ({ events = 0 }: Estimate, state: string, what: string) =>
@@ -137,15 +144,13 @@ function alarmsTexts(row: OutcomeRow): (string | false)[] {
   const troubles = listUnhealthyStates(row);
   const hasUnhealthy = healthy!.events !== deaths.events;
   const including = hasUnhealthy
-    ? `, including nodes that were ${troubles.join(' or ')} at some point in the run`
+    ? `, including nodes that were ${troubles.join(' or ')} at some point in the run, and what those believed`
     : '';
-  const byWhom = troubles.includes('cut off')
-    ? ', counting any false deaths declared by cut-off nodes'
-    : '';
+  const byWhom = healthyName === 'healthy_deaths' ? 'by any node' : 'by healthy nodes';
   return [
     `${deaths.events ? describeEvents(deaths, 'running', 'marked failed') : 'No running node was marked failed'} ${hours}${including}: ${formatRate(deaths, 'false death')}.`,
     hasUnhealthy &&
-      `${healthy!.events ? describeEvents(healthy!, 'healthy', 'marked failed') + byWhom : 'Healthy nodes were never marked failed'}: ${formatRate(healthy!)}.`,
+      `${healthy!.events ? describeEvents(healthy!, 'healthy', `marked failed ${byWhom}`) : `Healthy nodes were never marked failed ${byWhom}`}: ${formatRate(healthy!)}.`,
     isMeaningful(row, 'false_suspicions') &&
       (probes!.events
         ? `${describeEvents(probes!, 'running', 'suspected after a failed probe')}: ${formatRate(probes!, 'false suspicion')}.`
@@ -167,7 +172,9 @@ function deliveryText(row: OutcomeRow): string | null {
   if (delivered === null) return null;
   const time = meanText(row, 'mean_ms');
   const { itemLabel = 'items' } = row.timedKind!.description ?? {};
-  return `${capitalized(itemLabel)} reach ${percentText(delivered)} of the surviving nodes${time ? `, in a mean time of ${time}` : ''}.`;
+  if (row.unpublished?.delivered === null) return null;
+  const subject = row.unpublished ? `Published ${itemLabel}` : capitalized(itemLabel);
+  return `${subject} reach ${percentText(row.unpublished?.delivered ?? delivered)} of the surviving nodes${time ? `, in a mean time of ${time}` : ''}.`;
 }
 
 function trafficTexts(row: OutcomeRow): [total: string, byKind: string | false] {
@@ -182,9 +189,12 @@ function trafficTexts(row: OutcomeRow): [total: string, byKind: string | false] 
     .sort((a, b) => b.bytes - a.bytes)
     .map(({ purpose, bytes }) => `${purpose} ${formatValue(bytes, OUTCOME.bytes_per_s)}`);
   const across = meanText(row, 'cross_region_bytes_per_s');
+  const load = !row.timedKind!.isWithoutItems && meanText(row, 'load_bytes_per_s');
+  const whole = `${meanText(row, 'bytes_per_s')}${row.timedKind!.isWithoutItems ? '' : ' over the whole run'}`;
   return [
-    `Each node sends ${meanText(row, 'bytes_per_s')}${across ? `, of which ${across} go to other regions` : ''}.`,
-    kinds.length > 1 && `Traffic by kind: ${kinds.join(', ')}.`,
+    `Each node sends ${load ? `${load} while items are published, and ` : ''}${whole}${across ? `, of which ${across} go to other regions` : ''}.`,
+    kinds.length > 1 &&
+      `Traffic by kind${load ? ', over the whole run' : ''}: ${kinds.join(', ')}.`,
   ];
 }
 

@@ -171,7 +171,11 @@ export const ROUNDS_WORDING: Wording = {
       share < 1 ? `, and ${percentText(share)} of the nodes end with the final value` : '';
     return findings('rounds', `On ${place}, ${result}${reach}.`);
   },
-  qualify: (leaders) => includedClause(leaders),
+  qualify(leaders) {
+    const share = Math.min(...leaders.map(({ reached = 1 }) => reached));
+    const reach = `, but only ${percentText(share)} of the nodes end with the final value`;
+    return `${includedClause(leaders)}${share < 1 ? reach : ''}`;
+  },
   tradeOffs({ rows, fastest, fastestKnowingNothing: simple }, leaders, { rowName }) {
     const best = simple.map((index) => rows[index]);
     const needsNothing = simple.length === 0 || fastest.some((index) => simple.includes(index));

@@ -18,6 +18,7 @@ import { settingSentences, settingsLine } from '../distinguish/settings.ts';
 import { type Design, type Levels, nameText, variableColumn } from '../distinguish/variables.ts';
 import { kindOf } from '../kinds/index.ts';
 import { isLive } from '../late-runs.ts';
+import { poolsRuns } from '../pooled.ts';
 import type { Statistic } from '../statistic.ts';
 import { deliveredShare } from '../summarize.ts';
 import { MISS_TOLERANCE } from '../support/claim.ts';
@@ -148,8 +149,8 @@ export function describeRange(
     return isLowerBound ? null : value;
   };
   const reach = rows.map((row) => deliveredShare(row) * (row.reached ?? 1)).sort((a, b) => a - b);
-  if (reach.at(-1)! - reach[0] > MISS_TOLERANCE || rows.some((row) => finalValue(row) === null))
-    return [];
+  const isUnequal = !poolsRuns(statistic) && reach.at(-1)! - reach[0] > MISS_TOLERANCE;
+  if (isUnequal || rows.some((row) => finalValue(row) === null)) return [];
   const sorted = rows.toSorted((a, b) => finalValue(a)! - finalValue(b)!);
   const [lowest, highest] = [sorted[0], sorted.at(-1)!];
   const [low, high] = [lowest, highest].map((row) => formatValue(finalValue(row)!, statistic));

@@ -1,7 +1,7 @@
 /** Builds the answer of `gossip run`: the outcomes of each row. Unlike a ranking, it needs no pairwise tests. */
 import type { Interval } from '../../../base/statistics/index.ts';
 import { connectionSentences } from '../../../simulation/plan/graphs/connection.ts';
-import { OUTCOME } from '../../../simulation/record/outcomes.ts';
+import { hasOutcome, OUTCOME } from '../../../simulation/record/outcomes.ts';
 import {
   type Answer,
   type ColumnSpec,
@@ -87,6 +87,8 @@ function summarize<Row extends Line>(
       ]
     : [];
   const [first] = rows;
+  const hasDeadline = rows.every((row) => hasOutcome(row, 'delivered_in_time'));
+  const asked = hasDeadline ? defaultStatistic(OUTCOME.delivered_in_time) : speed;
   return assembleAnswer(rows, design, {
     objections,
     conclusions:
@@ -99,7 +101,7 @@ function summarize<Row extends Line>(
           )
         : objections.length > 0
           ? []
-          : describeRange(rows, design, hasRumors({ rows }) ? parseStatistic('residue') : speed),
+          : describeRange(rows, design, hasRumors({ rows }) ? parseStatistic('residue') : asked),
     tables: [variablesTable('', design, [...columns, ...further, ...speedUps], lines)],
     statistics: columns.map(({ statistic }) => statistic),
     notes: [

@@ -2,6 +2,7 @@
 import {
   OUTCOME,
   type OutcomeName,
+  preferredOutcome,
   TIMED_OUTCOME_LIST,
 } from '../../../simulation/record/outcomes.ts';
 import { context, explanations, findings, type Note, warnings } from '../../answer/answer.ts';
@@ -12,13 +13,15 @@ import {
   listText,
   numberCell,
   percentText,
+  settingAmount,
   textCell,
 } from '../../answer/format.ts';
 import { FAULTS, hasFault, isSteady } from '../../results/faults.ts';
 import type { ComparedGraph, ComparedRow } from '../compared-graph.ts';
 import type { Names } from '../distinguish/names.ts';
-import { estimateText } from '../estimate.ts';
+import { estimateText, NOT_REACHED } from '../estimate.ts';
 import { durationSentences } from '../kinds/workloads.ts';
+import { poolsRuns } from '../pooled.ts';
 import { generalCaveats, outcomeCaveats } from '../protocol-descriptions.ts';
 import { defaultStatistic, isDetection, type Statistic } from '../statistic.ts';
 import { deliveredShare, estimateIn, knownMean } from '../summarize.ts';
@@ -43,22 +46,37 @@ type Rows = readonly OutcomeRow[];
 
 const hasFullViews = ({ timedKind }: Pick<OutcomeRow, 'timedKind'>) => timedKind!.views === 'full';
 /**
- * Checks whether delivery times can vary between nodes. With the aggregate `mean`, all nodes get the result at once, so
- * the time quantiles equal the mean time.
+ * Checks whether delivery times can vary between the nodes of a run. With the aggregate `mean`, all nodes get the result
+ * at once.
  */
 const hasVaryingTimes = (rows: Rows) => !rows.every(({ timedKind }) => timedKind!.isMean);
+
+/** A single item has no rate, unless the nodes also keep sending for another reason. */
+const hasRates = (rows: Rows) =>
+  rows.some(({ timedKind }) => timedKind!.views) ||
+  !rows.some(({ settings }) => settings.items === 1);
+
+/** The false deaths of healthy nodes are worth a column only if there are others. */
+const differsFromFalseDeaths =
+  (name: OutcomeName) => (rows: readonly Pick<OutcomeRow, 'estimates'>[]) =>
+    rows.some(
+      ({ estimates }) =>
+        estimates[name] && estimates[name].events !== estimates.false_deaths?.events,
+    );
 
 const RULES: ColumnRules = {
   p50_ms: hasVaryingTimes,
   p99_ms: hasVaryingTimes,
   max_ms: hasVaryingTimes,
+  delivery_p50_ms: hasVaryingTimes,
   first_dead_ms: (rows) => rows.some(hasFullViews),
-  healthy_deaths: (rows) =>
-    rows.some(
-      ({ estimates }) => estimates.healthy_deaths?.events !== estimates.false_deaths?.events,
-    ),
+  healthy_deaths: differsFromFalseDeaths('healthy_deaths'),
+  deaths_among_healthy: differsFromFalseDeaths('deaths_among_healthy'),
+  bytes_per_s: hasRates,
+  load_bytes_per_s: hasRates,
   // If every node tracks all members (full views), most traffic is for membership and not for items.
   bytes_per_item: (rows) => !rows.every(hasFullViews),
+  messages_per_item: (rows) => !rows.every(hasFullViews),
   cross_region_bytes_per_s: (rows) => rows.every(hasFullViews),
   backlog_bytes: (rows) => rows.some(({ estimates }) => estimates.bytes_per_s?.isLowerBound),
 };
@@ -74,9 +92,17 @@ export const TIMED_WORDING: Wording = {
   rankingColumns: [],
   needsColumns: [],
   describeRow(row, place, name, isAlone) {
+    const inTime = inTimeText(row);
     if (!row.timedKind!.views)
-      return findings('delivery', `On ${place}, ${name} ${deliveryText(row)}.`);
-    return describeMembership(row).map((note) =>
+      return findings(
+        'delivery',
+        inTime && `On ${place}, with ${name}, ${inTime}.`,
+        `On ${place}, ${name} ${deliveryText(row)}.`,
+      );
+    return [
+      ...findings('delivery', inTime && `${capitalized(inTime)}.`),
+      ...describeMembership(row),
+    ].map((note) =>
       isAlone ? note : { ...note, text: `On ${place}, with ${name}: ${note.text}` },
     );
   },
@@ -107,7 +133,8 @@ export const TIMED_WORDING: Wording = {
       ({ dimension }) => dimension === 'bytes' || dimension === 'byte rate',
     );
     const units = [
-      hasBytes && 'bytes are per node',
+      hasBytes &&
+        `bytes ${outcomes.includes('messages_per_item') ? 'and messages ' : ''}are sent per node`,
       has('alarms') && 'false alarms are per node and hour',
     ];
     const isMixed = new Set(rows.map(({ timedKind }) => timedKind!.isBroadcast)).size > 1;
@@ -162,7 +189,11 @@ export const TIMED_WORDING: Wording = {
     return [
       ...warnings(
         'partial',
-        isPartial('delivered') && 'Delivery times include only the nodes that received the item.',
+        isPartial('delivered') && 'Means of delivery times leave out the missing deliveries.',
+        columns.some(
+          (column) => poolsRuns(column.statistic) && rowsWithGaps(rows, column).length > 0,
+        ) &&
+          `${NOT_REACHED}: the value falls on a delivery that had not happened when its run ended.`,
       ),
       ...warnings(
         'partial',
@@ -222,11 +253,27 @@ function deathsPerRun({ statistic }: OutcomeColumn): OutcomeColumn {
   };
 }
 
+/** States the share of the deliveries that met the deadline. Null if there is no such share. */
+function inTimeText(row: OutcomeRow): string | null {
+  const { value, interval } = knownMean(row, 'delivered_in_time');
+  if (value === null) return null;
+  const deadline = settingAmount(Number(row.settings.deadline_ms), 'ms');
+  const share = estimateIn(row, 'delivered_in_time')!.isLowerBound
+    ? `at least ${percentText(value)}`
+    : formatValue(value, OUTCOME.delivered_in_time, interval);
+  return `${share} of the expected deliveries happen within ${deadline}`;
+}
+
 function deliveryText(row: OutcomeRow): string {
   const { delivered: _, ...time } = estimateIn(row, 'mean_ms')!;
   if (knownMean(row, 'mean_ms').value === null) return 'delivered nothing';
   const bytes = outcomeColumn(OUTCOME.bytes_per_item).cell(row).lines[0];
-  return `delivers ${row.estimates.delivered!.isLowerBound ? 'at least ' : ''}${percentText(deliveredShare(row))} in a mean time of ${estimateText(time, defaultStatistic(OUTCOME.mean_ms))}, with ${bytes} per node and item`;
+  const { delivered = null } = row.unpublished ?? {};
+  const share =
+    delivered === null
+      ? percentText(deliveredShare(row))
+      : `${percentText(delivered)} of what was published,`;
+  return `delivers ${row.estimates.delivered!.isLowerBound ? 'at least ' : ''}${share} in a mean time of ${estimateText(time, defaultStatistic(OUTCOME.mean_ms))}, with ${bytes} per node and item`;
 }
 
 /**
@@ -245,8 +292,9 @@ function falseDeaths(
       rows.length < table.rows.length ? `With ${listText(rows.map(rowName))}, no` : 'No';
     return findings('alarms', `${subject} running node was marked failed in any run.`);
   }
-  const outcome =
-    OUTCOME[table.main!.shown.includes('healthy_deaths') ? 'healthy_deaths' : 'false_deaths'];
+  const healthy = preferredOutcome(rows, 'healthy_deaths');
+  const hasOthers = differsFromFalseDeaths(healthy)(rows);
+  const outcome = OUTCOME[hasOthers ? healthy : 'false_deaths'];
   const rateOf = (row: ComparedRow) => row.estimates[outcome.name]!;
   const lowest = rows.reduce((best, row) =>
     rateOf(row).value! < rateOf(best).value! ? row : best,

@@ -63,6 +63,8 @@ const INTERVALS = {
   share: 'exact, by Clopper and Pearson',
   quantile: 'exact, from order statistics',
   rate: 'Poisson, widened if events come in clusters',
+  pooled: 'for the deliveries of all runs, with runs as the independent unit',
+  maximum: '',
 };
 
 /** Explains the values of a trend and the runs they come from, for the caption of its figure. */
@@ -74,9 +76,9 @@ function sampleText(trend: Trend): string {
   const points = pointsIn(trend);
   const graphs = rangeText(points.map((point) => point.graphs));
   const runs = rangeText(points.map((point) => point.runs));
-  const lacksInterval = points.some(
-    ({ value, interval, isAlike }) => value !== null && !interval && !isAlike,
-  );
+  const lacksInterval =
+    trend.statistic.kind !== 'maximum' &&
+    points.some(({ value, interval, isAlike }) => value !== null && !interval && !isAlike);
   return [
     `Each value is from ${runs} run${runs === '1' ? '' : 's'}${graphs === '1' ? '' : ` on ${graphs} graphs`}`,
     points.some(({ interval }) => interval !== null)

@@ -17,6 +17,7 @@ import { type Estimate, estimate } from '../estimate.ts';
 import { kindOf } from '../kinds/index.ts';
 import type { CandidateFacts } from '../kinds/kind.ts';
 import { durationSentences } from '../kinds/workloads.ts';
+import { poolsRuns } from '../pooled.ts';
 import type { Sample } from '../samples.ts';
 import { differs } from '../significance.ts';
 import {
@@ -300,11 +301,13 @@ function evaluateCandidates(
 }
 
 function computeShortfall(
-  { value, isPromising }: Estimate & Evidence,
+  { value, isPromising, verdict }: Estimate & Evidence,
   requirement: Requirement,
 ): number | null {
   if (isPromising) return 0;
-  if (value === null) return null;
+  // A quantile that is not reached misses its limit by more than any that is.
+  if (value === null)
+    return verdict === 'fails' && poolsRuns(requirement.statistic) ? Number.MAX_VALUE : null;
   const { limit } = requirement;
   return Math.max(0, isUpper(requirement) ? value - limit : limit - value) / (Math.abs(limit) || 1);
 }

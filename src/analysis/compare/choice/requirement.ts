@@ -10,13 +10,17 @@ import {
 } from '../../../base/statistics/index.ts';
 import { MAX_TIME_MICROS } from '../../../model/time/settings.ts';
 import type { OutcomeDimension } from '../../../simulation/record/outcome-declaration.ts';
+import { hasOutcome, OUTCOME, type OutcomeName } from '../../../simulation/record/outcomes.ts';
 import { isSteady } from '../../results/faults.ts';
-import { eventsIn } from '../estimate.ts';
+import { estimate, estimateText, eventsIn } from '../estimate.ts';
+import { poolsRuns } from '../pooled.ts';
 import type { Sample } from '../samples.ts';
 import {
+  defaultStatistic,
   type Kinds,
   outcomeBounds,
   parseStatistic,
+  RUN_AGAIN,
   SHARE_ROUNDING_NODE_COUNT,
   type Statistic,
   valuesIn,
@@ -24,6 +28,7 @@ import {
 import type { Objection } from '../support/claim.ts';
 import { findProvisos } from '../support/scope.ts';
 import { findObjection } from '../support/support.ts';
+import { checkDeadline, describeExceeding } from './deadline.ts';
 
 /** A limit on the true value of a statistic. */
 export interface Requirement {
@@ -32,6 +37,11 @@ export interface Requirement {
   readonly limit: number;
   /** The requirement as users write it: "rounds<=20". */
   readonly text: string;
+  /**
+   * The outcome that the limit must hold for too. Set if the named outcome is a mean, although its name does not say
+   * so, and the user did not write `:mean`.
+   */
+  readonly counterpart?: string;
 }
 
 /** The result of testing one or more requirements. */
@@ -47,6 +57,8 @@ export interface Evidence {
    * that number is unknown or over a million.
    */
   readonly runsToDecide: number | null;
+  /** Set only for a limit on a maximum: the number of runs that exceeded it. */
+  readonly exceeding?: number;
   /** Set only for a rate, and only if `runsToDecide` is not null. */
   readonly exposure?: Exposure;
   /**
@@ -80,7 +92,7 @@ const MIN_RUNS_FOR_MEAN = 10;
 const MAX_RUNS = 1_000_000;
 
 /**
- * Parses a requirement such as "rounds:p99<=20" or "p99_ms<=0.5s".
+ * Parses a requirement such as "rounds:p99<=20" or "delivery_p99_ms<=0.5s".
  *
  * @throws GossipError `input` if the text does not have this form, or if no number of runs could show that the
  * requirement is met
@@ -103,7 +115,20 @@ export function parseRequirement(given: string, kinds: Kinds = []): Requirement 
       `the limit must be a number${range}${example ? `, optionally with a unit, such as ${example}` : ''}`,
     );
   }
-  const requirement = { statistic, relation, limit, text: `${statistic.name}${relation}${limit}` };
+  const isAverage = statistic.kind === 'mean' && statistic.subject !== 'counter';
+  const counterpart = isAverage ? OUTCOME[statistic.outcome as OutcomeName]?.replacedBy : undefined;
+  const isExplicit = counterpart !== undefined && name.includes(':');
+  const requirement = {
+    statistic,
+    relation,
+    limit,
+    text: `${statistic.name}${isExplicit ? ':mean' : ''}${relation}${limit}`,
+    ...(counterpart !== undefined && !isExplicit && { counterpart }),
+  };
+  if (statistic.kind === 'maximum' && !isUpper(requirement))
+    throw reject(
+      `a maximum grows with the number of runs, so it takes only an upper limit; use <=, or ${statistic.name}:median`,
+    );
   const [best, worst] = isUpper(requirement) ? [min, max] : [max, min];
   if (limit === worst && relation.endsWith('='))
     throw reject(
@@ -145,15 +170,15 @@ export function isUpper({ relation }: Requirement): boolean {
 }
 
 /**
- * Checks whether the test of a requirement has to assume that there are no extreme outliers. Only some tests of means
- * need this assumption. All other tests are either exact or test a rate.
+ * Checks whether the test of a requirement has to assume that there are no extreme outliers. Only tests of pooled
+ * deliveries and of some means need this assumption. All other tests are either exact or test a rate.
  */
 export function assumesNoOutliers({ statistic }: Requirement): boolean {
   // `delivered` lies between 0 and 1, but is treated as unbounded here. Without the assumption about outliers, showing
   // 99.9 % delivery would take thousands of runs that all deliver everything.
   const isUnbounded =
     outcomeBounds(statistic).max === Infinity || statistic.outcome === 'delivered';
-  return statistic.kind === 'mean' && isUnbounded;
+  return statistic.kind === 'pooled' || (statistic.kind === 'mean' && isUnbounded);
 }
 
 /**
@@ -174,13 +199,62 @@ export function evaluateRequirement(
   const { isPromising } = evidence;
   const { statistic, limit } = requirement;
   const side = isPromising === isUpper(requirement) ? { below: limit } : { above: limit };
-  const objection = findObjection(samples, { ...statistic, ...side, acceptsMisses });
+  const found = findObjection(samples, { ...statistic, ...side, acceptsMisses });
+  // If the runs suit the question but a mean flatters them, the counterpart's number says more than a reason does.
+  const isFlattered = isPromising && (found === null || MEANS_ONLY.includes(found.reason));
+  const objection =
+    (isFlattered ? checkCounterpart(samples, requirement, level) : null) ??
+    found ??
+    evidence.objection;
   if (objection) return { verdict: 'undecided', isPromising, runsToDecide: null, objection };
+  const isMean = statistic.kind === 'mean' && requirement.counterpart === undefined;
   const provisos =
     evidence.verdict === 'meets'
-      ? samples.flatMap((sample) => findProvisos(sample, statistic))
+      ? samples.flatMap((sample) => findProvisos(sample, statistic, isMean))
       : [];
   return provisos.length === 0 ? evidence : { ...evidence, provisos: [...new Set(provisos)] };
+}
+
+const MEANS_ONLY: readonly Objection['reason'][] = ['incomplete', 'diluted'];
+
+/** Objects if a mean meets a limit, but the outcome that its name suggests does not, or was not recorded. */
+function checkCounterpart(
+  samples: readonly Sample[],
+  requirement: Requirement,
+  level: number,
+): Objection | null {
+  const { statistic: mean, counterpart, ...limit } = requirement;
+  const isRate = mean.subject === 'traffic rate';
+  // Without items to publish, a run has no idle tail, so both rates are the same.
+  const isSame = ({ timedKind }: Sample) => !timedKind!.isBroadcast || timedKind!.isWithoutItems;
+  if (counterpart === undefined || (isRate && samples.every(isSame))) return null;
+  const valueText = (statistic: Statistic) =>
+    estimateText(
+      {
+        ...estimate(samples, statistic),
+        interval: null,
+        isAlike: false,
+        ...(statistic === mean && { delivered: undefined }),
+      },
+      statistic,
+    );
+  const lead = `${mean.name} is ${valueText(mean)}, but that is a mean over ${isRate ? 'the whole run' : 'items'}`;
+  const orMean = `or limit the mean with ${mean.name}:mean`;
+  if (!samples.every((sample) => hasOutcome(sample, counterpart))) {
+    const problem = `${lead}, and these runs did not record ${counterpart}`;
+    return { reason: 'averaged', problem, fix: `${RUN_AGAIN}, ${orMean}` };
+  }
+  const statistic = defaultStatistic(OUTCOME[counterpart as OutcomeName]);
+  const evidence = evaluateRequirement(samples, { ...limit, statistic }, level, true);
+  if (evidence.isPromising) return evidence.objection ?? null;
+  const { exceeding } = evidence;
+  const runs = valuesIn(samples, statistic).length;
+  const count = exceeding ? `, and ${describeExceeding(exceeding, runs)} the limit` : '';
+  return {
+    reason: 'averaged',
+    problem: `${lead}: ${counterpart} is ${valueText(statistic)}${count}`,
+    fix: `limit ${counterpart} instead, ${orMean}`,
+  };
 }
 
 function testRequirement(
@@ -195,15 +269,51 @@ function testRequirement(
     const verdict = hasInfiniteValue && isUpper(requirement) ? 'fails' : 'undecided';
     return { verdict, isPromising: false, runsToDecide: null };
   }
+  if (poolsRuns(requirement.statistic)) return testDeliveries(samples, requirement, level);
   const isRate = requirement.statistic.kind === 'rate';
-  const { isPromising, isDecided } = isRate
+  const test = isRate
     ? rateTest(samples, requirement)
     : isMean
       ? meanTest(values, requirement, samples)
       : countTest(values, requirement);
-  if (isDecided(values.length, level))
+  return decide(test, values.length, samples, level, isRate);
+}
+
+/** Tests a limit on pooled deliveries. A maximum needs no test: either a run exceeded the limit, or none did. */
+function testDeliveries(
+  samples: readonly Sample[],
+  requirement: Requirement,
+  level: number,
+): Evidence {
+  const { kind, lessIsBetter } = requirement.statistic;
+  const { counts, isWithin, objection, test } = checkDeadline(samples, requirement);
+  const isPromising = isWithin === (isUpper(requirement) === lessIsBetter);
+  if (objection) return { verdict: 'undecided', isPromising: false, runsToDecide: null, objection };
+  if (kind === 'maximum') {
+    const exceeding = counts.filter(({ late, pending }) => late > pending).length;
+    return { verdict: isWithin ? 'meets' : 'fails', isPromising, runsToDecide: null, exceeding };
+  }
+  const { isExact, probability } = test();
+  const isDecided: Test['isDecided'] = (runs) =>
+    (isExact || runs >= MIN_RUNS_FOR_MEAN) && probability(runs) <= level;
+  return decide({ isPromising, isDecided }, counts.length, samples, level);
+}
+
+/**
+ * Returns the verdict of a test or, if it is undecided, the number of runs that would decide it.
+ *
+ * @param count the number of runs that have a value
+ */
+function decide(
+  { isPromising, isDecided }: Test,
+  count: number,
+  samples: readonly Sample[],
+  level: number,
+  isRate = false,
+): Evidence {
+  if (isDecided(count, level))
     return { verdict: isPromising ? 'meets' : 'fails', isPromising, runsToDecide: null };
-  let [low, high] = [values.length, MAX_RUNS + 1];
+  let [low, high] = [count, MAX_RUNS + 1];
   while (high - low > 1) {
     const middle = Math.min(2 * low, Math.floor((low + high) / 2));
     if (isDecided(middle, level)) high = middle;
@@ -216,7 +326,7 @@ function testRequirement(
     isPromising,
     // `high` counts only runs that have a value. Runs without a crash have no detection value but must still be
     // simulated, so scale `high` up to the total number of runs.
-    runsToDecide: Math.ceil((high * all) / values.length),
+    runsToDecide: Math.ceil((high * all) / count),
     ...(isRate && { exposure: computeExposure(samples, high / all) }),
   };
 }

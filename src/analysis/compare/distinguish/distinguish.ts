@@ -126,13 +126,22 @@ function compareLevels(level: Level, other: Level): number {
 
 /**
  * Removes each sample whose runs are a prefix of another sample's runs. This happens when a study is rerun with more
- * repetitions.
+ * repetitions, or by a version that records more outcomes.
  */
 export function withoutContained(samples: readonly Sample[]): Sample[] {
-  const sampleKey = ({ conditions, algorithm, parameters, settings, seed }: Sample) =>
-    JSON.stringify([conditionsKey(conditions), algorithm, parameters, settings, seed]);
+  const sampleKey = ({ conditions, algorithm, parameters, settings, seed, correctedIn }: Sample) =>
+    JSON.stringify([
+      conditionsKey({ ...conditions, fields: { ...conditions.fields, rules: `${correctedIn}` } }),
+      algorithm,
+      parameters,
+      { ...settings, rules: correctedIn },
+      seed,
+    ]);
+  const rulesOf = ({ settings }: Sample) => Number(settings.rules ?? 1);
   const kept = [...Map.groupBy(samples, sampleKey).values()].flatMap((same) => {
-    const [largest, ...others] = same.toSorted((a, b) => b.runs.length - a.runs.length);
+    const [largest, ...others] = same.toSorted(
+      (a, b) => b.runs.length - a.runs.length || rulesOf(b) - rulesOf(a),
+    );
     const isContained = (sample: Sample) =>
       haveSameDraws(sample, largest) &&
       sample.runs.every((run, at) => isSameRun(run, largest.runs[at]));

@@ -6,6 +6,7 @@
 import type { OutcomeDimension, Subject } from '../../../simulation/record/outcome-declaration.ts';
 import type { TimedKind } from '../../../simulation/record/timed-outcomes.ts';
 import type { ComparedRun, Sample } from '../samples.ts';
+import type { Statistic } from '../statistic.ts';
 
 /** The fields of a sample that determine which claims it supports. */
 export interface Experiment extends Pick<Sample, 'settings'> {
@@ -20,12 +21,13 @@ export interface Experiment extends Pick<Sample, 'settings'> {
  */
 export interface Claim {
   /**
-   * These three fields are the same as in `Statistic`. `subject` also distinguishes a protocol's counter from a
+   * These four fields are the same as in `Statistic`. `subject` also distinguishes a protocol's counter from a
    * built-in outcome with the same name.
    */
   readonly outcome: string;
   readonly subject: Subject;
   readonly dimension: OutcomeDimension;
+  readonly kind: Statistic['kind'];
   /** A limit, in the outcome's unit, that the true value is claimed to be below or above. */
   readonly below?: number;
   readonly above?: number;
@@ -49,6 +51,7 @@ export interface Objection {
     | 'missed-fault'
     | 'cut-short'
     | 'incomplete'
+    | 'averaged'
     | 'idle'
     | 'diluted';
   /** A clause that says what went wrong in the runs. */

@@ -4,11 +4,11 @@
  */
 
 import { mean } from '../../../base/statistics/index.ts';
-import { retransmissionTimeout } from '../../../model/time/congestion.ts';
 import { DEFAULT_TAIL_MS, hasWindow } from '../../../model/time/settings.ts';
 import type { OutcomeName } from '../../../simulation/record/outcomes.ts';
 import { formatValue, percentText } from '../../answer/format.ts';
-import { endsAtRandom, hasFault, hasRecoveries } from '../../results/faults.ts';
+import { hasFault, hasRecoveries } from '../../results/faults.ts';
+import { countMissedDeadline, type LateDeliveries, poolsRuns, readDeliveries } from '../pooled.ts';
 import type { ComparedRun } from '../samples.ts';
 import {
   type Claim,
@@ -20,22 +20,10 @@ import {
 import { durationFlag, faultName, faultWindows, readWorkload, timeText } from './timeline.ts';
 
 /**
- * With an exchange protocol, assume that a node that missed an item can still receive it within this many periods, or
- * within `DEFAULT_TAIL_MS` if that is longer.
+ * The load counts only what nodes send while items are published. It is too low if a typical delivery takes more than
+ * this share of that time.
  */
-const SETTLING_PERIODS = 50;
-/**
- * The assumed interval of full-state syncs. Protocols that spread updates also sync their full state periodically
- * (every 30 to 60 s in memberlist), and the last deliveries happen in such a sync.
- */
-const SYNC_MS = 60_000;
-/**
- * When estimating how long retries can take, stop counting attempts once the probability that all of them are lost
- * falls to this value.
- */
-const NEGLIGIBLE_LOSS = 1e-4;
-/** The latency to assume if it is not constant. */
-const TYPICAL_LATENCY_MS = 100;
+const MAX_SPREADING_SHARE = 0.1;
 
 /** Returns an objection if a claim might turn out to be false in a longer run. */
 export function findCutShort(experiment: Experiment, claim: Claim): Objection | null {
@@ -60,13 +48,16 @@ function findUnsettledItems(experiment: Experiment, claim: Claim): Problem | nul
   const isTraffic = subject === 'item cost' || subject === 'traffic rate';
   // A lower bound is enough to show that the true value is above a limit.
   if (claim.above !== undefined || !(isTraffic || subject.startsWith('delivery'))) return null;
+  if (poolsRuns(claim)) return findUnwatched(experiment, claim);
+  if (claim.outcome === 'published') return null;
   const { runs, timedKind } = experiment;
   const incomplete = runs.filter((run) => missingShare(experiment, run) > 0);
   if ((isTraffic ? runs : incomplete).some((run) => isOverloaded(experiment, run)))
     return describeOverload(experiment, subject === 'traffic rate');
   const missing = mean(runs.map((run) => missingShare(experiment, run)));
   const isNegligible = claim.below === undefined && missing <= MISS_TOLERANCE;
-  if (subject === 'traffic rate' || isNegligible) return null;
+  if (subject === 'traffic rate') return findBurst(experiment, claim);
+  if (isNegligible) return null;
   const { items, lastItem, duration } = readWorkload(experiment);
   const stopped = incomplete.filter((run) => run.duration_ms! >= duration);
   // Checks whether nodes that were down would have received the rumor after coming back. If nothing was delivered, the
@@ -77,16 +68,14 @@ function findUnsettledItems(experiment: Experiment, claim: Claim): Problem | nul
     return {
       problem:
         'runs ended as soon as the nodes that were up agreed, before the nodes that were down came back',
-      fix: 'use --partition instead, because runs wait for partitioned nodes to reconnect',
+      fix: WAIT_FOR_NODES,
     };
   }
   // A run does not count as cut short if it would miss the limit on the delivered share even after all pending items
   // arrived.
   const allowed = claim.outcome === 'delivered' ? 1 - (claim.below ?? 1) : 0;
-  const sync = timedKind?.hasUpdates && claim.below !== undefined ? SYNC_MS : 0;
-  const settlingTimeForRun = (run: ComparedRun) => Math.max(sync, settlingTime(experiment, run));
   const unsettled = stopped.filter((run) => {
-    const pending = pendingShare(experiment, settlingTimeForRun(run));
+    const pending = pendingShare(experiment, settlingTime(experiment, run));
     return (
       pending > 0 &&
       (subject !== 'delivery share' || missingShare(experiment, run) - pending <= allowed)
@@ -94,12 +83,48 @@ function findUnsettledItems(experiment: Experiment, claim: Claim): Problem | nul
   });
   if (unsettled.length === 0) return null;
   const release = Math.max(lastItem, ...holdingFaults(experiment).map(({ until }) => until));
-  const settling = unsettled.reduce((max, run) => Math.max(max, settlingTimeForRun(run)), 0);
+  const settling = unsettled.reduce((max, run) => Math.max(max, settlingTime(experiment, run)), 0);
   return {
     problem: `runs ended at ${timeText(duration)} with ${percentText(1 - missing)} ${deliveredWord(experiment)}, while more items may still have been in transit`,
     fix: `use ${durationFlag(release + 3 * settling)}${timedKind?.isBroadcast ? ` --items ${items}` : ''}`,
   };
 }
+
+/**
+ * Objects to a share delivered in time if runs ended before the deadline of a missing delivery. A pooled quantile needs
+ * no such check, because it counts those deliveries as the latest. `checkDeadline` judges the limits on both.
+ */
+function findUnwatched(experiment: Experiment, claim: Claim): Problem | null {
+  if (claim.outcome !== 'delivered_in_time' || claim.below !== undefined) return null;
+  const counts = readDeliveries([experiment], claim).map(countMissedDeadline);
+  const deadline = Number(experiment.settings.deadline_ms);
+  return counts.some(({ pending }) => pending > 0)
+    ? describeUnwatched(experiment, counts, deadline)
+    : null;
+}
+
+/** Describes the missing deliveries that runs watched for less than `deadline` ms. */
+export function describeUnwatched(
+  experiment: Experiment,
+  counts: readonly LateDeliveries[],
+  deadline: number,
+): Problem {
+  const { items, lastItem, duration } = readWorkload(experiment);
+  const pending = counts.reduce((sum, count) => sum + count.pending, 0);
+  // Watched times are rounded down by up to 1 %.
+  const needed = lastItem + 1.01 * deadline;
+  const { isBroadcast } = experiment.timedKind!;
+  return {
+    problem: `runs ended with ${pending.toLocaleString('en-US')} missing ${pending === 1 ? 'delivery' : 'deliveries'} that they had watched for less than ${timeText(deadline)}`,
+    fix:
+      isBroadcast || needed > duration
+        ? `use ${durationFlag(needed)}${isBroadcast ? ` --items ${items}` : ''}`
+        : WAIT_FOR_NODES,
+  };
+}
+
+const WAIT_FOR_NODES =
+  'use --partition instead, because runs wait for partitioned nodes to reconnect';
 
 /** Returns the share of a run's (item, node) pairs that were neither delivered nor superseded. */
 export function missingShare({ timedKind }: Experiment, run: ComparedRun): number {
@@ -176,38 +201,26 @@ function describeOverload(experiment: Experiment, isRate: boolean): Problem {
   };
 }
 
-/** Returns how many milliseconds after publication an item may still arrive, unless a fault delays it. */
-function settlingTime(experiment: Experiment, run: ComparedRun): number {
-  const { settings } = experiment;
+/**
+ * Returns how many milliseconds after publication an item is assumed to be still in transit, unless a fault holds it.
+ * Later repairs cannot be foreseen: a question about them needs a deadline.
+ */
+function settlingTime({ settings }: Experiment, run: ComparedRun): number {
   const setting = (name: string) => Number(settings[`${name}_ms`] ?? 0);
-  return Math.max(
-    DEFAULT_TAIL_MS,
-    SETTLING_PERIODS * setting('period'),
-    retryTime(experiment),
-    setting('slow_delay') + setting('pause_length') + 2 * (run.max_ms ?? setting('latency')),
-  );
+  const delays = setting('slow_delay') + setting('pause_length');
+  return Math.max(DEFAULT_TAIL_MS, delays + 2 * (run.max_ms ?? setting('latency')));
 }
 
-/** Returns how many milliseconds a write that is still being retried at the end of a run may need to succeed. */
-function retryTime(experiment: Experiment): number {
-  const {
-    loss,
-    latency_ms: latency = TYPICAL_LATENCY_MS,
-    stream_timeout_ms = 0,
-  } = experiment.settings;
-  const timeout = Number(stream_timeout_ms);
-  const firstWait = retransmissionTimeout(2000 * Number(latency)) / 1000;
-  // The retry delay doubles with each attempt. Without loss, the first attempt after an outage therefore succeeds, and
-  // it comes within about half the stream timeout.
-  const afterOutage = loss ? timeout : Math.min(timeout, timeout / 2 + firstWait);
-  const { duration } = readWorkload(experiment);
-  const endsLate = faultWindows(experiment).some(
-    ({ fault, from, until }) =>
-      (fault === 'join' ? from : until < Infinity ? until : -Infinity) > duration - afterOutage,
-  );
-  if (endsLate || endsAtRandom(experiment)) return afterOutage;
-  const attempts = Math.log(NEGLIGIBLE_LOSS) / Math.log(Number(loss ?? 0));
-  return Math.min(timeout, firstWait * 2 ** attempts);
+/** Objects to a load that is too low because publishing ended while most items were still spreading. */
+function findBurst(experiment: Experiment, { outcome }: Claim): Problem | null {
+  if (outcome !== 'load_bytes_per_s' || !experiment.timedKind!.isBroadcast) return null;
+  const { items, interval } = readWorkload(experiment);
+  const time = mean(experiment.runs.flatMap((run) => run.delivery_p50_ms ?? []));
+  if (items < 2 || interval === 0 || !(time > MAX_SPREADING_SHARE * items * interval)) return null;
+  return {
+    problem: `items were published for only ${timeText(items * interval)}, and took ${formatValue(time, { dimension: 'time' })} to arrive, so the load misses much of their traffic`,
+    fix: `use --items ${Math.ceil((2 * time) / MAX_SPREADING_SHARE / interval)}, or use the outcome bytes_per_item`,
+  };
 }
 
 /** Returns the faults that can block items for as long as the fault lasts. */

@@ -4,6 +4,7 @@ import { mean } from '../../../base/statistics/index.ts';
 import { DEFAULT_TAIL_MS } from '../../../model/time/settings.ts';
 import type { OutcomeName } from '../../../simulation/record/outcomes.ts';
 import { hasRecoveries } from '../../results/faults.ts';
+import { poolsRuns } from '../pooled.ts';
 import type { Claim, Experiment, Objection } from './claim.ts';
 import {
   type FaultWindow,
@@ -47,6 +48,8 @@ function meanValue({ runs }: Experiment, { outcome }: Claim): number {
  */
 export function findIdleTail(experiment: Experiment, claim: Claim): Objection | null {
   const { outcome, below = Infinity, above = 0, standard } = claim;
+  // The load leaves out the idle time, and `checkCounterpart` holds a limit on `bytes_per_s` against it.
+  if (outcome === 'load_bytes_per_s' || (outcome === 'bytes_per_s' && !standard)) return null;
   const isRate = claim.subject === 'traffic rate';
   const hasUpkeep = outcome === 'bytes_per_item' && experiment.timedKind?.views !== undefined;
   const active = isRate || hasUpkeep ? activeShare(experiment, claim) : null;
@@ -92,7 +95,9 @@ export function findDilutedFault(experiment: Experiment, claim: Claim): Objectio
   const { outcome, below = Infinity, above = -Infinity, standard } = claim;
   const { subject } = claim;
   const isAboutAlarms = subject === 'alarms';
-  const isMeanOverRun = isAboutAlarms || subject === 'delivery time' || outcome === 'delivered';
+  const isShare = outcome === 'delivered' || outcome === 'delivered_in_time';
+  const isMeanOverRun =
+    isAboutAlarms || isShare || (subject === 'delivery time' && !poolsRuns(claim));
   const window =
     experiment.timedKind?.isBroadcast &&
     isMeanOverRun &&
@@ -100,8 +105,7 @@ export function findDilutedFault(experiment: Experiment, claim: Claim): Objectio
   if (!window) return null;
   const { share, from, until } = window;
   const value = meanValue(experiment, claim);
-  const couldFlip =
-    outcome === 'delivered' ? 1 - (1 - value) / share < above : value / share > below;
+  const couldFlip = isShare ? 1 - (1 - value) / share < above : value / share > below;
   const isUnequal =
     isAboutAlarms && value > 0 && share < MIN_ACTIVE_SHARE * (standard?.activeShare ?? 0);
   if (!isUnequal && !(share < MIN_AFFECTED_SHARE && couldFlip)) return null;

@@ -1,6 +1,8 @@
 /** Detects round-based runs that look fast and cheap only because they end as soon as the running nodes agree. */
 import { hasFault } from '../../results/faults.ts';
+import type { ComparedRun } from '../samples.ts';
 import type { Claim, Experiment, Objection } from './claim.ts';
+import { faultWindows } from './timeline.ts';
 
 /**
  * If runs ended early, objects to a claim that rounds or messages stay below a limit. Runs end early if the rumor was
@@ -9,12 +11,10 @@ import type { Claim, Experiment, Objection } from './claim.ts';
 export function findEarlyEnd(experiment: Experiment, claim: Claim): Objection | null {
   const { settings, runs, timedKind } = experiment;
   const isLimited = claim.below !== undefined && ['rounds', 'messages'].includes(claim.dimension);
-  // A custom end rule already specifies how many nodes are enough.
-  const hasCustomEnd = Object.keys(settings).some((name) => /^(until|interest)_/.test(name));
   if (
     timedKind ||
     !isLimited ||
-    hasCustomEnd ||
+    hasCustomEnd(experiment) ||
     claim.acceptsMisses ||
     settings.aggregate === 'mean'
   )
@@ -30,12 +30,40 @@ export function findEarlyEnd(experiment: Experiment, claim: Claim): Objection | 
       fix: `wait for them with --until all, ${orLimit}`,
     };
   }
-  const uninformed = settings.aggregate === 'maximum' ? 0 : 1;
-  const lost = partial.filter((run) => settings.start === 'source' && run.value === uninformed);
+  const lost = partial.filter((run) => hasLostRumor(experiment, run));
   if (lost.length === 0) return null;
   return {
     reason: 'incomplete',
     problem: `${lost.length} of ${runs.length} runs lost the rumor, and so ended early`,
     fix: `start the rumor at more --sources, ${orLimit}`,
   };
+}
+
+/** Checks whether an end rule or a loss of interest already specifies how many nodes are enough. */
+function hasCustomEnd({ settings }: Experiment): boolean {
+  return Object.keys(settings).some((name) => /^(until|interest)_/.test(name));
+}
+
+function hasLostRumor({ settings }: Experiment, run: ComparedRun): boolean {
+  return settings.start === 'source' && run.value === (settings.aggregate === 'maximum' ? 0 : 1);
+}
+
+/**
+ * Returns the share of the surviving nodes that have the right value at the end of a round-based run. A run counts as
+ * complete if the nodes that are up agree on the best value that is left, unless that means that a rumor was lost. A
+ * run that was stopped at the round limit counts as complete too, because its rounds are only a lower bound anyway.
+ */
+export function informedShare(experiment: Experiment, run: ComparedRun): number {
+  const { settings, conditions } = experiment;
+  const { reached = 1, converged, cut_off: cutOff } = run;
+  if (hasCustomEnd(experiment) || !(converged || cutOff)) return 1;
+  if (settings.aggregate !== 'mean' && !cutOff) return Number(!hasLostRumor(experiment, run));
+  const [crash] = faultWindows(experiment).filter(({ fault }) => fault === 'crash');
+  const isGone =
+    crash &&
+    crash.meanWait === undefined &&
+    !('crash_recover' in settings) &&
+    crash.from <= run.num_rounds!;
+  const surviving = isGone ? 1 - crash.nodes / conditions.nodes! : 1;
+  return surviving > 0 ? Math.min(1, reached / surviving) : 0;
 }

@@ -7,8 +7,10 @@ import { faultName, faultWindows, readWorkload } from './timeline.ts';
 /**
  * Returns the caveats for a limit that is met. Each is a clause that names a property of the workload on which meeting
  * the limit depends.
+ *
+ * @param isMean whether the limit holds only for a mean over the items
  */
-export function findProvisos(experiment: Experiment, claim: Claim): string[] {
+export function findProvisos(experiment: Experiment, claim: Claim, isMean: boolean): string[] {
   const { timedKind } = experiment;
   const { items, interval } = readWorkload(experiment);
   if (!timedKind?.isBroadcast || items === 0) return [];
@@ -17,8 +19,9 @@ export function findProvisos(experiment: Experiment, claim: Claim): string[] {
     return [
       'nodes notice crashes when they send items, so without items (--items 0), detection may take much longer',
     ];
-  if (items === 1 || (subject !== 'delivery time' && claim.outcome !== 'delivered')) return [];
-  const provisos = faultWindows(experiment).flatMap((window) => {
+  if (items === 1 || (subject !== 'delivery time' && !claim.outcome.startsWith('delivered')))
+    return [];
+  const provisos = (isMean ? faultWindows(experiment) : []).flatMap((window) => {
     const { from, until, meanWait } = window;
     const lead = `the limit applies to the mean over ${items} items`;
     if (meanWait !== undefined)

@@ -6,11 +6,12 @@
 
 import { mean } from '../../../base/statistics/index.ts';
 import { percentText } from '../../answer/format.ts';
+import { poolsRuns } from '../pooled.ts';
 import { explainInapplicable } from '../protocol-descriptions.ts';
 import { type Claim, type Experiment, MISS_TOLERANCE, type Objection } from './claim.ts';
 import { deliveredWord, findCutShort, missingShare } from './cut-short.ts';
 import { activeShare, findDilutedFault, findIdleTail } from './dilution.ts';
-import { findEarlyEnd } from './early-end.ts';
+import { findEarlyEnd, informedShare } from './early-end.ts';
 import { findMissedFault } from './missed-fault.ts';
 
 /**
@@ -78,15 +79,17 @@ function findInapplicable(experiment: Experiment, { outcome }: Claim): Objection
 
 /**
  * Returns how complete the runs were, as a mean share. For a claim about detection, this is the share of crashes that
- * were detected. Otherwise, it is the share of (item, node) pairs that were delivered or superseded.
+ * were detected. In rounds, it is `informedShare`. Otherwise, it is the share of (item, node) pairs that were delivered
+ * or superseded.
  */
 function completeShare(experiments: readonly Experiment[], claim: Claim): number {
   const isAboutCrashes = claim.subject === 'detection';
   return mean(
     experiments.flatMap((experiment) =>
-      experiment.runs.map((run) =>
-        isAboutCrashes ? (run.detected ?? 1) : 1 - missingShare(experiment, run),
-      ),
+      experiment.runs.map((run) => {
+        if (experiment.timedKind === undefined) return informedShare(experiment, run);
+        return isAboutCrashes ? (run.detected ?? 1) : 1 - missingShare(experiment, run);
+      }),
     ),
   );
 }
@@ -96,12 +99,12 @@ function completeShare(experiments: readonly Experiment[], claim: Claim): number
  * looks faster and cheaper.
  */
 function findIncomplete(experiments: readonly Experiment[], claim: Claim): Objection | null {
-  const { outcome, dimension, below, standard, acceptsMisses } = claim;
-  const { subject } = claim;
+  if (experiments[0].timedKind === undefined) return findUninformed(experiments, claim);
+  const { subject, dimension, below, standard, acceptsMisses } = claim;
   const isAboutCrashes = subject === 'detection' && dimension === 'time';
   const benefitsFromMisses =
     isAboutCrashes || ['delivery time', 'item cost', 'traffic rate'].includes(subject);
-  if (!benefitsFromMisses || acceptsMisses) return null;
+  if (!benefitsFromMisses || acceptsMisses || poolsRuns(claim)) return null;
   const share = completeShare(experiments, claim);
   const [name, percentage] = [isAboutCrashes ? 'detected' : 'delivered', percentText(share)];
   const verb = isAboutCrashes ? name : deliveredWord(experiments[0]);
@@ -113,11 +116,26 @@ function findIncomplete(experiments: readonly Experiment[], claim: Claim): Objec
       fix: `compare by --outcome ${name} instead, or specify what share is enough, as in ${example}`,
     };
   }
-  const tolerance = outcome === 'max_ms' ? 0 : MISS_TOLERANCE;
-  if (subject !== 'delivery time' || below === undefined || share >= 1 - tolerance) return null;
+  if (subject !== 'delivery time' || below === undefined || share >= 1 - MISS_TOLERANCE)
+    return null;
   return {
     reason: 'incomplete',
-    problem: `${percentage} were ${verb}, and delivery times ignore whatever was not delivered`,
+    problem: `${percentage} were ${verb}, and this mean ignores whatever was not delivered`,
     fix: `specify what share is enough, as in ${example}`,
+  };
+}
+
+/** Like `findIncomplete`, for rounds: nodes that agree on a wrong value, or on having no rumor, finish early. */
+function findUninformed(experiments: readonly Experiment[], claim: Claim): Objection | null {
+  const { dimension, below, standard, acceptsMisses } = claim;
+  if (acceptsMisses || !['rounds', 'messages'].includes(dimension)) return null;
+  const needed = standard?.completeShare ?? (below === undefined ? 0 : 1);
+  if (completeShare(experiments, claim) >= needed - MISS_TOLERANCE) return null;
+  const reached = mean(experiments.flatMap(({ runs }) => runs.map((run) => run.reached ?? 1)));
+  const value = experiments[0].settings.aggregate === 'mean' ? 'right mean' : 'final value';
+  return {
+    reason: 'incomplete',
+    problem: `only ${percentText(reached)} of the nodes end with the ${value} (reached)`,
+    fix: 'compare by --outcome reached instead, or specify how many nodes are enough by using --require with the outcome "reached"',
   };
 }

@@ -20,6 +20,8 @@ export interface Workload {
 export interface FaultWindow {
   /** The fault's field name in `faults`, which is also the name of its flag. */
   readonly fault: string;
+  /** How many nodes it selects. */
+  readonly nodes: number;
   readonly from: number;
   /** Infinity if the fault specifies no end. */
   readonly until: number;
@@ -49,6 +51,7 @@ export function faultWindows(experiment: Experiment): FaultWindow[] {
     const upTime = rate ? (timedKind ? 1000 : 1) / rate : (field('session_mean') ?? field('every'));
     return {
       fault,
+      nodes,
       from: field('at') ?? field('from') ?? 0,
       until: field('until') ?? Infinity,
       meanWait: upTime && upTime / nodes,

@@ -119,7 +119,7 @@ export function leadSentences(
     if (known === 1) return `${capitalized(where)}, only ${names[0]} has ${value}.`;
     const who =
       needed > 0
-        ? `${listText(names)} ${names.length > 1 ? 'each ' : ''}${is} in these runs, but a significance test needs at least ${needed} runs`
+        ? `${listText(names)} ${names.length > 1 ? 'each ' : ''}${is} in these runs${needed < Infinity ? `, but a significance test needs at least ${needed} runs` : ''}`
         : names.length === 1
           ? `${names[0]} ${is}`
           : `${listText(names)} may each ${may}: these runs show no significant difference`;
@@ -153,7 +153,7 @@ function compareInPlace(
     .sort((a, b) => (statistic.lessIsBetter ? 1 : -1) * (a.value! - b.value!));
   if (all.length < 2 || ranked.length === 0 || statistic.lessIsBetter === null) return null;
   const level = bonferroniLevel(ranked.length - 1);
-  const minRuns = minRunsForTest(statistic, level);
+  const minRuns = minRunsForTest(statistic, level, ranked.flatMap(samplesIn));
   const isTested = ranked.every(({ runs }) => runs >= minRuns);
   const leaders = findLeaders([...ranked.keys()], (first, other) =>
     isTested

@@ -80,6 +80,8 @@ const INTERVALS = {
   mean: "based on Student's t distribution",
   share: 'exact binomial intervals (Clopper and Pearson 1934)',
   quantile: 'exact, from order statistics',
+  pooled:
+    'found by inverting a betting test for bounded means (Waudby-Smith and Ramdas 2024), with runs as the independent unit',
 };
 
 /**
@@ -88,7 +90,8 @@ const INTERVALS = {
  */
 function intervalsText({ kind }: Statistic, estimates: readonly Estimate[]): string | false {
   const has = estimates.some(({ interval }) => interval !== null);
-  return has && kind !== 'rate' && `95 % confidence intervals of ${kind}s are ${INTERVALS[kind]}.`;
+  if (!has || kind === 'rate' || kind === 'maximum') return false;
+  return `95 % confidence intervals of ${kind === 'pooled' ? 'pooled outcome' : kind}s are ${INTERVALS[kind]}.`;
 }
 
 const LIMIT_TESTS = {
@@ -96,6 +99,7 @@ const LIMIT_TESTS = {
   rate: 'Poisson bound, widened if the runs show that events come in clusters',
   share: 'exact binomial test',
   quantile: 'exact binomial test',
+  pooled: 'betting test for the share of late deliveries (Waudby-Smith and Ramdas 2024)',
 };
 
 function choiceMethods({ requirements, cost, outcome, cases }: Choice): string {
@@ -110,9 +114,10 @@ function choiceMethods({ requirements, cost, outcome, cases }: Choice): string {
       outcome,
       all.map((candidate) => candidate.outcome),
     ),
-    ...requirements.map(
-      ({ text, statistic }) =>
-        `The requirement ${text} was tested by a one-sided ${LIMIT_TESTS[statistic.kind]}.`,
+    ...requirements.map(({ text, statistic }) =>
+      statistic.kind === 'maximum'
+        ? `The requirement ${text} is met if no run exceeded it.`
+        : `The requirement ${text} was tested by a one-sided ${LIMIT_TESTS[statistic.kind]}.`,
     ),
     assuming.length > 0 &&
       `For ${listText(assuming)}, the test assumes that there are no rare outliers far beyond the observed values.`,

@@ -42,7 +42,7 @@ export function questionOptions(command: Command): Command {
     .optionsGroup('Question:')
     .option(
       '--outcome <name>',
-      'the outcome to compare, such as "rounds", "messages", "residue" or "reached_all"; timed simulations have outcomes such as "p99_ms", "delivered" or "bytes_per_item"; to compare a quantile over the runs instead of the mean, append :median or :p90, as in rounds:p90 (default: "rounds"; with --interest, "residue"; in a timed simulation, "mean_ms"; for membership protocols, an outcome that suits the faults)',
+      'the outcome to compare, such as "rounds", "messages", "residue" or "reached_all"; timed simulations have outcomes such as "delivery_p99_ms", "delivered" or "bytes_per_item"; to compare a quantile over the runs instead of the mean, append :median or :p90, as in rounds:p90 (default: "rounds"; with --interest, "residue"; in a timed simulation, "mean_ms"; with --deadline, "delivered_in_time"; for membership protocols, an outcome that suits the faults)',
     )
     .option(
       '--by <setting>',
@@ -55,7 +55,7 @@ export function questionOptions(command: Command): Command {
     )
     .option(
       '--require <limit,…>',
-      "find the cheapest combination that meets this limit with 95 % confidence; for example, 'rounds<=20' or 'false_deaths<0.001' (upper limit), 'reached_all>=0.99' (lower limit), 'rounds:p99<=30' (quantile) or 'p99_ms<=0.5s' (with a unit); repeat the flag for several limits",
+      "find the cheapest combination that meets this limit with 95 % confidence; for example, 'rounds<=20' or 'false_deaths<0.001' (upper limit), 'reached_all>=0.99' (lower limit), 'rounds:p99<=30' (quantile) or 'delivery_p99_ms<=0.5s' (with a unit); repeat the flag for several limits",
       listFlag,
     )
     .option(

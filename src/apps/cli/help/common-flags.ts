@@ -17,7 +17,7 @@ export const SIMULATION_FLAGS = {
 
 /** The most used flags of comparisons. */
 export const COMPARISON_FLAGS = {
-  '--outcome': 'what to compare: rounds, p99_ms, …',
+  '--outcome': 'what to compare: rounds, delivery_p99_ms, …',
   '--by': 'the setting to plot the outcome against',
   '--require': "cheapest choice that meets 'rounds<=20'",
   '--report': 'write an HTML report with figures',

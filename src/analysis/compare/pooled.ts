@@ -1,0 +1,187 @@
+/** Reads the delivery times of runs from their histograms, for the statistics that pool the deliveries of all runs. */
+import { inputError } from '../../base/errors/index.ts';
+import {
+  countDelays,
+  countIn,
+  type Delays,
+  delayQuantile,
+  delayQuantileInterval,
+  type Interval,
+  type LateCount,
+  lateShareInterval,
+  parseDelays,
+  poolDelays,
+  surroundingEdges,
+} from '../../base/statistics/index.ts';
+import { hasOutcome } from '../../simulation/record/outcomes.ts';
+import { settingAmount } from '../answer/format.ts';
+import type { ComparedRun, Sample } from './samples.ts';
+import type { Statistic } from './statistic.ts';
+import type { Experiment } from './support/claim.ts';
+import { readWorkload } from './support/timeline.ts';
+
+/** The deliveries of a run in which at least one was expected. */
+export interface RunDeliveries {
+  readonly run: ComparedRun;
+  readonly delays: Delays;
+  /** In milliseconds; NaN if the run has no deadline. */
+  readonly deadline: number;
+}
+
+/** A run's deliveries, judged by a time limit. `late` includes `pending`. */
+export interface LateDeliveries extends LateCount {
+  /** The missing deliveries that the run did not watch until the limit, so that they might still have met it. */
+  readonly pending: number;
+}
+
+const parsed = new WeakMap<ComparedRun, Delays>();
+
+function delaysOf(run: ComparedRun): Delays {
+  if (!parsed.has(run)) parsed.set(run, parseDelays(run.delivery_histogram!)!);
+  return parsed.get(run)!;
+}
+
+/** Checks whether a statistic is computed from the deliveries of all runs together, and not from a value per run. */
+export function poolsRuns({ kind }: Partial<Pick<Statistic, 'kind'>>): boolean {
+  return kind === 'pooled' || kind === 'maximum';
+}
+
+/** Returns the runs in which a delivery was expected. The list is empty unless all runs record the outcome. */
+export function readDeliveries(
+  experiments: readonly Experiment[],
+  { outcome }: Pick<Statistic, 'outcome'>,
+): RunDeliveries[] {
+  if (!experiments.every((experiment) => hasOutcome(experiment, outcome))) return [];
+  return experiments.flatMap(({ runs, settings }) =>
+    runs
+      .filter((run) => run.delivery_histogram)
+      .map((run) => ({ run, delays: delaysOf(run), deadline: Number(settings.deadline_ms) })),
+  );
+}
+
+/**
+ * Returns the share of a run's deliveries that one item accounts for. A slow source or a badly timed fault delays a
+ * whole item, so tests allow for an unseen run with one more late item.
+ */
+export function itemShare(experiments: readonly Experiment[]): number {
+  return 1 / Math.min(...experiments.map((experiment) => readWorkload(experiment).items));
+}
+
+/** Counts the deliveries that took longer than `limit` ms or, if `isStrict`, at least that long. */
+export function countLate(
+  { delays }: RunDeliveries,
+  limit: number,
+  isStrict = false,
+): LateDeliveries {
+  const total = countDelays(delays);
+  const inTime = countIn(delays.arrived, (time) => (isStrict ? time < limit : time <= limit));
+  return { total, late: total - inTime, pending: countIn(delays.missing, (time) => time < limit) };
+}
+
+/** Counts the deliveries that missed the run's deadline. The run's own count is exact, unlike its histogram. */
+export function countMissedDeadline(deliveries: RunDeliveries): LateDeliveries {
+  const { total, pending } = countLate(deliveries, deliveries.deadline);
+  return { total, pending, late: total - Math.round(total * deliveries.run.delivered_in_time!) };
+}
+
+/** Returns the value of a pooled statistic. Null if there are no runs, or if it falls on a missing delivery. */
+export function pooledValue(
+  runs: readonly RunDeliveries[],
+  { probability }: Statistic,
+): number | null {
+  if (runs.length === 0) return null;
+  if (probability !== null)
+    return delayQuantile(poolDelays(runs.map(({ delays }) => delays)), probability);
+  const counts = runs.map(countMissedDeadline);
+  const sum = (field: keyof LateCount) => counts.reduce((all, count) => all + count[field], 0);
+  return (sum('total') - sum('late')) / sum('total');
+}
+
+/** Returns the confidence interval of a pooled quantile or share. An end of a quantile's interval can be infinite. */
+export function pooledInterval(
+  experiments: readonly Experiment[],
+  statistic: Statistic,
+  level: number,
+): Interval {
+  const [runs, jump] = [readDeliveries(experiments, statistic), itemShare(experiments)];
+  const { probability } = statistic;
+  if (probability !== null)
+    return delayQuantileInterval(
+      runs.map(({ delays }) => delays),
+      probability,
+      jump,
+      level,
+    );
+  const { low, high } = lateShareInterval(runs.map(countMissedDeadline), jump, level);
+  return { low: 1 - high, high: 1 - low };
+}
+
+/** The items of a set of runs that were never published. */
+export interface Unpublished {
+  /** The number of such items, and of the runs that have any. */
+  readonly items: number;
+  readonly runs: number;
+  /** The share of the other items' expected deliveries that happened or were superseded. Null if there are none. */
+  readonly delivered: number | null;
+}
+
+/** Returns the items that were never published. Null if there are none, or if the runs do not record them. */
+export function countUnpublished(experiments: readonly Experiment[]): Unpublished | null {
+  const counts = experiments
+    .filter((experiment) => hasOutcome(experiment, 'published'))
+    .flatMap((experiment) =>
+      experiment.runs.map((run) =>
+        Math.round((1 - run.published!) * readWorkload(experiment).items),
+      ),
+    )
+    .filter((count) => count > 0);
+  if (counts.length === 0) return null;
+  const runs = readDeliveries(experiments, { outcome: 'delivery_max_ms' });
+  const delays = poolDelays(runs.map((run) => run.delays));
+  return {
+    items: counts.reduce((sum, count) => sum + count),
+    runs: counts.length,
+    delivered: runs.length === 0 ? null : countIn(delays.arrived) / countDelays(delays),
+  };
+}
+
+/**
+ * Gives stored samples a deadline in milliseconds, and computes `delivered_in_time` from their histograms. Samples
+ * without histograms get only the deadline.
+ *
+ * @throws GossipError `input` if the deadline lies between two edges of the histograms
+ */
+export function withDeadline(samples: readonly Sample[], deadline: number): Sample[] {
+  const edges = surroundingEdges(deadline);
+  return samples.map((sample) => {
+    const { timedKind, settings, conditions } = sample;
+    if (timedKind === undefined || timedKind.isWithoutItems || settings.deadline_ms === deadline)
+      return sample;
+    if (edges[0] !== edges[1]) {
+      const [below, above] = edges.map((edge) => settingAmount(edge, 'ms'));
+      throw inputError(
+        `--deadline ${settingAmount(deadline, 'ms')}: stored delivery times are accurate to 1 %: use ${below} or ${above}, or simulate again with this deadline`,
+      );
+    }
+    const { addedOutcomes = [] } = timedKind;
+    const hasHistograms = hasOutcome(sample, 'delivery_max_ms');
+    const judge = (run: ComparedRun): ComparedRun => {
+      const { late, total } = countLate({ run, delays: delaysOf(run), deadline }, deadline);
+      return { ...run, delivered_in_time: total === 0 ? null : (total - late) / total };
+    };
+    return {
+      ...sample,
+      settings: { ...settings, deadline_ms: deadline },
+      conditions: {
+        ...conditions,
+        fields: { ...conditions.fields, deadline: settingAmount(deadline, 'ms') },
+      },
+      timedKind: {
+        ...timedKind,
+        hasDeadline: true,
+        addedOutcomes: hasHistograms ? [...addedOutcomes, 'delivered_in_time'] : addedOutcomes,
+      },
+      runs: hasHistograms ? sample.runs.map(judge) : sample.runs,
+    };
+  });
+}
