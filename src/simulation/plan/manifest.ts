@@ -102,10 +102,10 @@ const timedKind: z.ZodType<TimedKind> = z.strictObject({
   hasBacklog: z.literal(true).optional(),
   hasUpdates: z.literal(true).optional(),
   hasDeadline: z.literal(true).optional(),
-  addedOutcomes: z.array(column).max(1000).optional(),
   kinds: z.array(column).max(1000),
   counters: createMapSchema(200, z.string(), 1000),
   description: storedDescriptionSchema.optional(),
+  addedOutcomes: z.array(column).max(1000).optional(),
 });
 
 /** Format 1, the oldest manifest format. Each run is stored in separate objects, and no convergence curve is stored. */
