@@ -1,5 +1,4 @@
 import { GossipError, inputError } from '../../base/errors/index.ts';
-import { hasOutcome } from '../../simulation/record/outcomes.ts';
 import { type Choice, type ChoiceRequest, computeChoice } from './choice/choice.ts';
 import { PLAIN_TEXTS } from './combination.ts';
 import { type ComparedGraph, compareOnGraph } from './compared-graph.ts';
@@ -9,6 +8,7 @@ import { withNames } from './distinguish/names.ts';
 import { type ComparedBy, groupSamples, resolveBaseline } from './groups.ts';
 import { kindOf } from './kinds/index.ts';
 import { leavingOutLate, withoutLate } from './late-runs.ts';
+import { readDeliveries } from './pooled.ts';
 import type { Sample } from './samples.ts';
 import { findSlowdowns, type Slowdown } from './slowdowns.ts';
 import { defaultStatistic } from './statistic.ts';
@@ -148,7 +148,8 @@ function compareWithoutLateRuns(given: readonly Sample[], request: ComparisonReq
   const { ranking, control } = rank(samples, request);
   const choice = computeChoice(samples, request);
   // A deadline is a question about the share that meets it.
-  const hasDeadline = !choice && samples.every((sample) => hasOutcome(sample, 'delivered_in_time'));
+  const hasDeadline =
+    !choice && readDeliveries(samples, { outcome: 'delivered_in_time' }).length > 0;
   const by = hasDeadline
     ? { ...request, outcome: request.outcome ?? 'delivered_in_time' }
     : request;

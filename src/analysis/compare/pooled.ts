@@ -15,6 +15,7 @@ import {
 } from '../../base/statistics/index.ts';
 import { hasOutcome } from '../../simulation/record/outcomes.ts';
 import { settingAmount } from '../answer/format.ts';
+import { FAULTS, hasFault } from '../results/faults.ts';
 import type { ComparedRun, Sample } from './samples.ts';
 import type { Statistic } from './statistic.ts';
 import type { Experiment } from './support/claim.ts';
@@ -60,11 +61,17 @@ export function readDeliveries(
 }
 
 /**
- * Returns the share of a run's deliveries that one item accounts for. A slow source or a badly timed fault delays a
- * whole item, so tests allow for an unseen run with one more late item.
+ * Returns the share of a run's deliveries that one stroke of bad luck may delay. Tests allow for an unseen run with
+ * that many more late deliveries. A slow source or a badly timed fault delays one item. But if the publishers are fixed
+ * and a fault may hit them, it can delay all items.
  */
-export function itemShare(experiments: readonly Experiment[]): number {
-  return 1 / Math.min(...experiments.map((experiment) => readWorkload(experiment).items));
+export function outlierShare(experiments: readonly Experiment[]): number {
+  const shares = experiments.map((experiment) => {
+    const isExposed =
+      (experiment.settings.source ?? 'random') !== 'random' && hasFault(experiment, ...FAULTS);
+    return isExposed ? 1 : 1 / readWorkload(experiment).items;
+  });
+  return Math.max(...shares);
 }
 
 /** Counts the deliveries that took longer than `limit` ms or, if `isStrict`, at least that long. */
@@ -103,7 +110,7 @@ export function pooledInterval(
   statistic: Statistic,
   level: number,
 ): Interval {
-  const [runs, jump] = [readDeliveries(experiments, statistic), itemShare(experiments)];
+  const [runs, jump] = [readDeliveries(experiments, statistic), outlierShare(experiments)];
   const { probability } = statistic;
   if (probability !== null)
     return delayQuantileInterval(

@@ -12,7 +12,7 @@ import {
 } from '../../base/statistics/index.ts';
 import { bonferroniLevel, differenceProbability, haveSameDraws } from './contrast.ts';
 import { estimate } from './estimate.ts';
-import { itemShare, pooledInterval } from './pooled.ts';
+import { outlierShare, pooledInterval } from './pooled.ts';
 import type { Sample } from './samples.ts';
 import { type Statistic, valuesIn } from './statistic.ts';
 
@@ -134,7 +134,7 @@ export function minRunsForTest(
   if (isTestedByMeans(statistic)) return MIN_VALUES_FOR_INTERVAL;
   if (kind === 'maximum') return Infinity;
   if (kind === 'pooled') {
-    const needed = minRunsForQuantile(probability!, itemShare(samples), 1 - level);
+    const needed = minRunsForQuantile(probability!, outlierShare(samples), 1 - level);
     return Math.max(MIN_VALUES_FOR_INTERVAL, needed);
   }
   if (kind === 'rate') return 1;

@@ -55,16 +55,16 @@ test('a protocol that delivers less never wins by time', () => {
 });
 
 test('a choice says what the cheapest leaves undelivered, and a limit on that excludes it', () => {
-  const loose = compare([HASTY, THOROUGH], { require: ['p99_ms<=1s'] });
+  const loose = compare([HASTY, THOROUGH], { require: ['p99_ms:mean<=1s'] });
   assert.is(loose.choice.cost.name, 'bytes_per_item');
   assert.match(conclusionsOf(loose)[0], 'No verdict for hasty: 60 % were delivered');
-  const lenient = compare([HASTY, THOROUGH], { require: ['p99_ms<=1s', 'delivered>=0.2'] });
+  const lenient = compare([HASTY, THOROUGH], { require: ['p99_ms:mean<=1s', 'delivered>=0.2'] });
   assert.match(saidOf(lenient), /hasty meets .* The chosen combination delivered 60 %/);
   assert.equal(
     tablesOf(loose)[0].rows.map((cells) => cells[1]),
     ['60 %', '100 %'],
   );
-  const strict = compare([HASTY, THOROUGH], { require: ['p99_ms<=1s', 'delivered>=0.999'] });
+  const strict = compare([HASTY, THOROUGH], { require: ['p99_ms:mean<=1s', 'delivered>=0.999'] });
   assert.equal(
     strict.choice.cases[0].candidates.map(({ verdict }) => verdict),
     ['fails', 'meets'],

@@ -189,7 +189,7 @@ export function columnNotes(
       columns.some(
         ({ statistic }) => statistic.kind === 'pooled' && statistic.probability !== null,
       ) &&
-        'A quantile of deliveries has an interval only if there are enough runs and items; p99 needs about 500 items in all. A maximum has none.',
+        'A quantile of deliveries has an interval only if there are enough runs and items; p99 needs about 500 items in all, or as many runs if a fault may hit a fixed publisher. A maximum has none.',
     ),
   ];
 }

@@ -5,8 +5,8 @@ import { type LateCount, type ShareTest, testLateShare } from '../../../base/sta
 import {
   countLate,
   countMissedDeadline,
-  itemShare,
   type LateDeliveries,
+  outlierShare,
   readDeliveries,
 } from '../pooled.ts';
 import type { Sample } from '../samples.ts';
@@ -58,7 +58,7 @@ export function checkDeadline(
         isWithin ? counts : certain,
         isWithin ? 'below' : 'above',
         1 - onTime,
-        itemShare(samples),
+        outlierShare(samples),
       ),
   };
 }

@@ -7,7 +7,7 @@ import { mean } from '../../../base/statistics/index.ts';
 import { DEFAULT_TAIL_MS, hasWindow } from '../../../model/time/settings.ts';
 import type { OutcomeName } from '../../../simulation/record/outcomes.ts';
 import { formatValue, percentText } from '../../answer/format.ts';
-import { hasFault, hasRecoveries } from '../../results/faults.ts';
+import { endsAtRandom, hasFault, hasRecoveries } from '../../results/faults.ts';
 import { countMissedDeadline, type LateDeliveries, poolsRuns, readDeliveries } from '../pooled.ts';
 import type { ComparedRun } from '../samples.ts';
 import {
@@ -205,10 +205,22 @@ function describeOverload(experiment: Experiment, isRate: boolean): Problem {
  * Returns how many milliseconds after publication an item is assumed to be still in transit, unless a fault holds it.
  * Later repairs cannot be foreseen: a question about them needs a deadline.
  */
-function settlingTime({ settings }: Experiment, run: ComparedRun): number {
+function settlingTime(experiment: Experiment, run: ComparedRun): number {
+  const { settings } = experiment;
   const setting = (name: string) => Number(settings[`${name}_ms`] ?? 0);
   const delays = setting('slow_delay') + setting('pause_length');
-  return Math.max(DEFAULT_TAIL_MS, delays + 2 * (run.max_ms ?? setting('latency')));
+  // Until its timeout, a stream resends what was lost, or blocked by a fault that has just ended.
+  const retrying = readWorkload(experiment).duration - setting('stream_timeout');
+  const endsLate = faultWindows(experiment).some(
+    ({ fault, from, until }) =>
+      (fault === 'join' ? from : until < Infinity ? until : -1) > Math.max(0, retrying),
+  );
+  const isRetrying = Boolean(settings.loss) || endsLate || endsAtRandom(experiment);
+  return Math.max(
+    DEFAULT_TAIL_MS,
+    isRetrying ? setting('stream_timeout') : 0,
+    delays + 2 * (run.max_ms ?? setting('latency')),
+  );
 }
 
 /** Objects to a load that is too low because publishing ended while most items were still spreading. */
