@@ -88,6 +88,8 @@ suite_theory() {
   check 'intervals of `until` have the coverage that docs/guides/studies.md states' node e2e/statistics/until.ts 400
   check 'confidence intervals have the stated coverage' node e2e/statistics/coverage.ts 12000
   check 'intervals of rates cover events that come alone and in clusters' node e2e/statistics/rates.ts
+  check 'intervals of pooled deliveries cover, and limits on them are rarely met wrongly' node e2e/statistics/deliveries.ts
+  check 'the default table follows from the raw events of many runs' env GOSSIP_RUNS=full node src/apps/library/raw-events.test.ts
   check 'shares of runs, quantiles and --require keep their guarantees' node e2e/statistics/guarantees.ts
   check 'timed exchanges without latency have the distribution of the schedule asynchronous' env GOSSIP_RUNS=full node src/engine/events/exchanges.test.ts
   check 'the event engine equals a naive one in thousands of random runs' env GOSSIP_RUNS=full node src/engine/events/naive.test.ts

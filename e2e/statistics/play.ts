@@ -7,7 +7,13 @@ import {
   executeRun,
   simulateRows,
 } from '../../src/simulation/index.ts';
-import { planOn, readResources, simulationSpec } from '../../src/simulation/plan/index.ts';
+import {
+  planOn,
+  planResources,
+  readResources,
+  type SimulationPlan,
+  simulationSpec,
+} from '../../src/simulation/plan/index.ts';
 import { openStrategies } from '../../src/simulation/plugins/index.ts';
 
 const quiet = () => {};
@@ -22,12 +28,27 @@ function planOf({ seed = 1, ...fields }: Fields) {
   return planOn({ name: 'study', spec, place: 'here' }, graphs, strategies, seed);
 }
 
+async function play(plan: SimulationPlan): Promise<Sample> {
+  const part = { first: 0, end: plan.spec.repetitions };
+  const [played] = await simulateRows([plan], part, { measurer, jobs: 1, notice: quiet });
+  return buildCompletedSamples(played)[0];
+}
+
 /** Returns the sample of a simulation with these fields on the karate club, as comparisons get it. */
 export async function playSample(repetitions: number, fields: Fields): Promise<Sample> {
-  const plans = [await planOf({ ...fields, repetitions })];
-  const part = { first: 0, end: repetitions };
-  const [played] = await simulateRows(plans, part, { measurer, jobs: 1, notice: quiet });
-  return buildCompletedSamples(played)[0];
+  return play(await planOf({ ...fields, repetitions }));
+}
+
+/** Like `playSample`, for a simulation with the field `nodes`. */
+export async function playNetwork(repetitions: number, fields: Fields): Promise<Sample> {
+  const spec = simulationSpec.parse({ ...fields, repetitions, seed: 1 });
+  const simulations = [{ name: 'study', spec, place: 'here' }];
+  const { planned, problems } = await planResources({
+    resources: { graphs: [], simulations },
+    strategies,
+  });
+  if (problems.length > 0) throw problems[0].error;
+  return play(planned[0].plan);
 }
 
 /**

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { filesBelow, gossip, inFolder } from './command.fixture.ts';
-import { CORRECTED, CORRECTED_STREAMS } from './corrected.fixture.ts';
+import { CORRECTED, CORRECTED_STREAMS, WITHOUT_HISTOGRAMS } from './corrected.fixture.ts';
 
 // The results were written by earlier versions and committed (testing/results/make.ts).
 const TESTING = fileURLToPath(new URL('../../../testing/results', import.meta.url));
@@ -150,16 +150,16 @@ for (const [kind, ...flags] of [
     }));
 }
 
-/** The commands of fixtures whose results or defaults have changed since. Exchange protocols have no streams. */
+/** The commands of fixtures whose results or defaults have changed since. */
 const OUTDATED = Object.entries({
   'rules-1': CORRECTED,
   'rules-2': CORRECTED,
   'no-window': CORRECTED_STREAMS,
-})
-  .flatMap(([group, commands]) =>
-    Object.entries(commands).map(([name, flags]) => [`${group}-${name}`, flags]),
-  )
-  .filter(([name]) => name !== 'rules-2-lost-rumor');
+  window: CORRECTED_STREAMS,
+  means: WITHOUT_HISTOGRAMS,
+}).flatMap(([group, commands]) =>
+  Object.entries(commands).map(([name, flags]) => [`${group}-${name}`, flags]),
+);
 
 for (const [name, flags] of OUTDATED) {
   const before = join(TESTING, 'format-2', `time-${name}`);
@@ -175,7 +175,7 @@ for (const [name, flags] of OUTDATED) {
       assert.is(code, 0, stderr);
       assert.match(
         stderr,
-        /was started by an earlier version of Gossip and continues with its original settings, namely (version \d|"\w+: \w).*1 of 2 runs/s,
+        /was started by an earlier version of Gossip and continues with its original settings, namely (version \d|"\w+: \w).*(1 of 2|9 of 10) runs/s,
       );
       assert.equal(objectsIn(folder), objectsIn(before));
     }));
@@ -189,16 +189,40 @@ for (const [name, flags] of OUTDATED) {
     }));
 }
 
-for (const [name, flags] of [
-  ['rules-2-lost-rumor', CORRECTED['lost-rumor']],
-  ...Object.entries(CORRECTED_STREAMS).map(([name, flags]) => [`window-${name}`, flags]),
-]) {
-  test(`${name}: its command still writes the same folder`, () =>
-    inFolder({}, async (folder) => {
-      await gossip('run', ...flags.split(' '), '--seed', '7', '--results', folder);
-      assert.equal(readdirSync(folder), readdirSync(join(TESTING, 'format-2', `time-${name}`)));
-    }));
-}
+test('a study from before the histograms continues as it began, and is then run anew', () =>
+  inFolder({}, async (folder) => {
+    const whole = join(TESTING, 'study-means');
+    cpSync(whole, folder, { recursive: true });
+    for (const name of readdirSync(folder))
+      if (/gossipsub|push-pull/.test(name)) rmSync(join(folder, name), { recursive: true });
+    const study = () => gossip('study', join(INPUTS, 'blocks.yaml'), '--results', folder);
+    assert.match((await study()).stdout, 'mean p99');
+    const outcomesIn = (results) =>
+      Object.entries(objectsIn(results)).filter(([key]) => /runs\.csv$|study\.json$/.test(key));
+    assert.equal(outcomesIn(folder), outcomesIn(whole));
+    assert.not.match((await study()).stdout, 'mean p99');
+  }));
+
+test('runs without histograms meet no bare limit on a mean over items, until they are repeated', () =>
+  inFolder({}, async (folder) => {
+    cpSync(join(TESTING, 'format-2/time-means-flood'), folder, { recursive: true });
+    const ask = async (...flags) => (await gossip('compare', folder, ...flags)).stdout;
+    assert.match(
+      await ask('--require', 'max_ms<1s'),
+      /^No verdict: .* did not record delivery_max_ms; to fix this, repeat the original command/,
+    );
+    assert.match(await ask('--require', 'max_ms:mean<1s'), /^With 95 % confidence, .* meets/);
+    const flags = [...WITHOUT_HISTOGRAMS.flood.split(' '), '--seed', '7', '--results', folder];
+    await gossip('run', ...flags, '--protocol', 'plumtree');
+    // The added outcomes change no other number, so earlier and later runs share a table.
+    assert.match(await ask(), /^On 10 nodes, flood is fastest.*^rank .* mean p99 /ms);
+    await gossip('run', ...flags);
+    const { choice } = JSON.parse(await ask('--require', 'max_ms<1s', '--format', 'json'));
+    assert.equal(
+      choice.cases[0].candidates.map(({ name, verdict }) => `${name} ${verdict}`).sort(),
+      ['flood meets', 'plumtree meets'],
+    );
+  }));
 
 test('a study from before the window continues as it began, and is then run anew', () =>
   inFolder({}, async (folder) => {
@@ -239,10 +263,7 @@ test('a comparison with results from before the window names all that differs', 
     join(TESTING, 'format-2', `time-${group}-blocks`),
   );
   const { stdout, stderr } = await gossip('compare', ...folders, '--explain');
-  assert.match(
-    stderr,
-    'was recorded before congestion windows were simulated for streams, and such a window',
-  );
+  assert.match(stderr, 'before congestion windows were simulated for streams, and such a window');
   assert.match(stdout, 'gossipsub (streams retransmitted)');
   assert.match(
     stdout,

@@ -37,6 +37,7 @@ test('a crash is timed until one suspects it, one believes it dead, and all do',
     falseSuspicions: 0,
     falseDeaths: 0,
     healthyDeaths: 0,
+    deathsAmongHealthy: 0,
     upTime: 21_000,
     wrongShare: 9 / 42,
     agreed: null,
@@ -180,7 +181,7 @@ test('running totals equal a count of all pairs after each report', () => {
     for (const [name, value] of Object.entries(ours)) if (value > 0) seen.add(name);
   });
   fc.assert(property, { seed: 40, numRuns: runsOf(300, 5000) });
-  assert.is(seen.size, 8, `only ${[...seen]} were ever above 0`);
+  assert.is(seen.size, 9, `only ${[...seen]} were ever above 0`);
 });
 
 test.run();

@@ -146,6 +146,8 @@ export function naiveNodes(configuration: HostConfiguration, repetition: number,
       Object.fromEntries(names.map((name) => [name, of(name)]));
     const regionOf = network.latency.regionOf ?? [];
     const ms = (when: number | null) => (when === null ? null : (when - warmUp) / 1000);
+    const { items, interval } = time!.workload;
+    const loadEnd = Math.min(clock.end, items > 0 ? warmUp + items * interval : Infinity);
     const backlogBytes = sum(
       nodes.flatMap(({ sender }) => sender.unsent()).map(({ bytes }) => bytes),
     );
@@ -156,6 +158,10 @@ export function naiveNodes(configuration: HostConfiguration, repetition: number,
       traffic: {
         bytes: bytesOf(() => true),
         ...(backlogBytes > 0 && { backlogBytes }),
+        load: {
+          bytes: bytesOf(({ left }) => !(items > 0) || left < loadEnd),
+          duration: ms(loadEnd),
+        },
         messages: counted.length,
         datagrams: counted.filter(({ transport }) => transport === 'datagram').length,
         busiestBytes: Math.max(...nodes.map(({ id }) => bytesOf(({ from }) => from === id))),
@@ -181,8 +187,40 @@ export function naiveNodes(configuration: HostConfiguration, repetition: number,
   return { nodes, faults, clock, trace, at, call, play };
 }
 
-/** Returns the spread of items. Each has its number of pairs and of duplicates, and the time and hops of its deliveries. */
-export function naiveSpread(items: { pairs: number; duplicates: number; firsts }[]) {
+/** The edges of a histogram of delays, in microseconds, up to 100,000 s. */
+const EDGES = Array.from({ length: 9 }, (_, power) => 10 ** power).flatMap((unit) =>
+  Array.from({ length: 1001 }, (_, digits) => digits)
+    .filter((digits) => digits > 100 || unit === 1)
+    .filter((digits) => digits % (digits > 500 ? 5 : digits > 200 ? 2 : 1) === 0)
+    .map((digits) => digits * unit),
+);
+
+function naiveDelays(items) {
+  const arrived = items.flatMap(({ firsts }) => firsts.map(({ time }) => time));
+  const missing = items.flatMap(({ pairs, firsts, watched }) =>
+    Array(pairs - firsts.length).fill(EDGES.findLast((edge) => edge <= watched)),
+  );
+  const roundUp = (time: number) =>
+    Math.min(
+      EDGES.find((edge) => edge >= time),
+      Math.ceil(Math.max(...arrived)),
+    );
+  const bins = (times: number[]) =>
+    [...Map.groupBy(times, (time) => time / 1000)]
+      .map(([time, same]) => [time, same.length])
+      .sort(([a], [b]) => a - b);
+  return {
+    published: items.length,
+    inTime: arrived.length,
+    delays: { arrived: bins(arrived.map(roundUp)), missing: bins(missing) },
+  };
+}
+
+/**
+ * Returns the spread of items. Each has its number of pairs and of duplicates, the time and hops of its deliveries, and
+ * for how long it was watched, which is null if it was never published.
+ */
+export function naiveSpread(items: { pairs: number; duplicates: number; firsts; watched }[]) {
   const reached = items.map(({ firsts }) => firsts).filter((firsts) => firsts.length > 0);
   const mean = (numbers: number[]) => sum(numbers) / numbers.length;
   const over = (field: string, of) => mean(reached.map((one) => of(one.map((x) => x[field]))));
@@ -199,6 +237,7 @@ export function naiveSpread(items: { pairs: number; duplicates: number; firsts }
     items: items.length,
     delivered: times.length,
     curve,
+    ...naiveDelays(items.filter(({ watched }) => watched !== null)),
     pairs: sum(items.map(({ pairs }) => pairs)),
     duplicates: sum(items.map(({ duplicates }) => duplicates)),
     firstDuplicates: items[0].duplicates,
@@ -261,7 +300,9 @@ export function naiveBroadcast(configuration: HostConfiguration, repetition: num
         ? among[integer(key.k0, key.k1, 0, among.length)]
         : (rule.nodes?.[item % rule.nodes.length] ?? sourceNode(graph, rule, key));
     const copies = nodes.map(({ id }) => (id === source ? [{ time: 0, hops: 0 }] : []));
-    items.push({ published: clock.now, copies, others: up.filter((id) => id !== source) });
+    const isPublished = source !== undefined && !faults.isCrashed(source, clock.now);
+    const watched = isPublished ? clock.end - clock.now : null;
+    items.push({ published: clock.now, watched, copies, others: up.filter((id) => id !== source) });
     if (source !== undefined) call(nodes[source], 'publish', item);
   }
 
@@ -269,7 +310,8 @@ export function naiveBroadcast(configuration: HostConfiguration, repetition: num
     at(time!.warmUp + item * interval, () => publish(item));
   const played = play();
   const spread = naiveSpread(
-    items.map(({ copies, others }) => ({
+    items.map(({ copies, others, watched }) => ({
+      watched,
       pairs: others.length,
       firsts: others.flatMap((id: number) => copies[id].slice(0, 1)),
       duplicates: live.flatMap((id) => copies[id].slice(1)).length,

@@ -140,7 +140,11 @@ export function naiveExchanges(configuration: HostConfiguration, repetition: num
     ? others.filter(() => isAgreed).map(() => ({ time: clock.end - warmUp }))
     : others.filter(holds).map((id) => kept[id]);
   const duplicates = sum(live.map((id) => kept[id].duplicates));
-  const spread = naiveSpread([{ pairs: others.length, firsts, duplicates }]);
+  const hasSource = ids.some((id) => start[id] === final && !faults.isCrashed(id, warmUp));
+  const isCutShort = isAgreed && up.length < live.length;
+  const span = isCutShort ? clock.end - warmUp : configuration.time!.duration;
+  const watched = isMean || hasSource || firsts.length > 0 ? span : null;
+  const spread = naiveSpread([{ pairs: others.length, firsts, duplicates, watched }]);
   const mean = sum(up.map((id) => values[id])) / up.length;
   const range = Math.max(...start) - Math.min(...start);
   return {

@@ -33,7 +33,7 @@ export function naiveMembership(
     up[peer] ? holders(peer, 'dead', 'unknown') : holders(peer, 'alive', 'suspect');
   const wrong = () => nodes.reduce((sum, peer) => sum + wrongOf(peer), 0);
   const crashes: { node: number; at: number; isOver: boolean; times: number[] }[] = [];
-  const counts = { falseSuspicions: 0, falseDeaths: 0, healthyDeaths: 0 };
+  const counts = { falseSuspicions: 0, falseDeaths: 0, healthyDeaths: 0, deathsAmongHealthy: 0 };
   let [since, upTime, wrongTime, hasRecovered] = [warmUp, 0, 0, false];
   let agreed: number | null = null;
 
@@ -51,6 +51,12 @@ export function naiveMembership(
     if (isFalse && what === 'accuse') counts.falseSuspicions++;
     if (isFalse && isDeath) counts.falseDeaths++;
     if (isFalse && isDeath && faults.isHealthy(peer)) counts.healthyDeaths++;
+    const accusers = nodes.filter(
+      (other) => faults.isHealthy(other) && held[other][peer] === 'dead',
+    );
+    const areHealthy = isFull && faults.isHealthy(node) && faults.isHealthy(peer);
+    if (isFalse && what === 'dead' && areHealthy && accusers.length === 0)
+      counts.deathsAmongHealthy++;
     if (what !== 'accuse') held[node][peer] = what === 'dead' && !isFull ? 'unknown' : what;
   }
 

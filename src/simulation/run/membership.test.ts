@@ -5,7 +5,7 @@ import * as assert from 'uvu/assert';
 import { filesBelow, gossip, inFolder, timeless } from '../../apps/cli/command.fixture.ts';
 import { onMembership, simulate } from '../../apps/library/index.ts';
 import { slow } from '../../base/slow.fixture.ts';
-import { UNRESERVED } from '../record/outcomes.ts';
+import { OUTCOME, UNRESERVED } from '../record/outcomes.ts';
 
 /** Runs a command that must succeed, and returns its output. */
 async function output(...args: string[]): Promise<string> {
@@ -136,10 +136,12 @@ test('a run that cannot fit is refused before anything is written', () =>
   }));
 
 test('a custom protocol may have the name of a membership protocol, and count under the names of its outcomes', async () => {
+  // A counter with the name of an added outcome takes its place: see added-outcome.test.ts.
+  const names = UNRESERVED.filter((name) => !OUTCOME[name].isAdded);
   /** Returns all that is printed of a protocol. The text hides the ending of its names. */
   const printed = (end: string) => {
     const other = (name: string) => name + end;
-    const files = { [`own/${other('swim')}.js`]: flooding(UNRESERVED.map(other)) };
+    const files = { [`own/${other('swim')}.js`]: flooding(names.map(other)) };
     return inFolder(files, async (folder) => {
       const results = join(folder, 'results');
       // With a window, only the protocol without a counter backlog_bytes would have that outcome.

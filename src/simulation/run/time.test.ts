@@ -92,7 +92,7 @@ test('an export of rounds and time has the outcomes of both, without the code of
     );
     assert.match(
       await output('results', results, '--format', 'table'),
-      / num .* delivered .* p99 /,
+      / num .* delivered .* delivery .*\n.* p99 /,
     );
     await output(...onPath(folder, '--name', 'b', ...FLOOD));
     assert.match(await output('results', results), / protocol=flood latency=10ms\n/);

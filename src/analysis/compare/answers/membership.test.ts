@@ -95,7 +95,7 @@ test('a run that delivered nothing blanks no row either', () => {
   const lost = { delivered: 0, mean_ms: null, p50_ms: null, p99_ms: null, max_ms: null };
   sample.runs[0] = { ...sample.runs[0], ...lost };
   const table = summaryOf([sample]);
-  assert.match(cellOf(table, 0, 'p99'), / ms \(11 of 12 runs\)$/);
+  assert.match(cellOf(table, 0, 'mean p99'), / ms \(11 of 12 runs\)$/);
   assert.match(table.text, 'leave out the runs that delivered nothing');
 });
 
@@ -103,7 +103,10 @@ test('false deaths are counted for a day, unless a passing fault causes them', (
   const deaths = () => ({ false_deaths: 0.5, healthy_deaths: 0.1 });
   const textOf = (given) => summaryOf([quiet('a', given, deaths)]).text;
   assert.match(textOf({ slow_count: 1 }), '60 times in 120 node-hours');
-  assert.match(textOf({ slow_count: 1 }), /were slow.* 108 a day among 9 nodes.* failed 12 times/);
+  assert.match(
+    textOf({ slow_count: 1 }),
+    /were slow.* 108 a day among 9 nodes.* failed by any node 12 times/,
+  );
   const cut = textOf({ partition_from_ms: 1000, partition_until_ms: 9000 });
   assert.match(cut, 'per node and hour, or 5 in a run');
   assert.match(cut, /In 12 of 12 runs, views had not agreed by the end.* A longer --duration/);

@@ -33,11 +33,19 @@ const CASES = [
   ['compare KARATE --fan-out 1,2 --require rounds<=9', /no rare outliers/, /Bonferroni/],
   [
     `compare ${FLOOD} --partition 0.5@0s-60s`,
-    /Delivery times include only the nodes/,
+    /Means of delivery times leave out the missing/,
     /^delivered: /m,
   ],
-  [`run ${FLOOD} --partition 0.5@0s-60s`, /Delivery times include only the nodes/, /^delivered: /m],
-  [`run ${FLOOD}`, /^Bytes are per node\.\nIntervals have 95 % confidence/m, /transport headers/],
+  [
+    `run ${FLOOD} --partition 0.5@0s-60s`,
+    /Means of delivery times leave out the missing/,
+    /^delivered: /m,
+  ],
+  [
+    `run ${FLOOD}`,
+    /^Bytes and messages are sent per node\.\nIntervals have 95 % confidence/m,
+    /transport headers/,
+  ],
 ] as const;
 
 for (const [line, kept, defined] of CASES) {

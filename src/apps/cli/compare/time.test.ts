@@ -30,13 +30,14 @@ test('exchanges and broadcasts share one table, whose caption states both worklo
       'p50',
       'p99',
       'max',
-      'bytes/s',
+      'load',
       'bytes/item',
+      'messages/item',
       'duplicates',
     ]);
     assert.is(lines.length, 2 + 6);
     // 20 of the 29 other nodes are peers of the source, and the rest are two hops away.
-    assert.match(table, /^flood +0 +100 % .* 50\.0 ms +100 ms \(all alike\)/m);
+    assert.match(table, /^flood +0 +100 % .* 50\.0 ms .* 100 ms +100 ms /m);
     assert.match(table, /^plumtree .* \(first item 18\.\d+\)$/m);
     assert.match(caption, 'With push-pull, each node knows all others');
     assert.match(caption, 'real nodes keep sending');

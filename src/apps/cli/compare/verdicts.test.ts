@@ -66,13 +66,16 @@ test('a membership protocol in the list gives no row an idle tail', async () => 
   assert.is(Math.round(rows[0].outcomes.bytes_per_s.mean / 10), 117);
 });
 
-test('an idle tail does not meet a limit on traffic', () =>
-  assertFixed(
-    '--nodes 10 --protocol flood --duration 5min --require bytes_per_s<=300',
-    '',
-    'idle',
-    'fails',
-  ));
+test('an idle tail does not meet a limit on traffic', async () => {
+  const question = '--nodes 10 --protocol flood --duration 5min --require';
+  await assertFixed(`${question} busiest_bytes_per_s<=300`, '', 'idle', 'fails');
+  const verdicts = [];
+  for (const outcome of ['bytes_per_s', 'load_bytes_per_s', 'bytes_per_s:mean']) {
+    const [{ verdict, objection }] = await candidates(`${question} ${outcome}<=300`);
+    verdicts.push(objection?.reason ?? verdict);
+  }
+  assert.equal(verdicts, ['averaged', 'fails', 'meets']);
+});
 
 test('runs that ended before a fault have no ratio, in time and in rounds', async () => {
   for (const flags of [
@@ -95,16 +98,6 @@ test('nodes that agree on having no rumor have not converged', async () => {
   const [{ verdict, checks }] = choice.cases[0].candidates;
   assert.equal([verdict, checks[0].value], ['fails', 0.4]);
   assert.is((await output(`run ${flags} --format csv`)).match(/,1,true,/g).length, 12);
-});
-
-test('simulations of different revisions share a table if all are current', async () => {
-  const { graphs } = await json(
-    'compare --nodes 10 --protocol flood,push-pull --crash 2@0s --repetitions 2',
-  );
-  assert.equal(
-    graphs.map(({ rows }) => rows.map(({ settings }) => settings.rules)),
-    [[1, 2]],
-  );
 });
 
 test('values that a backlog cuts short can fail an upper limit, but neither meet it nor win', async () => {
@@ -196,11 +189,11 @@ test('a limit that is met says on what in the workload that depends', async () =
       'if you raise --items',
     ],
     [
-      'flood --pause 2@0s-1s --require max_ms<=9s',
+      'flood --pause 2@0s-1s --require max_ms:mean<=9s',
       'the 1 item published during the pause may still miss the limit',
     ],
     [
-      'flood --pause 2:1s/20s --require max_ms<=9s',
+      'flood --pause 2:1s/20s --require mean_ms<=9s',
       'the items affected by the pause may still miss the limit',
     ],
     [

@@ -34,7 +34,7 @@ test('one run of swim is answered in sentences, with the names that Consul has',
       assert.not.match(text, /ping_req|nack/);
       assert.match(text, '(gossip_lan): probe_interval 1s, probe_timeout 500ms');
       assert.match(text, 'With swim, the simulation counts the uncompressed size of member lists');
-      assert.not.match(text, /peers|item|no faults and no items|no setting/);
+      assert.not.match(text, /peers|\bitem\b|has \d+ items|no faults and no items|no setting/);
       const [head, row] = (await compare('--format', 'csv')).split('\n');
       assert.match(head, /,ranked_by,.*,false_deaths_high,false_deaths_events,/);
       assert.match(row, ',all_dead_ms,');
@@ -113,7 +113,7 @@ test('a short warm-up of hyparview is named, and its traffic is told by purpose'
   const flags = '--protocol hyparview --items 1 --duration 5s';
   await played(`${flags} --warm-up 2s --explain`, (text) => {
     assert.match(text, `much shorter than the default of ${hyparview.warmUp / 1000}s`);
-    assert.match(text, /by kind: (?=.*items \d)(?=.*overlay maintenance \d)/);
+    assert.match(text, /by kind.*: (?=.*items \d)(?=.*overlay maintenance \d)/);
   });
   await played(flags, (text) => assert.not.match(text, 'settled'));
 });

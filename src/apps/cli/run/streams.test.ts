@@ -79,7 +79,7 @@ test('a saturated uplink is not taken for a small window', async () => {
 test('a run that outlasts all retries after a cut is not cut short', async () => {
   const flags = '--protocol flood --partition 0.5@0s-41s --items 2 --item-interval 42s --duration';
   assert.match((await run(`${flags} 54s`)).stdout, 'more items may still have been in transit');
-  assert.not.match((await run(`${flags} 65s`)).stdout, 'more items may still have been in transit');
+  assert.not.match((await run(`${flags} 75s`)).stdout, 'more items may still have been in transit');
 });
 
 test('the answer says if only some rows count copies for unreachable peers', async () => {
