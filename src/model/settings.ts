@@ -728,7 +728,7 @@ export function describeFields(fields: object): string {
   return Object.entries(fields)
     .filter(([, value]) => value !== undefined && value !== false)
     .map(([name, value]) => {
-      const isGroup = typeof value === 'object' && !Array.isArray(value);
+      const isGroup = typeof value === 'object' && value !== null && !Array.isArray(value);
       return `${name} ${isGroup ? `(${describeFields(value)})` : [value].flat().join(' ')}`;
     })
     .join(', ');
