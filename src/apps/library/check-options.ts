@@ -1,6 +1,6 @@
 import * as z from 'zod';
 import { inputError, nearest } from '../../base/errors/index.ts';
-import { isObject, toRecord } from '../../base/schema/record.ts';
+import { isRecord, toRecord } from '../../base/schema/record.ts';
 import { nameProblem } from '../../graph/formats/name.ts';
 import { namesWhere } from '../../model/settings.ts';
 
@@ -13,7 +13,6 @@ export const FIELDS = namesWhere(({ isInLibrary }) => isInLibrary !== false).fil
 );
 
 const isSignal = (value: unknown) => typeof toRecord(value).throwIfAborted === 'function';
-const isRecord = (value: unknown) => isObject(value) && !Array.isArray(value);
 const optionalRecord = z.custom(isRecord, 'it must be an object').optional();
 const others = z.object(
   {

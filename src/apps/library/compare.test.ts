@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { gossip, inFolder, KARATE } from '../cli/command.fixture.ts';
-import { compare, GossipError, readGraph } from './index.ts';
+import { compare, GossipError, readGraph, simulate } from './index.ts';
 
 const karate = await readGraph(readFileSync(KARATE, 'utf8'), 'karate.yaml');
 
@@ -114,6 +114,25 @@ test('an error names the option, before anything runs', async () => {
     );
     assert.instance(error, GossipError);
     assert.match(error.message, message);
+  }
+});
+
+test('a fault that is unknown or has the wrong type is an error, not a run without it', async () => {
+  for (const [faults, message] of [
+    [{ los: 0.3 }, /^faults: .*"los"/],
+    [{ los: 0 }, /^faults: .*"los"/],
+    [0.5, /^faults: .*object/],
+    [null, /^faults: .*object/],
+    [[], /^faults: .*object/],
+    [{ crash: 0.5 }, /^faults.crash: .*object/],
+    [{ crash: [null, { count: 1, at: 1 }] }, /^faults.crash: .*object/],
+    [{ crash: { share: 0, att: 1 } }, /^faults.crash: .*key: "att"/],
+  ]) {
+    for (const call of [compare, simulate]) {
+      const error = await call(karate, { faults, repetitions: 1 }).catch((thrown) => thrown);
+      assert.instance(error, GossipError, `${call.name} ${JSON.stringify(faults)}`);
+      assert.match(error.message, message);
+    }
   }
 });
 

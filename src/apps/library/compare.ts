@@ -6,7 +6,6 @@ import { compare as compareSamples, withoutFlags } from '../../analysis/compare/
 import { resolveBaseline } from '../../analysis/compare/groups.ts';
 import { buildCompletedSamples } from '../../analysis/compare/samples.ts';
 import { parseStatistic } from '../../analysis/compare/statistic.ts';
-import { inputError } from '../../base/errors/index.ts';
 import { planCombinations, splitListable } from '../../simulation/plan/combinations.ts';
 import { checkOptions } from './check-options.ts';
 import type { Sweep, TimedOptions } from './options.ts';
@@ -125,9 +124,6 @@ export async function compare(
     { ...given, ...Object.fromEntries(faultFields) },
     UNSWEPT_OPTIONS,
   );
-  const [empty] =
-    Object.entries(values).find(([, value]) => Array.isArray(value) && value.length === 0) ?? [];
-  if (empty !== undefined) throw inputError(`${empty}: the list is empty: give at least one value`);
   const planning = await planCombinations({
     ...request,
     values,

@@ -10,6 +10,11 @@ export function isObject(value: unknown): value is UnknownRecord {
   return typeof value === 'object' && value !== null;
 }
 
+/** Checks whether a value is an object and not an array. */
+export function isRecord(value: unknown): value is UnknownRecord {
+  return isObject(value) && !Array.isArray(value);
+}
+
 /** Returns the value if it is an object or an array, and otherwise an empty object. */
 export function toRecord(value: unknown): UnknownRecord {
   return isObject(value) ? value : EMPTY;

@@ -3,7 +3,7 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { inputError, toFlag } from '../../base/errors/index.ts';
 import { createSha256 } from '../../base/runtime/sha256.ts';
-import { toRecord } from '../../base/schema/record.ts';
+import { isObject, isRecord, toRecord } from '../../base/schema/record.ts';
 import { AMOUNTS, faultSpec } from '../../model/faults/fault-spec.ts';
 import type { SimulationSpec } from '../../model/settings.ts';
 import {
@@ -103,7 +103,7 @@ export interface CombinationRequest
  * to the simulation's name. If a seed has to be drawn, all simulations get the same seed, so that their runs use the
  * same random draws (paired runs). All live simulations get the same measurement name.
  *
- * @throws GossipError `input` if there are too many combinations
+ * @throws GossipError `input` if a list is empty, or if there are too many combinations
  */
 export async function planCombinations({
   values,
@@ -113,6 +113,11 @@ export async function planCombinations({
 }: CombinationRequest): Promise<Planning> {
   const given = Object.entries(values).filter(([, value]) => value !== undefined);
   const all = Object.fromEntries(given.map(([field, value]) => [field, [value].flat()]));
+  const empty = Object.keys(all).find((field) => all[field].length === 0);
+  if (empty !== undefined)
+    throw inputError(`${empty}: the list is empty: give at least one value`, {
+      field: `spec.${empty}`,
+    });
   rejectTooMany(all, groups, resources.simulations.length);
   const lists = normalizeLists(all);
   const drawn = { drawnSeed: drawSeed(), drawnMeasurement: drawMeasurement() };
@@ -224,6 +229,12 @@ function normalizeLists(lists: Lists): Lists {
   const ofFaults = Object.entries(lists).flatMap(([field, values]) =>
     field.startsWith('faults.') ? [[field.slice('faults.'.length), values]] : [],
   );
+  if (ofFaults.length > 0 && lists.faults !== undefined) {
+    throw inputError(
+      `faults and faults.${ofFaults[0][0]} are both given: put all faults into "faults", or give each fault its own field`,
+      { field: 'spec.faults' },
+    );
+  }
   const faults =
     ofFaults.length > 0 ? cartesianProduct(Object.fromEntries(ofFaults)) : lists.faults;
   const all: Lists = { ...lists, faults: faults && normalizeFaults(faults) };
@@ -239,19 +250,25 @@ function normalizeLists(lists: Lists): Lists {
 /**
  * Normalizes a list of `faults` values. A fault whose `share`, `count` or `rate` is 0 affects no nodes, so the whole
  * fault is replaced with the number 0. List entries with such a fault serve as the control case of a sweep. If the
- * replacement makes several of these entries identical, only the first is kept.
+ * replacement makes several of these entries identical, only the first is kept. Invalid values and unknown fields are
+ * kept, so that planning reports them.
  */
-function normalizeFaults(values: readonly unknown[]): Fields[] {
+function normalizeFaults(values: readonly unknown[]): unknown[] {
   const controls = new Set<string>();
   return values.flatMap((value) => {
+    if (!isRecord(value)) return [value];
     let isControl = false;
     const faults: Record<string, unknown> = {};
     for (const [kind, schema] of Object.entries(faultSpec.shape)) {
-      const fault = toRecord(value)[kind];
-      const isNone = AMOUNTS.some((field) => toRecord(fault)[field] === 0);
-      if (fault !== undefined) faults[kind] = isNone ? 0 : (schema.safeParse(fault).data ?? fault);
+      const fault = value[kind];
+      const { data = fault, error } = schema.safeParse(fault);
+      const isNone =
+        AMOUNTS.some((field) => toRecord(fault)[field] === 0) &&
+        !error?.issues.some(({ code }) => code === 'unrecognized_keys');
+      if (fault !== undefined) faults[kind] = isNone ? 0 : data;
       isControl ||= isNone;
     }
+    if (Object.keys(value).some((kind) => !Object.hasOwn(faultSpec.shape, kind))) return [value];
     const text = JSON.stringify(faults);
     if (isControl && controls.has(text)) return [];
     controls.add(text);
@@ -280,11 +297,13 @@ function listEffectiveCombinations(lists: Lists): Fields[] {
 
 function overridesWith(group: Overrides, combination: Fields): Overrides {
   const fields = { ...combination, ...group.fields };
-  if (fields.faults !== undefined) {
+  if (isRecord(fields.faults)) {
     // Remove faults that are set to 0. A loss of 0 is the exception: it is kept, because it is part of the simulation's
     // id.
-    const faults = Object.entries(fields.faults!).map(([kind, fault]) =>
-      fault === 0 && kind !== 'loss' ? [kind, undefined] : [kind, fault],
+    const faults = Object.entries(fields.faults).map(([kind, fault]) =>
+      fault === 0 && kind !== 'loss' && Object.hasOwn(faultSpec.shape, kind)
+        ? [kind, undefined]
+        : [kind, fault],
     );
     fields.faults = Object.fromEntries(faults);
   }
@@ -312,12 +331,12 @@ function nameWith(name: string, words: readonly string[], algorithms: readonly s
 function nameWord(field: string, value: unknown): string {
   if (field === 'nodeTable' && String(value).includes('\n'))
     return SETTINGS.nodeTable.text(String(value)).replace(':', '-');
-  const isGroup = typeof value === 'object';
-  const hasNames = field === 'faults' || field === 'until';
+  const isGroup = isObject(value);
+  const hasNames = isGroup && (field === 'faults' || field === 'until');
   const text = hasNames
-    ? describeFields(value!)
+    ? describeFields(value)
     : isGroup
-      ? Object.values(value!).join('-')
+      ? Object.values(value).join('-')
       : `${value}`;
   // Spell out `!=`, so that the selections `a=b` and `a!=b` get different names.
   const word = text

@@ -1,6 +1,6 @@
 import { type GossipError, inputError, placeText } from '../../base/errors/index.ts';
 import { UNCOMPILED } from '../../base/schema/index.ts';
-import { toRecord } from '../../base/schema/record.ts';
+import { isRecord, toRecord } from '../../base/schema/record.ts';
 import { LIVE_REPETITIONS, type SimulationSpec, simulationSpec } from '../../model/settings.ts';
 import { describeUnknownParameter, hasParameter, type SimulationCode } from './model/executions.ts';
 import type { SimulationSource } from './simulation.ts';
@@ -75,14 +75,14 @@ function applyOverrides(spec: SimulationSpec, overrides: Overrides) {
   const given: Record<string, unknown> = {
     ...spec,
     ...fields,
-    ...(fields.faults !== undefined && {
-      faults: mergeFaults(spec.faults, toRecord(fields.faults)),
-    }),
+    ...(isRecord(fields.faults) && { faults: mergeFaults(spec.faults, fields.faults) }),
     parameters: { ...spec.parameters, ...parameters },
   };
   const result = simulationSpec.safeParse(given, UNCOMPILED);
   if (result.success) return result.data;
-  const { path, message } = result.error.issues[0];
+  const { issues } = result.error;
+  // A misspelled field often causes the other issues.
+  const { path, message } = issues.find(({ code }) => code === 'unrecognized_keys') ?? issues[0];
   const isFault = path[0] === 'faults' && path.length > 1;
   const field = isFault ? `faults.${String(path[1])}` : String(path[0]);
   const value = isFault ? toRecord(given.faults)[String(path[1])] : given[field];

@@ -68,6 +68,10 @@ test('names the setting that is wrong', async () => {
   for (const [settings, field, text] of [
     [{ jitter: 'much' }, 'spec.jitter', /duration|unit/],
     [{ 'faults.crash': { count: 1, at: 3 } }, 'spec.faults.crash.at', /3s|unit|duration/],
+    [{ faults: { los: 0.3 } }, 'spec.faults', /"los"/],
+    [{ faults: 0.5 }, 'spec.faults', /object/],
+    [{ faults: [] }, 'spec.faults', /the list is empty/],
+    [{ faults: { loss: 0.3 }, 'faults.crash': 0 }, 'spec.faults', /both given/],
     [{ protocol: './program.wasm' }, 'spec.protocol', /protocol/],
     [{ name: '../x' }, 'metadata.name', /^the name /],
     [{ speed: 3 }, '', /"speed" is not a setting/],
