@@ -17,10 +17,12 @@ import {
 import { drawSeed } from './draw-seed.ts';
 import { drawMeasurement } from './measurement.ts';
 import { divideAmongProtocols } from './model/protocol-lists.ts';
+import { shareWork } from './model/shared-work.ts';
 import { withoutOrderNotice } from './notices.ts';
 import type { Overrides } from './overrides.ts';
 import { MAX_SIMULATION_NAME_LENGTH, type SimulationPlan } from './plan.ts';
 import {
+  listOwnWork,
   type PlannedSimulation,
   type Planning,
   type PlanProblem,
@@ -85,7 +87,7 @@ type Lists = Readonly<Record<string, readonly unknown[]>>;
 
 /** A request to plan Simulations for several values of their settings. */
 export interface CombinationRequest
-  extends Omit<PlanRequest, 'overrides' | 'drawnSeed' | 'drawnMeasurement' | 'defaults'> {
+  extends Omit<PlanRequest, 'overrides' | 'drawnSeed' | 'drawnMeasurement' | 'shareWork'> {
   /**
    * A value or a list of values for each setting in `LISTABLE_SETTINGS`. To list values for just one kind of fault, use
    * a key such as `faults.loss`.
@@ -101,7 +103,8 @@ export interface CombinationRequest
 /**
  * Plans a simulation for every combination of values. For each setting that has several values, the value is appended
  * to the simulation's name. If a seed has to be drawn, all simulations get the same seed, so that their runs use the
- * same random draws (paired runs). All live simulations get the same measurement name.
+ * same random draws (paired runs). All live simulations get the same measurement name. The rows of each Simulation get
+ * the same work. Separate Simulations do not, because a cluster plans each of them alone.
  *
  * @throws GossipError `input` if a list is empty, or if there are too many combinations
  */
@@ -131,66 +134,100 @@ export async function planCombinations({
   const combinations = shares.flatMap((share) =>
     listEffectiveCombinations(share.lists).map((combination) => ({ share, combination })),
   );
-  for (const { share, combination } of combinations) {
+  const rows = combinations.flatMap(({ share, combination }) => {
     const words = Object.entries(combination)
       .filter(([field]) => lists[field].length > 1)
       .map(([field, value]) => nameWord(field, value));
-    for (const { name, ...group } of share.groups) {
+    return share.groups.map(({ name, ...group }) => {
+      const fields = { ...combination, ...group.fields };
       const simulations = resources.simulations.map((simulation) => ({
         ...simulation,
         name: nameWith(name ?? simulation.name, words, group.algorithms),
-        spec: share.specFor(simulation.spec, { ...combination, ...group.fields }),
+        spec: share.specFor(simulation.spec, fields),
       }));
-      const planning = await planResources({
-        ...request,
-        ...drawn,
-        resources: { ...resources, simulations },
-        overrides: overridesWith(group, combination),
-        defaults: share.defaults,
-      });
-      for (const problem of planning.problems) problems.push(problem);
-      for (const warning of planning.warnings) warnings.add(warning);
-      for (const simulation of planning.planned) {
-        if (planned.has(simulation.plan.folder)) duplicates.push(simulation);
-        const isUnset = (field: keyof SimulationSpec) =>
-          !(field in combination || field in group.fields) &&
-          specs.every((spec) => spec[field] === undefined);
-        if (shares.length > 1)
-          for (const text of describeShared(simulation, isUnset)) warnings.add(text);
-        const plan = withoutRepeated(
-          withoutOrderNotice(simulation.plan),
-          words.length > 0 ? reportedWarnings : new Set(),
-        );
-        planned.set(plan.folder, { ...simulation, plan });
-      }
+      const overrides = overridesWith(group, combination);
+      const row = { ...request, ...drawn, resources: { ...resources, simulations }, overrides };
+      return { row, fields, isListed: words.length > 0 };
+    });
+  });
+  const sharing = await createSharing(rows.map(({ row }) => row));
+  const added: AddedFlags[] = [];
+  for (const { row, fields, isListed } of rows) {
+    const planning = await planResources({ ...row, shareWork: sharing });
+    for (const problem of planning.problems) problems.push(problem);
+    for (const warning of planning.warnings) warnings.add(warning);
+    const isUnset = (field: keyof SimulationSpec) =>
+      shares.length > 1 && !(field in fields) && specs.every((spec) => spec[field] === undefined);
+    for (const simulation of planning.planned) {
+      if (planned.has(simulation.plan.folder)) duplicates.push(simulation);
+      added.push(findAddedFlags(simulation, isUnset, lists));
+      const plan = withoutRepeated(
+        withoutOrderNotice(simulation.plan),
+        isListed ? reportedWarnings : new Set(),
+      );
+      planned.set(plan.folder, { ...simulation, plan });
     }
   }
+  for (const text of describeAddedFlags(added)) warnings.add(text);
   if (duplicates.length > 0) problems.push(createDuplicateProblem(duplicates[0], lists));
   return { planned: [...planned.values()], warnings: [...warnings], problems };
 }
 
-/**
- * When a command lists several protocols, their settings may be adjusted so that all of them do the same work. Returns
- * a warning that lists the adjusted settings of one simulation, or an empty array if no setting was adjusted.
- */
-function describeShared(
+/** Resolves the default work of each Simulation once, for all of its rows. */
+async function createSharing(requests: readonly PlanRequest[]): Promise<PlanRequest['shareWork']> {
+  const rows = [];
+  for (const request of requests) rows.push(...(await listOwnWork(request)));
+  const sweeps = new Map(
+    Array.from(
+      Map.groupBy(rows, ({ simulation }) => simulation.place),
+      ([place, sweep]) => [place, shareWork(sweep.map(({ work }) => work))],
+    ),
+  );
+  return (work, { place }) => sweeps.get(place)?.(work) ?? {};
+}
+
+/** The flags that a row would need in order to run alone as it does in its sweep. */
+interface AddedFlags {
+  /** The protocol, with its duration and interval if those are swept, because they have separate item counts. */
+  readonly name: string;
+  readonly flags: string;
+}
+
+function findAddedFlags(
   { plan: { spec, protocol, timedKind }, shared }: PlannedSimulation,
   isUnset: (field: keyof SimulationSpec) => boolean,
-): string[] {
+  lists: Lists,
+): AddedFlags {
   const ofExchanges = timedKind?.isBroadcast === false && {
     ...(isUnset('latency') && isUnset('regions') && !spec.live && { latency: spec.latency }),
     ...(isUnset('start') &&
       spec.nodes === undefined &&
       spec.start && { start: spec.start, redraw: spec.redraw }),
   };
-  const flags = Object.entries({ ...ofExchanges, ...shared }).map(
-    ([field, value]) => `${toFlag(field)} ${value}`,
+  const toFlags = (entries: readonly [string, unknown][]) =>
+    entries.map(([field, value]) => `${toFlag(field)} ${value}`).join(' ');
+  const timing = toFlags(
+    (['duration', 'itemInterval'] as const)
+      .filter((field) => shared?.items !== undefined && lists[field]?.length > 1)
+      .map((field) => [field, spec[field]]),
   );
-  return flags.length === 0
-    ? []
-    : [
-        `${protocol.name} runs with ${flags.join(' ')}, so that it does the same work as the other listed protocols`,
-      ];
+  return {
+    name: `${protocol.name}${timing && ` (${timing})`}`,
+    flags: toFlags(Object.entries({ ...ofExchanges, ...shared })),
+  };
+}
+
+/** Returns one warning that says which flags were added for which protocols; none if no flag was added. */
+function describeAddedFlags(rows: readonly AddedFlags[]): string[] {
+  const changed = rows.filter(({ flags }) => flags !== '');
+  const clauses = Array.from(
+    Map.groupBy(changed, ({ flags }) => flags),
+    ([flags, same]) => {
+      const names = new Set(same.map(({ name }) => name));
+      return `${new Intl.ListFormat('en').format(names)} ${names.size > 1 ? 'run' : 'runs'} with ${flags}`;
+    },
+  );
+  return clauses.length === 0 ? [] : [`to give the rows equal work, ${clauses.join('; ')}`];
 }
 
 /** Returns the cartesian product of the fields' values. The last field varies fastest. */

@@ -1,8 +1,7 @@
-import { GossipError, inputError } from '../../base/errors/index.ts';
+import { collectErrors, GossipError, inputError } from '../../base/errors/index.ts';
 import type { GraphSource } from '../../graph/index.ts';
 import { parseNodeTable } from '../../graph/node-data/node-table.ts';
-import type { TimedDefaults } from '../../model/protocols/timed-protocol.ts';
-import { SETTINGS, type SimulationSpec } from '../../model/settings.ts';
+import { SETTINGS } from '../../model/settings.ts';
 import type { Strategies } from '../../model/strategies/index.ts';
 import type { Regions } from '../../model/time/regions.ts';
 import { drawSeed } from './draw-seed.ts';
@@ -12,7 +11,7 @@ import { generateNodesGraph, withNodes } from './graphs/nodes-graph.ts';
 import { type LabeledGraph, selectGraphs } from './graphs/select-graphs.ts';
 import { withNodeTable } from './graphs/with-node-table.ts';
 import { drawMeasurement } from './measurement.ts';
-import { findSharedWork } from './model/time-settings.ts';
+import { findOwnWork, type OwnWork, type SharedWork } from './model/shared-work.ts';
 import {
   type LoadedSimulation,
   NO_OVERRIDES,
@@ -58,8 +57,8 @@ export interface PlanRequest {
   readonly tables?: ReadonlyMap<string, Regions>;
   /** Node tables that were read from files, keyed by the value of `nodeTable`. */
   readonly nodeTables?: ReadonlyMap<string, string>;
-  /** Overrides each protocol's default item count and size, so that several protocols have the same workload. */
-  readonly defaults?: TimedDefaults;
+  /** Returns the settings that give a Simulation the same work as the other rows of its sweep. See `shareWork`. */
+  readonly shareWork?: (row: OwnWork, simulation: SimulationSource) => SharedWork;
   /** Memory limit for the graph that is generated from `nodes`, in bytes. Default: no limit. */
   readonly maxBytes?: number;
 }
@@ -74,8 +73,8 @@ export interface PlannedSimulation {
   readonly plan: SimulationPlan;
   /** Whether the seed was chosen at random because none was given. */
   readonly drawn: boolean;
-  /** The settings that were added only so that all protocols in the same request have the same workload. */
-  readonly shared?: Partial<SimulationSpec>;
+  /** The settings that were added only so that all rows of a sweep do the same work. */
+  readonly shared?: SharedWork;
 }
 
 /** A problem that prevents a Simulation from running. */
@@ -137,7 +136,7 @@ export async function planResources(request: PlanRequest): Promise<Planning> {
           { field: 'spec.nodes' },
         );
       }
-      const shared = await sharedSettings(given, request);
+      const shared = await findSharedWork(given, request);
       const { simulation, shape } = await withNodes(
         withTableNodes(
           withLatencyTable({ ...given, spec: { ...given.spec, ...shared } }, request),
@@ -170,13 +169,37 @@ export async function planResources(request: PlanRequest): Promise<Planning> {
   return { planned: [...planned.values()], warnings, problems };
 }
 
-async function sharedSettings(
-  { place, spec }: SimulationSource,
-  { strategies, defaults }: PlanRequest,
-): Promise<Partial<SimulationSpec>> {
-  if (defaults === undefined) return {};
-  const protocol = await strategies.protocols.load(spec.protocol!);
-  return withErrorPlace(place, () => findSharedWork(spec, protocol, defaults));
+/**
+ * Returns the work that each row of a request would do alone. Invalid rows are left out, because `planResources`
+ * reports them.
+ */
+export async function listOwnWork({
+  resources,
+  strategies,
+  overrides = NO_OVERRIDES,
+}: PlanRequest): Promise<{ readonly simulation: SimulationSource; readonly work: OwnWork }[]> {
+  const rows: { simulation: SimulationSource; work: OwnWork }[] = [];
+  for (const given of resources.simulations) {
+    await collectErrors([], async () => {
+      for (const overridden of withOverrides(given, overrides)) {
+        const loaded = await loadSimulationCode(overridden, strategies);
+        const [simulation] = withUsedParameters(loaded, overrides);
+        const work = findOwnWork(simulation.spec, loaded.protocol);
+        if (work !== null) rows.push({ simulation, work });
+      }
+    });
+  }
+  return rows;
+}
+
+async function findSharedWork(
+  simulation: SimulationSource,
+  { strategies, shareWork }: PlanRequest,
+): Promise<SharedWork> {
+  if (shareWork === undefined) return {};
+  const { protocol } = await loadSimulationCode(simulation, strategies);
+  const work = await withErrorPlace(simulation.place, () => findOwnWork(simulation.spec, protocol));
+  return work === null ? {} : shareWork(work, simulation);
 }
 
 /**

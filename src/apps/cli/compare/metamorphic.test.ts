@@ -42,7 +42,8 @@ test('a row is the same alone and in any list, with the shared settings that the
       const { rows, stderr } = await answer(`${command} ${protocols}`);
       assert.is(rows.length, protocols.length);
       for (const { protocol, outcomes, settings } of rows) {
-        const shared = new RegExp(` ${protocol} runs with (.*?), `).exec(stderr)?.[1] ?? '';
+        const shared =
+          new RegExp(` ${protocol}\\b[^;\\n]*? runs? with ([^;\\n]*)`).exec(stderr)?.[1] ?? '';
         const [alone] = (await answer(`${command} ${protocol} ${shared}`)).rows;
         assert.equal([settings, outcomes], [alone.settings, alone.outcomes]);
       }

@@ -15,6 +15,7 @@ import {
   withSeed,
 } from '../../../simulation/plan/index.ts';
 import { ADDED_PARAMETERS } from '../../../simulation/plan/rules.ts';
+import { withoutSharedWork } from '../../../simulation/plan/unshared-plan.ts';
 import { manifestKey, type Storage } from '../../../simulation/storage/index.ts';
 
 /** Maximum number of simulations that a message names. */
@@ -51,14 +52,16 @@ export function isNewMeasurement({ plan, simulation }: SimulationRequest): boole
  * @throws GossipError `input` if none of the simulations was started, or if they were started with several seeds
  */
 export async function resumePlans(
-  requests: readonly SimulationRequest[],
+  current: readonly SimulationRequest[],
   storage: Storage,
   notice: (text: string) => void,
 ): Promise<SimulationPlan[]> {
-  const hasMembership = requests.some(({ plan }) => plan.timedKind?.views);
-  const stored = await Promise.all(
-    requests.map((simulation) => findStarts(simulation, storage, hasMembership)),
-  );
+  const { requests, stored } = await findSweep(current, storage);
+  if (requests !== current) {
+    notice(
+      '--resume: an earlier version of Gossip started this sweep, so each row keeps its own default items, and rows with different items are not ranked. Without --resume, this command gives all rows the same work',
+    );
+  }
   // Look for the latest measurement id only in the results of the first live simulation. Simulations start in order, so
   // a measurement without that simulation comes from a different command.
   const latest = stored[requests.findIndex(isNewMeasurement)]?.starts
@@ -106,6 +109,28 @@ export async function resumePlans(
   });
 }
 
+/**
+ * Finds what is stored of each simulation of a command. If an earlier version started the command and gave its rows
+ * other work, `requests` has that work, also for the rows that never started.
+ */
+async function findSweep(current: readonly SimulationRequest[], storage: Storage) {
+  const hasMembership = current.some(({ plan }) => plan.timedKind?.views);
+  const find = async (requests: readonly SimulationRequest[]) => ({
+    requests,
+    stored: await Promise.all(
+      requests.map((request) => findStarts(request, storage, hasMembership)),
+    ),
+  });
+  const unshared = withoutSharedWork(current);
+  const changed = [...current.keys()].filter((at) => unshared[at] !== current[at]);
+  const sweep = await find(current);
+  const hasStarted = ({ stored }: typeof sweep) =>
+    changed.some((at) => stored[at].starts.length > 0);
+  if (changed.length === 0 || hasStarted(sweep)) return sweep;
+  const earlier = await find(unshared);
+  return hasStarted(earlier) ? earlier : sweep;
+}
+
 function describeEarlier(earlier: SimulationPlan, current: SimulationPlan): string {
   const differences = [
     earlier.rules !== current.rules && `version ${earlier.rules} of the simulation rules`,
@@ -147,7 +172,7 @@ async function findStarts(
   const { name } = request.plan;
   const given = request.simulation?.spec ?? request.plan.spec;
   const defaulted = {
-    items: given.items === request.shared?.items,
+    items: given.items === undefined,
     duration: given.duration === undefined,
     ...defaultedStreams(request.plan, given),
     hasMembership,

@@ -5,17 +5,12 @@
  */
 import { collectErrors, type GossipError } from '../../../base/errors/index.ts';
 import type { LoadedProtocol } from '../../../model/protocols/index.ts';
-import {
-  isMembership,
-  isTimedProtocol,
-  type TimedDefaults,
-} from '../../../model/protocols/timed-protocol.ts';
+import { isMembership, isTimedProtocol } from '../../../model/protocols/timed-protocol.ts';
 import { appliesIn, SETTINGS, type Setting, type SimulationSpec } from '../../../model/settings.ts';
 import type { LoadedStrategy, Strategies } from '../../../model/strategies/index.ts';
 import { type Overrides, overrideError } from '../overrides.ts';
 import { describeUnknownParameter, hasParameter, type SimulationCode } from './executions.ts';
 import { canStartAtSource, DEFAULT_LATENCY } from './time-settings.ts';
-import { maxDefaults, resolveProtocolDefaults } from './workload.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 type Lists = Readonly<Record<string, readonly unknown[]>>;
@@ -27,11 +22,6 @@ type Lists = Readonly<Record<string, readonly unknown[]>>;
 export interface ProtocolShare {
   readonly lists: Lists;
   readonly groups: readonly Overrides[];
-  /**
-   * The default number and size of items. They are the same for all listed protocols, so that all have the same
-   * workload. Absent if no protocol defines its own defaults.
-   */
-  readonly defaults?: TimedDefaults;
   /**
    * Adapts a Simulation's spec to the protocols of this `ProtocolShare`. `overriding` holds the fields that the caller
    * will later set on the returned spec.
@@ -84,35 +74,7 @@ export async function divideAmongProtocols(
     if (unknownName === undefined) continue;
     throw overrideError(group, 'parameters', describeUnknownParameter(unknownName, all));
   }
-  const shares = protocols.map((protocol) => createShare(protocol, listed, lists, groups, specs));
-  if (!protocols.some(({ protocol }) => isMembership(protocol))) return shares;
-  const allDefaults: TimedDefaults[] = [];
-  await collectErrors(errors, async () => {
-    for (const [at, share] of shares.entries())
-      allDefaults.push(...defaultsIn(share, protocols[at], specs));
-  });
-  if (errors.length > 0) return shares;
-  const defaults = maxDefaults(allDefaults);
-  return shares.map((share) => ({ ...share, defaults }));
-}
-
-/**
- * Returns a protocol's defaults for each of its presets and parameter sets. Exchange protocols use the global defaults.
- */
-function defaultsIn(
-  share: ProtocolShare,
-  loaded: LoadedProtocol,
-  specs: readonly SimulationSpec[],
-): TimedDefaults[] {
-  if (!isTimedProtocol(loaded.protocol)) return [{}];
-  return specs.flatMap((whole) => {
-    const spec = share.specFor(whole, {});
-    return share.groups.flatMap((group) => {
-      const parameters = { ...spec.parameters, ...group.parameters } as typeof spec.parameters;
-      const presets = (share.lists.preset ?? [group.fields.preset ?? spec.preset]) as string[];
-      return presets.map((preset) => resolveProtocolDefaults(loaded, { preset, parameters }));
-    });
-  });
+  return protocols.map((protocol) => createShare(protocol, listed, lists, groups, specs));
 }
 
 function createShare(

@@ -11,11 +11,7 @@ import type { LoadedProtocol, TimedProtocol } from '../../../model/protocols/ind
 import { TYPICAL_PROTOCOLS } from '../../../model/protocols/protocols.ts';
 import { storeDescription } from '../../../model/protocols/stored-description.ts';
 import { parseTimedValues } from '../../../model/protocols/timed-parameters.ts';
-import {
-  isMembership,
-  isTimedProtocol,
-  type TimedDefaults,
-} from '../../../model/protocols/timed-protocol.ts';
+import { isMembership, isTimedProtocol } from '../../../model/protocols/timed-protocol.ts';
 import {
   appliesIn,
   type Mode,
@@ -108,32 +104,6 @@ export function withTime(
   return timed;
 }
 
-/**
- * For a spec whose protocol is listed together with other protocols, returns the item count and item size that give all
- * of them the same workload. A setting is omitted if the spec would get the same value anyway. The caller writes these
- * settings into the spec, so that a cluster derives the same plan from that spec.
- *
- * @throws GossipError `input` in the same cases as `withTime`
- */
-export function findSharedWork(
-  spec: SimulationSpec,
-  loaded: LoadedProtocol,
-  { items, itemBytes }: TimedDefaults,
-): Partial<SimulationSpec> {
-  if (!isTimedProtocol(loaded.protocol)) {
-    const itemSize = amountText(itemBytes!, 'size');
-    return spec.itemSize !== undefined || itemSize === DEFAULT_ITEM_SIZE ? {} : { itemSize };
-  }
-  checkFaultUnits(spec, 'broadcasts');
-  const defaults = resolveProtocolDefaults(loaded, spec);
-  const alone = resolveWorkload(spec, loaded, defaults);
-  const listed = resolveWorkload(spec, loaded, { ...defaults, items, itemBytes });
-  return {
-    ...(listed.items !== alone.items && { items: listed.items }),
-    ...(listed.itemSize !== alone.itemSize && { itemSize: listed.itemSize }),
-  };
-}
-
 function describeInapplicableSetting(
   field: string,
   setting: Setting,
@@ -156,7 +126,7 @@ function describeInapplicableSetting(
  * Rejects fault times in the wrong unit: round-based simulations need rounds, and timed simulations need durations.
  * Also rejects timed-only faults in a round-based simulation.
  */
-function checkFaultUnits({ faults }: SimulationSpec, mode: Mode): void {
+export function checkFaultUnits({ faults }: SimulationSpec, mode: Mode): void {
   for (const path of mode === 'rounds' ? TIMED_ONLY_FAULTS : []) {
     if (path.reduce<unknown>((fields, name) => toRecord(fields)[name], faults) === undefined)
       continue;

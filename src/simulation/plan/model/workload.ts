@@ -130,9 +130,7 @@ export function resolveWorkload(
   } = spec;
   const interval = microseconds(itemInterval);
   const given = spec.duration === undefined ? null : microseconds(spec.duration);
-  const areWanted = (spec.source ?? spec.itemInterval) !== undefined;
-  const count = merged.items || (areWanted ? DEFAULTS.items : 0);
-  const items = spec.items ?? defaultItemCount(spec, count, interval, given ?? Infinity);
+  const items = resolveItemCount(spec, defaults);
   if (items === 0 && !isMembership(protocol)) {
     throw specError(
       'items',
@@ -192,16 +190,16 @@ export function resolveWorkload(
 }
 
 /**
- * Returns the default number of items. This is `count`, or fewer if that many do not fit in `duration`. If a fault
- * would begin or end after the last item, the number is raised so that `count` items are published after the fault.
- * Times are in microseconds.
+ * Returns the number of items. The default is the protocol's count, or fewer if that many do not fit in the duration.
+ * If a fault would begin or end after the last item, the default is raised so that the protocol's count is published
+ * after the fault.
  */
-function defaultItemCount(
-  spec: SimulationSpec,
-  count: number,
-  interval: number,
-  duration: number,
-): number {
+export function resolveItemCount(spec: SimulationSpec, defaults: TimedDefaults): number {
+  if (spec.items !== undefined) return spec.items;
+  const areWanted = (spec.source ?? spec.itemInterval) !== undefined;
+  const count = (defaults.items ?? DEFAULTS.items) || (areWanted ? DEFAULTS.items : 0);
+  const interval = microseconds(spec.itemInterval ?? SETTINGS.itemInterval.assumed);
+  const duration = spec.duration === undefined ? Infinity : microseconds(spec.duration);
   const fitting = Math.min(count, Math.max(1, Math.floor(duration / interval)));
   const horizon = Math.min(duration, MAX_TIME_MICROS);
   const before = Math.max(
