@@ -1,5 +1,6 @@
 import { planWithoutWindow, planWithRules } from '../../../simulation/plan/earlier-plan.ts';
 import { LATEST_RULES } from '../../../simulation/plan/rules.ts';
+import { withoutSharedWork } from '../../../simulation/plan/unshared-plan.ts';
 import type { Storage } from '../../../simulation/storage/index.ts';
 import { runsCsvKey } from '../../../simulation/storage/layout.ts';
 import { readStudyManifest, studyId, studyKey } from './manifest.ts';
@@ -17,9 +18,10 @@ export async function findEarlierStudy(
   const readManifest = (simulations: PlannedStudy['simulations']) =>
     readStudyManifest(storage, studyKey({ study: study.name, id: studyId(study, simulations) }));
   if (!current.some(({ plan }) => plan.timedKind) || (await readManifest(current))) return null;
+  const unshared = withoutSharedWork(current);
   for (let rules = LATEST_RULES - 1; rules >= 1; rules--) {
     for (const hasWindows of [true, false]) {
-      const simulations = current.map((planned) => ({
+      const simulations = unshared.map((planned) => ({
         ...planned,
         plan: hasWindows
           ? planWithRules(planned.plan, rules)
