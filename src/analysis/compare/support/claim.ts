@@ -48,6 +48,7 @@ export interface Objection {
   readonly reason:
     | 'late'
     | 'not-applicable'
+    | 'no-payload'
     | 'missed-fault'
     | 'cut-short'
     | 'incomplete'

@@ -13,6 +13,7 @@ import { deliveredWord, findCutShort, missingShare } from './cut-short.ts';
 import { activeShare, findDilutedFault, findIdleTail } from './dilution.ts';
 import { findEarlyEnd, informedShare } from './early-end.ts';
 import { findMissedFault } from './missed-fault.ts';
+import { findMissingPayload } from './payload.ts';
 
 /**
  * Returns the first reason why the runs do not support a claim, or null if they support it.
@@ -25,6 +26,7 @@ export function findObjection(experiments: readonly Experiment[], claim: Claim):
   return (
     inAny(findLateness) ??
     inAny(findInapplicable) ??
+    inAny(findMissingPayload) ??
     inAny(findMissedFault) ??
     inAny(findCutShort) ??
     inAny(findEarlyEnd) ??
@@ -43,7 +45,10 @@ export function findObjections(
   candidates: readonly (readonly Experiment[])[],
   claim: Claim,
 ): (Objection | null)[] {
-  const individualObjections = candidates.map((candidate) => findObjection(candidate, claim));
+  const individualObjections = candidates.map(
+    (candidate) =>
+      findObjection(candidate, claim) ?? findMissingPayload(candidate[0], claim, candidates.flat()),
+  );
   const sound = candidates.filter((_, index) => individualObjections[index] === null);
   if (sound.length < 2) return individualObjections;
   const standard = {
