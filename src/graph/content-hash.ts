@@ -90,6 +90,21 @@ export function sourceHash(source: GraphSource): string {
   return bytesToHex(hash.digest());
 }
 
+/** Computes the SHA-256, in hex, of the values of each used node attribute, then of each used edge attribute. */
+export function attributeHashes(source: GraphSource): string[] {
+  const texts = usedTexts(source);
+  const all = [
+    ...(source.usedAttributes ?? []).map((name) => texts[name]),
+    ...usedEdgeValues(source).map(([, values]) => values),
+  ];
+  return all.map((values) => {
+    const hash = createSha256();
+    if (typeof values === 'string') hash.update(values);
+    else update(hash, values);
+    return bytesToHex(hash.digest());
+  });
+}
+
 function update(hash: Sha256, array: Uint32Array | Float64Array): void {
   const bytes = new Uint8Array(array.buffer, array.byteOffset, array.byteLength);
   for (let start = 0; start < bytes.length; start += chunkBytes) {

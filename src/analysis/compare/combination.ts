@@ -7,6 +7,7 @@ import {
   settingsWhere,
   settingText,
 } from '../../model/settings.ts';
+import { COMPARED_INPUTS } from './inputs.ts';
 
 /** The values of the settings under comparison, such as the protocol, as strings keyed by readable name. */
 export type BehaviorTexts = Readonly<Record<string, string>>;
@@ -36,7 +37,9 @@ const OTHERS = settingsWhere(({ role }) => role === 'other').map(([name]) => nam
  */
 export function combinationKey(row: Combination): string {
   if (row.name !== undefined) return row.name;
-  return JSON.stringify([row.algorithm, row.parameters, row.behavior, otherSettings(row)]);
+  const inputs = Object.entries(row.settings).filter(([name]) => COMPARED_INPUTS.test(name));
+  const others = [...otherSettings(row), ...inputs];
+  return JSON.stringify([row.algorithm, row.parameters, row.behavior, others]);
 }
 
 /** Returns the algorithm or the protocol of a row. */

@@ -152,7 +152,9 @@ function findBaselineSamples(
     baselineVariables.some((variable) => subjectOf(sample, variable) === baseline),
   );
   const first =
-    matching.find((sample) => sample === preferred) ??
+    matching.find(
+      ({ folder, execution }) => folder === preferred?.folder && execution === preferred.execution,
+    ) ??
     matching.find(({ behavior }) => isPlain(behavior)) ??
     matching.at(0);
   return matching.filter(

@@ -5,7 +5,7 @@ import { isObject } from '../../base/schema/record.ts';
  * Fields that are used only to build answers. They are omitted from the JSON output, so they can change without
  * breaking users.
  */
-const INTERNAL = new Set(['estimates', 'sample', 'summary']);
+const INTERNAL = new Set(['estimates', 'inputs', 'sample', 'summary']);
 
 /** Formats a comparison, or the rows of `gossip run`, as indented JSON with only the public fields. */
 export function formatResultJson(result: object): string {

@@ -22,6 +22,7 @@ import { type Conditions, conditionsKey } from './conditions.ts';
 import type { Contrast } from './contrast.ts';
 import { distinguish, withoutContained } from './distinguish/distinguish.ts';
 import { defaultBaseline } from './groups.ts';
+import { withDifferingInputs } from './inputs.ts';
 import { kindOf, kindOfRows } from './kinds/index.ts';
 import type { Sample } from './samples.ts';
 import { listStatistics } from './statistic.ts';
@@ -39,7 +40,8 @@ export type { Sample };
  * `default`, or the first sample if there is none.
  * @returns the fields of the response that depend on the comparison, and the comparison itself
  */
-export function comparisonMessage(samples: readonly Sample[], requestedBaseline: number) {
+export function comparisonMessage(given: readonly Sample[], requestedBaseline: number) {
+  const samples = withDifferingInputs(given);
   const baseline =
     requestedBaseline === 0
       ? defaultBaseline(samples.map(({ algorithm }) => algorithm))
@@ -170,7 +172,9 @@ function choicesMessage(samples: readonly Sample[]) {
   );
   const kinds = [...Map.groupBy(samples, kindOf).values()];
   const variables = [
-    ...kinds.flatMap((ofKind) => distinguish(withoutContained(ofKind)).variables),
+    ...kinds.flatMap(
+      (ofKind) => distinguish(withoutContained(withDifferingInputs(ofKind))).variables,
+    ),
     ...(hasSeveralGraphs ? [{ name: 'graph', label: 'graph' }] : []),
   ];
   const outcomes = new Map(kinds.flatMap(listStatistics).map((found) => [found.name, found]));

@@ -11,6 +11,7 @@ import type { TimedKind } from '../../simulation/record/timed-outcomes.ts';
 import type { PartialRunRow } from '../../simulation/storage/index.ts';
 import { behaviorTexts, type Combination, PLAIN_TEXTS } from './combination.ts';
 import type { Conditions } from './conditions.ts';
+import { type Inputs, readInputs } from './inputs.ts';
 import { withObserved } from './protocol-descriptions.ts';
 import { readConditions, startOn, unknownConditions } from './read-conditions.ts';
 
@@ -23,6 +24,8 @@ export type ComparedRun = Pick<
 /** The runs of one algorithm with one combination of parameters on one graph. */
 export interface Sample extends Combination {
   readonly conditions: Conditions;
+  /** The inputs that no setting shows. Absent for runs without a manifest. */
+  readonly inputs?: Inputs;
   /** The properties that determine which outcomes timed runs have. Absent for round-based runs. */
   readonly timedKind?: TimedKind;
   /** Set only if `conditions.isNetwork`: the name of the graph in the sample's simulation. */
@@ -135,6 +138,7 @@ function describeSample(
   const correction = missing.find(({ onlyAdds }) => !onlyAdds);
   return {
     conditions,
+    ...(isKnown && { inputs: readInputs(manifest, index) }),
     ...(correction && { correctedIn: correction.revision }),
     ...(conditions.isTimed && { timedKind: resolveDescribedKind(manifest) }),
     ...(conditions.isNetwork && { graph }),

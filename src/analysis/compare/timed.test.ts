@@ -134,7 +134,7 @@ test('a limit on the mean of delivered says which rare runs it misses', () => {
   assert.not.match(caption('converged>=0.5'), 'delivered nothing');
 });
 
-test('each workload is ranked by itself, unless exchanges are compared too', () => {
+test('each workload is ranked by itself, and an exchange only against one item', () => {
   const samples = [2, 6].flatMap((items) =>
     ['flood', 'tree'].map((protocol) => ({
       ...timed(protocol, { time: 20 * items * protocol.length, items }),
@@ -153,7 +153,16 @@ test('each workload is ranked by itself, unless exchanges are compared too', () 
     ],
   );
   const exchange = { ...HASTY, timedKind: { ...HASTY.timedKind, isBroadcast: false } };
-  assert.is(compare([...samples, exchange]).graphs.length, 1);
+  const single = { ...timed('flood', { time: 20 }), conditions: THOROUGH.conditions };
+  const { graphs } = compare([...samples, single, exchange]);
+  assert.equal(
+    graphs.map(({ conditions, rows }) => [conditions.fields.items, rows.length]),
+    [
+      ['2', 2],
+      ['6', 2],
+      ['1', 2],
+    ],
+  );
 });
 
 test('a ranking in LaTeX saves width: intervals are below values, and the baseline is in the caption', () => {

@@ -169,6 +169,17 @@ export async function planCombinations({
     }
   }
   for (const text of describeAddedFlags(added)) warnings.add(text);
+  const plans = Array.from(planned.values(), ({ plan }) => plan);
+  const exchange = plans.find(({ timedKind }) => timedKind?.isBroadcast === false);
+  if (
+    exchange &&
+    plans.some(({ timedKind }) => timedKind?.isBroadcast) &&
+    !plans.some(({ spec }) => spec.items === 1)
+  ) {
+    warnings.add(
+      `${exchange.protocol.name} spreads one item, so it is not ranked against protocols with another number of items: to rank it, use --items 1`,
+    );
+  }
   if (duplicates.length > 0) problems.push(createDuplicateProblem(duplicates[0], lists));
   return { planned: [...planned.values()], warnings: [...warnings], problems };
 }
@@ -227,7 +238,7 @@ function describeAddedFlags(rows: readonly AddedFlags[]): string[] {
       return `${new Intl.ListFormat('en').format(names)} ${names.size > 1 ? 'run' : 'runs'} with ${flags}`;
     },
   );
-  return clauses.length === 0 ? [] : [`to give the rows equal work, ${clauses.join('; ')}`];
+  return clauses.length === 0 ? [] : [`to match the other rows, ${clauses.join('; ')}`];
 }
 
 /** Returns the cartesian product of the fields' values. The last field varies fastest. */

@@ -1,6 +1,8 @@
 import { inputError } from '../../base/errors/index.ts';
 import { VERSION } from '../../base/runtime/version.ts';
+import { attributeHashes } from '../../graph/content-hash.ts';
 import { edgeCountOf } from '../../graph/source.ts';
+import { oncePerSource } from './graphs/per-source.ts';
 import { storedValues } from './graphs/start.ts';
 import type { Manifest } from './manifest.ts';
 import { type Part, partOfGraph } from './part.ts';
@@ -11,6 +13,8 @@ export interface MeasuredGraph {
   readonly communities: Uint32Array | null;
   readonly betweennessSample: number | null;
 }
+
+const hashAttributes = oncePerSource(attributeHashes);
 
 /** Returns the manifest of a plan whose graphs have been measured. */
 export function createManifest(
@@ -39,6 +43,7 @@ export function createManifest(
     executions: plan.executions.map((parameters) => ({ ...parameters })),
     strategy: describeCode(plan.algorithm),
     ...(protocol && { protocol }),
+    ...(plan.tableFiles && { tableFiles: plan.tableFiles }),
     graphs: plan.graphs.map(
       ({ source, connection, sha256, unweightedSha256, decimals, start }, index) => ({
         name: source.name,
@@ -51,6 +56,8 @@ export function createManifest(
         connection: connection ?? undefined,
         attributes: source.usedAttributes && [...source.usedAttributes],
         edgeAttributes: source.usedEdgeAttributes && [...source.usedEdgeAttributes],
+        attributeHashes:
+          (source.usedAttributes ?? source.usedEdgeAttributes) && hashAttributes(source),
         unweightedSha256,
         measureDecimals: decimals,
         communities: measured[index].communities?.join(' ') ?? null,

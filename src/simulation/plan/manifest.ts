@@ -46,6 +46,10 @@ const identity = {
 
 const MAX_PATH_LENGTH = 4096;
 
+/** Maximum length of the name of a table's file in a manifest. */
+export const MAX_FILE_NAME_LENGTH = 255;
+const fileName = z.string().max(MAX_FILE_NAME_LENGTH).optional();
+
 const code = z.strictObject({
   file: z.string(),
   sha256,
@@ -140,6 +144,8 @@ const format2 = z
      */
     runsPerBlock: z.int().min(1).nullable(),
     ...executionFields,
+    /** The names of the files that the latency table and the node table were read from. They are informational. */
+    tableFiles: z.strictObject({ latency: fileName, nodeTable: fileName }).optional(),
     // The order of the fields matters, because rerunning a simulation writes the parsed manifest back.
     graphs: createListSchema(
       z.strictObject({
@@ -157,6 +163,8 @@ const format2 = z
         attributes: createListSchema(z.string()).optional(),
         /** The edge attributes that the runs use; absent if there are none. */
         edgeAttributes: createListSchema(z.string()).optional(),
+        /** The hash of each of `attributes`, then of each of `edgeAttributes`. Earlier versions did not record them. */
+        attributeHashes: createListSchema(sha256).optional(),
         /**
          * The graph's hash without its edge attributes, and without the node attributes that supply latencies, upload
          * rates and node selections. Present only if the runs use such attributes. Comparisons use this hash to match

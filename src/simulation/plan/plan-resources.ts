@@ -10,6 +10,7 @@ import { withNodeLabels } from './graphs/named-nodes.ts';
 import { generateNodesGraph, withNodes } from './graphs/nodes-graph.ts';
 import { type LabeledGraph, selectGraphs } from './graphs/select-graphs.ts';
 import { withNodeTable } from './graphs/with-node-table.ts';
+import { MAX_FILE_NAME_LENGTH } from './manifest.ts';
 import { drawMeasurement } from './measurement.ts';
 import { findOwnWork, type OwnWork, type SharedWork } from './model/shared-work.ts';
 import {
@@ -153,7 +154,10 @@ export async function planResources(request: PlanRequest): Promise<Planning> {
       );
       const { measurement = drawnMeasurement } = simulation.spec;
       const plan = withMeasurement(
-        await planOn(simulation, selected, strategies, seed),
+        {
+          ...(await planOn(simulation, selected, strategies, seed)),
+          ...findTableFiles(given, request),
+        },
         measurement,
       );
       if (planned.has(plan.folder)) throw createDuplicateError(plan);
@@ -221,6 +225,20 @@ function withLatencyTable(
   const isReplaced =
     specRegions && !overriding && latency && !String(latency).startsWith('regions');
   return isReplaced ? { ...simulation, spec } : simulation;
+}
+
+/** Returns the names of the files that a Simulation's tables were read from, without their folders. */
+function findTableFiles(
+  { spec: { latency = '', nodeTable = '' } }: SimulationSource,
+  { tables, nodeTables }: PlanRequest,
+): Pick<SimulationPlan, 'tableFiles'> {
+  const nameOf = (path: string) =>
+    path.split(/[/\\]/).at(-1)!.slice(0, MAX_FILE_NAME_LENGTH).toWellFormed();
+  const tableFiles = {
+    ...(tables?.has(latency) && { latency: nameOf(latency) }),
+    ...(nodeTables?.has(nodeTable) && { nodeTable: nameOf(nodeTable) }),
+  };
+  return Object.keys(tableFiles).length > 0 ? { tableFiles } : {};
 }
 
 /** Replaces a file name in `nodeTable` with the file's table. If there are no graphs, the table defines the nodes. */

@@ -81,6 +81,8 @@ export interface SimulationPlan {
   readonly endsCutOff: boolean;
   /** Determines the outcome columns of a timed simulation; absent for a round-based simulation. */
   readonly timedKind?: TimedKind;
+  /** The names of the files that the spec's tables were read from; absent if there are none. */
+  readonly tableFiles?: { readonly latency?: string; readonly nodeTable?: string };
   readonly executions: readonly Parameters[];
   readonly graphs: readonly PlannedGraph[];
   readonly warnings: readonly string[];

@@ -1,9 +1,11 @@
 /** The single place that determines how rows differ, based on their typed settings, parameters and graphs. */
 
 import { AMOUNTS, faultSpec } from '../../../model/faults/fault-spec.ts';
-import { settingsWhere } from '../../../model/settings.ts';
+import { appliesIn, settingsWhere } from '../../../model/settings.ts';
+import { nameTables } from '../../../model/table-names.ts';
 import { type Conditions, conditionsKey, inferCutOffRule } from '../conditions.ts';
 import { haveSameDraws, isSameRun } from '../contrast.ts';
+import { NETWORK_INPUTS } from '../inputs.ts';
 import { kindOf } from '../kinds/index.ts';
 import type { Sample } from '../samples.ts';
 import { columnName } from '../statistic.ts';
@@ -22,6 +24,12 @@ const FAULT_FIELDS = Object.keys(faultSpec.shape);
 const CONDITIONS = settingsWhere(({ role }) => role === 'condition').map(([name]) =>
   columnName(name),
 );
+/** The settings whose absence means that they do not apply, for example because no latency is read from a file. */
+const CONDITIONAL = ['tolerance', 'preset', 'roundTrip', 'latencyUnit', 'latencyColumn', 'latency'];
+/** The settings that have no value unless the user gives one. */
+const OPTIONAL = settingsWhere(
+  (setting) => (setting.default ?? setting.assumed) === undefined,
+).filter(([name]) => !CONDITIONAL.includes(name));
 
 /**
  * Finds the variables in which samples differ, and the values that they share. `samples` must not be empty, and must be
@@ -57,6 +65,7 @@ export function distinguish(
     group,
     completeNestedSetting(settings, group),
   ]);
+  completeOptionalSettings(settings, samples);
   add(settings, roleOfSetting);
   for (const [group, name] of markers)
     if (name !== null && FAULT_FIELDS.includes(group!))
@@ -85,12 +94,15 @@ export function distinguish(
       'simulation',
     );
   }
+  const tables = nameTables(samples.map(({ inputs }) => inputs?.files));
   const all = [...found].map(([name, role]): Variable => {
     const levels = [...new Set(cells.flatMap((sampleLevels) => sampleLevels[name] ?? []))];
     const isNumeric = levels.every((level) => typeof level === 'number');
     levels.sort(compareLevels);
     const label = name === 'fan_out' ? 'fan-out' : name.replaceAll('_', ' ');
-    return { name, label, ...role, levels, isNumeric, ...kind.describeVariable(name) };
+    const named = [...tables].filter(([table]) => levels.includes(table));
+    const texts = named.length > 0 && { texts: Object.fromEntries(named) };
+    return { name, label, ...role, levels, isNumeric, ...texts, ...kind.describeVariable(name) };
   });
   const varying = all.filter(({ levels }) => levels.length > 1);
   const following = kind.findFollowing(varying, cells, requestedNames, samples);
@@ -154,8 +166,29 @@ export function withoutContained(samples: readonly Sample[]): Sample[] {
 function roleOfSetting(name: string): Variable['role'] {
   const belongsTo = (setting: string) => name === setting || name.startsWith(`${setting}_`);
   if (FAULT_FIELDS.some(belongsTo)) return 'fault';
+  if (NETWORK_INPUTS.test(name)) return 'condition';
   const others = ['item_bytes', 'item_interval', 'items', 'max_rounds', 'rules', 'measurement'];
   return [...CONDITIONS, ...others].some(belongsTo) ? 'condition' : 'compared';
+}
+
+/**
+ * Gives the level `none` to the samples that lack an optional setting which others have. Otherwise, the setting would
+ * seem to be shared. Modifies `all`.
+ */
+function completeOptionalSettings(
+  all: readonly Record<string, Level>[],
+  samples: readonly Sample[],
+): void {
+  const names = [...new Set(all.flatMap(Object.keys))];
+  for (const [field, setting] of OPTIONAL) {
+    const column = setting.column ?? columnName(field);
+    const name = names.find((other) => other.replace(/_(ms|bytes|mbit)$/, '') === column);
+    if (name === undefined) continue;
+    for (const [index, { timedKind }] of samples.entries()) {
+      const mode = timedKind ? (timedKind.isBroadcast ? 'broadcasts' : 'exchanges') : 'rounds';
+      if (appliesIn(setting, mode)) all[index][name] ??= 'none';
+    }
+  }
 }
 
 /**

@@ -5,11 +5,18 @@ import { textCell } from '../../answer/format.ts';
 import { type Combination, combinationKey, subjectOf } from '../combination.ts';
 import type { ComparedGraph, ComparedRow } from '../compared-graph.ts';
 import type { ComparedSeries } from '../compared-series.ts';
+import { withDifferingInputs } from '../inputs.ts';
 import { kindOf, kindOfRows } from '../kinds/index.ts';
-import { isNetworkCondition } from '../kinds/timed-levels.ts';
 import type { Sample } from '../samples.ts';
 import { distinguish, distinguishRows, withoutContained } from './distinguish.ts';
-import { type Levels, levelsText, levelTexts, levelValue, type Variable } from './variables.ts';
+import {
+  type Design,
+  type Levels,
+  levelsText,
+  levelTexts,
+  levelValue,
+  type Variable,
+} from './variables.ts';
 
 /**
  * Something that needs a row name. If `folder` is set, it is a row of one table. Otherwise, it is a combination that
@@ -132,11 +139,12 @@ export function createNames({ graphs }: { readonly graphs: readonly ComparedGrap
 }
 
 /**
- * Gives each timed sample a name and adds its workload to its conditions. Drops samples whose runs are all contained in
- * another sample. Round-based samples are returned unchanged, because they have no name in the JSON output and their
- * conditions are already complete.
+ * Completes the settings and conditions of samples with all that differs between them. Also gives each timed sample a
+ * name, and drops those whose runs are all contained in another sample. Round-based samples have no name in the JSON
+ * output.
  */
-export function withNames(samples: readonly Sample[]): readonly Sample[] {
+export function withNames(stored: readonly Sample[]): readonly Sample[] {
+  const samples = withDifferingInputs(stored);
   const kind = kindOf(samples[0]);
   if (kind.name === 'rounds') return samples;
   const design = distinguish(withoutContained(samples));
@@ -144,11 +152,11 @@ export function withNames(samples: readonly Sample[]): readonly Sample[] {
   const naming = design.variables.filter(
     (variable) => !given.includes(variable) && variable.name !== kind.rowSubject,
   );
-  const workload = given.filter((variable) => !isNetworkCondition(variable));
+  const missing = findMissingConditions(design, given);
   return design.placed.map(({ sample, levels, allLevels }) => {
     const fields = { ...sample.conditions.fields };
     if ('rules' in fields) fields.rules = String(allLevels.rules);
-    for (const variable of workload) fields[variable.label] = fieldValue(levels, variable);
+    for (const variable of missing) fields[variable.label] = fieldValue(allLevels, variable);
     const differences = levelsText(levels, naming);
     return {
       ...sample,
@@ -156,6 +164,29 @@ export function withNames(samples: readonly Sample[]): readonly Sample[] {
       name: `${sample.behavior.protocol}${differences && ` (${differences})`}`,
     };
   });
+}
+
+/** Returns the workload's variables, and each other variable of tables that the conditions of samples do not fix. */
+function findMissingConditions(
+  { placed, following }: Design,
+  ofTables: readonly Variable[],
+): Variable[] {
+  // Leave out the faults, because samples that differ only in those get ratios.
+  const groups = Map.groupBy(placed, ({ sample }) =>
+    JSON.stringify({ ...sample.conditions.fields, faults: undefined }),
+  );
+  const isOpen = ({ name, role }: Variable) =>
+    role === 'condition' &&
+    name !== 'rules' &&
+    [...groups.values()].some(
+      (group) => new Set(group.flatMap(({ levels }) => levels[name] ?? [])).size > 1,
+    );
+  return [
+    ...following.filter(({ name }) => name === 'items'),
+    ...ofTables.filter(
+      (variable) => /^(items|item_interval_ms)$/.test(variable.name) || isOpen(variable),
+    ),
+  ];
 }
 
 function fieldValue(levels: Levels, variable: Variable): string {

@@ -32,6 +32,8 @@ export interface Variable {
   readonly isNumeric: boolean;
   /** The unit of the numeric levels, if they have one. `name` ends with the unit, but `label` does not. */
   readonly unit?: Unit;
+  /** For the levels that identify tables, the names that people know them by. */
+  readonly texts?: Readonly<Record<string, string>>;
   /** Whether this variable is the node count of timed runs. */
   readonly isNetworkSize?: true;
   /** The name of a fault, such as "crash", if this variable says whether that fault is present and how large it is. */
@@ -152,8 +154,8 @@ export function levelText(variable: Variable, level: Level): string {
 }
 
 /** Returns a level without the name of its variable: "700ms". */
-export function levelValue(level: Level, { unit }: Variable): string {
-  if (typeof level !== 'number') return level;
+export function levelValue(level: Level, { unit, texts = {} }: Variable): string {
+  if (typeof level !== 'number') return Object.hasOwn(texts, level) ? texts[level] : level;
   return unit === undefined ? `${Number(level.toPrecision(6))}` : settingAmount(level, unit);
 }
 

@@ -64,6 +64,7 @@ function readTimedSettings(samples: readonly Sample[]): Record<string, Level>[] 
   ].map(has);
   const [hasRates, hasTable] = ['upload', 'node_table'].map(has);
   const hasLive = samples.some(({ timedKind }) => timedKind?.isLive);
+  const hasItems = has('items');
   const latest = Math.max(...new Set(samples.map(({ settings }) => Number(settings.rules))));
   return samples.map(({ algorithm, settings, timedKind, correctedIn = Infinity }) => {
     const { latency, latency_ms, live: _, measurement: __, upload, ...others } = settings;
@@ -77,6 +78,8 @@ function readTimedSettings(samples: readonly Sample[]): Record<string, Level>[] 
       ...((hasUpload || hasRates) && { upload_mbit: upload ?? 'unlimited' }),
       ...(hasTable && { node_table: 'none' }),
       ...(hasUplink && { uplink: 'fair' }),
+      // An exchange protocol spreads one item, so it is comparable only with broadcasts of one item.
+      ...(hasItems && !timedKind?.isBroadcast && { items: 1 }),
       ...others,
       // Report the newest revision of the simulation rules under which these runs are still valid.
       ...(latest > 1 && { rules: Math.min(latest, correctedIn - 1) }),
@@ -151,33 +154,21 @@ export function describeVariable(name: string): Partial<Variable> | null {
   return stem ? { label: stem.replaceAll('_', ' '), unit: unit === 'ms' ? 'ms' : 'Mbit' } : null;
 }
 
-/** Checks whether a variable of timed runs is a condition that all rows of a table share. */
-export function isNetworkCondition({ name, role }: Variable): boolean {
-  // A custom protocol may also have a parameter named `uplink`.
-  if (name === 'uplink') return role === 'condition';
-  return role === 'graph' || role === 'fault' || NETWORK_CONDITIONS.test(name);
-}
-
 /**
- * Implements Kind.tableVariables. Each workload gets a separate table, unless the comparison includes exchange
- * protocols, which have no workload.
+ * The conditions in which the rows of one table may differ, which the rows' names then state. They say where and when
+ * nodes start, and do not change the network or the work.
  */
-export function tableVariables({ variables, placed }: Design): Variable[] {
-  const hasWorkloads = placed.every(({ sample }) => sample.timedKind!.isBroadcast);
-  return variables.filter(
-    (variable) =>
-      isNetworkCondition(variable) ||
-      (hasWorkloads && /^(items|item_interval_ms)$/.test(variable.name)),
-  );
+const ROW_CONDITIONS = /^(schedule|clock_rate|start|redraw|sources?)$/;
+
+/** Implements Kind.tableVariables. */
+export function tableVariables({ variables }: Design): Variable[] {
+  return variables.filter(({ name, role }) => role !== 'compared' && !ROW_CONDITIONS.test(name));
 }
 
-const NETWORK_CONDITIONS =
-  /^(latency(_ms)?|latency_unit|round_trip|node_table|jitter_ms|upload_mbit|item_bytes|aggregate|tolerance|rules|measurement)$/;
-
 /**
- * Returns the dependent variables: those whose value in these samples is fully determined by other variables. Most
- * arise because timed specs have all defaults filled in, and these defaults depend on the protocol, its preset and
- * other settings. Settings that the user changed together are found too.
+ * Returns the dependent variables: those whose default depends on other variables, and whose value in these samples is
+ * determined by them. Timed specs have all defaults filled in, so a default cannot be told from a given value. No other
+ * variable is dependent, however it correlates with the others: it is either named or splits tables.
  */
 export function findFollowing(
   varying: readonly Variable[],
@@ -185,46 +176,57 @@ export function findFollowing(
   requestedNames: readonly string[],
   samples: readonly Sample[],
 ): Variable[] {
-  const hasViews = haveViews(samples);
-  const isIndependent = (variable: Variable) =>
-    /^(protocol|algorithm|preset|streams)$/.test(variable.name) ||
+  const settings = new Set(samples.flatMap((sample) => Object.keys(sample.settings)));
+  const isParameter = ({ name, role }: Variable) =>
+    role === 'compared' &&
+    !settings.has(name) &&
+    !/^(algorithm|preset|(simulation_)?(seed|folder|execution))$/.test(name);
+  const isRequested = (variable: Variable) =>
     requestedNames.some((name) => matchesName(variable, name));
-  const leading = varying.filter(
-    (variable) => isIndependent(variable) && !isNetworkCondition(variable),
-  );
+  const named = (pattern: RegExp) => varying.filter(({ name }) => pattern.test(name));
   const following: Variable[] = [];
-  const isDuration = ({ name }: Variable) => name === 'max_duration_ms';
-  const hasFaults = cells.some((levels) =>
-    Object.keys(levels).some((name) => /_(at|from)_ms$/.test(name)),
-  );
-  // Check the duration last, because its default depends on most other settings. For the same reason, two other
-  // variables are checked late: the warm-up of membership protocols, and the item count if there are faults.
-  const checkOrder = (variable: Variable) =>
-    isDuration(variable)
-      ? 2
-      : +((hasViews && variable.name === 'warm_up_ms') || (hasFaults && variable.name === 'items'));
-  for (const variable of varying.toSorted((a, b) => checkOrder(a) - checkOrder(b))) {
-    if (
-      isIndependent(variable) ||
-      isNetworkCondition(variable) ||
-      /^(seed|folder|execution)$/.test(variable.name)
-    )
-      continue;
-    // The default duration and item count are chosen so that a run continues past the last fault, so they can depend on
-    // fault variables. Small networks have fewer peers, so `peers` can depend on graph variables.
-    const given = varying.filter(({ role }) =>
-      isDuration(variable) || (hasFaults && variable.name === 'items')
-        ? role === 'fault'
-        : role === 'graph' && variable.name === 'peers',
-    );
-    const groups = Map.groupBy(
-      cells.filter((levels) => variable.name in levels),
-      (levels) => JSON.stringify(pick(levels, [...leading, ...given])),
-    );
-    const follows = [...groups.values()].every((same) =>
-      same.every((levels) => levels[variable.name] === same[0][variable.name]),
-    );
-    (follows ? following : leading).push(variable);
+  const isDetermined = ({ name }: Variable, leaders: readonly Variable[]) =>
+    [
+      ...Map.groupBy(
+        cells.filter((levels) => name in levels),
+        (levels) => JSON.stringify(pick(levels, leaders)),
+      ).values(),
+    ].every((same) => same.every((levels) => levels[name] === same[0][name]));
+  function follow(variable: Variable, leaders: readonly Variable[]): void {
+    if (!isRequested(variable) && isDetermined(variable, leaders)) following.push(variable);
   }
-  return following;
+
+  // A parameter follows the protocol or the preset only if it has their default. It can also follow another parameter
+  // that the user changed together with it.
+  const subjects = named(/^(protocol|algorithm|preset)$/);
+  const parameters = varying.filter(isParameter);
+  const ofProtocol = [...subjects, ...parameters.filter(isRequested)];
+  const defaults = parameters.length > 0 ? samples.map(resolveTimedDefaults) : [];
+  for (const parameter of parameters) {
+    const { name } = parameter;
+    const isDefault = cells.every((levels, at) => levels[name] === defaults[at][name]);
+    if (isDefault || !isDetermined(parameter, subjects)) follow(parameter, ofProtocol);
+    if (!following.includes(parameter)) ofProtocol.push(parameter);
+  }
+  for (const variable of named(/^(warm_up|stream_timeout)_ms$/)) follow(variable, ofProtocol);
+  for (const variable of named(/^redraw$/)) follow(variable, named(/^start$/));
+  // A small network has fewer peers.
+  for (const variable of named(/^peers$/))
+    follow(
+      variable,
+      varying.filter(({ role }) => role === 'graph'),
+    );
+  // As many items are published as fit into a given duration. Otherwise, the duration follows from the items.
+  const [duration] = named(/^max_duration_ms$/);
+  if (duration === undefined || isRequested(duration))
+    for (const variable of named(/^items$/))
+      follow(variable, named(/^(max_duration|item_interval)_ms$/));
+  const faults = varying.filter(({ role }) => role === 'fault');
+  if (duration !== undefined)
+    follow(duration, [
+      ...ofProtocol,
+      ...faults,
+      ...named(/^(items|item_interval_ms|period_ms|deadline_ms)$/),
+    ]);
+  return varying.filter((variable) => following.includes(variable));
 }

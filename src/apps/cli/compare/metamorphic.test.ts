@@ -93,7 +93,7 @@ test('a fault that no run met yields no claim about it', () =>
   check(
     network,
     anyOf(
-      ...BROADCASTS.map((protocol) => `--protocol ${protocol},push-pull --items 4 --duration 3min`),
+      ...BROADCASTS.map((protocol) => `--protocol ${protocol},push-pull --items 1 --duration 3min`),
       '--protocol push,push-pull --latency 20ms',
       '--protocol push,push-pull',
       '--algorithm default,default_memory',

@@ -18,7 +18,7 @@ const cellsOf = (line) => line.trim().split(/ {2,}/);
 
 test('exchanges and broadcasts share one table, whose caption states both workloads', () =>
   inFolder({}, async (results) => {
-    const run = ['run', ...SMALL, '--latency', '50ms', '--loss', '0,0.05', '--items', '4'];
+    const run = ['run', ...SMALL, '--latency', '50ms', '--loss', '0,0.05'];
     run.push('--protocol', 'push-pull,flood,plumtree', '--results', results);
     const [, table, caption] = (await printed(...run, '--explain')).split('\n\n');
     const lines = table.split('\n');
@@ -30,7 +30,6 @@ test('exchanges and broadcasts share one table, whose caption states both worklo
       'p50',
       'p99',
       'max',
-      'load',
       'bytes/item',
       'messages/item',
       'duplicates',
@@ -38,10 +37,9 @@ test('exchanges and broadcasts share one table, whose caption states both worklo
     assert.is(lines.length, 2 + 6);
     // 20 of the 29 other nodes are peers of the source, and the rest are two hops away.
     assert.match(table, /^flood +0 +100 % .* 50\.0 ms .* 100 ms +100 ms /m);
-    assert.match(table, /^plumtree .* \(first item 18\.\d+\)$/m);
     assert.match(caption, 'With push-pull, each node knows all others');
     assert.match(caption, 'real nodes keep sending');
-    assert.match(caption, 'each node has 20 peers, and a run of 22s has 4 items');
+    assert.match(caption, 'each node has 20 peers, and a run of 13s has 1 item');
 
     const { rows } = await json(...run, '--baseline', 'flood');
     const [flood, plumtree] = ['flood', 'plumtree'].map((name) =>
@@ -56,6 +54,12 @@ test('exchanges and broadcasts share one table, whose caption states both worklo
       [3, 3],
     );
     assert.is(graphs[0].rows.find(({ name }) => name === 'push-pull').contrast.pairs, 5);
+  }));
+
+test('the duplicates of the first item are shown apart', () =>
+  inFolder({}, async (results) => {
+    const flags = ['--protocol', 'plumtree', '--items', '4', '--results', results];
+    assert.match(await printed('run', ...SMALL, ...flags), /^plumtree .* \(first item 18\.\d+\)$/m);
   }));
 
 test('a caption speaks of one peer in the singular', () =>

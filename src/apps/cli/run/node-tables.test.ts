@@ -121,7 +121,7 @@ test('protocols are ranked for each table and each upload apart', async () => {
   const compare =
     'compare --protocol flood,plumtree --items 1 --seed 1 --repetitions 2 --node-table';
   for (const [flags, headings] of [
-    ['groups.csv,other.csv --upload nodes', /^8 nodes.*node table table:\w{8}/gm],
+    ['groups.csv,other.csv --upload nodes', /^8 nodes.*node table \w+\.csv/gm],
     ['groups.csv --upload nodes,5Mbit', /^8 nodes.*upload (nodes|5 ?Mbit)/gm],
   ]) {
     const { stdout } = await run(`${compare} ${flags}`, more);

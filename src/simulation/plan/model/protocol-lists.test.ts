@@ -74,7 +74,7 @@ test('each protocol of a list is played once with each value that it uses', asyn
     assert.is(await names(`${all} ${flags}`), expected, flags);
   }
   const [, gossipsub] = await plans(`${all} --parameter d=4,8 --period 1s --aggregate maximum`);
-  assert.is(gossipsub.id, (await plans('--protocol gossipsub --parameter d=4,8'))[0].id);
+  assert.is(gossipsub.id, (await plans('--protocol gossipsub --parameter d=4,8 --items 1'))[0].id);
 });
 
 test('beside a broadcast, exchanges spread an update in time, with the same latency', async () => {

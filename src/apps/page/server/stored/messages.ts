@@ -1,5 +1,6 @@
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import type { RunsSummary } from '../../../../analysis/compare/index.ts';
+import { readTableFiles } from '../../../../analysis/compare/inputs.ts';
 import {
   collectFields,
   formatFieldValues,
@@ -43,6 +44,9 @@ export function simulationMessage(
     aggregate: AGGREGATE_CODES[aggregate as keyof typeof AGGREGATE_CODES],
     schedule: SCHEDULE_CODES[schedule as keyof typeof SCHEDULE_CODES],
     fields: fieldsMessage(simulation),
+    tableFiles: Object.fromEntries(
+      Object.entries(readTableFiles(manifest)).map((entry) => entry.map(wellFormed)),
+    ),
     faults: describeFaults(manifest?.spec.faults),
     isTimed: timedKindOf(manifest) !== undefined,
     isWithoutGraph: manifest?.spec.nodes !== undefined,
