@@ -2,6 +2,7 @@
  * Builds the answer for `gossip compare`, studies, the library and the web UI. The answer consists of one or more of
  * these: a choice, a trend and a ranking.
  */
+
 import { type Answer, type Note, warnings } from '../../answer/answer.ts';
 import { listText } from '../../answer/format.ts';
 import type { ComparedGraph } from '../compared-graph.ts';
@@ -9,6 +10,7 @@ import { type Comparison, splitByKind } from '../comparison.ts';
 import { distinguish, distinguishRows } from '../distinguish/distinguish.ts';
 import { createNames, type Names, samplesInTables } from '../distinguish/names.ts';
 import { byLevels } from '../distinguish/variables.ts';
+import { describeDifferingNetworks } from '../inputs.ts';
 import { EXCESS_LOAD } from '../support/scope.ts';
 import { objectionSentences } from '../support/texts.ts';
 import { choiceParts } from './choice.ts';
@@ -170,7 +172,7 @@ function sourceNotes(graphs: readonly ComparedGraph[], { graphName, rowName }: N
   );
   return [
     ...warnings('unfinished', ...unfinished),
-    ...warnings('graphs', ...graphWarnings),
+    ...warnings('graphs', ...graphWarnings, ...describeDifferingNetworks(graphs.flatMap(rowsIn))),
     ...warnings(
       'versions',
       versions.size > 1 &&
