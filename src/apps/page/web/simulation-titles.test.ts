@@ -104,4 +104,20 @@ test('an execution has its own parameters', () => {
   assert.equal([fields.factor, fields.side], ['3', 'far left']);
 });
 
+test('a table is named by its file, and by its hash if two files have one name', () => {
+  const withTable = (latency, file) => ({
+    ...inTime({ latency }),
+    tableFiles: { [latency]: file },
+  });
+  const titles = texts(
+    withTable('table:1', 'a.csv'),
+    withTable('table:2', 'a.csv'),
+    withTable('table:3', 'b.csv'),
+  );
+  assert.equal(
+    titles.map((title) => /\w\.csv( #\d)?/.exec(title)?.[0]),
+    ['a.csv #1', 'a.csv #2', 'b.csv'],
+  );
+});
+
 test.run();

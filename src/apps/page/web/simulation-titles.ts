@@ -6,11 +6,12 @@
 import { formatCount } from '../../../base/errors/index.ts';
 import type { Simulation } from '../../../base/gen/gossip/v1/simulation_pb.ts';
 import { SETTING_DEFAULTS } from '../../../model/setting-defaults.gen.ts';
+import { nameTables } from '../../../model/table-names.ts';
 import { count } from './format.ts';
 
 /** The fields from which a title is built. A `Simulation` message has all of them. */
 export type Titled = Pick<Simulation, 'algorithm' | 'fields'> &
-  Partial<Pick<Simulation, 'graphs' | 'seed' | 'name' | 'folder' | 'faults'>>;
+  Partial<Pick<Simulation, 'graphs' | 'seed' | 'name' | 'folder' | 'faults' | 'tableFiles'>>;
 
 /** The parts of a title, which `titleText` joins. */
 export interface Title {
@@ -99,6 +100,7 @@ function buildTitles(
   const differencesBySubject = new Map(
     [...siblings].map(([subject, some]) => [subject, findDifferingFields(some, main)]),
   );
+  const tables = nameTables(all.map(({ tableFiles }) => tableFiles));
   const drafts = all.map((simulation) => {
     const subject = formatSubject(simulation);
     const mentioned = main.filter((name) => {
@@ -112,7 +114,7 @@ function buildTitles(
     const describeField = (name: string) =>
       name === 'faults' && simulation.faults?.length
         ? simulation.faults
-        : fieldTexts(name, valueIn(simulation, name));
+        : fieldTexts(name, tables.get(valueIn(simulation, name)) ?? valueIn(simulation, name));
     return { one: simulation, subject, details: mentioned.flatMap(describeField) };
   });
   const seeds = seedTexts(all.map(({ seed }) => seed));
