@@ -4,9 +4,10 @@
  */
 import { fingerprint } from '../../base/plugins/hashes.ts';
 import { LATENCY_PREFIX } from '../../graph/listed-edges.ts';
+import type { SettingValues } from '../../model/setting-values.ts';
 import { SETTINGS, tableName } from '../../model/settings.ts';
 import type { Manifest } from '../../simulation/plan/manifest.ts';
-import type { Sample } from './samples.ts';
+import type { Conditions } from './conditions.ts';
 
 /** An input, and the value that a sample has for it. */
 interface Input {
@@ -28,6 +29,13 @@ export interface Inputs {
   readonly others: readonly Input[];
   /** The file of each table, keyed by its name in results, such as table:3fa9c1d2. */
   readonly files: Readonly<Record<string, string>>;
+}
+
+/** The fields of a sample that depend on its inputs. */
+interface Described {
+  readonly inputs?: Inputs;
+  readonly settings: SettingValues;
+  readonly conditions: Conditions;
 }
 
 /** The inputs that describe the network, which rows must share to be ranked. */
@@ -82,7 +90,9 @@ export function readInputs(manifest: Manifest, index: number): Inputs {
  * Adds each input in which samples differ to their settings, so that answers name it like any other variable. An input
  * of the network also becomes one of their conditions. Samples that do not use such an input keep their identity.
  */
-export function withDifferingInputs(samples: readonly Sample[]): readonly Sample[] {
+export function withDifferingInputs<Sample extends Described>(
+  samples: readonly Sample[],
+): Sample[] {
   const known = samples.filter(({ inputs }) => inputs !== undefined);
   const uses = [...Map.groupBy(known, ({ conditions }) => conditions.sha256)].flatMap(
     ([graph, onGraph]) => {
@@ -145,7 +155,7 @@ export function readTableFiles(manifest: Manifest | null): Record<string, string
 }
 
 /** Returns a sentence for each input of the network in which the results of `withDifferingInputs` differ. */
-export function describeDifferingNetworks(rows: readonly Pick<Sample, 'settings'>[]): string[] {
+export function describeDifferingNetworks(rows: readonly Pick<Described, 'settings'>[]): string[] {
   const names = new Set(rows.flatMap(({ settings }) => Object.keys(settings)));
   return [...names]
     .filter((name) => NETWORK_INPUTS.test(name))

@@ -14,8 +14,8 @@ import {
   withMeasurement,
   withSeed,
 } from '../../../simulation/plan/index.ts';
+import { withoutSharedWork } from '../../../simulation/plan/model/unshared-work.ts';
 import { ADDED_PARAMETERS } from '../../../simulation/plan/rules.ts';
-import { withoutSharedWork } from '../../../simulation/plan/unshared-plan.ts';
 import { manifestKey, type Storage } from '../../../simulation/storage/index.ts';
 
 /** Maximum number of simulations that a message names. */

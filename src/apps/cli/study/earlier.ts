@@ -1,6 +1,6 @@
 import { planWithoutWindow, planWithRules } from '../../../simulation/plan/earlier-plan.ts';
+import { withoutSharedWork } from '../../../simulation/plan/model/unshared-work.ts';
 import { LATEST_RULES } from '../../../simulation/plan/rules.ts';
-import { withoutSharedWork } from '../../../simulation/plan/unshared-plan.ts';
 import type { Storage } from '../../../simulation/storage/index.ts';
 import { runsCsvKey } from '../../../simulation/storage/layout.ts';
 import { readStudyManifest, studyId, studyKey } from './manifest.ts';

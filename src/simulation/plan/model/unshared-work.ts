@@ -1,12 +1,12 @@
 /** Reconstructs the sweeps of earlier versions of Gossip, in which each row derived its own number of items. */
-import { GossipError } from '../../base/errors/index.ts';
-import { isMembership, isTimedProtocol } from '../../model/protocols/timed-protocol.ts';
-import { simulationFolder } from '../storage/layout.ts';
-import { inferTimedKind } from './model/time-settings.ts';
-import { maxDefaults, resolveProtocolDefaults, resolveWorkload } from './model/workload.ts';
-import type { PlannedSimulation } from './plan-resources.ts';
-import { currentRules } from './rules.ts';
-import { simulationId } from './simulation-id.ts';
+import { GossipError } from '../../../base/errors/index.ts';
+import { isMembership, isTimedProtocol } from '../../../model/protocols/timed-protocol.ts';
+import { simulationFolder } from '../../storage/layout.ts';
+import type { PlannedSimulation } from '../plan-resources.ts';
+import { currentRules } from '../rules.ts';
+import { simulationId } from '../simulation-id.ts';
+import { inferTimedKind } from './time-settings.ts';
+import { maxDefaults, resolveProtocolDefaults, resolveWorkload } from './workload.ts';
 
 type Row = Pick<PlannedSimulation, 'plan'> & Partial<PlannedSimulation>;
 
