@@ -1,4 +1,5 @@
 import { toFlag } from '../../../../../base/errors/index.ts';
+import { SETTING_DEFAULTS } from '../../../../../model/setting-defaults.gen.ts';
 import type { TimedOptions } from '../../../../library/options.ts';
 import { placeLink } from '../../place.ts';
 import { formatRunCommand } from '../start/command.ts';
@@ -37,7 +38,10 @@ function listCommandOptions({ sides, change }: Trial): TimedOptions[] {
   // that the protocol uses. The command also configures push-pull to spread a rumor, so the options `start` and
   // `redraw` can be left out.
   const { start: _, redraw: __, ...shared }: TimedOptions = Object.assign({}, ...all);
-  return [{ ...shared, protocol: all.map(({ protocol }) => protocol).join() }];
+  const protocols = all.map(({ protocol }) => protocol);
+  // Beside push-pull, the command would otherwise give the other protocols a single item.
+  const items = protocols.includes('push-pull') ? Number(SETTING_DEFAULTS.items) : undefined;
+  return [{ items, ...shared, protocol: protocols.join() }];
 }
 
 function formatCommand({

@@ -60,6 +60,10 @@ test('a command names only the parameters that differ from the preset', () => {
   );
 });
 
+test('a command with push-pull keeps the items of the other protocols', () => {
+  assert.match(formatTrialCommands(trial(broadcast, ''))[0], /--items 20 .*push-pull/);
+});
+
 test('presets are compared as they are', () => {
   const { sides } = trial(crash, 'preset=lan,wan&suspicionMult=2');
   assert.equal(
