@@ -78,12 +78,12 @@ function missedByItems(experiment: Experiment, window: FaultWindow): Problem | n
       fix: `use --item-interval ${timeText((until - from) / 2)}`,
     };
   }
+  const problem = `publishing stopped at ${timeText(lastItem)}, before the ${faultName(window)} at ${timeText(from)}`;
+  // More items would end the comparison with an exchange protocol, which always spreads one.
+  if (items === 1) return { problem, fix: startEarlyText(experiment, window) };
   const needed = Math.ceil((until < Infinity ? until : from) / interval) + ITEMS_AFTER_FAULT;
   const end = needed * interval + DEFAULT_TAIL_MS;
-  return {
-    problem: `publishing stopped at ${timeText(lastItem)}, before the ${faultName(window)} at ${timeText(from)}`,
-    fix: `use --items ${needed}${end > duration ? ` ${durationFlag(end)}` : ''}`,
-  };
+  return { problem, fix: `use --items ${needed}${end > duration ? ` ${durationFlag(end)}` : ''}` };
 }
 
 function tooRare(

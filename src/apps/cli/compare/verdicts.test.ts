@@ -79,13 +79,13 @@ test('an idle tail does not meet a limit on traffic', async () => {
 
 test('runs that ended before a fault have no ratio, in time and in rounds', async () => {
   for (const flags of [
-    'flood,push-pull --partition 0,0.5@10s-40s',
+    'push-pull,flood --partition 0,0.5@10s-40s',
     'push,push-pull --partition 0,0.5@30-40',
   ]) {
     const text = await output(`compare --nodes 20 --repetitions 5 --protocol ${flags}`);
     assert.match(
       text,
-      /^No conclusion for .*push-pull.*ended before the partition.* in --partition to @(0s-30s|1-11)/,
+      /^No conclusion for .*push-pull.* before the partition.* in --partition to @(0s-30s|1-11)/,
     );
     assert.not.match(text, 'degrade');
   }
