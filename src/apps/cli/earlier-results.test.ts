@@ -264,11 +264,8 @@ test('a comparison with results from before the window names all that differs', 
   );
   const { stdout, stderr } = await gossip('compare', ...folders, '--explain');
   assert.match(stderr, 'before congestion windows were simulated for streams, and such a window');
-  assert.match(stdout, 'gossipsub (streams retransmitted)');
-  assert.match(
-    stdout,
-    'also change along with the varied settings: stream timeout, outbound queue',
-  );
+  assert.match(stdout, 'gossipsub (streams retransmitted, outbound queue 0)');
+  assert.match(stdout, 'also change along with the varied settings: stream timeout.');
 });
 
 test('comparisons of uncorrected results say so, and do not repeat their errors', async () => {

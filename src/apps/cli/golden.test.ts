@@ -34,6 +34,10 @@ const KINDS = {
     trend: '--outcome p99_ms --details',
     choice: '--require p99_ms<=2s',
   },
+  deadline: {
+    run: '--nodes 6 --protocol flood --items 3 --source 0 --crash 0.5@1s --deadline 50ms',
+    choice: '--require delivered_in_time>=0.5 --require delivery_max_ms<1s',
+  },
   membership: {
     run: '--nodes 10 --protocol swim --preset local,lan --crash 1@1s --duration 7s --loss 0.1',
     ranking: '',
