@@ -11,8 +11,11 @@ const MANIFEST = 1000;
 const ROW = 360;
 const SUMMARY = 300;
 const CSV_LINE = 270;
-/** The bytes of a timed run's record, including its curve and its CSV line. */
-const TIMED_RUN = 1600;
+/**
+ * The bytes of a timed run's record and its CSV line, which both have its histogram. They range from 1,400 with one
+ * latency to 7,500 with many.
+ */
+const TIMED_RUN = 5000;
 /** The compressed bytes that one event of a live run (a message and its delivery) adds to the trace. */
 const TRACED_EVENT = 8;
 /**
