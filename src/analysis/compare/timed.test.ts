@@ -54,6 +54,22 @@ test('a protocol that delivers less never wins by time', () => {
   );
 });
 
+test('what holds in all tables is said once', () => {
+  const samples = ['a', 'b', 'c'].flatMap((graph, index) =>
+    [
+      timed('quick', { time: 100, bytes: 900 }),
+      timed('cheap', { time: 400, bytes: 300 + 100 * index }),
+    ].map((sample) => ({
+      ...sample,
+      conditions: { ...sample.conditions, graph, sha256: graph, fields: { graph } },
+    })),
+  );
+  const [lead, bytes, ...others] = conclusionsOf(compare(samples));
+  assert.is(lead, 'In all 3 tables, quick is fastest among the ranked rows.');
+  assert.match(bytes, /cheap sends the fewest bytes: on a.*, 3\d\d B .*; on b.*; on c.*, 5\d\d B/);
+  assert.equal(others, []);
+});
+
 test('a choice says what the cheapest leaves undelivered, and a limit on that excludes it', () => {
   const loose = compare([HASTY, THOROUGH], { require: ['p99_ms:mean<=1s'] });
   assert.is(loose.choice.cost.name, 'bytes_per_item');

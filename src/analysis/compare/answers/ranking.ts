@@ -208,23 +208,69 @@ export function rankingConclusions(
   range: readonly Note[],
 ): Note[] {
   const { graphs, series, trend } = comparison;
-  const over = series.flatMap((graphSeries) => seriesConclusions(graphSeries, comparison, names));
+  const isInTrend = trendNamesLeaders(comparison);
+  const over = series.flatMap((graphSeries) =>
+    seriesConclusions(graphSeries, comparison, names, isInTrend),
+  );
+  const common = series.length === 0 && !isInTrend ? findCommonLeader(graphs, names) : null;
+  const isStated = isInTrend || common?.isEverywhere === true;
   const isFew = graphs.length <= MAX_DESCRIBED_TABLES || series.length === 0;
-  const conclusionsPerTable = isFew
-    ? graphs.map((_, index) => tableConclusions(comparison, index, names))
+  const tables = isFew
+    ? graphs.flatMap((_, index) => tableConclusions(comparison, index, names, isStated) ?? [])
     : [];
   const slowdowns = isFew && !trend ? slowdownConclusions(comparison, names) : [];
   const others = [
     ...range,
     ...over,
-    ...(series.length === 0 ? findings('leader', commonLeader(graphs, names)) : []),
-    // Put the first sentence of every table before the remaining sentences of any table.
-    ...conclusionsPerTable.flatMap((notes) => notes.slice(0, 1)),
-    ...conclusionsPerTable.flatMap((notes) => notes.slice(1)),
+    ...findings('leader', common?.text),
+    ...tables.flatMap(({ leads }) => leads.slice(0, 1)),
+    ...tables.flatMap(({ leads }) => leads.slice(1)),
+    ...mergeRemarks(tables, graphs.length),
   ];
   // If the same configuration ran with and without faults, the slowdown is the main result, so put it first.
   const isPair = graphs.length === 2 && graphs.every(({ rows }) => rows.length === 1);
   return isPair ? [...slowdowns, ...others] : [...others, ...slowdowns];
+}
+
+/** Checks whether the findings of the trend already say which row of each table is the best. */
+function trendNamesLeaders({ graphs, trend }: Comparison): boolean {
+  if (trend === undefined || trend.findings.length === 0) return false;
+  const { by, statistic } = trend;
+  // A trend does not rank the values on a numeric axis, but a table that has them as rows does.
+  if (by?.role === 'compared' && by.isNumeric) return false;
+  return graphs.every((table) => rankedStatistic(table).name === statistic.name);
+}
+
+/** The conclusions about one table. */
+interface TableConclusions {
+  readonly place: string;
+  /** Sentences that name the table. */
+  readonly leads: readonly Note[];
+  /** Sentences that do not name the table. Each is a claim, which a colon and its numbers may follow. */
+  readonly remarks: readonly Note[];
+}
+
+/** Returns the remarks about all tables. Each claim is made once, and names the tables for which it holds. */
+function mergeRemarks(tables: readonly TableConclusions[], tableCount: number): Note[] {
+  if (tableCount === 1) return tables.flatMap(({ remarks }) => remarks);
+  const all = tables.flatMap(({ place, remarks }) =>
+    remarks.map((note) => {
+      const [claim, ...numbers] = note.text.slice(0, -1).split(': ');
+      return { note, place, claim, numbers: numbers.join(': ') };
+    }),
+  );
+  return [...Map.groupBy(all, ({ claim }) => claim).values()].map((same) => {
+    const [{ note, claim, numbers }] = same;
+    if (same.some((other) => other.numbers !== numbers)) {
+      const cases = same.map((remark) => `on ${remark.place}, ${remark.numbers}`);
+      return { ...note, text: `${claim}: ${cases.join('; ')}.` };
+    }
+    const where =
+      same.length === tableCount
+        ? 'In each table'
+        : `On ${same.map(({ place }) => place).join(' and on ')}`;
+    return { ...note, text: `${where}, ${note.text[0].toLowerCase()}${note.text.slice(1)}` };
+  });
 }
 
 function slowdownConclusions({ graphs, slowdowns = [] }: Comparison, { rowName }: Names): Note[] {
@@ -246,7 +292,7 @@ function slowdownConclusions({ graphs, slowdowns = [] }: Comparison, { rowName }
  * Names the row that is the sole winner in the largest number of tables. Applies only if there are more than two
  * tables, because the headline then has no room for a sentence about each table.
  */
-function commonLeader(graphs: readonly ComparedGraph[], { rowName }: Names): string | false {
+function findCommonLeader(graphs: readonly ComparedGraph[], { rowName }: Names) {
   const leaders = graphs.flatMap(({ rows, fastest, rankedBy }) =>
     rows.length > 1 && fastest.length === 1 && rankedBy === graphs[0].rankedBy
       ? rowName(rows[fastest[0]])
@@ -255,34 +301,44 @@ function commonLeader(graphs: readonly ComparedGraph[], { rowName }: Names): str
   const [wins = []] = [...Map.groupBy(leaders, (name) => name).values()].sort(
     (a, b) => b.length - a.length,
   );
-  const share = wins.length === graphs.length ? 'all' : `${wins.length} of the`;
-  return (
-    graphs.length > 2 &&
-    wins.length > 1 &&
-    `In ${share} ${graphs.length} tables, ${wins[0]} ${superlativePhrases(rankedStatistic(graphs[0]))[0]} among the ranked rows.`
-  );
+  if (graphs.length <= 2 || wins.length <= 1) return null;
+  const isEverywhere = wins.length === graphs.length;
+  const share = isEverywhere ? 'all' : `${wins.length} of the`;
+  const [is] = superlativePhrases(rankedStatistic(graphs[0]));
+  return {
+    isEverywhere,
+    text: `In ${share} ${graphs.length} tables, ${wins[0]} ${is} among the ranked rows.`,
+  };
 }
 
-function tableConclusions({ graphs, baseline }: Comparison, index: number, names: Names): Note[] {
+/**
+ * Returns the conclusions about one table, or null if there is an objection to each of its rows.
+ *
+ * @param isStated whether another sentence names the best rows. They are then named again only to add a caveat.
+ */
+function tableConclusions(
+  { graphs, baseline }: Comparison,
+  index: number,
+  names: Names,
+  isStated: boolean,
+): TableConclusions | null {
   const whole = graphs[index];
   // Rows with an objection come last, so removing them does not change the indices of the other rows.
   const rows = rowsIn(whole).filter(({ objection }) => !objection);
-  if (rows.length === 0) return [];
+  if (rows.length === 0) return null;
   const table = { ...whole, rows };
   const wording = wordingOf(rows[0]);
   const isPart = rows.length > 1 && rows.length < whole.rows.length;
   const place = `${names.graphName(index)}${isPart ? ', among the remaining rows' : ''}`;
   const isAlone = graphs.length === 1 && whole.rows.length === 1;
-  if (rows.length === 1)
-    return wording.describeRow(rows[0], place, names.rowName(rows[0]), isAlone);
-  // If there are several tables, every sentence must name its table. The first sentence already does.
-  const withTableName = (notes: readonly Note[]) =>
-    notes.map((note, at) =>
-      at === 0 || graphs.length === 1
-        ? note
-        : { ...note, text: `On ${place}, ${note.text[0].toLowerCase()}${note.text.slice(1)}` },
-    );
-  if (hasRumors(table)) return withTableName(reachConclusions(rows, place, names));
+  if (rows.length === 1) {
+    const leads = wording.describeRow(rows[0], place, names.rowName(rows[0]), isAlone);
+    return { place, leads, remarks: [] };
+  }
+  if (hasRumors(table)) {
+    const [lead, ...remarks] = reachConclusions(rows, place, names);
+    return { place, leads: [lead], remarks };
+  }
 
   const by = rankedStatistic(table);
   const rankedEstimate = ({ estimates }: ComparedRow) =>
@@ -294,11 +350,10 @@ function tableConclusions({ graphs, baseline }: Comparison, index: number, names
     const isWhole = by.missing?.policy !== 'censored' && partial?.runs === row.runs;
     return partial === undefined ? value : isWhole ? partial.value : null;
   };
-  if (meanIn(rows[0]) === null)
-    return findings(
-      'leader',
-      `On ${place}, nothing is ranked: in each row, some runs ${by.missing?.reason ?? 'have no value'}.`,
-    );
+  if (meanIn(rows[0]) === null) {
+    const text = `On ${place}, nothing is ranked: in each row, some runs ${by.missing?.reason ?? 'have no value'}.`;
+    return { place, leads: findings('leader', text), remarks: [] };
+  }
   const { fastest, runsForDifference } = table;
   const leaders = fastest.length === 0 ? [rows[0]] : fastest.map((at) => rows[at]);
   const [first] = leaders;
@@ -321,11 +376,12 @@ function tableConclusions({ graphs, baseline }: Comparison, index: number, names
       : fastest.length === 0
         ? `${names.rowName(first)} ${is} in these runs, which are too few for a significance test: ${value}`
         : `${names.rowName(first)} ${is}: ${value}${ratio ? `, ${ratio} times as fast as ${baseline}` : ''}`;
-  return withTableName([
-    ...findings(
-      'leader',
-      `On ${place}, ${isAmong ? among : ''}${verdict}${wording.qualify(leaders, by, names)}.`,
-    ),
+  const caveat = wording.qualify(leaders, by, names);
+  const leads = findings(
+    'leader',
+    (!isStated || caveat !== '') && `On ${place}, ${isAmong ? among : ''}${verdict}${caveat}.`,
+  );
+  const remarks = [
     ...wording.tradeOffs(table, leaders, names),
     ...findings(
       'power',
@@ -334,7 +390,8 @@ function tableConclusions({ graphs, baseline }: Comparison, index: number, names
           ? 'These runs are enough to detect a difference of 5 %.'
           : `Detecting a difference of 5 % takes ${formatApproximateCount(runsForDifference)} runs per row.`),
     ),
-  ]);
+  ];
+  return { place, leads, remarks };
 }
 
 /** States which row reaches the most nodes, and which row sends the fewest messages. */
@@ -352,7 +409,12 @@ function reachConclusions(rows: readonly RankedRow[], place: string, { rowName }
   );
 }
 
-function seriesConclusions(series: ComparedSeries, comparison: Comparison, names: Names): Note[] {
+function seriesConclusions(
+  series: ComparedSeries,
+  comparison: Comparison,
+  names: Names,
+  isStated: boolean,
+): Note[] {
   const {
     rows: [first],
     graphs,
@@ -379,7 +441,7 @@ function seriesConclusions(series: ComparedSeries, comparison: Comparison, names
   ];
   return findings(
     'series',
-    `${lead.filter(Boolean).join('')}.`,
+    (!isStated || minDelivered < 1) && `${lead.filter(Boolean).join('')}.`,
     !first.isBaseline && first.isHeterogeneous && 'The speed-up depends on the graph.',
   );
 }

@@ -134,43 +134,39 @@ function describeDegradations(
     const at = strata.length === 0 ? '' : ` at ${levelsText(stratum[0].levels, strata)}`;
     const places = groupBy(stratum, placeVariables).map((subset) => {
       const leaders = findLeastDegraded(subset, lessIsBetter!);
-      const names = leaders.map(({ levels }) => nameText(levels, competing));
-      return { leaders, names, isAlone: subset.length === 1 };
+      const isBest = ({ ratio }: Degradation) => ratio === leaders[0].ratio;
+      const [best, rivals] = [leaders.filter(isBest), leaders.filter((entry) => !isBest(entry))];
+      return { best, rivals, isAlone: subset.length === 1 };
     });
-    const groups = [
-      ...Map.groupBy(places, ({ names, isAlone }) => `${isAlone}${names.toSorted()}`).values(),
-    ];
-    return groups
+    const namesOf = (entries: readonly Degradation[]) =>
+      entries.map(({ levels }) => nameText(levels, competing)).sort();
+    const groups = Map.groupBy(places, ({ best, rivals, isAlone }) =>
+      JSON.stringify([isAlone, namesOf(best), namesOf(rivals)]),
+    );
+    return [...groups.values()]
       .sort((a, b) => b.length - a.length)
       .slice(0, MAX_LISTED)
       .map((group) => {
-        const [{ names, isAlone }] = group;
-        const ratios = group.flatMap(({ leaders }) => leaders);
-        const formatPlace = ({ levels }: Degradation) =>
-          ` ${placeText(levels, placeVariables)}`.trimEnd();
-        const [low, high] = [Math.min, Math.max].map((end) =>
-          end(...ratios.map(({ ratio }) => ratio)).toFixed(2),
-        );
+        const [{ best, rivals, isAlone }] = group;
+        const name = listText(namesOf(best));
+        const ratios = group.map((place) => place.best[0]);
+        const formatRatio = ({ ratio, interval, levels }: Degradation) =>
+          `${formatValue(ratio, PLAIN, best.length > 1 ? null : interval)} ${placeText(levels, placeVariables)}`.trimEnd();
         const where =
-          group.length === places.length
-            ? ''
-            : group.length === 1
-              ? formatPlace(ratios[0])
-              : ` in ${group.length} of ${places.length} cases`;
+          group.length === places.length ? '' : ` in ${group.length} of ${places.length} cases`;
         const factors =
-          names.length === 1 && group.length <= MAX_LISTED
-            ? listText(
-                ratios.map(
-                  (degradation) =>
-                    formatValue(degradation.ratio, PLAIN, degradation.interval) +
-                    formatPlace(degradation),
-                ),
-              )
-            : `${low === high ? low : `${low} to ${high}`}${where}`;
-        if (isAlone) return `the ratio${names[0] && ` of ${names[0]}`}${at} is ${factors}`;
-        return names.length === 1
-          ? `${names[0]} degrades least${at}, with a ratio of ${factors}`
-          : `${listText(names)} may each degrade least${at}, with ratios of ${factors}`;
+          group.length <= MAX_LISTED
+            ? listText(ratios.map(formatRatio))
+            : `${formatRatioRange(ratios)}${where}`;
+        if (isAlone) return `the ratio${name && ` of ${name}`}${at} is ${factors}`;
+        if (best.length === 1 && rivals.length === 0)
+          return `${name} degrades least${at}, with a ratio of ${factors}`;
+        // A rival is often a row whose runs vary widely. It can have the worst ratio, so it must not read as a winner.
+        const doubt =
+          rivals.length === 0
+            ? ''
+            : `, but the difference from ${listText(namesOf(rivals))} (${formatRatioRange(group.flatMap((place) => place.rivals))}) is not significant`;
+        return `${name} ${best.length > 1 ? 'share' : 'has'} the best ratio${at}, ${factors}${doubt}`;
       });
   });
   const [lowest, highest] = extremeLevels(fault);
@@ -179,6 +175,12 @@ function describeDegradations(
   const faulty = levelText(fault, highest);
   const scope = degradations.some(({ means }) => means === null) ? ', in these runs' : '';
   return `With ${faulty}${scope}${among}, relative to the ${label} ${control}, ${sentences.join('; ')}.`;
+}
+
+function formatRatioRange(degradations: readonly Degradation[]): string {
+  const ratios = degradations.map(({ ratio }) => ratio);
+  const ends = [Math.min(...ratios), Math.max(...ratios)].map((ratio) => ratio.toFixed(2));
+  return [...new Set(ends)].join(' to ');
 }
 
 /**

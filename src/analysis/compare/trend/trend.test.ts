@@ -63,6 +63,15 @@ test('draws rounds against a fault, and says which is fastest and which degrades
   assert.is(tablesOf(compare(LOSS, { details: true })).length, 3);
 });
 
+test('names the fastest once, unless the trend is about something else', () => {
+  const leads = (question) =>
+    conclusionsOf(compare(LOSS, { ...question, details: true })).filter((text) =>
+      text.includes(' is fastest'),
+    );
+  assert.equal(leads({}), ['For both values of loss, pull is fastest.']);
+  assert.is(leads({ outcome: 'rounds:median' }).length, 3);
+});
+
 test('CSV has what was asked for, and otherwise the ranking that programs expect', () => {
   const linesOf = (question) => formatComparisonCsv(compare(LOSS, question)).trimEnd().split('\n');
   assert.match(linesOf({})[0], /^graph,graph_hash,algorithm,/);
@@ -104,7 +113,10 @@ test('names no winner where the runs show no difference', () => {
     ]),
   );
   assert.match(lead, 'pull and push may each be the fastest');
-  assert.match(robustness, 'push and pull may each degrade least, with ratios of 1.08 to 1.17');
+  assert.match(
+    robustness,
+    /push has the best ratio, 1\.08 \(.*\), but the difference from pull \(1\.17\) is not significant\.$/,
+  );
 });
 
 test('says that runs are too few for a test, and how many it needs', () => {
