@@ -38,6 +38,20 @@ async function inResults(use: (results: string, folder: string) => Promise<void>
   });
 }
 
+test('lists timed simulations by their protocol', () =>
+  inResults(async (results) => {
+    const timed = ['--nodes', '5', '--latency', '5ms', '--protocol', 'flood,push-pull'];
+    await said('run', ...timed, '--repetitions', '1', '--seed', '1', '--results', results);
+    const text = await said('results', results);
+    assert.match(text, /^simulation +id +algorithm or protocol /);
+    assert.match(text, /^5-nodes-flood-default +\w+ +flood /m);
+    assert.match(text, /^5-nodes-push-pull-default +\w+ +push-pull /m);
+    assert.match(text, /^karate-default +\w+ +default /m);
+    const runs = await said('results', results, '--format', 'table');
+    assert.match(runs, /^5-nodes-flood-default +5-nodes +flood /m);
+    assert.match(runs, /^5-nodes-push-pull-default +5-nodes +push-pull /m);
+  }));
+
 test('lists all or selected simulations, including those of the published system', () =>
   inResults(async (results) => {
     const lines = (text: string) =>

@@ -7,6 +7,7 @@ import {
   type Table,
 } from '../../answer/answer.ts';
 import { capitalized, textCell } from '../../answer/format.ts';
+import { describeSubjects } from '../../answer/subjects.ts';
 import { rankingTables } from '../../compare/answers/ranking.ts';
 import { trendTitle } from '../../compare/answers/trend.ts';
 import { createNames } from '../../compare/distinguish/names.ts';
@@ -251,10 +252,16 @@ function renderSources(rows: readonly DescribedSample[], command: string): Html 
       isNetwork ? [] : [[graph, nodes, edges, sha256]],
     ),
   );
+  const subjects = describeSubjects(
+    rows.map(({ algorithm, behavior, timedKind }) => ({
+      algorithm,
+      protocol: timedKind && behavior.protocol,
+    })),
+  );
   const resultTable = texts(
     'Results',
-    ['folder', 'algorithm', 'seed', 'version'],
-    rows.map(({ folder, algorithm, seed, version }) => [folder, algorithm, seed, version]),
+    ['folder', subjects.head, 'seed', 'version'],
+    rows.map(({ folder, seed, version }, index) => [folder, subjects.texts[index], seed, version]),
   );
   const hasLive = rows.some(isLive);
   const version = versions.length === 0 ? '' : ` (version ${versions.join(', ')})`;

@@ -1,4 +1,5 @@
 import { availableParallelism } from 'node:os';
+import { describeSubjects } from '../../../analysis/answer/subjects.ts';
 import {
   collectFields,
   csvLines,
@@ -15,6 +16,7 @@ import {
 import { writeParquet } from '../../../analysis/results/parquet.ts';
 import { inputError, visibleLine } from '../../../base/errors/index.ts';
 import { knownMeasures, loadMeasures } from '../../../graph/measures/index.ts';
+import { SETTING_DEFAULTS } from '../../../model/setting-defaults.gen.ts';
 import { connectionNote } from '../../../simulation/plan/graphs/connection.ts';
 import { LIVE_COLUMNS } from '../../../simulation/record/describe-runs.ts';
 import { tidyRuns } from '../../../simulation/record/tidy-runs.ts';
@@ -118,17 +120,25 @@ export type ListedSimulation = Omit<StoredSimulation, 'manifest'> & {
 
 /** Formats simulations as a table. An extra column shows the fields in which simulations with the same name differ. */
 function simulationsTable(simulations: readonly ListedSimulation[]): string {
-  const head = ['simulation', 'id', 'algorithm', 'graphs', 'runs', 'seed', 'when'];
+  const subjects = describeSubjects(
+    simulations.map(({ algorithm, fields }) => ({
+      algorithm,
+      protocol: fields.has('latency')
+        ? formatFieldValues(fields.get('protocol') ?? [SETTING_DEFAULTS.protocol])
+        : undefined,
+    })),
+  );
+  const head = ['simulation', 'id', subjects.head, 'graphs', 'runs', 'seed', 'when'];
   const hasLive = simulations.some(({ measurement }) => measurement !== null);
   if (hasLive) head.push('live');
   const differenceTexts = differences(simulations);
   const isShown = differenceTexts.some((text) => text !== '');
   const rows = simulations.map(
-    ({ name, id, algorithm, graphs, seed, timestamp, measurement, ...simulation }, index) =>
+    ({ name, id, graphs, seed, timestamp, measurement, ...simulation }, index) =>
       [
         name,
         id,
-        algorithm,
+        subjects.texts[index],
         graphsText(graphs, simulation.fields),
         `${simulation.finished} of ${simulation.runs ?? '?'}`,
         seed === null ? 'unknown' : String(seed),
@@ -202,8 +212,20 @@ async function* runTables({ first, telling, rows }: RunsTable): AsyncGenerator<s
 
 /** Formats a table like `plainTable`, but about a hundred times faster, because there can be many rows. */
 function formatRunTable(rows: readonly DescribedRow[], columns: readonly string[]): string {
-  const cells = rows.map((row) => columns.map((column) => visibleLine(cell(row, column))));
-  const words = columns.map((column) => column.split('_'));
+  const subjects = describeSubjects(
+    rows.map(({ algorithm, latency, protocol }) => ({
+      algorithm,
+      protocol: latency ? String(protocol ?? SETTING_DEFAULTS.protocol) : undefined,
+    })),
+  );
+  const cells = rows.map((row, index) =>
+    columns.map((column) =>
+      visibleLine(column === 'algorithm' ? subjects.texts[index] : cell(row, column)),
+    ),
+  );
+  const words = columns.map((column) =>
+    column === 'algorithm' ? subjects.head.split(' ') : column.split('_'),
+  );
   const height = Math.max(...words.map(({ length }) => length));
   const head = Array.from({ length: height }, (_, line) => words.map((parts) => parts[line] ?? ''));
   const lines = [...head, ...cells];
