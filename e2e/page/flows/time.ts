@@ -74,8 +74,10 @@ export async function timedItems(stage: Stage): Promise<string[]> {
   const [row, other] = [await rowOf(results, 'gossipsub'), await rowOf(results, 'plumtree')];
   return served(stage, results, async (tab) => {
     const { page } = tab;
-    const link = page.getByRole('row', { name: /Gossipsub/ }).getByRole('link');
+    const link = page.getByRole('link', { name: `${NODES}-nodes-gossipsub`, exact: true });
     await link.waitFor();
+    await page.locator('.answered .ranking .mean').nth(1).waitFor();
+    await page.locator('.spark').nth(1).waitFor();
     const wrong = await lookAt(tab, 'time-overview');
     await press(page, link);
     let lasts = 0;

@@ -3,6 +3,7 @@ import * as assert from 'uvu/assert';
 import {
   createContrastingTitles,
   createTitles,
+  displayName,
   fieldTexts,
   humanizeText,
   nameText,
@@ -81,6 +82,16 @@ test('in time, the protocol is the subject, and what follows from a field is lef
     'Gossipsub · latency 50 ms',
     'Flood · upload 20 Mbit/s · latency 10 ms to 1.5 s',
   ]);
+});
+
+test('timed simulations are named by their protocol, also those of an exchange protocol', () => {
+  assert.equal(texts(inRounds({ latency: '50ms' })), ['Push-pull']);
+  const named = (name: string, protocol: string, algorithm = 'default') =>
+    displayName({ name, algorithm }, protocol);
+  assert.is(named('60-nodes-default', 'flood'), '60-nodes-flood');
+  assert.is(named('lan-swim-plumtree-d-4-default', 'swim+plumtree'), 'lan-swim-plumtree-d-4');
+  assert.is(named('karate-default', ''), 'karate-default');
+  assert.is(named('karate-by-default', 'push', 'by_default'), 'karate-by-default');
 });
 
 test('names keep their words, also those of custom strategies', () => {

@@ -105,7 +105,7 @@ function buildTitles(
     const subject = formatSubject(simulation);
     const mentioned = main.filter((name) => {
       const value = valueIn(simulation, name);
-      if (name === 'protocol' && isTimedProtocol(simulation)) return false;
+      if (name === 'protocol' && timedProtocolOf(simulation) !== '') return false;
       if (name.startsWith('item') && simulation.fields.items === '0') return false;
       if (value === NONE && !NOTABLE_SETTINGS.has(name)) return false;
       const apart = differencesBySubject.get(subject)!;
@@ -178,19 +178,32 @@ function valueIn({ fields }: Titled, name: string): string {
   return Object.hasOwn(fields, name) ? fields[name] : (NOTABLE_SETTINGS.get(name) ?? NONE);
 }
 
+/** Returns the protocol of a timed simulation, or an empty string for a simulation in rounds. */
+export function timedProtocolOf(simulation: Titled): string {
+  return 'latency' in simulation.fields ? valueIn(simulation, 'protocol') : '';
+}
+
 /**
- * Checks whether a simulation uses a timed protocol. Nodes do not take turns in a timed protocol, so such a simulation
- * has no `schedule` field.
+ * Returns the name of a simulation for display. Stored names end with the strategy, which for most timed simulations is
+ * the default and says nothing. This names their protocol instead, unless the name already does.
+ *
+ * @param protocol empty for a simulation in rounds
  */
-function isTimedProtocol({ fields }: Titled): boolean {
-  return 'protocol' in fields && 'latency' in fields && !('schedule' in fields);
+export function displayName(
+  { name, algorithm }: Pick<Simulation, 'name' | 'algorithm'>,
+  protocol: string,
+): string {
+  if (protocol === '' || algorithm !== 'default' || !name.endsWith('-default')) return name;
+  const stem = name.slice(0, -'-default'.length);
+  const isNamed = `-${stem}-`.includes(`-${protocol.toLowerCase().replaceAll(/[^a-z\d]+/g, '-')}-`);
+  return isNamed ? stem : `${stem}-${protocol}`;
 }
 
 /** Returns the subject of a title: the timed protocol, the strategy, or both. */
 export function formatSubject(simulation: Titled): string {
   const strategy = simulation.algorithm === 'default' ? [] : [nameText(simulation.algorithm)];
-  const protocol = isTimedProtocol(simulation) ? [nameText(simulation.fields.protocol)] : [];
-  const text = [...protocol, ...strategy].join(', ') || 'default strategy';
+  const protocol = nameText(timedProtocolOf(simulation));
+  const text = [protocol, ...strategy].filter(Boolean).join(', ') || 'default strategy';
   // Capitalize the first letter, except in a mixed-case name such as "eDonkey".
   return text.replace(/^[a-z](?![a-z]*[A-Z])/, (first) => first.toUpperCase());
 }

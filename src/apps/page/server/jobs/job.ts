@@ -55,9 +55,10 @@ const FINAL_STATES: Readonly<Record<JobResult['state'], JobState>> = {
 
 /** Returns the fields of the message Job that are known before the simulation starts. */
 export function describeJob(prepared: PreparedSimulation) {
-  const { name, folder, algorithm, runs } = prepared;
+  const { name, folder, algorithm, protocol, runs } = prepared;
   const graphs = prepared.graphs.map(({ source }) => source.name);
-  return { name, folder, algorithm, graphs, runs, isTimed: prepared.timedOutcomes !== undefined };
+  const isTimed = prepared.timedOutcomes !== undefined;
+  return { name, folder, algorithm, protocol, graphs, runs, isTimed };
 }
 
 /**

@@ -2,6 +2,7 @@ import { stringify } from 'yaml';
 import { GossipError, inputError } from '../../../../base/errors/index.ts';
 import { getMemoryLimits } from '../../../../base/runtime/memory.ts';
 import { type GraphSource, shareGraph } from '../../../../graph/index.ts';
+import { SETTING_DEFAULTS } from '../../../../model/setting-defaults.gen.ts';
 import {
   computeSimulationSizes,
   estimateNeeds,
@@ -62,6 +63,8 @@ export interface PreparedSimulation {
   readonly algorithm: string;
   readonly runs: number;
   readonly maxRounds: number;
+  /** The protocol of a timed simulation. Absent for a simulation in rounds. */
+  readonly protocol?: string;
   /** The names of the outcomes of a timed simulation. Absent for a simulation in rounds. */
   readonly timedOutcomes?: readonly string[];
   /** The estimated time that it takes in one thread. */
@@ -189,6 +192,7 @@ function toPreparedSimulation(
     algorithm: algorithm.name,
     runs: countRuns([plan]),
     maxRounds,
+    protocol: plan.timedKind && (plan.spec.protocol ?? SETTING_DEFAULTS.protocol),
     timedOutcomes: plan.timedKind && listRunOutcomes(plan).map(({ name }) => name),
     seconds: time.total,
   };

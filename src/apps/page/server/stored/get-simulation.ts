@@ -13,6 +13,7 @@ import type {
   GraphSummarySchema,
 } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { createCache } from '../../../../base/runtime/cache.ts';
+import { curveTime } from '../../../../engine/events/measurements.ts';
 import { type Column, describeRuns, listLeadingColumns } from '../../../../simulation/index.ts';
 import type { Manifest } from '../../../../simulation/plan/index.ts';
 import { absentCell, tidyRow, tidyRuns } from '../../../../simulation/record/tidy-runs.ts';
@@ -180,18 +181,29 @@ function formatRunParameters(row: StoredParameters): string {
 const MAX_POINTS = 100;
 
 /**
- * Returns the progress toward agreement in each round, from 0 to 1, for `GetSimulationResponse.curve`. It uses the
- * first finished run on the first graph.
+ * Returns the progress toward agreement by round, or the delivered share by time, for `GetSimulationResponse.curve`.
+ * It uses the first finished run on the first graph.
  */
 async function firstCurve(storage: Storage, simulation: StoredSimulation): Promise<number[]> {
   const [graph] = simulation.manifest?.graphs ?? [];
   if (graph === undefined || simulation.finished === 0) return [];
-  for await (const { holding, spread } of readRecords(storage, simulation, graph.name)) {
+  for await (const { holding, spread, delivery } of readRecords(storage, simulation, graph.name)) {
+    if (delivery !== undefined) return atEvenTimes(delivery);
     if (holding !== undefined) return downsample(holding.map((nodes) => nodes / graph.nodes));
     const [first = 0] = spread ?? [];
     return downsample((spread ?? []).map((distance) => (first === 0 ? 1 : 1 - distance / first)));
   }
   return [];
+}
+
+/** Samples a delivery curve, whose times grow geometrically, at even steps from 0 to its last delivery. */
+function atEvenTimes(shares: readonly number[]): number[] {
+  if (shares.length === 0) return [];
+  const end = curveTime(shares.length - 1);
+  return Array.from({ length: MAX_POINTS }, (_, index) => {
+    const time = (end * index) / (MAX_POINTS - 1);
+    return shares.findLast((_, entry) => curveTime(entry) <= time) ?? 0;
+  });
 }
 
 /** Downsamples a curve to at most `MAX_POINTS` evenly spaced points, including the first and the last. */

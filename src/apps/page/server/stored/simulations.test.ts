@@ -291,6 +291,8 @@ test('lists timed simulations apart, and refuses only the requests for rounds', 
       [brief.manifest, JSON.parse(brief.outcomes).columns.map(({ id }) => id)],
       ['', ['delivered', 'mean_ms', 'p99_ms', 'bytes_per_s']],
     );
+    assert.equal([brief.curve.length, brief.curve[0], brief.curve.at(-1)], [100, 0, 1]);
+    assert.ok(brief.curve.some((share) => share > 0 && share < 1));
     assert.is((await client.listRuns({ folder: timed })).runs[5].outcomes.delivered, 1);
     const ranking = client.compareSimulations({
       contestants: [{ folder: timed, graph: 'karate' }],

@@ -3,7 +3,7 @@ import { useJobs } from '../../calls/connection.ts';
 import { useServer } from '../../calls/server.ts';
 import { Name } from '../../name.tsx';
 import { placeLink } from '../../place.ts';
-import { nameText } from '../../simulation-titles.ts';
+import { displayName, nameText } from '../../simulation-titles.ts';
 import { TokenForm } from '../../token-field.tsx';
 import { announcement, isOver, jobText, useCancel } from './job-state.ts';
 import { watchLink } from './selection.ts';
@@ -20,7 +20,7 @@ export function Jobs() {
     <section aria-labelledby="jobs">
       <h2 id="jobs">{isBusy ? 'Running' : 'Stopped'}</h2>
       <p role="status" class="unseen">
-        {announcement(jobs)}
+        {announcement(jobs.map((job) => ({ ...job, name: displayName(job, job.protocol) })))}
       </p>
       {isBusy && <TokenForm />}
       <ul class="jobs">
@@ -34,7 +34,8 @@ export function Jobs() {
 
 function JobRow({ job, mayCancel }: { job: Job; mayCancel: boolean }) {
   const { isEnding, problem, cancel } = useCancel(job.id);
-  const { id, name, folder, algorithm, graphs, finished, runs } = job;
+  const { id, folder, algorithm, protocol, graphs, finished, runs } = job;
+  const name = displayName(job, protocol);
   const over = isOver(job);
   const stored = finished > 0 && watchLink({ folder, graph: graphs[0], execution: 1 }, job.isTimed);
   // Only rounds can be followed as they happen. Other jobs have nothing to show until a run is stored.
@@ -45,7 +46,7 @@ function JobRow({ job, mayCancel }: { job: Job; mayCancel: boolean }) {
       <div class="what">
         <Name text={name} />
         <span class="quiet">
-          {!job.isTimed && <Name text={nameText(algorithm)} />} on <Name text={graphs.join(', ')} />
+          <Name text={nameText(protocol || algorithm)} /> on <Name text={graphs.join(', ')} />
         </span>
       </div>
       <div class="how">

@@ -10,7 +10,7 @@ import { useRequest } from '../../calls/use-request.ts';
 import { count, timestampText } from '../../format.ts';
 import { Name } from '../../name.tsx';
 import { goTo, linkWith } from '../../place.ts';
-import { formatSubject } from '../../simulation-titles.ts';
+import { displayName, formatSubject, timedProtocolOf } from '../../simulation-titles.ts';
 import { watchLink } from './selection.ts';
 import { resultTexts } from './words.ts';
 
@@ -33,7 +33,8 @@ export function Row({
   params: URLSearchParams;
   onChoose: (choice: string, isChosen: boolean) => void;
 }) {
-  const { folder, name, graphs, seed, finished, runs, timestamp } = row;
+  const { folder, graphs, seed, finished, runs, timestamp } = row;
+  const name = displayName(row, timedProtocolOf(row));
   const details = { simulation: isOpen ? null : folder, graph: null, execution: null };
   const note = connectionNote((column) => row.fields[column]);
   const line = useRef<HTMLTableRowElement>(null);
@@ -119,7 +120,7 @@ function Results({ row }: { row: Simulation }) {
 const SPARK_WIDTH = 96;
 const SPARK_HEIGHT = 24;
 
-/** A sparkline of a run's progress. `curve` holds values from 0 to 1, in order of rounds. */
+/** A sparkline of a run's progress. `curve` holds values from 0 to 1, at even steps of rounds or time. */
 function Spark({ curve }: { curve: readonly number[] }) {
   if (curve.length < 2) return null;
   const points = curve.map((share, index) => {

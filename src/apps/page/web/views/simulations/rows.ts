@@ -1,10 +1,12 @@
 import type { Simulation } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import {
+  displayName,
   fieldName,
   fieldTexts,
   formatSubject,
   MINOR_FIELDS,
   nameText,
+  timedProtocolOf,
 } from '../../simulation-titles.ts';
 import { getFieldValue, STRATEGY_FIELDS } from './differences.ts';
 
@@ -51,8 +53,9 @@ export function filterRows<T extends Row>(rows: readonly T[], filter: string): r
   const words = filter.toLowerCase().split(/\s+/).filter(Boolean);
   if (words.length === 0) return rows;
   return rows.filter((row) => {
-    const { name, folder, algorithm, graphs, seed } = row;
-    const texts = [name, folder, algorithm, formatSubject(row), ...graphs, `${seed ?? ''}`];
+    const { folder, algorithm, graphs, seed } = row;
+    const names = [row.name, displayName(row, timedProtocolOf(row)), folder];
+    const texts = [...names, algorithm, formatSubject(row), ...graphs, `${seed ?? ''}`];
     const lower = texts.map((text) => text.toLowerCase());
     return words.every((word) => {
       const [field, ...value] = word.split('=');

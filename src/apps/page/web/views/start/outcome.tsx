@@ -2,6 +2,7 @@ import { formatCount } from '../../../../../base/errors/index.ts';
 import type { StartSimulationsResponse } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { useServer } from '../../calls/server.ts';
 import { storedToken } from '../../calls/token.ts';
+import { displayName } from '../../simulation-titles.ts';
 import { TokenField } from '../../token-field.tsx';
 import type { Submission } from './check.ts';
 import type { ServerProblem } from './problems.ts';
@@ -79,9 +80,10 @@ function PlannedJobs({ answer }: { answer: StartSimulationsResponse }) {
         </p>
       )}
       <ul class="jobs-to-be">
-        {jobs.map(({ name, graphs }) => (
-          <li key={name}>
-            <bdi>{name}</bdi> <bdi class="quiet">on {graphs.join(', ')}</bdi>
+        {jobs.map((job) => (
+          <li key={job.name}>
+            <bdi>{displayName(job, job.protocol)}</bdi>{' '}
+            <bdi class="quiet">on {job.graphs.join(', ')}</bdi>
           </li>
         ))}
       </ul>

@@ -1,9 +1,14 @@
 import { useMemo } from 'preact/hooks';
 import { type Answer, listNoteTexts } from '../../../../../../analysis/answer/answer.ts';
 import { Aggregate } from '../../../../../../base/gen/gossip/v1/host_pb.ts';
-import type { Compared } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import type {
+  Compared,
+  QuestionChoice,
+} from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { connectionNote } from '../../../../../../simulation/plan/graphs/connection.ts';
 import { AnswerLine } from '../../../answer/answer.tsx';
+import { DotChart } from '../../../answer/dot-chart.tsx';
+import { listDotRows } from '../../../answer/dot-rows.ts';
 import { Ranking } from '../../../answer/ranking.tsx';
 import { useClient } from '../../../calls/client.ts';
 import { useHistory } from '../../../calls/history.ts';
@@ -13,7 +18,7 @@ import { getRumorValue } from '../../../graph/paint.ts';
 import { placeLink } from '../../../place.ts';
 import { humanizeText, nameText } from '../../../simulation-titles.ts';
 import { Sketch } from '../../../sketch/index.tsx';
-import { parseSelected } from '../selection.ts';
+import { MAX_RANKED, parseSelected } from '../selection.ts';
 import { MAX_FRAMES, selectFrames } from './frames.ts';
 import {
   createGroupLink,
@@ -63,40 +68,59 @@ interface AnswerProps {
   readonly isLarge: boolean;
 }
 
-/** Shows the headline for simulations with different settings. Its figure would be too large for the overview. */
+/** Shows the headline for simulations with different settings, and a chart of its values unless there are too many. */
 function SweepAnswer({ group, about, isLarge }: AnswerProps) {
   const client = useClient();
   const { value, error, isPending } = useRequest(
-    async (signal): Promise<Answer> => {
+    async (signal) => {
       const request = {
         contestants: listSelections(group).map(parseSelected),
         withoutFigures: true,
       };
-      return JSON.parse((await client.getAnswer(request, { signal })).answers[0]);
+      const { answers, question, outcomes } = await client.getAnswer(request, { signal });
+      const answer: Answer = JSON.parse(answers[0]);
+      const outcome = outcomes.find(({ name }) => name === question!.outcome);
+      return { answer, outcome, rows: listDotRows(answer.tables, question!.outcome, question!.by) };
     },
     [client, toGroupKey(group)],
   );
-  const [first, second] = value?.headline ?? [];
-  const warnings = value && listNoteTexts(value, 'warning').join(' ');
+  const { answer, outcome, rows = [] } = value ?? {};
+  const [first, second] = answer?.headline ?? [];
+  const warnings = answer && listNoteTexts(answer, 'warning').join(' ');
+  const title = `Settings on ${group.graphs.join(', ')}`;
+  const chart = outcome && rows.length > 1 && rows.length <= MAX_RANKED && (
+    <div class="ranked">
+      <DotChart rows={rows} label={title} heads={createHeads(outcome)} />
+    </div>
+  );
   return (
     <section
-      class={isLarge ? 'answered large sweep' : 'answered'}
-      aria-label={`Settings on ${group.graphs.join(', ')}`}
+      class={isLarge ? 'answered large' : 'answered'}
+      aria-label={title}
       aria-busy={isPending}
     >
-      <p class="about quiet">{about}</p>
-      <div class="told">
-        {error !== undefined && <p class="wrong">{error}</p>}
-        {error === undefined && value === undefined && <p class="quiet">Comparing…</p>}
-        {first && <AnswerLine text={first} />}
-        {isLarge && second && <p class="quiet">{humanizeText(second)}</p>}
+      <div class="found">
+        <p class="about quiet">{about}</p>
+        <div class="told">
+          {error !== undefined && <p class="wrong">{error}</p>}
+          {error === undefined && value === undefined && <p class="quiet">Comparing…</p>}
+          {first && <AnswerLine text={first} />}
+          {isLarge && second && <p class="quiet">{humanizeText(second)}</p>}
+        </div>
+        {!isLarge && chart}
+        {warnings && <p class="quiet small">{warnings}</p>}
+        <p>
+          <a href={createGroupLink(group)}>Open the comparison</a>
+        </p>
       </div>
-      {warnings && <p class="quiet small">{warnings}</p>}
-      <p>
-        <a href={createGroupLink(group)}>Open the comparison</a>
-      </p>
+      {isLarge && chart}
     </section>
   );
+}
+
+function createHeads({ label, unit }: QuestionChoice) {
+  const axis = label === unit ? label : `${label} (${unit})`;
+  return { name: 'Setting', axis, value: 'Mean', remark: 'Remark' };
 }
 
 function RankingAnswer({ group, about, isLarge }: AnswerProps) {

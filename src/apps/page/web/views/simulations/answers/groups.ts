@@ -24,7 +24,7 @@ export interface SimulationGroup<T extends Grouped = Simulation> {
    * How the members differ, which determines how they are compared:
    * - `strategies`: they differ only in their strategy. Shown as a ranking.
    * - `faults`: they are the same simulation with and without faults. Shown as a ranking.
-   * - `settings`: they differ in any other way, or they are timed. Shown as a sentence.
+   * - `settings`: they differ in any other way, or they are timed. Shown as the answer of a comparison.
    */
   readonly differ: 'strategies' | 'faults' | 'settings';
   /** The graphs that all members share. */

@@ -1,0 +1,69 @@
+import type { Cell, Column, Table } from '../../../../analysis/answer/answer.ts';
+import type { Interval } from '../../../../base/statistics/summary.ts';
+import { humanizeText } from '../simulation-titles.ts';
+
+/** A row of a `DotChart`. */
+export interface DotRow {
+  readonly label: string;
+  readonly link?: string;
+  /** Undefined if the runs do not establish a value. The row then has no dot. */
+  readonly value: number | undefined;
+  readonly interval: Interval | undefined;
+  readonly color: string;
+  /** The value for reading, and a text beside it, which may be empty. */
+  readonly text: string;
+  readonly remark: string;
+}
+
+/** Returns the color of a dot, which highlights the rows that may have the first rank. */
+export function dotColor(bestRank: unknown): string {
+  return bestRank === 1 ? 'var(--accent)' : 'var(--text)';
+}
+
+/** The columns that say how much of the work a time covers. */
+const SHARES = ['delivered', 'detected'];
+
+/**
+ * Returns a row for each value of an outcome in the tables of an answer, in the order of the tables.
+ *
+ * @param by the variable of the trend, whose table may have a column for each value of that variable
+ */
+export function listDotRows(tables: readonly Table[], outcome: string, by: string): DotRow[] {
+  const isValue = ({ id }: Column) => id === outcome || id.startsWith(`${by}=`);
+  // The tables after that of a trend are about other outcomes, or repeat its values.
+  const shown = by === '' ? tables : tables.slice(0, 1);
+  return shown.flatMap((table) =>
+    table.columns.flatMap((column, index) => {
+      if (!isValue(column)) return [];
+      const place = column.id !== outcome ? column.label : shown.length > 1 ? table.title : '';
+      return table.rows
+        .filter((cells) => cells[index].text !== '-')
+        .map((cells) => toDotRow(table.columns, cells, index, place));
+    }),
+  );
+}
+
+function toDotRow(
+  columns: readonly Column[],
+  cells: readonly Cell[],
+  index: number,
+  place: string,
+): DotRow {
+  const named = columns.map((column, at) => ({ ...column, ...cells[at] }));
+  const names = named
+    .filter(({ type, value }) => type === 'name' && value !== null)
+    .map(({ id, label, text }) => (/^(protocol|algorithm)$/.test(id) ? text : `${label} ${text}`));
+  const shares = named
+    .filter(({ id, value }) => SHARES.includes(id) && value !== 1 && value !== null)
+    .map(({ id, lines }) => `${lines[0]} ${id}`);
+  const { value, interval, lines } = cells[index];
+  return {
+    label: humanizeText([...names, place].filter(Boolean).join(' · ')),
+    value: typeof value === 'number' ? value : undefined,
+    interval,
+    color: dotColor(named.find(({ id }) => id === 'rank')?.value),
+    text: lines[0],
+    // The second line of a cell is its interval, which the bar shows.
+    remark: [...lines.slice(interval ? 2 : 1), ...shares].join(', '),
+  };
+}
