@@ -38,7 +38,7 @@ slow(test)(
       const expected = compare(samples, { outcome: 'rounds' });
       assert.equal([told.question!.outcome, told.question!.by], ['rounds', 'loss']);
       assert.equal(told.answer, conclusionsOf(expected));
-      assert.match(told.answer.at(-1), 'least');
+      assert.match(told.answer.at(-1), 'has the best ratio');
       assert.equal(
         told.table!.rows.map(({ cells }) => cells),
         tablesOf(expected)[0].rows,
