@@ -133,6 +133,9 @@ export function rangeCell({ low, high }: Interval, quantity: Quantity = PLAIN): 
 /** Shown instead of a speed-up if all runs are identical to the baseline's runs. */
 export const SAME_RUNS = 'identical runs';
 
+/** Shown for a quantile of delivery times that falls on a missing delivery. */
+export const NOT_REACHED = 'not reached';
+
 /** Shown instead of an interval if all values are equal. */
 export const ALL_EQUAL_TEXT = 'all alike';
 

@@ -17,6 +17,7 @@ import type { Cell } from '../answer/answer.ts';
 import {
   ALL_EQUAL_TEXT,
   formatValue,
+  NOT_REACHED,
   numberCell,
   percentText,
   shareRangeText,
@@ -203,9 +204,6 @@ function meanShare(experiments: readonly Experiment[], name: OutcomeName, absent
 export function measuredPart(estimate: Estimate | undefined): Pick<Estimate, keyof Mean> {
   return estimate?.partial ?? (estimate?.value == null ? EMPTY_MEAN : estimate);
 }
-
-/** Shown for a quantile of delivery times that falls on a missing delivery. */
-export const NOT_REACHED = 'not reached';
 
 const EMPTY_MEAN = { value: null, interval: null, runs: 0, isAlike: false };
 

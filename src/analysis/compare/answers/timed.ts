@@ -11,6 +11,7 @@ import {
   EMPTY_CELL,
   formatValue,
   listText,
+  NOT_REACHED,
   numberCell,
   percentText,
   settingAmount,
@@ -19,7 +20,7 @@ import {
 import { FAULTS, hasFault, isSteady } from '../../results/faults.ts';
 import type { ComparedGraph, ComparedRow } from '../compared-graph.ts';
 import type { Names } from '../distinguish/names.ts';
-import { estimateText, NOT_REACHED } from '../estimate.ts';
+import { estimateText } from '../estimate.ts';
 import { durationSentences } from '../kinds/workloads.ts';
 import { poolsRuns } from '../pooled.ts';
 import { generalCaveats, outcomeCaveats } from '../protocol-descriptions.ts';
