@@ -1,7 +1,7 @@
 /** Presents live measurements next to their predictions, as an `Answer` and as CSV. */
 import { formatCount } from '../../base/errors/index.ts';
 import { MAX_LATENESS } from '../../engine/events/measurements.ts';
-import { OUTCOME, type OutcomeName } from '../../simulation/record/outcomes.ts';
+import { OUTCOME, type OutcomeName, preferredOutcome } from '../../simulation/record/outcomes.ts';
 import type { Cell as CsvCell } from '../../simulation/storage/index.ts';
 import {
   type Answer,
@@ -20,6 +20,7 @@ import {
   chooseNotation,
   EMPTY_CELL,
   formatValue,
+  NOT_REACHED,
   numberCell,
   rangeText,
   rateDigits,
@@ -41,6 +42,10 @@ import {
 /** A caption sentence for tables and figures that show differences for late runs. */
 export const LATE_DIFFERENCE =
   'For late runs, the difference from the prediction includes delays caused by overloaded hosts.';
+
+/** A caption sentence for tables and figures in which some values are no means. */
+export const POOLED_EXCEPTION =
+  'Quantiles and the maximum of the delivery time, and the share delivered in time, are no means over runs: they cover the deliveries of all runs together.';
 
 /** Returns the title of a row's table, such as "flood: 4 runs" or "flood: 1 late run". */
 export function rowTitle({ name, runs, isLate }: LiveRow): string {
@@ -91,7 +96,9 @@ export function liveAnswer(summary: LiveSummary): Answer {
 
 /** States a row's main outcome next to its prediction. Returns false unless all runs of the row have that outcome. */
 function describeMainOutcome({ row, sample }: LivePart): string | false {
-  const statistic = defaultStatistic(OUTCOME[mainOutcomes([sample]).ranked]);
+  const statistic = defaultStatistic(
+    OUTCOME[preferredOutcome([sample], mainOutcomes([sample]).ranked)],
+  );
   const { measured, measuredRuns, predicted, difference } =
     row.outcomes[statistic.name as OutcomeName]!;
   const beside =
@@ -118,15 +125,11 @@ function createLiveTable(part: LivePart, summary: Parameters<typeof estimateIn>[
       ...(definition && { definition: `${id}: ${definition}.` }),
       cell: (name: OutcomeName) => cell(row.outcomes[name]!, name),
     }) as const;
-  const meanCell = (mean: number | null, runs: number, name: OutcomeName) =>
-    mean === null
-      ? EMPTY_CELL
-      : numberCell(
-          mean,
-          OUTCOME[name],
-          null,
-          runs < row.runs ? [`${runs} of ${row.runs} runs`] : [],
-        );
+  function meanCell(mean: number | null, runs: number, name: OutcomeName): Cell {
+    if (mean === null) return runs > 0 ? textCell(NOT_REACHED, [], null) : EMPTY_CELL;
+    const remarks = runs < row.runs ? [`${runs} of ${row.runs} runs`] : [];
+    return numberCell(mean, OUTCOME[name], null, remarks);
+  }
   function measuredCell({ measured, measuredRuns }: LiveOutcome, name: OutcomeName): Cell {
     const cell = meanCell(measured, measuredRuns, name);
     if (measured === null || !estimateIn(summary, name)?.isLowerBound) return cell;
@@ -171,7 +174,7 @@ function createLiveTable(part: LivePart, summary: Parameters<typeof estimateIn>[
  * between shares are in percentage points.
  */
 function differenceCell(
-  { difference, interval }: LiveOutcome,
+  { difference, interval, isPooled }: LiveOutcome,
   name: OutcomeName,
   runs: number,
 ): Cell {
@@ -182,7 +185,7 @@ function differenceCell(
       ? { digits: (share: number) => rateDigits(100 * share), symbol: ' points' }
       : chooseNotation(Math.max(...[difference, ...ends].map(Math.abs)), OUTCOME[name]);
   const range = ends.map((end) => signed(end, digits)).join(' to ');
-  const remarks = range ? [range] : runs < MIN_LIVE_RUNS ? [] : ['no variation'];
+  const remarks = range ? [range] : isPooled || runs < MIN_LIVE_RUNS ? [] : ['no variation'];
   return {
     ...textCell(`${signed(difference, digits)}${symbol}`, remarks, difference),
     ...(interval && { interval }),
@@ -312,12 +315,23 @@ function tableNotes(parts: readonly LivePart[]): Note[] {
     ),
     ...warnings(
       'partial',
-      isPartial('delivered') && 'Delivery times include only the nodes that received the item.',
+      isPartial('delivered') && 'Means of delivery times leave out the missing deliveries.',
+      shown.some(
+        ({ measured, predicted, measuredRuns, predictedRuns }) =>
+          (measured === null && measuredRuns > 0) || (predicted === null && predictedRuns > 0),
+      ) &&
+        `${NOT_REACHED}: the value falls on a delivery that had not happened when its run ended.`,
       isPartial('detected') &&
         'The time for each detection stage covers only the crashes that reached that stage.',
-      shown.some(({ row, measuredRuns, predictedRuns }) =>
-        [measuredRuns, predictedRuns].some((runs) => runs > 0 && runs < row.runs),
+      shown.some(
+        ({ row, measuredRuns, predictedRuns, isPooled }) =>
+          !isPooled && [measuredRuns, predictedRuns].some((runs) => runs > 0 && runs < row.runs),
       ) && 'Where only some runs have a value, no difference is computed.',
+    ),
+    ...explanations(
+      'pooled',
+      shown.some(({ isPooled }) => isPooled) &&
+        `${POOLED_EXCEPTION} Their differences have no interval.`,
     ),
   ];
 }

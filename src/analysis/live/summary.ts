@@ -1,12 +1,20 @@
 import { differenceInterval, type Interval, mean } from '../../base/statistics/index.ts';
-import { type OutcomeName, TIMED_OUTCOME_LIST } from '../../simulation/record/outcomes.ts';
+import {
+  hasOutcome,
+  isPooled,
+  type OutcomeName,
+  preferredOutcome,
+  type RunOutcome,
+  TIMED_OUTCOME_LIST,
+} from '../../simulation/record/outcomes.ts';
 import { distinguishRows, withoutContained } from '../compare/distinguish/distinguish.ts';
 import { settingSentences, settingsLine } from '../compare/distinguish/settings.ts';
 import { byLevels, nameText } from '../compare/distinguish/variables.ts';
 import { mainOutcomes } from '../compare/kinds/main-outcomes.ts';
 import { measurementOf } from '../compare/late-runs.ts';
+import { pooledValue, readDeliveries } from '../compare/pooled.ts';
 import type { Sample } from '../compare/samples.ts';
-import { listProtocolOutcomes } from '../compare/statistic.ts';
+import { defaultStatistic, listProtocolOutcomes } from '../compare/statistic.ts';
 import { medianLatencies } from './latencies.ts';
 import type { LiveRun, LiveSample } from './predict.ts';
 
@@ -34,6 +42,11 @@ export interface LiveOutcome {
    * the predictions vary.
    */
   readonly interval: Interval | null;
+  /**
+   * Set if the values are no means, but cover the deliveries of all runs together. Such a value is null if it falls on a
+   * missing delivery. Its runs are those in which a delivery was expected, and its difference has no interval.
+   */
+  readonly isPooled?: true;
 }
 
 /** The live runs of one execution on one graph, summarized. On-time and late runs get separate rows. Plain JSON. */
@@ -114,16 +127,22 @@ export function liveSummary(samples: readonly LiveSample[], isSorted = false): L
 function selectShownOutcomes(sample: LiveSample): OutcomeName[] {
   const runs = sample.runs.flatMap((run) => [run, ...(run.predicted ? [run.predicted] : [])]);
   const { isMean, views } = sample.timedKind!;
+  const hasUnpublished = hasOutcome(sample, 'published') && runs.some((run) => run.published! < 1);
   const further: Partial<Record<OutcomeName, OutcomeName[]>> = {
+    delivered: [...(hasUnpublished ? (['published'] as const) : []), 'delivered_in_time'],
     // If nodes compute a mean, the result counts as delivered to all nodes at the same moment, so quantiles of the
     // delivery time would add nothing.
     mean_ms: isMean ? ['mean_error'] : ['p50_ms', 'p99_ms', 'max_ms'],
     // If every node tracks all members (full views), most traffic is for membership and not for items.
-    bytes_per_s: views === 'full' ? [] : ['bytes_per_item', 'duplicates'],
+    bytes_per_s: views === 'full' ? [] : ['bytes_per_item', 'messages_per_item', 'duplicates'],
   };
+  // A single item has no rate, unless the nodes also keep sending for another reason.
+  const hasRate = views !== undefined || sample.settings.items !== 1;
   return mainOutcomes([{ ...sample, runs }])
     .shown.flatMap((name) => [name, ...(further[name] ?? [])])
-    .filter((name) => runs[0][name] !== undefined);
+    .filter((name) => hasRate || name !== 'bytes_per_s')
+    .map((name) => preferredOutcome([sample], name))
+    .filter((name) => hasOutcome(sample, name) && runs[0][name] !== undefined);
 }
 
 /** `EMULATED` matches the conditions that senders emulate. `NO_EMULATION` matches the values that mean no emulation. */
@@ -163,7 +182,12 @@ function createLiveRow(sample: LiveSample, name: string, isLate: boolean): LiveR
     latenessP99Ms: maxOverRuns((run) => run.lateness_p99_ms),
     latenessMaxMs: maxOverRuns((run) => run.lateness_max_ms),
     outcomes: Object.fromEntries(
-      compared.map(({ name }) => [name, summarizeLiveOutcome(runs, name)]),
+      compared.map((outcome) => [
+        outcome.name,
+        isPooled(outcome) && hasOutcome(sample, outcome.name)
+          ? poolLiveOutcome(sample, outcome)
+          : summarizeLiveOutcome(runs, outcome.name),
+      ]),
     ),
   };
 }
@@ -181,5 +205,25 @@ function summarizeLiveOutcome(runs: readonly LiveRun[], name: OutcomeName): Live
     predictedRuns: predicted.length,
     difference: isCompared ? mean(measured) - mean(predicted) : null,
     interval: isCompared ? differenceInterval(measured, predicted, MIN_LIVE_RUNS) : null,
+  };
+}
+
+function poolLiveOutcome(sample: LiveSample, outcome: RunOutcome): LiveOutcome {
+  const statistic = defaultStatistic(outcome);
+  const [measuredRuns, predictedRuns] = [
+    sample.runs,
+    sample.runs.flatMap((run) => run.predicted ?? []),
+  ].map((runs) => readDeliveries([{ ...sample, runs }], statistic));
+  const [measured, predicted] = [measuredRuns, predictedRuns].map((runs) =>
+    pooledValue(runs, statistic),
+  );
+  return {
+    measured,
+    predicted,
+    measuredRuns: measuredRuns.length,
+    predictedRuns: predictedRuns.length,
+    difference: measured === null || predicted === null ? null : measured - predicted,
+    interval: null,
+    isPooled: true,
   };
 }

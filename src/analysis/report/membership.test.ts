@@ -68,6 +68,20 @@ test('a rate without events is drawn at its upper bound, with an arrow, in every
   assert.is(trend.all('.line path').at(-1).getAttribute('d').match(/,/g).length, 2);
 });
 
+test('false alarms are drawn as healthy nodes hold them, if the runs record that', () => {
+  const recorded = (sample) => ({
+    ...sample,
+    timedKind: { ...sample.timedKind, addedOutcomes: ['deaths_among_healthy'] },
+    runs: sample.runs.map((run) => ({ ...run, deaths_among_healthy: 0 })),
+  });
+  const samples = [swim('calm'), swim('lonely', { deaths: 3 })].map(recorded);
+  const { dotsOf, valueAt } = read(compare(samples), 'false-alarms');
+  assert.equal(
+    dotsOf('among healthy').map((dot) => valueAt(dot, '.x-ticks text', 0, true)),
+    [BOUND, BOUND],
+  );
+});
+
 test('a time that leaves out crashes is hollow, and has the share detected', () => {
   const samples = [
     swim('sure', { dead: () => 5000 }),

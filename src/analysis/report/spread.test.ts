@@ -25,6 +25,18 @@ test('keeps all early rounds and few later rounds of long runs', () => {
   assert.ok(rounds.every((round, index) => median[index] === spread[Math.min(round, 100_000)]));
 });
 
+test('a delivery curve pools the histograms, so it crosses each share at the quantile of the table', () => {
+  const collector = createSpreadCollector();
+  // The stored curves also count items that were never published, as all of those of the last run.
+  for (const delivery_histogram of ['2=6', '2=1 4=2 >100=1', ''])
+    collector.add({ delivery: [0], delivery_histogram });
+  const { shares, isPooled, low } = collector.spread()!;
+  const at = (time: number) => shares[16 * Math.log2(time)];
+  assert.equal([isPooled, at(1), at(2), shares[31], at(4)], [true, 0, 0.7, 0.7, 0.9]);
+  assert.is(shares.length, 33);
+  assert.ok(low.at(-1)! > 0.75);
+});
+
 test('collects 150,000 runs', () => {
   const collector = createSpreadCollector();
   for (let run = 0; run < 150_000; run++) collector.add({ holding: [1, 2] });

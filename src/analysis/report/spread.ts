@@ -1,4 +1,12 @@
-import { mean, quantile } from '../../base/statistics/index.ts';
+import {
+  countDelays,
+  type Delays,
+  mean,
+  parseDelays,
+  poolDelays,
+  quantile,
+} from '../../base/statistics/index.ts';
+import { curveTime } from '../../engine/events/measurements.ts';
 import type { PartialRunRow, RunCurve } from '../../simulation/storage/index.ts';
 
 /** The progress curves of a sample's runs, as a center line and a percentile band. All arrays are parallel. */
@@ -17,8 +25,16 @@ type Band = {
       readonly rounds: readonly number[];
       readonly median: readonly number[];
     }
-  /** Entry k of `mean` is the fraction of (item, node) pairs that were delivered within `curveTime(k)`. */
-  | { readonly kind: 'delivery'; readonly mean: readonly number[] }
+  | {
+      readonly kind: 'delivery';
+      /** Entry k is the share of the expected deliveries that happened within `curveTime(k)`. */
+      readonly shares: readonly number[];
+      /**
+       * Whether `shares` covers the deliveries of all runs together, as the quantiles in tables do. If the runs have no
+       * histograms, it is the mean of their curves.
+       */
+      readonly isPooled: boolean;
+    }
 );
 
 /** Identifies a sample by folder, graph and parameters, as the rows of a comparison do. */
@@ -35,13 +51,16 @@ export function findSpread(row: SampleKey, spreads: readonly Spread[]): Spread |
   );
 }
 
+/** The part of a run's record that its curve is made from. */
+export type CollectedRun = RunCurve & Pick<PartialRunRow, 'is_late' | 'delivery_histogram'>;
+
 /** Collects the progress curves of one sample's runs. To save memory, it keeps only some rounds of a long run. */
 export interface SpreadCollector {
   /**
    * Adds the curve of a run. Late runs (live runs in which a host fell behind its clock) are ignored, as they are in
    * comparisons.
    */
-  add(run: RunCurve & Pick<PartialRunRow, 'is_late'>): void;
+  add(run: CollectedRun): void;
   /**
    * Summarizes the collected curves. Returns null if any run has no curve. Curves are missing from results in storage
    * format 1, and from results of the original Python implementation.
@@ -56,10 +75,15 @@ const ROUND_GROWTH_FACTOR = 1.04;
 /** Creates an empty collector. */
 export function createSpreadCollector(): SpreadCollector {
   const curves: Float64Array[] = [];
+  const histograms: Delays[] = [];
   const kinds = new Set<keyof RunCurve | null>();
   return {
-    add({ holding, spread, delivery, is_late }) {
-      if (is_late) return;
+    add({ holding, spread, delivery: stored, is_late, delivery_histogram: histogram }) {
+      // An empty histogram means that no item was published.
+      if (is_late || histogram === '') return;
+      const delays = typeof histogram === 'string' ? parseDelays(histogram) : null;
+      if (delays) histograms.push(delays);
+      const delivery = delays ? toCurve(delays) : stored;
       kinds.add(holding ? 'holding' : spread ? 'spread' : delivery ? 'delivery' : null);
       const values = holding ?? spread ?? [];
       curves.push(
@@ -79,11 +103,27 @@ export function createSpreadCollector(): SpreadCollector {
         );
       const at = (share: number) => over((values) => quantile(values, share));
       const band = { low: at(0.1), high: at(0.9) };
-      if (kind === 'delivery') return { kind, ...band, mean: over(mean) };
+      if (kind === 'delivery') {
+        const isPooled = histograms.length === curves.length;
+        const shares = isPooled ? toCurve(poolDelays(histograms)) : over(mean);
+        return { kind, ...band, shares, isPooled };
+      }
       const rounds = [...roundsUntil(Number.MAX_SAFE_INTEGER, count)];
       return { kind, ...band, rounds, median: at(0.5) };
     },
   };
+}
+
+/** Returns the share of the deliveries that happened within each `curveTime`, up to the last delivery. */
+function toCurve(delays: Delays): number[] {
+  const total = countDelays(delays);
+  const shares: number[] = [];
+  let arrived = 0;
+  for (const [time, count] of delays.arrived) {
+    while (curveTime(shares.length) < time) shares.push(arrived / total);
+    arrived += count;
+  }
+  return [...shares, arrived / total];
 }
 
 /** Returns the value at an index, or the last value if the index is past the end of the curve. */

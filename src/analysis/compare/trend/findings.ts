@@ -14,6 +14,7 @@ import {
 } from '../distinguish/variables.ts';
 import { detectedIn, estimate, estimateText } from '../estimate.ts';
 import { durationSentences } from '../kinds/workloads.ts';
+import { poolsRuns } from '../pooled.ts';
 import type { Sample } from '../samples.ts';
 import { differs, minRunsForTest, type TestName } from '../significance.ts';
 import {
@@ -242,7 +243,7 @@ export function trendCaveats(design: Design, statistic: Statistic, by: Variable 
   }
   const runs = samples.flatMap((sample) => sample.runs);
   const missing = runs.filter(({ delivered = 1 }) => delivered < 1).length;
-  if (statistic.lessIsBetter && missing > 0) {
+  if (statistic.lessIsBetter && missing > 0 && !poolsRuns(statistic)) {
     texts.push(
       `${missing} of ${runs.length} runs did not deliver everything, so a lower value is not necessarily better.`,
     );

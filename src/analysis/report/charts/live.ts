@@ -2,8 +2,14 @@
 import { ruleX } from '@observablehq/plot';
 import { visibleLine } from '../../../base/errors/index.ts';
 import { curveTime } from '../../../engine/events/measurements.ts';
-import { OUTCOME, type OutcomeName } from '../../../simulation/record/outcomes.ts';
-import { hostSentences, isPredicted, LATE_DIFFERENCE, rowTitle } from '../../live/answer.ts';
+import { isPooled, OUTCOME, type OutcomeName } from '../../../simulation/record/outcomes.ts';
+import {
+  hostSentences,
+  isPredicted,
+  LATE_DIFFERENCE,
+  POOLED_EXCEPTION,
+  rowTitle,
+} from '../../live/answer.ts';
 import { type LivePart, type LiveSummary, MIN_LIVE_RUNS } from '../../live/summary.ts';
 import { createSpreadCollector } from '../spread.ts';
 import { MILLISECONDS, valueAxis, withUnit } from './axes.ts';
@@ -11,7 +17,7 @@ import type { Canvas, Figure } from './canvas.ts';
 import { columnsFor, drawGrid, type GridPanel } from './grid.ts';
 import { inPixels, type LineStyle, lineMarks, toSpot, withoutInterval } from './lines.ts';
 import { SERIES } from './palette.ts';
-import { type Drawing, onAxis, timeAxis } from './timed.ts';
+import { type Drawing, describeDeliveryLines, onAxis, timeAxis } from './timed.ts';
 
 /** Maximum number of rows that a figure shows. */
 const MAX_ROWS = 24;
@@ -78,7 +84,14 @@ function createLiveStyles({ palette }: Canvas, parts: readonly LivePart[], areLi
 }
 
 /** The outcomes that are shown in tables but not in figures, because they add little to the other outcomes. */
-const DETAILS: readonly OutcomeName[] = ['p50_ms', 'max_ms', 'duplicates'];
+const DETAILS: readonly OutcomeName[] = [
+  'p50_ms',
+  'max_ms',
+  'delivery_p50_ms',
+  'delivery_max_ms',
+  'duplicates',
+  'messages_per_item',
+];
 /** The offset of a symbol from the center of its row, in pixels, so that equal values do not overlap. */
 const SYMBOL_OFFSET = 4;
 
@@ -88,7 +101,8 @@ function outcomesFigure(parts: readonly LivePart[]): Drawing {
   );
   const readMeans = ({ row }: LivePart, name: OutcomeName) => {
     const { measured, predicted, measuredRuns, predictedRuns } = row.outcomes[name]!;
-    const known = (mean: number | null, runs: number) => (runs === row.runs ? mean! : Number.NaN);
+    const known = (value: number | null, runs: number) =>
+      value !== null && (isPooled(OUTCOME[name]) || runs === row.runs) ? value : Number.NaN;
     return [known(measured, measuredRuns), known(predicted, predictedRuns)];
   };
   const drawn = [...names].flatMap((name) => {
@@ -129,7 +143,7 @@ function outcomesFigure(parts: readonly LivePart[]): Drawing {
     return drawGrid(canvas, { panels, columns: canvas.isNarrow ? 1 : 2, y: 24, key });
   }
   return {
-    caption: 'Each point is the mean over the runs, and is shown only if every run has a value.',
+    caption: `Each point is the mean over the runs, and is shown only if every run has a value.${drawn.some(({ name }) => isPooled(OUTCOME[name])) ? ` ${POOLED_EXCEPTION}` : ''}`,
     draw,
   };
 }
@@ -180,28 +194,36 @@ function differencesFigure(parts: readonly LivePart[]): Drawing | null {
     });
   }
   const sentences = [
-    'Measured mean minus predicted mean, as a share of the predicted mean. Outcomes with a predicted mean of 0 are omitted.',
+    'Measured value minus predicted value, as a share of the predicted value. Outcomes with a predicted value of 0 are omitted.',
     drawn.some(({ part }) => part.row.isLate) && LATE_DIFFERENCE,
     spots.some(({ low }) => !Number.isNaN(low)) &&
       "Bars: 95 % confidence intervals of the difference (Welch's method); a short bar may be hidden behind its point. If a bar crosses 0, the difference is not significant.",
     spots.some(({ low }) => Number.isNaN(low)) &&
-      `No bar is drawn if there are fewer than ${MIN_LIVE_RUNS} runs or the runs do not vary.`,
+      `No bar is drawn if there are fewer than ${MIN_LIVE_RUNS} runs, if the runs do not vary, or if the outcome covers the deliveries of all runs together.`,
   ];
   return { caption: sentences.filter(Boolean).join(' '), draw };
 }
 
 function deliveryFigure(all: readonly LivePart[]): Drawing | null {
-  const parts = all.filter(({ shown }) => shown.includes('delivered'));
-  const curves = parts.map(({ sample: { runs } }) =>
-    [runs, runs.map((run) => run.predicted!)].map((records) => {
+  const drawn = all.flatMap((part) => {
+    if (!part.shown.includes('delivered')) return [];
+    const { runs } = part.sample;
+    const pair = [runs, runs.map((run) => run.predicted!)].flatMap((records) => {
       const collector = createSpreadCollector();
-      for (const { delivery = [] } of records) collector.add({ delivery });
+      for (const { delivery = [], delivery_histogram } of records)
+        collector.add({ delivery, delivery_histogram });
       const spread = collector.spread();
-      const shares = spread?.kind === 'delivery' ? spread.mean : [];
-      return shares.map((share, at) => withoutInterval({ x: curveTime(at), y: 100 * share }));
-    }),
+      return spread?.kind === 'delivery' ? spread : [];
+    });
+    return pair.length === 2 ? { part, pair } : [];
+  });
+  if (drawn.length === 0) return null;
+  const parts = drawn.map(({ part }) => part);
+  const curves = drawn.map(({ pair }) =>
+    pair.map(({ shares }) =>
+      shares.map((share, at) => withoutInterval({ x: curveTime(at), y: 100 * share })),
+    ),
   );
-  if (parts.length === 0) return null;
   const axes = curves.map((pair) =>
     withUnit(timeAxis(pair), 'time since publishing', MILLISECONDS),
   );
@@ -230,7 +252,8 @@ function deliveryFigure(all: readonly LivePart[]): Drawing | null {
     });
   }
   const sentences = [
-    'Share of (item, node) pairs delivered within the given time, averaged over the runs. The pairs include only surviving nodes other than the source of the item.',
+    'Share of (item, node) pairs delivered within the given time. The pairs include only surviving nodes other than the source of the item.',
+    ...describeDeliveryLines(drawn.flatMap(({ pair }) => pair)),
     'Shares are sampled at logarithmically spaced times (16 samples per doubling of the time, starting at 1 ms) and are joined by straight lines.',
     parts.length > 1 && 'Each panel has its own time axis.',
     axes.some(({ axis }) => axis.isLog) && 'An axis that does not begin at 0 is logarithmic.',

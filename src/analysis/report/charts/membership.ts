@@ -5,6 +5,7 @@
 import {
   OUTCOME,
   type OutcomeName,
+  preferredOutcome,
   TIMED_OUTCOME_LIST,
 } from '../../../simulation/record/outcomes.ts';
 import { percentText } from '../../answer/format.ts';
@@ -49,6 +50,8 @@ interface Question {
   readonly notesCaption?: string;
 }
 
+const hasAlarms = (row: ComparedRow) => estimateIn(row, 'false_deaths') !== undefined;
+
 const QUESTIONS: Readonly<Record<string, Question>> = {
   'Time to notice a crash': {
     outcomes: TIMED_OUTCOME_LIST.filter((outcome) => isDetection(defaultStatistic(outcome))).map(
@@ -74,7 +77,7 @@ const QUESTIONS: Readonly<Record<string, Question>> = {
   'False alarms': {
     outcomes: ['healthy_deaths', 'false_deaths', 'false_suspicions'],
     label: 'events',
-    appliesTo: (row) => estimateIn(row, 'false_deaths') !== undefined,
+    appliesTo: hasAlarms,
   },
   'The overlay at the end': {
     outcomes: ['largest_part'],
@@ -104,13 +107,27 @@ export function membershipFigures(
   const mains = tables.flatMap(({ main }) => main ?? []);
   if (mains.length === 0) return {};
   const isRanked = ({ outcomes }: Question) => Number(outcomes.includes(mains[0].ranked));
-  const isShown = (name: OutcomeName) => mains.some(({ shown }) => shown.includes(name));
+  const rows = tables.flatMap((table) => table.rows);
+  const listShown = (outcomes: readonly OutcomeName[]) =>
+    outcomes.flatMap((name) => {
+      const preferred = preferredOutcome(
+        name === 'healthy_deaths' ? rows.filter(hasAlarms) : rows,
+        name,
+      );
+      const differs = ({ estimates }: ComparedRow) =>
+        estimates[preferred]?.events !== estimates.false_deaths?.events;
+      const isShown =
+        name === 'healthy_deaths'
+          ? rows.some(differs)
+          : mains.some(({ shown }) => shown.includes(name));
+      return isShown ? preferred : [];
+    });
   return Object.fromEntries(
     Object.entries(QUESTIONS)
       .sort(([, a], [, b]) => isRanked(b) - isRanked(a))
       .map(([title, question]) => [
         title,
-        dotsFigure(tables, { ...question, outcomes: question.outcomes.filter(isShown) }),
+        dotsFigure(tables, { ...question, outcomes: listShown(question.outcomes) }),
       ]),
   );
 }

@@ -104,13 +104,16 @@ export function deliveryFigure(
     rows.flatMap((row) => {
       const spread = findSpread(row, spreads);
       if (spread?.kind !== 'delivery') return [];
-      const spots = spread.mean.map((share, at) => ({
+      const spots = spread.shares.map((share, at) => ({
         x: curveTime(at),
         y: 100 * share,
         low: 100 * spread.low[at],
         high: 100 * spread.high[at],
       }));
-      return [{ row, spots }];
+      const { isPooled } = spread;
+      return [
+        { row, spots, isPooled, share: isPooled ? spread.shares.at(-1)! : deliveredShare(row) },
+      ];
     });
   const positionOf = ({ row }: { row: ComparedRow }) => names.indexOf(nameOf(row));
   const drawn = titled.map((table) => ({
@@ -145,14 +148,12 @@ export function deliveryFigure(
           style: dashed,
           spots: onAxis(baseline.spots, x.axis).map(withoutInterval),
         });
-      const incomplete = curves.flatMap(({ row }) => {
-        const share = percentText(deliveredShare(row)).replace(' ', '\u00a0');
-        return deliveredShare(row) === 1
-          ? []
-          : hasPanelPerCurve
-            ? share
-            : `${nameOf(row)} ${share}`;
-      });
+      const incomplete = curves
+        .filter(({ share }) => share < 1)
+        .map(({ row, share }) => {
+          const text = percentText(share).replace(' ', '\u00a0');
+          return hasPanelPerCurve ? text : `${nameOf(row)} ${text}`;
+        });
       return {
         title: [title, incomplete.length > 0 && `Delivered: ${incomplete.join('; ')}`]
           .filter(Boolean)
@@ -179,13 +180,24 @@ export function deliveryFigure(
 
   const sentences = [
     'Share of (item, node) pairs delivered within the given time after publishing. Only surviving nodes count, and the source of an item is excluded.',
-    hasBands && 'Lines: means of the runs. Bands: 10th to 90th percentile of the runs.',
+    ...describeDeliveryLines(all),
+    hasBands && 'Bands: 10th to 90th percentile of the runs.',
     'Shares are sampled at logarithmically spaced times (16 samples per doubling of the time, starting at 1 ms) and are joined by straight lines. The share of a run stays constant after the last delivery in that run.',
-    all.some(({ row }) => deliveredShare(row) < 1) &&
+    all.some(({ share }) => share < 1) &&
       'If a final share is less than 100 %, it is printed above the panel.',
     ...logSentences({ time: x.axis }),
   ];
   return { caption: sentences.filter(Boolean).join(' '), draw };
+}
+
+/** Returns the caption sentences that say how delivery curves combine their runs. */
+export function describeDeliveryLines(curves: readonly { readonly isPooled: boolean }[]): string[] {
+  const pooled =
+    'Lines: the deliveries of all runs together. Items that were never published do not count, and a superseded update counts as delivered when the newer one arrives.';
+  if (curves.every(({ isPooled }) => isPooled)) return [pooled];
+  return curves.some(({ isPooled }) => isPooled)
+    ? [pooled, 'For runs that were stored without a histogram, lines are means of the runs.']
+    : ['Lines: means of the runs.'];
 }
 
 /** Clips a curve to the range of an axis, and extends the curve's last value to the end of the axis. */

@@ -1,6 +1,7 @@
 import { citeProtocol } from '../../../model/protocols/join-declarations.ts';
 import { REGIONS_CREDIT } from '../../../model/time/regions.ts';
 import { hasWindow } from '../../../model/time/settings.ts';
+import { hasOutcome } from '../../../simulation/record/outcomes.ts';
 import { methodSentences } from '../../compare/protocol-descriptions.ts';
 import { describeMembershipModel, type ModeledRow } from './membership-model.ts';
 
@@ -136,7 +137,9 @@ export function describeTimedModel(rows: readonly ModeledRow[]): (string | false
       has(/^tolerance$/) &&
         'If the nodes compute a mean, the result counts as delivered to all nodes as soon as they agree.',
       hasItems &&
-        'Delivery times are measured from when an item is published until a node first receives it. Nodes that never received the item are excluded. Means and quantiles (nearest rank) of these times are computed for each item, and then averaged over the items of a run.',
+        'Delivery times are measured from when an item is published until a node first receives it. The mean time, and quantiles that are labeled as means, are computed for each item over the nodes that received it, and then averaged over the items of a run.',
+      rows.some((row) => hasOutcome(row, 'delivery_p99_ms')) &&
+        'Quantiles (nearest rank) and the maximum of the delivery time cover all expected deliveries of all runs together. A missing delivery counts as later than any other, and items that were never published do not count. Quantiles are read from histograms, and are less than 1 % too high.',
       'Byte counts are the average amount sent per surviving node, excluding transport headers and retransmissions.',
     ],
   ];
