@@ -36,7 +36,7 @@ export const broadcastTask = (stage: Stage) =>
       await page.getByLabel('Items', { exact: true }).fill('4');
       await page.getByLabel('Item size').fill('20 kB');
     },
-    limit: ['p99_ms', '3000ms'],
+    limit: ['delivery_max_ms', '5000ms'],
     headline: /gossipsub/i,
     async watch(page) {
       await page.getByRole('link', { name: 'Watch Gossipsub · 5 % loss' }).click();

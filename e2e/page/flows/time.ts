@@ -96,7 +96,7 @@ export async function timedItems(stage: Stage): Promise<string[]> {
     }
     wrong.push(
       ...differs('the mean time of the last nodes', [lasts / ITEMS, 0.05], row.max_ms),
-      ...differs('half', timeIn(await outcome(page, 'p50 time')), row.p50_ms),
+      ...differs('half', timeIn(await outcome(page, 'p50 delivery time')), row.delivery_p50_ms),
       ...differs('duplicates', [Number(await outcome(page, 'Duplicates')), 0.005], row.duplicates),
     );
     await press(page, page.locator('.hops p button').last());
@@ -119,7 +119,11 @@ export async function timedItems(stage: Stage): Promise<string[]> {
     await press(page, page.getByLabel('Beside it'), 'ArrowDown');
     await page.getByRole('heading', { name: /^Plumtree/ }).waitFor();
     wrong.push(
-      ...differs('last beside it', timeIn(await outcome(page, 'Max time', 1)), other.max_ms),
+      ...differs(
+        'last beside it',
+        timeIn(await outcome(page, 'Max delivery time', 1)),
+        other.delivery_max_ms,
+      ),
     );
     await press(page, page.getByLabel('Arrange nodes'), 'ArrowDown');
     await press(page, page.getByLabel('Time', { exact: true }), 'Home');
@@ -184,7 +188,9 @@ export async function timedLive(stage: Stage): Promise<string[]> {
       await page.getByRole('heading', { name: 'Its prediction' }).waitFor();
       await running;
       const row = await rowOf(results, 'nodes');
-      wrong.push(...differs('last', timeIn(await outcome(page, 'Max time')), row.max_ms));
+      wrong.push(
+        ...differs('last', timeIn(await outcome(page, 'Max delivery time')), row.delivery_max_ms),
+      );
       await press(page, page.getByRole('button', { name: /^Why was node .* last/ }).first());
       await page.getByLabel('Time', { exact: true }).press('End');
       if ((await readdir(results)).length > 1) wrong.push('the feed is left behind');

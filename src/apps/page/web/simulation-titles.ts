@@ -45,6 +45,7 @@ const NOTABLE_SETTINGS = new Map(
     'upload',
     'node_table',
     'uplink',
+    'deadline_ms',
     'live',
   ].map((name) => [name, SETTING_DEFAULTS[name] ?? NONE]),
 );

@@ -2,9 +2,11 @@
  * Creates recordings of timed runs, on the server and in browsers, by simulating a run from its seed or by reading the
  * trace of a live run.
  */
+
 import { create } from '@bufbuild/protobuf';
 import { inputError } from '../../../../base/errors/index.ts';
 import { type Recording, RecordingSchema } from '../../../../base/gen/gossip/v1/recording_pb.ts';
+import { formatDelays } from '../../../../base/statistics/delays.ts';
 import { EXCHANGE_KINDS } from '../../../../engine/events/exchanges.ts';
 import type { TimedMeasurements } from '../../../../engine/events/measurements.ts';
 import { createTimedRun } from '../../../../engine/events/run.ts';
@@ -19,7 +21,7 @@ import {
 import type { HostConfiguration } from '../../../../model/index.ts';
 import { isMembership } from '../../../../model/protocols/timed-protocol.ts';
 import { createDelay } from '../../../../model/time/latency.ts';
-import type { RunOutcome } from '../../../../simulation/record/outcomes.ts';
+import { isPooled, type RunOutcome } from '../../../../simulation/record/outcomes.ts';
 import { listEdgeEndpoints } from '../edges.ts';
 import { createYield } from '../yield.ts';
 import { followCauses, listKinds } from './causes.ts';
@@ -227,5 +229,7 @@ function finishRecording(
     const value = of(reached as never);
     if (value !== null) recording.outcomes[name] = value;
   }
+  if (isOver && outcomes.some(isPooled))
+    recording.deliveryHistogram = formatDelays(reached.spread.delays);
   return recording;
 }

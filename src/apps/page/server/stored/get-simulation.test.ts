@@ -75,6 +75,15 @@ test('the CSV of several simulations has the columns of all', () =>
     );
   }));
 
+test('the CSV of timed runs has the histogram of each run', () =>
+  inResults(async (storage) => {
+    const spec = { protocol: 'flood', items: 2, jitter: '20ms', randomInitialization: undefined };
+    const { folder } = (await playInto(storage, 'default', { spec })).plan;
+    const downloaded = await runsCsv(reader(storage), [all(folder)]);
+    assert.is(downloaded, (await gossip('results', storage.describe(), '--format', 'csv')).stdout);
+    assert.is(new Set(recordsOf(downloaded).map((run) => run.delivery_histogram)).size, 6);
+  }));
+
 test('the CSV of mixed simulations is that of gossip results', () =>
   inResults(async (storage) => {
     const folders: string[] = [];

@@ -98,6 +98,9 @@ export function runMessage(
     run: uint32(row.run),
     converged: row.converged,
     value: row.value ?? undefined,
+    // A protocol may have a counter of this name.
+    deliveryHistogram:
+      typeof row.delivery_histogram === 'string' ? row.delivery_histogram : undefined,
   };
 }
 

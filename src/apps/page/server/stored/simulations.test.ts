@@ -289,7 +289,7 @@ test('lists timed simulations apart, and refuses only the requests for rounds', 
     const brief = await client.getSimulation({ folder: timed, isBrief: true });
     assert.equal(
       [brief.manifest, JSON.parse(brief.outcomes).columns.map(({ id }) => id)],
-      ['', ['delivered', 'mean_ms', 'p99_ms', 'bytes_per_s']],
+      ['', ['delivered', 'mean_ms', 'delivery_p99_ms']],
     );
     assert.equal([brief.curve.length, brief.curve[0], brief.curve.at(-1)], [100, 0, 1]);
     assert.ok(brief.curve.some((share) => share > 0 && share < 1));

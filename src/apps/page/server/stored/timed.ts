@@ -72,7 +72,7 @@ export function getTimedSimulation(find: FindSimulation, loadRows: LoadRows) {
 }
 
 /**
- * Returns the mean of each outcome over a sample of runs. Also returns the formatted cells that the command `gossip
+ * Returns the mean or pooled value of each outcome in a sample. Also returns the formatted cells that the command `gossip
  * run` prints for this sample in its results table.
  */
 function estimatesMessage(sample: Sample) {

@@ -34,6 +34,16 @@ test('a report contains the answer, charts, and a link to the comparison', () =>
     );
   }));
 
+test('the delivery curves of a report pool the runs', () =>
+  inResults(async (storage) => {
+    const spec = { protocol: 'flood', items: 2, randomInitialization: undefined };
+    const { folder } = (await playInto(storage, 'default', { spec })).plan;
+    const { figures } = await reader(storage).getReport({
+      answerTo: { contestants: [{ folder }] },
+    });
+    assert.match(figures[0].caption, 'Lines: the deliveries of all runs together.');
+  }));
+
 test('reports of the published system have no curves', async () => {
   const folder = 'sim-wf-18946627-0e7d-45dd-8abb-66cb11d4e211';
   const client = reader(memoryStorage(publishedObjects(folder)).storage);

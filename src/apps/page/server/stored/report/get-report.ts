@@ -4,6 +4,7 @@ import { type Comparison, comparisonMessage } from '../../../../../analysis/comp
 import { hasDetails } from '../../../../../analysis/compare/message.ts';
 import type { PageFigure, ReportData, Spread } from '../../../../../analysis/report/index.ts';
 import { measureCompared } from '../../../../../analysis/report/measured.ts';
+import type { CollectedRun } from '../../../../../analysis/report/spread.ts';
 import { readRecords } from '../../../../../analysis/results/index.ts';
 import { shellWord } from '../../../../../base/errors/index.ts';
 import type {
@@ -12,7 +13,7 @@ import type {
   GetReportResponseSchema,
 } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { workInThread } from '../../../../../base/runtime/threads.ts';
-import type { RunCurve, Storage } from '../../../../../simulation/storage/index.ts';
+import type { Storage } from '../../../../../simulation/storage/index.ts';
 import { yielding } from '../../../replay/index.ts';
 import type { CandidateLoader, LoadedCandidate } from '../compare.ts';
 import { tooLarge } from '../rpc-errors.ts';
@@ -32,7 +33,7 @@ export interface ReportWorkResult {
 
 /** The curves of one candidate's runs. */
 interface Curves extends Pick<Spread, 'folder' | 'graph' | 'parameters'> {
-  readonly runs: readonly RunCurve[];
+  readonly runs: readonly CollectedRun[];
 }
 
 /** The maximum number of queued reports. Reports are written one at a time. */
@@ -101,17 +102,21 @@ async function readCurves(storage: Storage, loaded: readonly LoadedCandidate[]):
     if (manifest === null) continue;
     if (finished > MAX_RUNS_READ)
       throw tooLarge(`${folder} has over ${MAX_RUNS_READ} runs: ${LARGE_REPORT_HINT}`);
-    const runs = new Map(group.map(({ sample }): [number, RunCurve[]] => [sample.execution, []]));
+    const runs = new Map(
+      group.map(({ sample }): [number, CollectedRun[]] => [sample.execution, []]),
+    );
     for await (const record of yielding(readRecords(storage, simulation, graph))) {
-      const { execution, holding, spread, delivery } = record;
+      const { execution, holding, spread, delivery, delivery_histogram } = record;
       if (!runs.has(execution) || record.is_late) continue;
       numbers += (holding ?? spread ?? delivery ?? []).length;
+      // A character takes an eighth of the memory of a number.
+      numbers += (delivery_histogram?.length ?? 0) / 8;
       if (numbers > MAX_CURVE_VALUES) {
         throw tooLarge(
           `the curves of these runs have over ${MAX_CURVE_VALUES} values: ${LARGE_REPORT_HINT}`,
         );
       }
-      runs.get(execution)!.push({ holding, spread, delivery });
+      runs.get(execution)!.push({ holding, spread, delivery, delivery_histogram });
     }
     for (const { parameters, execution } of group.map(({ sample }) => sample))
       all.push({ folder, graph, parameters, runs: runs.get(execution)! });

@@ -2,8 +2,10 @@ import {
   capitalized,
   chooseNotation,
   formatValue,
+  NOT_REACHED,
   percentText,
 } from '../../../../../analysis/answer/format.ts';
+import { poolsRuns } from '../../../../../analysis/compare/pooled.ts';
 import { defaultStatistic } from '../../../../../analysis/compare/statistic.ts';
 import { OUTCOME } from '../../../../../simulation/record/outcomes.ts';
 import { ticks } from '../../charts/axis.ts';
@@ -23,7 +25,7 @@ const MAX_STRETCH = 1.5;
 
 /**
  * A bar chart with one bar for each outcome of each compared simulation (side). Each bar starts at 0, and shows the
- * mean and its 95 % confidence interval both graphically and as numbers.
+ * value and its 95 % confidence interval both graphically and as numbers.
  */
 export function Bars({ chart, played }: { chart: Chart; played: readonly SideResults[] }) {
   const lines = chart.measures.flatMap((measure) =>
@@ -101,7 +103,7 @@ function Bar({ value, interval, max, place }: BarProps) {
 }
 
 function numberText({ rows }: SideResults, measure: Measure, found: Estimate | null): string {
-  if (found === null) return '–';
+  if (found === null) return rows.length > 0 && poolsRuns(measure) ? NOT_REACHED : '–';
   const isLowerBound = findClaimProblem(rows, measure)?.reason === 'cut-short';
   return isLowerBound
     ? `≥${formatValue(found.value, measure)}`

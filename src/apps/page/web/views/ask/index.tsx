@@ -96,8 +96,8 @@ function QuestionView({ name, params }: { name: Name; params: URLSearchParams })
           ))}
         </div>
         <p class="quiet">
-          Bars show means over the runs. Once five runs have finished, the bars also show 95 %
-          confidence intervals. {question.notes(trial.sides).join(' ')}
+          Bars show means over the runs, unless they cover all deliveries. If there are enough runs,
+          the bars also show 95 % confidence intervals. {question.notes(trial.sides).join(' ')}
         </p>
         <p class="row">
           {listFormLinks(trial).map((link, at, { length }) => (

@@ -29,14 +29,15 @@ export type Measure = Statistic;
 
 /** The outcomes that answers refer to. */
 export const MEASURES = {
-  reach: defaultStatistic(OUTCOME.p99_ms),
+  time: defaultStatistic(OUTCOME.mean_ms),
+  p99: defaultStatistic(OUTCOME.delivery_p99_ms),
   perItem: defaultStatistic(OUTCOME.bytes_per_item),
   suspected: defaultStatistic(OUTCOME.first_suspect_ms),
   firstDead: defaultStatistic(OUTCOME.first_dead_ms),
   allDead: defaultStatistic(OUTCOME.all_dead_ms),
   suspicions: defaultStatistic(OUTCOME.false_suspicions),
   deaths: defaultStatistic(OUTCOME.false_deaths),
-  perSecond: defaultStatistic(OUTCOME.bytes_per_s),
+  perSecond: defaultStatistic(OUTCOME.load_bytes_per_s),
 } as const;
 
 /**
@@ -50,7 +51,8 @@ export interface Chart {
 
 /** The charts for broadcasts: how long an item takes to spread, and how many bytes it costs. */
 export const BROADCAST_CHARTS: readonly Chart[] = [
-  { title: 'Time until 99 % of nodes have an item', measures: [MEASURES.reach] },
+  { title: 'Mean time until a node has an item', measures: [MEASURES.time] },
+  { title: 'Time within which 99 % of all deliveries happen', measures: [MEASURES.p99] },
   { title: 'What a node sends per item', measures: [MEASURES.perItem] },
 ];
 
@@ -81,7 +83,7 @@ export const CRASH_COMPARED: readonly Chart[] = [
   { title: 'Wrongly suspected, per node and hour', measures: [MEASURES.suspicions] },
 ];
 
-/** The mean of an outcome over the runs that have a value for it. */
+/** The mean of an outcome over the runs that have a value for it, or its value in the pooled runs. */
 export interface Estimate {
   readonly value: number;
   /** The 95 % confidence interval, or null if there are too few runs. */
@@ -94,7 +96,7 @@ export function columnValues(rows: readonly TimedRow[], name: string): number[] 
   return rows.map((row) => row[name]).filter((value) => typeof value === 'number');
 }
 
-/** Estimates the mean of an outcome over the runs. Returns null if no run has the outcome. */
+/** Estimates an outcome from the runs. Returns null if no run has it, or if it falls on a missing delivery. */
 export function estimate(rows: readonly TimedRow[], measure: Measure): Estimate | null {
   if (rows.length === 0) return null;
   const { value, interval, runs } = measuredPart(estimateRuns([toExperiment(rows)], measure));
@@ -128,6 +130,7 @@ function toExperiment(rows: readonly TimedRow[]): Experiment {
     conditions: { nodes: Number(first.nodes) },
     timedKind: {
       isBroadcast: first.items !== undefined,
+      addedOutcomes: Object.keys(first),
       ...(isBroadcastRun(rows) && { hasBacklog: true }),
       ...(first.false_deaths !== undefined && { views: 'full' }),
     },
@@ -145,7 +148,7 @@ export function completeShare(rows: readonly TimedRow[]): number {
 }
 
 /**
- * Compares an outcome between two sets of runs. If the difference is statistically significant, returns the mean of
+ * Compares a mean between two sets of runs. If the difference is statistically significant, returns the mean of
  * `rows` divided by the mean of `base`. Otherwise returns null. The test is that of `gossip compare`.
  * It is paired, because runs with the same number have the same seed.
  *

@@ -20,11 +20,11 @@ function side(protocol: string, columns: Columns, runs = 10): SideResults {
 
 const spread = (
   protocol: string,
-  p99_ms: Columns[string],
+  mean_ms: Columns[string],
   bytes_per_item: number,
   delivered = 1,
   runs = 10,
-) => side(protocol, { p99_ms, bytes_per_item, delivered }, runs);
+) => side(protocol, { mean_ms, bytes_per_item, delivered }, runs);
 const swim = (columns: Columns) =>
   side('swim', {
     detected: 1,
@@ -33,7 +33,7 @@ const swim = (columns: Columns) =>
     all_dead_ms: 10_000,
     false_deaths: 0,
     node_hours: 2,
-    bytes_per_s: 300,
+    load_bytes_per_s: 300,
     ...columns,
   });
 const headline = (...played: SideResults[]) => broadcastWords(played).headline;
@@ -46,8 +46,19 @@ const [FLOOD, MESH, TREE] = [
 test('names the fastest protocol and the one that sends least', () => {
   assert.is(
     headline(FLOOD, MESH, TREE, spread('push-pull', 900, 4000)),
-    'Flood is fastest (100 ms), and tree sends least (2.00 kB per item).',
+    'Flood is fastest (100 ms on average), and tree sends least (2.00 kB per item).',
   );
+});
+
+test('the 99th percentile covers the deliveries of all runs together', () => {
+  const quick = { mean_ms: 100, bytes_per_item: 1, delivered: 1, delivery_p99_ms: 100 };
+  const { rows, ...flood } = side('flood', quick);
+  const histograms = rows.map((row, run) => ({
+    ...row,
+    delivery_histogram: run === 0 ? '100=50 4000=50' : '100=100',
+  }));
+  const { details } = broadcastWords([{ ...flood, rows: histograms }]);
+  assert.is(details[0], 'In these runs, 99 % of all deliveries happened within 4.00 s.');
 });
 
 test('calls none fastest within noise', () => {
@@ -124,7 +135,7 @@ test('claims more false alarms only beyond chance', () => {
 test('bytes that a backlog cuts short do not win', () => {
   const run = { items: 20, item_interval_ms: 3000, max_duration_ms: 70_000, upload_mbit: 1 };
   const sent = { duration_ms: 70_000, bytes_per_s: 300, bytes_per_item: 1000, backlog_bytes: 5e6 };
-  const jammed = side('jammed', { ...run, ...sent, p99_ms: 900, delivered: 1 });
+  const jammed = side('jammed', { ...run, ...sent, mean_ms: 900, delivered: 1 });
   assert.match(headline(jammed, MESH, TREE), /^Of those that kept up.* tree sends less/);
   const change = broadcastWords([MESH, jammed], 'a change');
   assert.match(change.headline, 'With jammed, the network does not keep up');
@@ -134,7 +145,7 @@ test('bytes that a backlog cuts short do not win', () => {
     ...sent,
     backlog_bytes: 0,
     busiest_bytes_per_s: 120_000,
-    p99_ms: 900,
+    mean_ms: 900,
     delivered: 1,
   });
   assert.match(

@@ -33,11 +33,11 @@ export interface AnswerText {
   readonly details: readonly string[];
 }
 
-const { reach, perItem, suspected, firstDead, allDead, deaths, perSecond } = MEASURES;
+const { time: meanTime, p99, perItem, suspected, firstDead, allDead, deaths, perSecond } = MEASURES;
 const LIST = new Intl.ListFormat('en');
 const TOO_FEW = 'More runs are needed for a comparison.';
 
-function meanText({ rows }: SideResults, measure: Measure): string | undefined {
+function valueText({ rows }: SideResults, measure: Measure): string | undefined {
   const found = estimate(rows, measure);
   return found === null ? undefined : formatValue(found.value, measure);
 }
@@ -62,7 +62,7 @@ export function crashWords(results: readonly SideResults[], change?: string): An
     perDay === 0
       ? 'In these runs, no running node was marked failed'
       : `Running nodes were wrongly marked failed at a rate of ${rateDigits(perDay)} per day across the whole cluster`;
-  const price = [`The price: each node sends ${meanText(side, perSecond)}.`, `${alarms}.`];
+  const price = [`The price: each node sends ${valueText(side, perSecond)}.`, `${alarms}.`];
   if (!isComplete(side)) {
     return {
       headline: `${among}, ${shareText(side)} of the crashes became known to all nodes before the run ended.`,
@@ -70,9 +70,9 @@ export function crashWords(results: readonly SideResults[], change?: string): An
     };
   }
   return {
-    headline: `${among}, every node knows of a crash after ${meanText(side, allDead)} on average.`,
+    headline: `${among}, every node knows of a crash after ${valueText(side, allDead)} on average.`,
     details: [
-      `The crashed node is first suspected after ${meanText(side, suspected)}, and first marked failed after ${meanText(side, firstDead)}.`,
+      `The crashed node is first suspected after ${valueText(side, suspected)}, and first marked failed after ${valueText(side, firstDead)}.`,
       ...price,
     ],
   };
@@ -136,21 +136,21 @@ export function broadcastWords(results: readonly SideResults[], change?: string)
     return scoped((side) => !isComplete(side), `${who} ${succeeded}.`);
   }
   if (hasFewRuns(results[0])) return { headline: TOO_FEW, details };
-  const [fastest, leanest] = [reach, perItem].map((measure) =>
+  const [fastest, leanest] = [meanTime, perItem].map((measure) =>
     complete.find((side) => complete.every((other) => beats(side, other, measure))),
   );
   const [fastestWord, leastWord] = complete.length > 2 ? ['fastest', 'least'] : ['faster', 'less'];
   const speed = fastest
-    ? `${fastest.label} is ${fastestWord} (${meanText(fastest, reach)})`
+    ? `${fastest.label} is ${fastestWord} (${valueText(fastest, meanTime)} on average)`
     : `none is clearly ${fastestWord}`;
   const cost = leanest
-    ? `${leanest === fastest ? 'it' : leanest.label} sends ${leastWord} (${meanText(leanest, perItem)} per item)`
+    ? `${leanest === fastest ? 'it' : leanest.label} sends ${leastWord} (${valueText(leanest, perItem)} per item)`
     : `none clearly sends ${leastWord}`;
   const among = complete.length < ranked.length ? `of those that ${succeeded}, ` : '';
   return scoped(
     (side) =>
       (among !== '' && !isComplete(side)) ||
-      [reach, perItem].every((measure) =>
+      [meanTime, perItem].every((measure) =>
         complete.some((candidate) => beats(candidate, side, measure)),
       ),
     `${among}${speed}, and ${cost}.`,
@@ -160,14 +160,16 @@ export function broadcastWords(results: readonly SideResults[], change?: string)
 /** Describes the results of each side. Times are given only for the sides that delivered every item. */
 function sideTexts(results: readonly SideResults[]): string[] {
   const complete = results.filter(isComplete);
-  const times = complete.map((side) => `${meanText(side, reach)} with ${side.label}`);
-  const bytes = complete.map((side) => `${meanText(side, perItem)}`);
+  const times = complete.map((side) => `${valueText(side, meanTime)} with ${side.label}`);
+  const tails = complete.map((side) => `${valueText(side, p99)}`);
+  const bytes = complete.map((side) => `${valueText(side, perItem)}`);
   return [
     ...(complete.length === 0
       ? []
       : [
-          `An item reaches 99 % of the nodes in ${LIST.format(times)}.`,
-          `To achieve that, a node sends ${LIST.format(bytes)}.`,
+          `On average, an item reaches a node in ${LIST.format(times)}.`,
+          `In these runs, 99 % of all deliveries happened within ${LIST.format(tails)}.`,
+          `For each item, a node sends ${LIST.format(bytes)}.`,
           ...loadTexts(complete),
         ]),
     ...results
@@ -211,11 +213,12 @@ function broadcastChange(results: readonly SideResults[], change: string): Answe
       ],
     };
   }
-  const time = timeChange(results, reach, 'items take');
+  const time = timeChange(results, meanTime, 'items take');
   return {
     headline: hasFewRuns(base) ? TOO_FEW : changeText(change, time, bytesChange(results, perItem)),
     details: [
-      `An item reaches 99 % of the nodes in ${describeDifference(results, reach)}.`,
+      `On average, an item reaches a node in ${describeDifference(results, meanTime)}.`,
+      `In these runs, 99 % of all deliveries happened within ${describeDifference(results, p99)}.`,
       bytes,
       'In both cases, every item reached every node.',
       ...loadTexts(results),
@@ -228,7 +231,7 @@ function describeDifference(
   measure: Measure,
   per = '',
 ): string {
-  const [before, after] = [meanText(base, measure), meanText(other, measure)];
+  const [before, after] = [valueText(base, measure), valueText(other, measure)];
   return `${after}${per} ${before === after ? 'in both cases' : `instead of ${before}`}`;
 }
 

@@ -4,8 +4,10 @@ import type {
 } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { MAIN_MEASURES } from '../../measures/words.ts';
 import { type Option, Select } from '../../select.tsx';
+import { defaultSummary, toOutcomeOptions } from './outcome-options.ts';
 import type { AnswerRequest } from './request.ts';
 
+const POOLED: Option = ['pooled', 'all deliveries together'];
 const SUMMARIES: readonly Option[] = [
   ['mean', 'mean'],
   ['median', 'median'],
@@ -28,12 +30,14 @@ export function QuestionChoices({
   onChange: (changes: Readonly<Record<string, string>>) => void;
 }) {
   const { outcomes, variables, hasSeveralGraphs } = told;
-  const [outcome, summary = 'mean'] = (asked.outcome || told.question!.outcome).split(':');
+  const [outcome, named] = (asked.outcome || told.question!.outcome).split(':');
   const by = asked.by || told.question!.by;
   const isShare = (name: string) =>
     outcomes.some((option) => option.name === name && option.isShare);
   const choose = (name: string, kind: string) =>
-    onChange({ outcome: kind === 'mean' || isShare(name) ? name : `${name}:${kind}` });
+    onChange({
+      outcome: kind === defaultSummary(name) || isShare(name) ? name : `${name}:${kind}`,
+    });
   const measures = Object.entries(hasSeveralGraphs ? MAIN_MEASURES : {}).map(
     ([name, label]): Option => [name, `graph: ${label}`],
   );
@@ -47,14 +51,14 @@ export function QuestionChoices({
       <Select
         label="Outcome"
         value={outcome}
-        options={toOptions(outcomes)}
-        onChange={(name) => choose(name, summary)}
+        options={toOutcomeOptions(outcomes)}
+        onChange={(name) => choose(name, named ?? defaultSummary(name))}
       />
       {!isShare(outcome) && (
         <Select
           label="Over runs"
-          value={summary}
-          options={SUMMARIES}
+          value={named ?? defaultSummary(outcome)}
+          options={defaultSummary(outcome) === 'mean' ? SUMMARIES : [POOLED, ...SUMMARIES]}
           onChange={(kind) => choose(outcome, kind)}
         />
       )}
@@ -88,7 +92,7 @@ export function QuestionChoices({
   );
 }
 
-/** Returns the options for a dropdown of outcomes or variables. */
-export function toOptions(choices: readonly QuestionChoice[]): Option[] {
+/** Returns the options for a dropdown of variables. */
+function toOptions(choices: readonly QuestionChoice[]): Option[] {
   return choices.map(({ name, label }) => [name, label]);
 }

@@ -1,11 +1,11 @@
 import { useState } from 'preact/hooks';
 import type { QuestionChoice } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { Select } from '../../select.tsx';
-import { toOptions } from './question.tsx';
+import { isMeanOverItems, toOutcomeOptions } from './outcome-options.ts';
 import type { AnswerRequest } from './request.ts';
 
 /** The outcomes to offer first for a limit, since they say how fast a protocol is. */
-const LIKELY = ['p99_ms', 'all_dead_ms', 'rounds'];
+const LIKELY = ['delivered_in_time', 'delivery_p99_ms', 'p99_ms', 'all_dead_ms', 'rounds'];
 
 /** Adds and removes the limits that the cheapest setting must meet, and selects what counts as its cost. */
 export function Requirements({
@@ -24,7 +24,9 @@ export function Requirements({
   const outcome = [chosen, ...LIKELY].map(find).find(Boolean) ?? outcomes[0];
   if (outcome === undefined) return null;
   const isTime = outcome.unit === 'ms';
-  const prefix = `${outcome.name}${outcome.isMoreBetter ? '>=' : '<='}`;
+  // The dropdown says that such an outcome is a mean over items, so the limit is on that mean.
+  const summary = isMeanOverItems(outcome.name) ? ':mean' : '';
+  const prefix = `${outcome.name}${summary}${outcome.isMoreBetter ? '>=' : '<='}`;
   function add(event: Event) {
     event.preventDefault();
     const others = require.filter((text) => !text.startsWith(prefix));
@@ -36,7 +38,7 @@ export function Requirements({
       <Select
         label="Find the cheapest setting with"
         value={outcome.name}
-        options={toOptions(outcomes)}
+        options={toOutcomeOptions(outcomes)}
         onChange={setChosen}
       />
       <span class="row tight">
@@ -72,7 +74,10 @@ export function Requirements({
         <Select
           label="Cost"
           value={minimize}
-          options={[['', 'traffic'], ...toOptions(outcomes.filter((one) => !one.isMoreBetter))]}
+          options={[
+            ['', 'traffic'],
+            ...toOutcomeOptions(outcomes.filter((one) => !one.isMoreBetter)),
+          ]}
           onChange={(name) => onChange({ minimize: name })}
         />
       )}

@@ -1,5 +1,6 @@
 import type { Run } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { OUTCOMES } from '../../../../../simulation/record/outcomes.ts';
+import { HISTOGRAM_COLUMN } from '../../../../../simulation/record/timed-outcomes.ts';
 import type { Cell } from '../../../../../simulation/storage/runs-csv.ts';
 import { outcomeIn } from '../../../run-outcomes.ts';
 import type { SimulationClient } from '../../calls/client.ts';
@@ -56,6 +57,7 @@ const ROUNDS_CELLS: Accessors = new Map<string, (run: Run) => Cell>([
 
 function listTimedCells(runs: readonly Run[]): Accessors {
   const cells = new Map(COMMON_CELLS);
+  cells.set(HISTOGRAM_COLUMN, (run) => run.deliveryHistogram ?? null);
   for (const name of new Set(runs.flatMap(({ outcomes }) => Object.keys(outcomes))))
     cells.set(name, (run) => run.outcomes[name] ?? null);
   return cells;

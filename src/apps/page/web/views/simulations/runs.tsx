@@ -1,3 +1,4 @@
+import { NOT_REACHED } from '../../../../../analysis/answer/format.ts';
 import { formatCount } from '../../../../../base/errors/index.ts';
 import type { Run } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { OUTCOMES, type RunOutcome } from '../../../../../simulation/record/outcomes.ts';
@@ -7,7 +8,7 @@ import { useRequest } from '../../calls/use-request.ts';
 import { CsvButton } from '../../charts/download-button.tsx';
 import { count, decimal } from '../../format.ts';
 import { Heads, Scroll, VirtualRows } from '../../table.tsx';
-import { TABLE_OUTCOMES } from '../time/outcomes.ts';
+import { isNotReached, listShownOutcomes } from '../time/outcomes.ts';
 import { fetchAllRuns, type RunsPlace, runsCsv } from './runs-csv.ts';
 import { watchLink } from './selection.ts';
 
@@ -25,7 +26,9 @@ function formatTimedHeading({ heading, unit }: RunOutcome): string {
   return `${heading} (${unit})`;
 }
 
-function formatCell(run: Run, { name, type, max }: RunOutcome): string {
+function formatCell(run: Run, outcome: RunOutcome): string {
+  if (isNotReached(run, outcome)) return NOT_REACHED;
+  const { name, type, max } = outcome;
   const value = outcomeIn(run, name);
   if (value === null) return '–';
   if (type === 'integer') return count(value);
@@ -44,7 +47,7 @@ export function Runs({ folder, graph, execution, isTimed }: RunsPlace & { isTime
   if (error !== undefined) return <p class="wrong">{error}</p>;
   if (runs === undefined) return <p class="quiet">Loading runs…</p>;
   const outcomes = isTimed
-    ? TABLE_OUTCOMES.filter(({ name }) => runs.some((run) => name in run.outcomes))
+    ? listShownOutcomes(runs)
     : LISTED.filter(
         ({ name, exists }) => !exists || runs.some((run) => outcomeIn(run, name) !== null),
       );

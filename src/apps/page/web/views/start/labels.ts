@@ -96,6 +96,10 @@ const FIELD_TEXTS = new Map(
     upload: ['Upload bandwidth'],
     itemSize: ['Item size'],
     warmUp: ['Warm-up'],
+    deadline: [
+      'Deadline',
+      'Adds the share of the deliveries that happen within this time after an item is published.',
+    ],
     'interest.after': ['Exchanges that count'],
     'interest.by': ['How a node gives up'],
     'interest.k': [

@@ -33,7 +33,7 @@ const SECTIONS = [
   ['Slow nodes', /^faults\.slow\./],
   ['Late joins', /^faults\.join\./],
   ['Network', /^(peers|jitter|upload|uplink|stream)/],
-  ['Items and duration', /^(item|warmUp|duration|period)/],
+  ['Items and duration', /^(item|warmUp|duration|deadline|period)/],
   ['Loss of interest in a rumor', /^interest\./],
   ['End of a run', /^(until\.|maxRounds)/],
   ['More settings', /./],

@@ -1,8 +1,9 @@
-import { formatValue } from '../../../../../analysis/answer/format.ts';
+import { formatValue, NOT_REACHED } from '../../../../../analysis/answer/format.ts';
 import type { Recording } from '../../../../../base/gen/gossip/v1/recording_pb.ts';
+import type { RunOutcome } from '../../../../../simulation/record/outcomes.ts';
 import { count } from '../../format.ts';
 import { type Option, Select } from '../../select.tsx';
-import { outcomeTitle, TABLE_OUTCOMES } from './outcomes.ts';
+import { isNotReached, listShownOutcomes, outcomeTitle } from './outcomes.ts';
 import { timeText } from './words.ts';
 
 /** A dropdown that is shown only if there is a choice. */
@@ -55,9 +56,11 @@ export function itemOptions({ items, item, isRunning }: Recording): Option[] {
  * playback time.
  */
 export function Outcomes({ sides }: { sides: readonly { label: string; recording: Recording }[] }) {
-  const all = sides.map(({ recording }) => recording.outcomes);
-  const shown = TABLE_OUTCOMES.filter(({ name, summary }) =>
-    all.some((outcomes) => name in outcomes && outcomes[name] !== summary?.omittedAt),
+  const all = sides.map(({ recording }) => recording);
+  // A single item has no rate, unless the nodes also keep sending for another reason.
+  const hasRates = all.some(({ items, outcomes }) => items.length !== 1 || 'crashes' in outcomes);
+  const shown = listShownOutcomes(all).filter(
+    ({ subject }) => hasRates || subject !== 'traffic rate',
   );
   if (shown.length === 0) return null;
   // The columns are narrow, so shorten each run's label to a single segment. Use the first segment that does not occur
@@ -67,9 +70,7 @@ export function Outcomes({ sides }: { sides: readonly { label: string; recording
     parts[side].find((part) => !parts[1 - side].includes(part)) ?? parts[side][0];
   return (
     <table class="outcomes">
-      <caption class="caption">
-        The whole run{sides[0].recording.items.length > 1 && ', with means over its items'}
-      </caption>
+      <caption class="caption">The whole run</caption>
       {sides.length > 1 && (
         <thead>
           <tr>
@@ -86,9 +87,9 @@ export function Outcomes({ sides }: { sides: readonly { label: string; recording
         {shown.map((outcome) => (
           <tr key={outcome.name}>
             <th scope="row">{outcomeTitle(outcome)}</th>
-            {all.map((outcomes, side) => (
+            {all.map((recording, side) => (
               <td key={side} class="number">
-                {outcome.name in outcomes ? formatValue(outcomes[outcome.name], outcome) : '–'}
+                {formatOutcome(recording, outcome)}
               </td>
             ))}
           </tr>
@@ -96,4 +97,10 @@ export function Outcomes({ sides }: { sides: readonly { label: string; recording
       </tbody>
     </table>
   );
+}
+
+function formatOutcome(recording: Recording, outcome: RunOutcome): string {
+  if (isNotReached(recording, outcome)) return NOT_REACHED;
+  const value = recording.outcomes[outcome.name];
+  return value === undefined ? '–' : formatValue(value, outcome);
 }

@@ -18,6 +18,7 @@ import { getRumorValue } from '../../../graph/paint.ts';
 import { placeLink } from '../../../place.ts';
 import { humanizeText, nameText } from '../../../simulation-titles.ts';
 import { Sketch } from '../../../sketch/index.tsx';
+import { defaultSummary } from '../../compare/outcome-options.ts';
 import { MAX_RANKED, parseSelected } from '../selection.ts';
 import { MAX_FRAMES, selectFrames } from './frames.ts';
 import {
@@ -118,9 +119,14 @@ function SweepAnswer({ group, about, isLarge }: AnswerProps) {
   );
 }
 
-function createHeads({ label, unit }: QuestionChoice) {
+function createHeads({ name, label, unit }: QuestionChoice) {
   const axis = label === unit ? label : `${label} (${unit})`;
-  return { name: 'Setting', axis, value: 'Mean', remark: 'Remark' };
+  return {
+    name: 'Setting',
+    axis,
+    value: defaultSummary(name) === 'mean' ? 'Mean' : 'All runs',
+    remark: 'Remark',
+  };
 }
 
 function RankingAnswer({ group, about, isLarge }: AnswerProps) {
