@@ -59,6 +59,13 @@ try {
   await gossip('compare', graphs, ...varied, ...seeded, '12', ...asked);
   await look(browser, trend, 'trend');
 
+  const timed = join(folder, 'timed.html');
+  const network = ['--nodes', '30', '--latency', 'regions', '--protocol', 'flood,plumtree'];
+  const deadline = ['--loss', '0,0.05', '--deadline', '200ms', '--details', '--report', timed];
+  await gossip('compare', ...network, ...seeded, '5', ...deadline);
+  assert.match(await readFile(timed, 'utf8'), /Lines: the deliveries of all runs together/);
+  await look(browser, timed, 'timed');
+
   const large = join(folder, 'many.html');
   // Generated graphs have no weights.
   const algorithms = openStrategies()
@@ -135,7 +142,7 @@ async function look(browser: Browser, file: string, name: string): Promise<void>
     wrong.push(...objected.map((text) => `${view}: axe: ${text}`));
     if (view === '1440-light') {
       await page.pdf({ path: join(PICTURES, `${name}.pdf`), preferCSSPageSize: true });
-      await sortTables(page);
+      await sortTables(page, name === 'timed' ? 'p99' : 'rounds (95 % CI)');
       await downloadFigures(page);
     }
     assert.match(await page.title(), /^Gossip: /);
@@ -177,8 +184,7 @@ function cutTexts(page: Page): Promise<string[]> {
 }
 
 /** Checks that a click on a column sorts by its numbers, and that a second click reverses the order. */
-async function sortTables(page: Page): Promise<void> {
-  const name = 'rounds (95 % CI)';
+async function sortTables(page: Page, name: string): Promise<void> {
   const table = page.locator('table', { hasText: name }).first();
   const head = table.getByRole('button', { name });
   const column = await head.evaluate((button) => button.closest('th')!.cellIndex);
