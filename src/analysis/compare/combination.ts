@@ -7,7 +7,7 @@ import {
   settingsWhere,
   settingText,
 } from '../../model/settings.ts';
-import { COMPARED_INPUTS } from './inputs.ts';
+import { COMPARED_INPUTS } from './distinguish/inputs.ts';
 
 /** The values of the settings under comparison, such as the protocol, as strings keyed by readable name. */
 export type BehaviorTexts = Readonly<Record<string, string>>;

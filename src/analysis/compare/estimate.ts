@@ -23,7 +23,7 @@ import {
   shareRangeText,
   textCell,
 } from '../answer/format.ts';
-import { pooledInterval, pooledValue, poolsRuns, readDeliveries } from './pooled.ts';
+import { arrivedShare, pooledInterval, pooledValue, poolsRuns, readDeliveries } from './pooled.ts';
 import { isDetection, measuredIn, outcomeBounds, type Statistic, valuesIn } from './statistic.ts';
 import type { Experiment } from './support/claim.ts';
 import { isLowerBound } from './support/cut-short.ts';
@@ -56,7 +56,7 @@ export interface Estimate extends Omit<Mean, 'value'> {
   readonly isLowerBound?: true;
   /**
    * The mean share of (item, node) pairs that timed runs delivered. Set only if it is below 1 and the statistic is not
-   * `delivered` itself.
+   * `delivered` itself. For a pooled statistic, it is `arrivedShare`, which covers the same deliveries.
    */
   readonly delivered?: number;
   /** The mean share of crashes that were detected. Set only for detection times, and only if it is below 1. */
@@ -86,7 +86,8 @@ export function estimate(
       ? summarizeValues(measuredIn(experiments, statistic), statistic, level)
       : null;
   const detected = isDetection(statistic) ? detectedIn(experiments) : 1;
-  const delivered = statistic.outcome === 'delivered' ? 1 : deliveredIn(experiments);
+  const share = poolsRuns(statistic) ? arrivedShare(experiments) : deliveredIn(experiments);
+  const delivered = statistic.outcome === 'delivered' ? 1 : (share ?? 1);
   return {
     ...(whole ?? { value: null, interval: null, runs: values.length, isAlike: false }),
     unfinished:

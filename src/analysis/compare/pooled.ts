@@ -123,12 +123,19 @@ export function pooledInterval(
   return { low: 1 - high, high: 1 - low };
 }
 
+/** Returns the share of the published items' expected deliveries that happened or were superseded. Null if there are none. */
+export function arrivedShare(experiments: readonly Experiment[]): number | null {
+  const runs = readDeliveries(experiments, { outcome: 'delivery_max_ms' });
+  const delays = poolDelays(runs.map((run) => run.delays));
+  return runs.length === 0 ? null : countIn(delays.arrived) / countDelays(delays);
+}
+
 /** The items of a set of runs that were never published. */
 export interface Unpublished {
   /** The number of such items, and of the runs that have any. */
   readonly items: number;
   readonly runs: number;
-  /** The share of the other items' expected deliveries that happened or were superseded. Null if there are none. */
+  /** See `arrivedShare`. */
   readonly delivered: number | null;
 }
 
@@ -143,12 +150,10 @@ export function countUnpublished(experiments: readonly Experiment[]): Unpublishe
     )
     .filter((count) => count > 0);
   if (counts.length === 0) return null;
-  const runs = readDeliveries(experiments, { outcome: 'delivery_max_ms' });
-  const delays = poolDelays(runs.map((run) => run.delays));
   return {
     items: counts.reduce((sum, count) => sum + count),
     runs: counts.length,
-    delivered: runs.length === 0 ? null : countIn(delays.arrived) / countDelays(delays),
+    delivered: arrivedShare(experiments),
   };
 }
 

@@ -11,7 +11,7 @@ import type { TimedKind } from '../../simulation/record/timed-outcomes.ts';
 import type { PartialRunRow } from '../../simulation/storage/index.ts';
 import { behaviorTexts, type Combination, PLAIN_TEXTS } from './combination.ts';
 import type { Conditions } from './conditions.ts';
-import { type Inputs, readInputs } from './inputs.ts';
+import { type Inputs, readInputs } from './distinguish/inputs.ts';
 import { withObserved } from './protocol-descriptions.ts';
 import { readConditions, startOn, unknownConditions } from './read-conditions.ts';
 

@@ -26,7 +26,7 @@ import { outcomesOfProtocol } from '../../simulation/record/timed-outcomes.ts';
 import { hasEndingFault, hasFault } from '../results/faults.ts';
 import { type DescribedRow, explainInapplicable, outcomeCaveats } from './protocol-descriptions.ts';
 import type { ComparedRun, Sample } from './samples.ts';
-import type { Experiment } from './support/claim.ts';
+import type { Experiment, StatisticKind } from './support/claim.ts';
 
 /** An outcome together with the way it is summarized over runs. Plain JSON. */
 export interface Statistic {
@@ -34,11 +34,7 @@ export interface Statistic {
   readonly name: string;
   /** The part of the name before the colon. */
   readonly outcome: string;
-  /**
-   * `mean`, `quantile` and `share` summarize one value per run. A rate is the total number of events divided by the
-   * total node-hours. `pooled` and `maximum` cover the deliveries of all runs together.
-   */
-  readonly kind: 'mean' | 'quantile' | 'share' | 'rate' | 'pooled' | 'maximum';
+  readonly kind: StatisticKind;
   /** The probability of a quantile over runs or over deliveries, such as 0.9 for p90. Null for other statistics. */
   readonly probability: number | null;
   /** The axis label: "mean rounds". */

@@ -213,7 +213,7 @@ test('runs without histograms meet no bare limit on a mean over items, until the
     );
     assert.match(await ask('--require', 'max_ms:mean<1s'), /^With 95 % confidence, .* meets/);
     const flags = [...WITHOUT_HISTOGRAMS.flood.split(' '), '--seed', '7', '--results', folder];
-    await gossip('run', ...flags, '--protocol', 'plumtree');
+    await gossip('run', ...flags.map((flag) => (flag === 'flood' ? 'plumtree' : flag)));
     // The added outcomes change no other number, so earlier and later runs share a table.
     assert.match(await ask(), /^On 10 nodes, flood is fastest.*^rank .* mean p99 /ms);
     await gossip('run', ...flags);

@@ -10,9 +10,16 @@ import {
   readDeliveries,
 } from '../pooled.ts';
 import type { Sample } from '../samples.ts';
+import type { Statistic } from '../statistic.ts';
 import type { Objection } from '../support/claim.ts';
 import { describeUnwatched } from '../support/cut-short.ts';
-import type { Requirement } from './requirement.ts';
+
+/** A limit on the true value of a statistic. */
+export interface Limit {
+  readonly statistic: Statistic;
+  readonly relation: '<=' | '<' | '>=' | '>';
+  readonly limit: number;
+}
 
 /** The deliveries of runs, judged by a requirement. */
 export interface DeadlineCheck {
@@ -29,7 +36,7 @@ export interface DeadlineCheck {
 /** Judges the deliveries of samples by a limit on a pooled quantile, on their maximum, or on the share in time. */
 export function checkDeadline(
   samples: readonly Sample[],
-  { statistic, relation, limit }: Requirement,
+  { statistic, relation, limit }: Limit,
 ): DeadlineCheck {
   const runs = readDeliveries(samples, statistic);
   const { probability } = statistic;

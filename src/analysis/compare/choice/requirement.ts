@@ -28,13 +28,10 @@ import {
 import type { Objection } from '../support/claim.ts';
 import { findProvisos } from '../support/scope.ts';
 import { findObjection } from '../support/support.ts';
-import { checkDeadline, describeExceeding } from './deadline.ts';
+import { checkDeadline, describeExceeding, type Limit } from './deadline.ts';
 
-/** A limit on the true value of a statistic. */
-export interface Requirement {
-  readonly statistic: Statistic;
-  readonly relation: '<=' | '<' | '>=' | '>';
-  readonly limit: number;
+/** A limit that a user has asked for. */
+export interface Requirement extends Limit {
   /** The requirement as users write it: "rounds<=20". */
   readonly text: string;
   /**

@@ -5,10 +5,10 @@ import { appliesIn, settingsWhere } from '../../../model/settings.ts';
 import { nameTables } from '../../../model/table-names.ts';
 import { type Conditions, conditionsKey, inferCutOffRule } from '../conditions.ts';
 import { haveSameDraws, isSameRun } from '../contrast.ts';
-import { NETWORK_INPUTS } from '../inputs.ts';
 import { kindOf } from '../kinds/index.ts';
 import type { Sample } from '../samples.ts';
 import { columnName } from '../statistic.ts';
+import { NETWORK_INPUTS } from './inputs.ts';
 import {
   type Design,
   type Level,

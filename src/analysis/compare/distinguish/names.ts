@@ -5,10 +5,10 @@ import { textCell } from '../../answer/format.ts';
 import { type Combination, combinationKey, subjectOf } from '../combination.ts';
 import type { ComparedGraph, ComparedRow } from '../compared-graph.ts';
 import type { ComparedSeries } from '../compared-series.ts';
-import { withDifferingInputs } from '../inputs.ts';
 import { kindOf, kindOfRows } from '../kinds/index.ts';
 import type { Sample } from '../samples.ts';
 import { distinguish, distinguishRows, withoutContained } from './distinguish.ts';
+import { withDifferingInputs } from './inputs.ts';
 import {
   type Design,
   type Levels,

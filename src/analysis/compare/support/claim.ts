@@ -6,7 +6,6 @@
 import type { OutcomeDimension, Subject } from '../../../simulation/record/outcome-declaration.ts';
 import type { TimedKind } from '../../../simulation/record/timed-outcomes.ts';
 import type { ComparedRun, Sample } from '../samples.ts';
-import type { Statistic } from '../statistic.ts';
 
 /** The fields of a sample that determine which claims it supports. */
 export interface Experiment extends Pick<Sample, 'settings'> {
@@ -14,6 +13,12 @@ export interface Experiment extends Pick<Sample, 'settings'> {
   readonly conditions: Pick<Sample['conditions'], 'nodes'>;
   readonly runs: readonly ComparedRun[];
 }
+
+/**
+ * How a statistic is computed. `mean`, `quantile` and `share` summarize one value per run. A rate is the total number of
+ * events divided by the total node-hours. `pooled` and `maximum` cover the deliveries of all runs together.
+ */
+export type StatisticKind = 'mean' | 'quantile' | 'share' | 'rate' | 'pooled' | 'maximum';
 
 /**
  * A statement that an answer would make about an outcome. If `below` or `above` is set, the claim is that the outcome
@@ -27,7 +32,7 @@ export interface Claim {
   readonly outcome: string;
   readonly subject: Subject;
   readonly dimension: OutcomeDimension;
-  readonly kind: Statistic['kind'];
+  readonly kind: StatisticKind;
   /** A limit, in the outcome's unit, that the true value is claimed to be below or above. */
   readonly below?: number;
   readonly above?: number;

@@ -187,4 +187,12 @@ test('the headline says how many items a crashed publisher never published', asy
   assert.match(output, /Published items reach 9\d(\.\d+)? % of the surviving nodes/);
 });
 
+test('a share in time is shown beside the delivered share of the same, published, items', async () => {
+  const output = await ask(
+    'compare --nodes 40 --protocol flood,plumtree --deadline 200ms --crash 0.3@10s --source 0 --repetitions 10',
+  );
+  assert.match(output, 'were never published');
+  assert.match(output, /^flood +100 % \([\d.]+ to 100\) /m);
+});
+
 test.run();

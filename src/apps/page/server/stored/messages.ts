@@ -1,6 +1,6 @@
 import type { MessageInitShape } from '@bufbuild/protobuf';
+import { readTableFiles } from '../../../../analysis/compare/distinguish/inputs.ts';
 import type { RunsSummary } from '../../../../analysis/compare/index.ts';
-import { readTableFiles } from '../../../../analysis/compare/inputs.ts';
 import {
   collectFields,
   formatFieldValues,

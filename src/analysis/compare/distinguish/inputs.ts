@@ -2,12 +2,12 @@
  * The inputs of runs that no setting shows, such as custom code and the attributes in a graph's file. Files can be
  * edited between two simulations, so equal settings do not imply equal inputs.
  */
-import { fingerprint } from '../../base/plugins/hashes.ts';
-import { LATENCY_PREFIX } from '../../graph/listed-edges.ts';
-import type { SettingValues } from '../../model/setting-values.ts';
-import { SETTINGS, tableName } from '../../model/settings.ts';
-import type { Manifest } from '../../simulation/plan/manifest.ts';
-import type { Conditions } from './conditions.ts';
+import { fingerprint } from '../../../base/plugins/hashes.ts';
+import { LATENCY_PREFIX } from '../../../graph/listed-edges.ts';
+import type { SettingValues } from '../../../model/setting-values.ts';
+import { SETTINGS, tableName } from '../../../model/settings.ts';
+import type { Manifest } from '../../../simulation/plan/manifest.ts';
+import type { Conditions } from '../conditions.ts';
 
 /** An input, and the value that a sample has for it. */
 interface Input {
