@@ -112,7 +112,7 @@ export function createDeliveries(
     const { times } = state;
     items[item] = null;
     unfinished.delete(item);
-    deliveryTimes.finish(item);
+    deliveryTimes.finish(item, times);
     if (times.length === 0) return;
     addToCurve(steps, times);
     counts.delivered += times.length;
@@ -137,7 +137,7 @@ export function createDeliveries(
       state.totalHops += path;
       if (path > state.maxHops) state.maxHops = path;
     }
-    deliveryTimes.deliver(node, item, time);
+    if (supersedes) deliveryTimes.update(node, item, time);
     if (--state.missing === 0) finish(item);
   }
 
@@ -191,7 +191,6 @@ export function createDeliveries(
       }
     },
     end(time) {
-      const histogram = deliveryTimes.end(time);
       const updates = supersedes && countUpdates(origins, items, nodeCount, isCounted);
       for (const item of unfinished) finish(item);
       const curve = [...steps];
@@ -203,7 +202,7 @@ export function createDeliveries(
         times,
         hops: hasPaths ? hops : null,
         curve,
-        ...histogram,
+        ...deliveryTimes.end(time),
         ...(updates && { updates }),
       };
     },

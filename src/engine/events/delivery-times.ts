@@ -9,15 +9,18 @@ export interface DeliveryTimes {
   publish(item: number, source: number, expected: number, time: number): void;
   /** See `Deliveries.postpone`. */
   postpone(item: number, time: number): void;
-  /** Records a node's first copy of an item. */
-  deliver(node: number, item: number, time: number): void;
-  /** Frees the memory of an item that all nodes have. */
-  finish(item: number): void;
+  /** Only if items supersede each other: records a node's first copy of an item, and of those that it supersedes. */
+  update(node: number, item: number, time: number): void;
+  /**
+   * Ends an item, given the delays of its expected deliveries. Unless `update` has recorded them, they are recorded here,
+   * which is faster than doing so one by one.
+   */
+  finish(item: number, times: readonly number[]): void;
   /** Returns the results, given that missing deliveries were watched until `time`. */
   end(time: number): Pick<Spread, 'published' | 'delays' | 'inTime'>;
 }
 
-/** A published item that is not finished. */
+/** A published item that some node may lack. */
 interface Item {
   readonly published: number;
   /** The time from which its deliveries are measured. */
@@ -48,6 +51,12 @@ export function createDeliveryTimes(
   const newest = new Map<number, number>();
   let [published, inTime] = [0, 0];
 
+  function record(state: Item, delay: number): void {
+    state.missing--;
+    delays.addArrived(delay);
+    if (delay <= deadline) inTime++;
+  }
+
   return {
     publish(item, source, missing, time) {
       published++;
@@ -64,21 +73,20 @@ export function createDeliveryTimes(
     postpone(item, time) {
       if (items[item]) items[item].since = time;
     },
-    deliver(node, item, time) {
+    update(node, item, time) {
       // Walk back through the superseded items. One that the node already has has superseded all before it.
       let state = items[item];
-      while (state !== undefined && !state.isCurrent?.[node]) {
-        if (state.isCurrent !== null) state.isCurrent[node] = 1;
-        if (isExpected(node, state.published)) {
-          state.missing--;
-          delays.addArrived(time - state.since);
-          if (time - state.since <= deadline) inTime++;
-        }
+      while (state?.isCurrent?.[node] === 0) {
+        state.isCurrent[node] = 1;
+        if (isExpected(node, state.published)) record(state, time - state.since);
         state = state.previous === undefined ? undefined : items[state.previous];
       }
     },
-    finish(item) {
-      items[item] = undefined;
+    finish(item, times) {
+      const state = items[item];
+      if (state === undefined) return;
+      if (!supersedes) for (const delay of times) record(state, delay);
+      if (state.missing === 0) items[item] = undefined;
     },
     end(time) {
       for (const state of items) if (state) delays.addMissing(time - state.since, state.missing);
