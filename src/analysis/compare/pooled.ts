@@ -65,7 +65,7 @@ export function readDeliveries(
  * that many more late deliveries. A slow source or a badly timed fault delays one item. But if the publishers are fixed
  * and a fault may hit them, it can delay all items.
  */
-export function outlierShare(experiments: readonly Experiment[]): number {
+export function outlierShare(experiments: readonly Pick<Experiment, 'settings'>[]): number {
   const shares = experiments.map((experiment) => {
     const isExposed =
       (experiment.settings.source ?? 'random') !== 'random' && hasFault(experiment, ...FAULTS);

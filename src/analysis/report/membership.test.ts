@@ -77,7 +77,7 @@ test('false alarms are drawn as healthy nodes hold them, if the runs record that
   const samples = [swim('calm'), swim('lonely', { deaths: 3 })].map(recorded);
   const { dotsOf, valueAt } = read(compare(samples), 'false-alarms');
   assert.equal(
-    dotsOf('among healthy').map((dot) => valueAt(dot, '.x-ticks text', 0, true)),
+    dotsOf('deaths among healthy').map((dot) => valueAt(dot, '.x-ticks text', 0, true)),
     [BOUND, BOUND],
   );
 });

@@ -105,8 +105,6 @@ function measureItems(events, { nodes, items, interval, duration, fault }, super
     bytes_per_item: bytes(() => true) / items,
     messages_per_item: sent.length / survivors.length / items,
     load_bytes_per_s: (1000 * bytes(({ at }) => at < items * interval)) / (items * interval),
-    cross_region_bytes_per_s:
-      (1000 * bytes(({ node, args }) => node % 2 !== args[0] % 2)) / duration,
   };
 }
 
@@ -245,10 +243,10 @@ test('each cell of the default table follows from the raw deliveries, sends and 
   });
   await fc.assert(property, { seed: 84, includeErrorInReport: true, numRuns: runsOf(60, 600) });
   const columns = TIMED_OUTCOME_LIST.filter(({ priority, replacedBy }) => priority && !replacedBy);
-  // These two need uplinks or an exchange protocol. engine/events/naive.test.ts recomputes them.
+  // These need a run without items, an exchange protocol or uplinks. engine/events/naive.test.ts recomputes them.
   assert.equal(
     columns.map(({ name }) => name).filter((name) => !checked.has(name)),
-    ['mean_error', 'backlog_bytes'],
+    ['cross_region_bytes_per_s', 'mean_error', 'backlog_bytes'],
   );
 });
 

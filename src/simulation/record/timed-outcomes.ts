@@ -681,7 +681,7 @@ export const TIMED_OUTCOMES = {
   deaths_among_healthy: {
     ...alarms(
       'deathsAmongHealthy',
-      'among healthy',
+      'deaths among healthy',
       'false deaths that healthy nodes hold about healthy nodes; a declaration counts only if no other healthy node already considers that node dead. A node is healthy if no fault except message loss affects it during the run; in a partition, that is the side that was not selected',
     ),
     label: 'false deaths among healthy nodes',

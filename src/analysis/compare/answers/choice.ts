@@ -142,7 +142,11 @@ function meetsText(choice: Choice, meeting: readonly Alternative[], where: strin
   const { maxima = [], tested = [] } = Object.groupBy(choice.requirements, ({ statistic }) =>
     statistic.kind === 'maximum' ? 'maxima' : 'tested',
   );
-  const confident = `With 95 % confidence, ${subject} ${limitsText({ requirements: tested })}${where}`;
+  // The name of such an outcome suggests a guarantee for each delivery.
+  const limits = tested.map(({ text, counterpart, statistic }) =>
+    counterpart && statistic.subject === 'delivery time' ? `${text} (as a mean over items)` : text,
+  );
+  const confident = `With 95 % confidence, ${subject} ${limits.join(' and ')}${where}`;
   if (maxima.length === 0) return confident;
   const at = choice.requirements.indexOf(maxima[0]);
   const runs = choice.cases
@@ -204,7 +208,7 @@ function decide(choice: Choice, all: readonly (Alternative | Candidate)[], where
       open.length === 0 &&
         cheaper.length > 0 &&
         !cheaper.some(isDisputed) &&
-        'All cheaper combinations fail.',
+        `All ${cost.dimension === 'time' ? 'faster' : 'cheaper'} combinations fail.`,
     ),
   ];
 }

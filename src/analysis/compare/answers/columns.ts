@@ -173,23 +173,23 @@ export function columnNotes(
   const pooled = columns
     .filter(({ statistic }) => poolsRuns(statistic))
     .map(({ label }) => `"${label}"`);
-  const reasons = Map.groupBy(partial, ({ statistic }) => statistic.missing!.reason);
+  const reasons = Map.groupBy(partial, ({ statistic }) =>
+    statistic.subject === 'detection'
+      ? 'in which no crash got that far'
+      : `that ${statistic.missing!.reason}`,
+  );
   return [
     ...warnings(
       'partial',
       ...Array.from(
         reasons,
         ([reason, same]) =>
-          `The values of ${listText(same.map(({ label }) => `"${label}"`))} leave out the runs that ${reason}.`,
+          `The values of ${listText(same.map(({ label }) => `"${label}"`))} leave out the runs ${reason}.`,
       ),
     ),
     ...explanations(
       'intervals',
       `Values are means over runs${pooled.length > 0 ? `, except for ${listText(pooled)}, which cover${pooled.length === 1 ? 's' : ''} the deliveries of all runs together` : ''}. The 95 % confidence interval is shown for the main outcomes, and for other outcomes only if the interval is wider than ±${100 * WIDE_INTERVAL_FRACTION} %.`,
-      columns.some(
-        ({ statistic }) => statistic.kind === 'pooled' && statistic.probability !== null,
-      ) &&
-        'A quantile of deliveries has an interval only if there are enough runs and items; p99 needs about 500 items in all, or as many runs if a fault may hit a fixed publisher. A maximum has none.',
     ),
   ];
 }

@@ -63,7 +63,7 @@ test('a run that missed the crash is named, blanks no row, and gets no rank', ()
     conclusionsOf(comparison).join(' '),
     /flaky: 91.7 % were detected.* among the remaining rows, a has the lowest/,
   );
-  assert.match(saidOf(comparison), 'leave out the runs that missed a crash');
+  assert.match(saidOf(comparison), 'leave out the runs in which no crash got that far');
   const [head, , , last] = formatComparisonCsv(comparison)
     .split('\n')
     .map((line) => line.replace(/".*"/, 'quoted').split(','));

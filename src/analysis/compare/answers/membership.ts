@@ -26,6 +26,7 @@ import type { Estimate } from '../estimate.ts';
 import { absenceCaveats, isMeaningful } from '../protocol-descriptions.ts';
 import { knownMean } from '../summarize.ts';
 import type { OutcomeRow } from './columns.ts';
+import { hasSuperseded } from './reading-aids.ts';
 
 /** Formats the mean of an outcome, with its unit, over the runs that have a value. Null if no run has a value. */
 function meanText(row: OutcomeRow, name: OutcomeName): string | null {
@@ -84,7 +85,7 @@ function detectionText(row: OutcomeRow, isFull: boolean): string | null {
  */
 export function explainMissingTimes(undetected: OutcomeRow[], unagreed: OutcomeRow[]): string[] {
   const isRestarted = (row: OutcomeRow) =>
-    hasFault(row, 'restart') && !hasFault(row, 'crash', 'churn');
+    hasFault(row, 'restart', 'churn') && !hasFault(row, 'crash');
   const isExplained = (outcome: OutcomeName) => (row: OutcomeRow) =>
     absenceCaveats([row], outcome).length > 0;
   const needsTime =
@@ -235,7 +236,7 @@ export function wrongViewsText(rows: readonly OutcomeRow[]): string[] {
   const runs = full.reduce((sum, row) => sum + row.runs, 0);
   // A run can also fail to converge because a node missed an item.
   const item = unconverged.some((row) => (knownMean(row, 'delivered').value ?? 1) < 1)
-    ? ' lacked an item,'
+    ? ` lacked an item${unconverged.some(hasSuperseded) ? ' (even a superseded one)' : ''},`
     : '';
   return [
     `At the end of ${runsText(count, { runs })}${full.length < rows.length ? ' with full views' : ''}, some node${item} still listed a peer that was down, or did not list a peer that was up.`,

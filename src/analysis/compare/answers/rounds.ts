@@ -168,12 +168,12 @@ export const ROUNDS_WORDING: Wording = {
           : `${name} takes ${formatValue(meanRounds, PLAIN, interval)} rounds${includedClause([row])}`;
     const share = row.reached ?? 1;
     const reach =
-      share < 1 ? `, and ${percentText(share)} of the nodes end with the final value` : '';
+      share < 1 ? `, and ${percentText(share)} of all nodes end with the final value` : '';
     return findings('rounds', `On ${place}, ${result}${reach}.`);
   },
   qualify(leaders) {
     const share = Math.min(...leaders.map(({ reached = 1 }) => reached));
-    const reach = `, but only ${percentText(share)} of the nodes end with the final value`;
+    const reach = `, but only ${percentText(share)} of all nodes end with the final value`;
     return `${includedClause(leaders)}${share < 1 ? reach : ''}`;
   },
   tradeOffs({ rows, fastest, fastestKnowingNothing: simple }, leaders, { rowName }) {
@@ -215,7 +215,8 @@ export const ROUNDS_WORDING: Wording = {
         'With the aggregate "mean", values within the tolerance count as equal.',
     ),
   ],
-  tableNotes(rows) {
+  tableNotes(rows, columns) {
+    const shows = (name: string) => columns.some(({ id }) => id === name);
     const constantRows = rows.filter(
       ({ estimates: { rounds, residue }, rumor }) => rounds?.isAlike || (rumor && residue?.isAlike),
     );
@@ -236,6 +237,12 @@ export const ROUNDS_WORDING: Wording = {
         'alike',
         constantRows.length > 0 &&
           `${ALL_EQUAL_TEXT}: all runs had this value, so it has no interval. After ${runs} equal runs, up to ${Math.ceil(1000 * shareInterval(0, runs).high) / 10} % of further runs may still differ.`,
+      ),
+      ...context(
+        'units',
+        shows('max_load') &&
+          shows('messages_per_node') &&
+          'Messages are per run, and the busiest node is in exchanges per round.',
       ),
       ...explanations(
         'intervals',

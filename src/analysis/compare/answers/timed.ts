@@ -5,7 +5,7 @@ import {
   preferredOutcome,
   TIMED_OUTCOME_LIST,
 } from '../../../simulation/record/outcomes.ts';
-import { context, explanations, findings, type Note, warnings } from '../../answer/answer.ts';
+import { explanations, findings, type Note, warnings } from '../../answer/answer.ts';
 import {
   capitalized,
   EMPTY_CELL,
@@ -41,10 +41,13 @@ import {
   explainMissingTimes,
   wrongViewsText,
 } from './membership.ts';
+import { hasSuperseded, readingAids } from './reading-aids.ts';
 import type { Wording } from './wording.ts';
 
 type Rows = readonly OutcomeRow[];
 
+const isCompleteIfPublished = (row: OutcomeRow) =>
+  deliveredShare(row) === 1 || (row.unpublished?.delivered === 1 && !hasSuperseded(row));
 const hasFullViews = ({ timedKind }: Pick<OutcomeRow, 'timedKind'>) => timedKind!.views === 'full';
 /**
  * Checks whether delivery times can vary between the nodes of a run. With the aggregate `mean`, all nodes get the result
@@ -78,7 +81,9 @@ const RULES: ColumnRules = {
   // If every node tracks all members (full views), most traffic is for membership and not for items.
   bytes_per_item: (rows) => !rows.every(hasFullViews),
   messages_per_item: (rows) => !rows.every(hasFullViews),
-  cross_region_bytes_per_s: (rows) => rows.every(hasFullViews),
+  // This rate covers the whole run, so it is a part of the load only without items.
+  cross_region_bytes_per_s: (rows) =>
+    rows.every((row) => hasFullViews(row) && row.timedKind!.isWithoutItems),
   backlog_bytes: (rows) => rows.some(({ estimates }) => estimates.bytes_per_s?.isLowerBound),
 };
 
@@ -124,8 +129,6 @@ export const TIMED_WORDING: Wording = {
   ],
   caveats: (rows) => [...warnings('caveat', ...caveatSentences(rows)), ...wrongMeans(rows)],
   notes(rows, statistics) {
-    const has = (subject: Statistic['subject']) =>
-      statistics.some((statistic) => statistic.subject === subject);
     const outcomes = statistics.map(({ outcome }) => outcome as OutcomeName);
     const estimates = rows.flatMap((row) =>
       outcomes.flatMap((name) => estimateIn(row, name) ?? []),
@@ -133,19 +136,9 @@ export const TIMED_WORDING: Wording = {
     const hasBytes = statistics.some(
       ({ dimension }) => dimension === 'bytes' || dimension === 'byte rate',
     );
-    const units = [
-      hasBytes &&
-        `bytes ${outcomes.includes('messages_per_item') ? 'and messages ' : ''}are sent per node`,
-      has('alarms') && 'false alarms are per node and hour',
-    ];
     const isMixed = new Set(rows.map(({ timedKind }) => timedKind!.isBroadcast)).size > 1;
     return [
       ...warnings('protocol', ...generalCaveats(rows), ...outcomeCaveats(rows, outcomes)),
-      ...warnings(
-        'lower-bound',
-        estimates.some(({ isLowerBound }) => isLowerBound) &&
-          '≥: a lower bound, since runs ended too early.',
-      ),
       ...warnings(
         'bursts',
         estimates.some(({ events }) => events === 0) &&
@@ -163,10 +156,7 @@ export const TIMED_WORDING: Wording = {
         rows.some(({ timedKind, conditions }) => timedKind!.views && !conditions.isNetwork) &&
           'A membership protocol ignores the edges of the graph.',
       ),
-      ...context(
-        'units',
-        units.some(Boolean) && `${capitalized(units.filter(Boolean).join('; '))}.`,
-      ),
+      ...readingAids(rows, statistics),
       ...explanations(
         'bytes',
         hasBytes && 'Byte counts are the amount sent per node, without transport headers.',
@@ -190,7 +180,9 @@ export const TIMED_WORDING: Wording = {
     return [
       ...warnings(
         'partial',
-        isPartial('delivered') && 'Means of delivery times leave out the missing deliveries.',
+        isPartial('delivered') &&
+          !rows.every(isCompleteIfPublished) &&
+          'Means of delivery times leave out the missing deliveries.',
         columns.some(
           (column) => poolsRuns(column.statistic) && rowsWithGaps(rows, column).length > 0,
         ) &&
@@ -228,7 +220,9 @@ function withFirstItem(column: OutcomeColumn): OutcomeColumn {
       const cell = column.cell(row);
       if (typeof first !== 'number' || typeof later !== 'number') return cell;
       if (Math.abs(first - later) <= Math.max(1, Math.min(first, later))) return cell;
-      const { text, lines } = textCell(formatValue(later), [`first item ${formatValue(first)}`]);
+      const { text, lines } = textCell(`${formatValue(later)} later`, [
+        `first item ${formatValue(first)}`,
+      ]);
       return { ...cell, text, lines };
     },
   };
@@ -274,7 +268,7 @@ function deliveryText(row: OutcomeRow): string {
     delivered === null
       ? percentText(deliveredShare(row))
       : `${percentText(delivered)} of what was published,`;
-  return `delivers ${row.estimates.delivered!.isLowerBound ? 'at least ' : ''}${share} in a mean time of ${estimateText(time, defaultStatistic(OUTCOME.mean_ms))}, with ${bytes} per node and item`;
+  return `delivers ${row.estimates.delivered!.isLowerBound ? 'at least ' : ''}${share} in a mean time of ${estimateText(time, defaultStatistic(OUTCOME.mean_ms))}, with ${bytes} per node and item${row.unpublished ? ' that was due' : ''}`;
 }
 
 /**

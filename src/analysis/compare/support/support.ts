@@ -140,7 +140,7 @@ function findUninformed(experiments: readonly Experiment[], claim: Claim): Objec
   const value = experiments[0].settings.aggregate === 'mean' ? 'right mean' : 'final value';
   return {
     reason: 'incomplete',
-    problem: `only ${percentText(reached)} of the nodes end with the ${value} (reached)`,
+    problem: `only ${percentText(reached)} of all nodes end with the ${value} (reached)`,
     fix: 'compare by --outcome reached instead, or specify how many nodes are enough by using --require with the outcome "reached"',
   };
 }

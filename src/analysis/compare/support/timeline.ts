@@ -30,7 +30,7 @@ export interface FaultWindow {
 }
 
 /** Returns the workload of a timed experiment. */
-export function readWorkload({ settings }: Experiment): Workload {
+export function readWorkload({ settings }: Pick<Experiment, 'settings'>): Workload {
   const items = Number(settings.items ?? 1);
   const interval = Number(settings.item_interval_ms ?? 0);
   const duration = Number(settings.max_duration_ms);

@@ -43,7 +43,7 @@ const CASES = [
   ],
   [
     `run ${FLOOD}`,
-    /^Bytes and messages are sent per node\.\nIntervals have 95 % confidence/m,
+    /^Bytes and messages are sent per node; the load covers the time of 2 items, 3s apart\.$/m,
     /transport headers/,
   ],
 ] as const;

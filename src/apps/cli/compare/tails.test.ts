@@ -195,4 +195,32 @@ test('a share in time is shown beside the delivered share of the same, published
   assert.match(output, /^flood +100 % \([\d.]+ to 100\) /m);
 });
 
+test('answers say what a heading alone leaves open', async () => {
+  const cases = {
+    'run --nodes 10 --protocol flood --repetitions 5': [
+      'the load covers the time of 20 items, 3s apart.',
+      'An interval needs at least 26 runs for p99.',
+    ],
+    'run --nodes 10 --protocol flood --items 3 --item-interval 20ms --repetitions 2': [
+      'much of the traffic came after publishing had ended',
+    ],
+    'run --nodes 10 --protocol flood --source 2 --restart name=2@9s-30s --repetitions 2': [
+      'per node and item that was due.',
+      'also count the items that were never published.',
+    ],
+    'run --nodes 25 --protocol swim --items 10 --item-interval 200ms --source 3 --repetitions 2': [
+      'a superseded update counts as delivered when the newer one arrives.',
+    ],
+    'compare --nodes 30 --protocol flood,plumtree --require load_bytes_per_s<=1kB/s --repetitions 10':
+      ['All faster combinations fail.'],
+    'compare KARATE --protocol push,push-pull --start source --crash 0.6@2': [
+      'the busiest node is in exchanges per round.',
+    ],
+  };
+  for (const [command, sentences] of Object.entries(cases)) {
+    const output = await ask(command);
+    for (const sentence of sentences) assert.match(output, sentence);
+  }
+});
+
 test.run();

@@ -59,7 +59,10 @@ test('exchanges and broadcasts share one table, whose caption states both worklo
 test('the duplicates of the first item are shown apart', () =>
   inFolder({}, async (results) => {
     const flags = ['--protocol', 'plumtree', '--items', '4', '--results', results];
-    assert.match(await printed('run', ...SMALL, ...flags), /^plumtree .* \(first item 18\.\d+\)$/m);
+    assert.match(
+      await printed('run', ...SMALL, ...flags),
+      /^plumtree .* later \(first item 18\.\d+\)$/m,
+    );
   }));
 
 test('a caption speaks of one peer in the singular', () =>
@@ -155,7 +158,7 @@ test('a study in time finds its repetitions, and the cheapest protocol', () =>
     const args = [join(folder, 'study.yaml'), '--results', join(folder, 'results'), '--jobs', '1'];
     const { code, stdout, stderr } = await gossip('study', ...args);
     assert.is(code, 0, stderr);
-    assert.match(stdout, 'plumtree meets p99_ms<=2000 and delivered>=0.999');
+    assert.match(stdout, 'plumtree meets p99_ms<=2000 (as a mean over items) and delivered>=0.999');
     assert.match(stderr, /\d+ repetitions: all speed-ups are accurate to ±/);
   }));
 

@@ -43,7 +43,7 @@ test('one run of swim is answered in sentences, with the names that Consul has',
 
 test('a short answer has the unit of false alarms, and only the parameters that are changed', async () => {
   await played('--protocol swim --preset lan,wan --duration 5s', (text) => {
-    assert.match(text, 'false alarms are per node and hour.');
+    assert.match(text, 'false alarms are per node and hour; a false death counts once');
     assert.not.match(text, /Consul|probe interval|settings also differ/);
   });
   await played(

@@ -1,0 +1,103 @@
+/** Notes that say what the timed columns of a table count, where a heading alone could be misread. */
+import { formatCount } from '../../../base/errors/index.ts';
+import { MIN_VALUES_FOR_INTERVAL, minRunsForQuantile } from '../../../base/statistics/index.ts';
+import type { OutcomeName } from '../../../simulation/record/outcomes.ts';
+import { context, type Note, warnings } from '../../answer/answer.ts';
+import { capitalized, listText } from '../../answer/format.ts';
+import { hasFault } from '../../results/faults.ts';
+import { outlierShare, poolsRuns } from '../pooled.ts';
+import type { Statistic } from '../statistic.ts';
+import { estimateIn } from '../summarize.ts';
+import { readWorkload, timeText } from '../support/timeline.ts';
+import type { OutcomeRow } from './columns.ts';
+
+type Rows = readonly OutcomeRow[];
+
+/** The outcomes that count every item that was due, and so also those that were never published. */
+const PER_DUE_ITEM = ['delivered', 'bytes_per_item', 'messages_per_item', 'duplicates'];
+
+/** Checks whether newer updates superseded some of a row's items. */
+export function hasSuperseded({ timedKind, estimates }: OutcomeRow): boolean {
+  return Boolean(timedKind!.hasUpdates && estimates.superseded?.value);
+}
+
+/** Returns the notes for rows that show these statistics. */
+export function readingAids(rows: Rows, statistics: readonly Statistic[]): Note[] {
+  const shows = (...names: string[]) => statistics.some(({ outcome }) => names.includes(outcome));
+  return [
+    ...warnings('lower-bound', ...lowerBounds(rows, statistics)),
+    ...warnings(
+      'unpublished',
+      rows.some(({ unpublished }) => unpublished) &&
+        shows(...PER_DUE_ITEM) &&
+        '"delivered" and the values per item also count the items that were never published.',
+    ),
+    ...warnings(
+      'superseded',
+      rows.some(hasSuperseded) &&
+        statistics.some(poolsRuns) &&
+        'Except in "delivered" and the mean, a superseded update counts as delivered when the newer one arrives.',
+    ),
+    ...context('units', unitsText(rows, statistics), ...fewItems(rows, statistics)),
+  ];
+}
+
+function lowerBounds(rows: Rows, statistics: readonly Statistic[]): string[] {
+  const bounded = statistics.filter(({ outcome }) =>
+    rows.some((row) => estimateIn(row, outcome as OutcomeName)?.isLowerBound),
+  );
+  if (bounded.length === 0) return [];
+  const isOnlyLoad =
+    bounded.every(({ outcome }) => outcome === 'load_bytes_per_s') &&
+    !rows.some(({ estimates }) => estimates.bytes_per_s?.isLowerBound);
+  return [
+    isOnlyLoad
+      ? '≥: a lower bound, since much of the traffic came after publishing had ended; to measure the load, raise --items.'
+      : '≥: a lower bound, since runs ended too early.',
+  ];
+}
+
+function unitsText(rows: Rows, statistics: readonly Statistic[]): string | false {
+  const shows = (name: OutcomeName) => statistics.some(({ outcome }) => outcome === name);
+  const node = rows.some((row) => hasFault(row, 'crash')) ? 'surviving node' : 'node';
+  const hasAlarms = statistics.some(({ subject }) => subject === 'alarms');
+  const units = [
+    statistics.some(({ dimension }) => dimension === 'bytes' || dimension === 'byte rate') &&
+      `bytes ${shows('messages_per_item') ? 'and messages ' : ''}are sent per ${node}`,
+    shows('load_bytes_per_s') && loadSpan(rows),
+    hasAlarms && 'false alarms are per node and hour',
+    hasAlarms &&
+      shows('false_deaths') &&
+      'a false death counts once, however many nodes believe it',
+  ].filter(Boolean);
+  return units.length > 0 && `${capitalized(units.join('; '))}.`;
+}
+
+function loadSpan(rows: Rows): string | false {
+  const workloads = rows
+    .filter(({ timedKind }) => timedKind!.isBroadcast && !timedKind!.isWithoutItems)
+    .map(readWorkload);
+  const spans = new Set(
+    workloads.map(
+      ({ items, interval }) => `${formatCount(items, 'item')}, ${timeText(interval)} apart`,
+    ),
+  );
+  if (spans.size === 0) return false;
+  return `the load covers the time of ${spans.size === 1 ? [...spans][0] : 'publishing'}`;
+}
+
+/** Says which quantiles lack an interval, because a value without one is otherwise taken to be precise. */
+function fewItems(rows: Rows, statistics: readonly Statistic[]): string[] {
+  const lacking = statistics.flatMap(({ kind, probability, outcome }) => {
+    if (kind !== 'pooled' || probability === null) return [];
+    const needed = rows.flatMap((row) => {
+      const runs = minRunsForQuantile(probability, outlierShare([row]));
+      const value = estimateIn(row, outcome as OutcomeName)?.value ?? null;
+      return value !== null && row.runs >= MIN_VALUES_FOR_INTERVAL && row.runs < runs ? runs : [];
+    });
+    return needed.length === 0 ? [] : `${Math.max(...needed)} runs for p${100 * probability}`;
+  });
+  return lacking.length === 0
+    ? []
+    : [`An interval needs at least ${listText([...new Set(lacking)])}.`];
+}
