@@ -150,6 +150,9 @@ export const TIMED_WORDING: Wording = {
         isMixed &&
           outcomes.includes('bytes_per_item') &&
           'For exchange protocols, bytes per item are counted only until the nodes agree; real nodes keep sending.',
+        isMixed &&
+          rows.every(({ settings }) => settings.items === 1) &&
+          'Each run has one item. A protocol that adapts to its first items may treat later ones differently.',
       ),
       ...warnings(
         'edges',
