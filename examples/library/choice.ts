@@ -5,9 +5,9 @@ const { headline, tables } = await compare({
   latency: 'regions',
   protocol: ['flood', 'gossipsub', 'plumtree'],
   faults: { loss: [0, 0.01] },
-  require: 'p99_ms<=0.5s',
+  require: 'delivery_p99_ms<=0.5s',
   minimize: 'bytes_per_item',
-  repetitions: 10,
+  repetitions: 40,
   seed: 1,
 });
 console.log(headline.join('\n'));

@@ -16,9 +16,9 @@ const four: TimedProtocol<undefined, Item> = {
 for (const protocol of ['flood', 'four']) {
   const options = { nodes: 200, latency: '10ms..150ms', repetitions: 1, seed: 1 };
   const { rows } = await simulate({ ...options, protocol, protocols: { four } });
-  const [{ delivered, p99_ms, bytes_per_item }] = rows;
+  const [{ delivered, delivery_p90_ms, bytes_per_item }] = rows;
   const share = (100 * delivered).toFixed(1);
   console.log(
-    `${protocol}: ${share} % delivered, p99 ${p99_ms?.toFixed(0)} ms, ${bytes_per_item.toFixed(0)} bytes per node and item`,
+    `${protocol}: ${share} % delivered, 90 % within ${delivery_p90_ms} ms, ${bytes_per_item.toFixed(0)} bytes per node and item`,
   );
 }

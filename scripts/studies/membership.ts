@@ -98,6 +98,7 @@ async function fastDetection(own: Answered, ask: Ask): Promise<Answer> {
 
 async function flapping(own: Answered, ask: Ask): Promise<Answer> {
   const [healthy, detection] = [await ask('healthy_deaths'), await ask('first_dead_ms')];
+  const among = await ask('deaths_among_healthy');
   const at = (of: Answered, preset: string, seconds: number, lifeguard = 'true') =>
     pointAt(of, { preset, lifeguard, slow_delay_ms: 1000 * seconds });
   assert(
@@ -114,11 +115,12 @@ async function flapping(own: Answered, ask: Ask): Promise<Answer> {
       '**A loaded node refutes a suspicion too late, and also accuses healthy nodes, whose answers it reads too late.**',
       `With a delay of 10 s, the LAN profile without Lifeguard has ${rate(at(own, 'consul-lan', 10, 'false'))} false deaths per node and hour, most of them of healthy nodes.`,
       `Lifeguard cuts that to ${rate(at(own, 'consul-lan', 10))}, and those of healthy nodes to ${rate(at(healthy, 'consul-lan', 10))}: the loaded nodes themselves still flap.`,
+      `Counting only what healthy nodes believe of each other, the rate falls from ${rate(at(among, 'consul-lan', 10, 'false'))} to ${rate(at(among, 'consul-lan', 10))}.`,
       `**The WAN profile cures moderate load.** With Lifeguard, it had no false death at delays of up to 10 s, but ${rate(at(own, 'consul-wan', 60))} per node and hour at 60 s.`,
       `Its price is that a real crash is first declared after ${time(at(detection, 'consul-wan', 2))} instead of ${time(at(detection, 'consul-lan', 2))} (at a delay of 2 s).`,
       'Use it if you can wait that long, and otherwise take load off the agents.',
     ],
-    further: [healthy],
+    further: [among],
   };
 }
 
@@ -137,10 +139,9 @@ async function isolation(own: Answered, ask: Ask): Promise<Answer> {
     [4, 6, 8].every((mult) => deaths(mult, 60) > 0.9 * runs),
     'none survives a minute',
   );
-  const others = pointAt(await ask('healthy_deaths'), {
-    suspicion_mult: 4,
-    partition_until_ms: 120_000,
-  });
+  const longest = { suspicion_mult: 4, partition_until_ms: 120_000 };
+  const others = pointAt(await ask('healthy_deaths'), longest);
+  const believed = pointAt(await ask('deaths_among_healthy'), longest);
   assert(others.events! > 0, 'the isolated node declares others dead');
   const ends = await ask('converged');
   assert(
@@ -154,7 +155,7 @@ async function isolation(own: Answered, ask: Ask): Promise<Answer> {
     sentences: [
       `**Raise the suspicion multiplier until it covers your longest isolation.** With dskit's 4, ${runs} isolations of 20 s caused ${deaths(4, 20)} false deaths, and as many of 30 s caused ${deaths(4, 30)}.`,
       `With 6 there was none up to ${six} s, and with 8 none up to ${eight} s. None of the three is enough for a minute.`,
-      `In longer isolations, the node also declares others dead: with 4, those of 120 s caused ${others.events} such deaths.`,
+      `In longer isolations, the node also declares others dead: with 4, those of 120 s caused ${others.events} such deaths, and ${believed.events} in the views of healthy nodes once it was back.`,
       'All views were right again at the end of every run.',
       'To the others, a crash looks like an isolation, so it stays unnoticed for as long as an isolation is survived.',
     ],
