@@ -1325,7 +1325,7 @@ export type GetAnswerRequest = Message<"gossip.v1.GetAnswerRequest"> & {
   question?: Question | undefined;
 
   /**
-   * Limits that the cheapest combination must meet, such as "p99_ms<=500"; at most 16.
+   * Limits that the cheapest combination must meet, such as "delivery_p99_ms<=500"; at most 16.
    *
    * @generated from field: repeated string require = 3;
    */
