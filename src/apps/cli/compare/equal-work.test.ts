@@ -279,4 +279,15 @@ test('a protocol without payloads competes only where the payload does not matte
   );
 });
 
+test('the list of results names latency tables by their files', () =>
+  inFolder(
+    { 'lan.csv': 'from,to,ms\na,b,1\n', 'wan.csv': 'from,to,ms\na,b,80\n' },
+    async (folder) => {
+      const run = 'run --nodes 4 --protocol flood --repetitions 1 --seed 1 --results ./results';
+      for (const file of ['lan.csv', 'wan.csv']) await say(folder, `${run} --latency ./${file}`);
+      const { stdout } = await say(folder, 'results ./results');
+      assert.equal(stdout.match(/latency=\S+/g).sort(), ['latency=lan.csv', 'latency=wan.csv']);
+    },
+  ));
+
 test.run();

@@ -1,5 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { describeSubjects } from '../../../analysis/answer/subjects.ts';
+import { readTableFiles } from '../../../analysis/compare/distinguish/inputs.ts';
 import {
   collectFields,
   csvLines,
@@ -17,6 +18,7 @@ import { writeParquet } from '../../../analysis/results/parquet.ts';
 import { inputError, visibleLine } from '../../../base/errors/index.ts';
 import { knownMeasures, loadMeasures } from '../../../graph/measures/index.ts';
 import { SETTING_DEFAULTS } from '../../../model/setting-defaults.gen.ts';
+import { nameTables } from '../../../model/table-names.ts';
 import { connectionNote } from '../../../simulation/plan/graphs/connection.ts';
 import { LIVE_COLUMNS } from '../../../simulation/record/describe-runs.ts';
 import { tidyRuns } from '../../../simulation/record/tidy-runs.ts';
@@ -50,7 +52,7 @@ export async function printSimulations(
     const measurement = manifest?.spec.live ? (manifest.spec.measurement ?? '') : null;
     // Remove the fields that describe live runs, because the table has a separate `live` column for them.
     if (measurement !== null) for (const name of LIVE_COLUMNS) fields.delete(name);
-    simulations.push({ ...simulation, fields, measurement });
+    simulations.push({ ...simulation, fields, measurement, tableFiles: readTableFiles(manifest) });
   }
   if (simulations.length > 0) console.log(simulationsTable(simulations));
   return failed.count === 0 ? 0 : 1;
@@ -116,6 +118,8 @@ export type ListedSimulation = Omit<StoredSimulation, 'manifest'> & {
   readonly fields: Fields;
   /** The id that the live runs of one command share (the measurement id), or null if the simulation is not live. */
   readonly measurement: string | null;
+  /** See `readTableFiles`. */
+  readonly tableFiles: Readonly<Record<string, string>>;
 };
 
 /** Formats simulations as a table. An extra column shows the fields in which simulations with the same name differ. */
@@ -181,11 +185,12 @@ function differences(simulations: readonly ListedSimulation[]): string[] {
       );
     }
   }
+  const tables = nameTables(simulations.map(({ tableFiles }) => tableFiles));
   return simulations.map((simulation) =>
     (fields.get(groupKeyOf(simulation)) ?? [])
       .map((field) => [field, formatFieldValues(simulation.fields.get(field))])
       .filter(([, text]) => text !== '-')
-      .map((part) => part.join('='))
+      .map(([field, text]) => `${field}=${tables.get(text) ?? text}`)
       .join(' '),
   );
 }

@@ -1,6 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { differences, differingFields } from './differences.ts';
+import { findFacets } from './rows.ts';
 
 const club = (fields: Record<string, string>, graph = 'club') => ({
   algorithm: 'default',
@@ -21,6 +22,15 @@ test('says how simulations on the same graph differ, and faults also of one that
     ),
     ['', 'synchronous schedule · power = 2', '10 % loss'],
   );
+});
+
+test('names a latency table by its file, in the list and in its filter', () => {
+  const all = ['lan', 'wan'].map((name, at) => ({
+    ...club({ latency: `table:0000000${at}` }),
+    tableFiles: { [`table:0000000${at}`]: `${name}.csv` },
+  }));
+  assert.match(textsOf(...all).join(), /lan\.csv.*wan\.csv/);
+  assert.match(findFacets(all)[0].texts.join(), /lan\.csv.*wan\.csv/);
 });
 
 test('compares graphs only between simulations that have a graph of that name', () => {

@@ -28,13 +28,21 @@ const FIELD_DEFAULTS: Readonly<Record<string, string>> = {
  * Names and seeds are omitted, because lists already show them.
  */
 export function differences<
-  T extends Pick<Simulation, 'algorithm' | 'graphs' | 'fields' | 'faults' | 'isTimed'>,
+  T extends Pick<
+    Simulation,
+    'algorithm' | 'graphs' | 'fields' | 'faults' | 'isTimed' | 'tableFiles'
+  >,
 >(all: readonly T[]): ReadonlyMap<T, string> {
   return new Map(
     [...Map.groupBy(all, ({ graphs, isTimed }) => `${graphs} ${isTimed}`).values()].flatMap(
       (group) =>
         createTitles(
-          group.map(({ algorithm, fields, faults }) => ({ algorithm, fields, faults })),
+          group.map(({ algorithm, fields, faults, tableFiles }) => ({
+            algorithm,
+            fields,
+            faults,
+            tableFiles,
+          })),
         ).map(({ details }, index) => [group[index], details.join(' · ')] as const),
     ),
   );

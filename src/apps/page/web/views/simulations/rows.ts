@@ -1,4 +1,5 @@
 import type { Simulation } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { nameTables } from '../../../../../model/table-names.ts';
 import {
   displayName,
   fieldName,
@@ -97,7 +98,10 @@ function compare(a: string | number | bigint, b: string | number | bigint): numb
 }
 
 /** The properties of a simulation from which the filter's dropdowns (facets) are built. */
-export type Faceted = Pick<Simulation, 'algorithm' | 'graphs' | 'fields' | 'faults' | 'isTimed'>;
+export type Faceted = Pick<
+  Simulation,
+  'algorithm' | 'graphs' | 'fields' | 'faults' | 'isTimed' | 'tableFiles'
+>;
 
 /** The fields that the list filters, sorts and groups by. */
 export type Row = Faceted & Pick<Simulation, 'folder' | 'name' | 'seed' | 'finished' | 'timestamp'>;
@@ -159,9 +163,9 @@ function facetText(simulations: readonly Faceted[], name: string, value: string)
   const having = simulations.find((simulation) =>
     getFieldValues(simulation, name).includes(value),
   )!;
-  return (name === 'faults' ? having.faults : fieldTexts(name, getFieldValue(having, name)!)).join(
-    ' · ',
-  );
+  const tables = nameTables(simulations.map(({ tableFiles }) => tableFiles));
+  const text = tables.get(value) ?? getFieldValue(having, name)!;
+  return (name === 'faults' ? having.faults : fieldTexts(name, text)).join(' · ');
 }
 
 /** Returns the value that a filter selects for a field, or an empty string if it does not filter by that field. */

@@ -176,12 +176,18 @@ export function describeGroupConditions<T extends SimulationGroup<Grouped>>(
   groups: readonly T[],
 ): ReadonlyMap<T, string> {
   const conditions = ({ members }: T) => {
-    const [{ fields, seed, faults }] = members;
+    const [{ fields, seed, faults, tableFiles }] = members;
     // Describe only the fields that have the same value in all members of the group.
     const varied = [...STRATEGY_FIELDS, ...differingFields(members)];
     const fixed = Object.entries(fields).filter(([name]) => !varied.includes(name));
     const fixedFaults = varied.includes('faults') ? [] : faults;
-    return { algorithm: 'default', seed, fields: Object.fromEntries(fixed), faults: fixedFaults };
+    return {
+      algorithm: 'default',
+      seed,
+      fields: Object.fromEntries(fixed),
+      faults: fixedFaults,
+      tableFiles,
+    };
   };
   return new Map(
     [...Map.groupBy(groups, ({ graphs }) => graphs.join()).values()].flatMap((siblings) =>
