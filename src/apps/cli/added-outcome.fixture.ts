@@ -5,7 +5,7 @@ import {
 } from '../../simulation/record/timed-outcomes.ts';
 
 const tail: TimedOutcomeDeclaration = {
-  ...TIMED_OUTCOMES.max_ms,
+  ...TIMED_OUTCOMES.mean_ms,
   heading: 'tail',
   label: 'tail time',
   definition: 'time from the median delivery to the last',
