@@ -189,16 +189,22 @@ for (const [name, flags] of OUTDATED) {
     }));
 }
 
+/** Copies a stored study as if it had been interrupted after its first simulation. */
+function copyInterrupted(whole, folder) {
+  cpSync(whole, folder, { recursive: true });
+  for (const name of readdirSync(folder))
+    if (/gossipsub|push-pull/.test(name)) rmSync(join(folder, name), { recursive: true });
+}
+
+const outcomesIn = (results) =>
+  Object.entries(objectsIn(results)).filter(([key]) => /runs\.csv$|study\.json$/.test(key));
+
 test('a study from before the histograms continues as it began, and is then run anew', () =>
   inFolder({}, async (folder) => {
     const whole = join(TESTING, 'study-means');
-    cpSync(whole, folder, { recursive: true });
-    for (const name of readdirSync(folder))
-      if (/gossipsub|push-pull/.test(name)) rmSync(join(folder, name), { recursive: true });
+    copyInterrupted(whole, folder);
     const study = () => gossip('study', join(INPUTS, 'blocks.yaml'), '--results', folder);
     assert.match((await study()).stdout, 'mean p99');
-    const outcomesIn = (results) =>
-      Object.entries(objectsIn(results)).filter(([key]) => /runs\.csv$|study\.json$/.test(key));
     assert.equal(outcomesIn(folder), outcomesIn(whole));
     assert.not.match((await study()).stdout, 'mean p99');
   }));
@@ -227,14 +233,10 @@ test('runs without histograms meet no bare limit on a mean over items, until the
 test('a study from before the window continues as it began, and is then run anew', () =>
   inFolder({}, async (folder) => {
     const whole = join(TESTING, 'study-no-window');
-    cpSync(whole, folder, { recursive: true });
-    for (const name of readdirSync(folder))
-      if (/gossipsub|push-pull/.test(name)) rmSync(join(folder, name), { recursive: true });
+    copyInterrupted(whole, folder);
     const study = () =>
       gossip('study', join(INPUTS, 'blocks.yaml'), '--results', folder, '--explain');
     assert.match((await study()).stderr, /an earlier version of Gossip.*2 of 6 runs/s);
-    const outcomesIn = (results) =>
-      Object.entries(objectsIn(results)).filter(([key]) => /runs\.csv$|study\.json$/.test(key));
     assert.equal(outcomesIn(folder), outcomesIn(whole));
     assert.is((await gossip('verify', folder)).stdout, '6 of 6 equal\n');
     assert.match((await study()).stdout, 'streams tcp');
