@@ -10,6 +10,7 @@ import { splitCamelCase } from '../base/errors/index.ts';
 import { createSha256 } from '../base/runtime/sha256.ts';
 import { amountIn, amountProblem, withUnit } from '../base/schema/amount.ts';
 import { createMapSchema, isList, orOne } from '../base/schema/index.ts';
+import { isRecord } from '../base/schema/record.ts';
 import { amountText, type Dimension, parseAmount } from '../base/schema/units.ts';
 import { CONNECT } from '../graph/generators/connect.ts';
 import { NODE_ORDERS } from '../graph/index.ts';
@@ -728,8 +729,7 @@ export function describeFields(fields: object): string {
   return Object.entries(fields)
     .filter(([, value]) => value !== undefined && value !== false)
     .map(([name, value]) => {
-      const isGroup = typeof value === 'object' && value !== null && !Array.isArray(value);
-      return `${name} ${isGroup ? `(${describeFields(value)})` : [value].flat().join(' ')}`;
+      return `${name} ${isRecord(value) ? `(${describeFields(value)})` : [value].flat().join(' ')}`;
     })
     .join(', ');
 }

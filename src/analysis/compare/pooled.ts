@@ -91,6 +91,12 @@ export function countMissedDeadline(deliveries: RunDeliveries): LateDeliveries {
   return { total, pending, late: total - Math.round(total * deliveries.run.delivered_in_time!) };
 }
 
+/** Returns the share of all these deliveries that were not late. */
+export function shareInTime(counts: readonly LateCount[]): number {
+  const sum = (field: keyof LateCount) => counts.reduce((all, count) => all + count[field], 0);
+  return (sum('total') - sum('late')) / sum('total');
+}
+
 /** Returns the value of a pooled statistic. Null if there are no runs, or if it falls on a missing delivery. */
 export function pooledValue(
   runs: readonly RunDeliveries[],
@@ -99,9 +105,7 @@ export function pooledValue(
   if (runs.length === 0) return null;
   if (probability !== null)
     return delayQuantile(poolDelays(runs.map(({ delays }) => delays)), probability);
-  const counts = runs.map(countMissedDeadline);
-  const sum = (field: keyof LateCount) => counts.reduce((all, count) => all + count[field], 0);
-  return (sum('total') - sum('late')) / sum('total');
+  return shareInTime(runs.map(countMissedDeadline));
 }
 
 /** Returns the confidence interval of a pooled quantile or share. An end of a quantile's interval can be infinite. */
@@ -126,8 +130,7 @@ export function pooledInterval(
 /** Returns the share of the published items' expected deliveries that happened or were superseded. Null if there are none. */
 export function arrivedShare(experiments: readonly Experiment[]): number | null {
   const runs = readDeliveries(experiments, { outcome: 'delivery_max_ms' });
-  const delays = poolDelays(runs.map((run) => run.delays));
-  return runs.length === 0 ? null : countIn(delays.arrived) / countDelays(delays);
+  return runs.length === 0 ? null : shareInTime(runs.map((run) => countLate(run, Infinity)));
 }
 
 /** The items of a set of runs that were never published. */

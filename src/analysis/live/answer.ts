@@ -1,4 +1,5 @@
 /** Presents live measurements next to their predictions, as an `Answer` and as CSV. */
+
 import { formatCount } from '../../base/errors/index.ts';
 import { MAX_LATENESS } from '../../engine/events/measurements.ts';
 import { OUTCOME, type OutcomeName, preferredOutcome } from '../../simulation/record/outcomes.ts';
@@ -26,6 +27,7 @@ import {
   rateDigits,
   textCell,
 } from '../answer/format.ts';
+import { NOT_REACHED_NOTE, PARTIAL_MEANS_NOTE } from '../compare/answers/reading-aids.ts';
 import { wordingOf } from '../compare/answers/rows.ts';
 import { mainOutcomes } from '../compare/kinds/main-outcomes.ts';
 import { lateText } from '../compare/late-runs.ts';
@@ -315,12 +317,11 @@ function tableNotes(parts: readonly LivePart[]): Note[] {
     ),
     ...warnings(
       'partial',
-      isPartial('delivered') && 'Means of delivery times leave out the missing deliveries.',
+      isPartial('delivered') && PARTIAL_MEANS_NOTE,
       shown.some(
         ({ measured, predicted, measuredRuns, predictedRuns }) =>
           (measured === null && measuredRuns > 0) || (predicted === null && predictedRuns > 0),
-      ) &&
-        `${NOT_REACHED}: the value falls on a delivery that had not happened when its run ended.`,
+      ) && NOT_REACHED_NOTE,
       isPartial('detected') &&
         'The time for each detection stage covers only the crashes that reached that stage.',
       shown.some(

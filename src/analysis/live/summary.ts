@@ -7,6 +7,7 @@ import {
   type RunOutcome,
   TIMED_OUTCOME_LIST,
 } from '../../simulation/record/outcomes.ts';
+import { hasRates } from '../compare/answers/columns.ts';
 import { distinguishRows, withoutContained } from '../compare/distinguish/distinguish.ts';
 import { settingSentences, settingsLine } from '../compare/distinguish/settings.ts';
 import { byLevels, nameText } from '../compare/distinguish/variables.ts';
@@ -136,11 +137,9 @@ function selectShownOutcomes(sample: LiveSample): OutcomeName[] {
     // If every node tracks all members (full views), most traffic is for membership and not for items.
     bytes_per_s: views === 'full' ? [] : ['bytes_per_item', 'messages_per_item', 'duplicates'],
   };
-  // A single item has no rate, unless the nodes also keep sending for another reason.
-  const hasRate = views !== undefined || sample.settings.items !== 1;
   return mainOutcomes([{ ...sample, runs }])
     .shown.flatMap((name) => [name, ...(further[name] ?? [])])
-    .filter((name) => hasRate || name !== 'bytes_per_s')
+    .filter((name) => name !== 'bytes_per_s' || hasRates([sample]))
     .map((name) => preferredOutcome([sample], name))
     .filter((name) => hasOutcome(sample, name) && runs[0][name] !== undefined);
 }

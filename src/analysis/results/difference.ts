@@ -1,3 +1,5 @@
+import { isRecord } from '../../base/schema/record.ts';
+
 /** The first difference between a stored object and the same object from the repeated run. */
 export interface Difference {
   readonly key: string;
@@ -150,7 +152,7 @@ function diffBytes(stored: Uint8Array, repeated: Uint8Array): Found {
 function parseJsonObject(text: string): object | null {
   try {
     const json: unknown = JSON.parse(text);
-    return typeof json === 'object' && !Array.isArray(json) ? json : null;
+    return isRecord(json) ? json : null;
   } catch {
     return null;
   }

@@ -1,4 +1,5 @@
 /** Exact confidence intervals for proportions and quantiles, based on the binomial distribution. */
+import { findFirst } from './bisection.ts';
 import { incompleteBeta } from './student.ts';
 import type { Interval } from './summary.ts';
 
@@ -45,15 +46,8 @@ export function quantileInterval(
    * largest k for which the k smallest values are all below that quantile with a probability of at least (1 + level) /
    * 2.
    */
-  const surelyBelow = (share: number) => {
-    let [low, high] = [0, length];
-    while (low < high) {
-      const middle = Math.ceil((low + high) / 2);
-      if (binomialTail(middle, length, share) >= (1 + level) / 2) low = middle;
-      else high = middle - 1;
-    }
-    return low;
-  };
+  const surelyBelow = (share: number) =>
+    findFirst(length, (k) => binomialTail(k + 1, length, share) < (1 + level) / 2);
   return {
     low: sorted[surelyBelow(probability) - 1] ?? Number.NEGATIVE_INFINITY,
     high: sorted[length - surelyBelow(1 - probability)] ?? Number.POSITIVE_INFINITY,

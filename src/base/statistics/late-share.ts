@@ -4,6 +4,7 @@
  * reject its share (C. Francisco and W. Fuller, Quantile estimation with a complex survey design, Annals of Statistics
  * 19, 1991).
  */
+import { findFirst } from './bisection.ts';
 import { boundedMeanTest } from './bounded-mean.ts';
 import { countDelays, countIn, type Delays, poolDelays } from './delays.ts';
 import type { Interval } from './summary.ts';
@@ -47,17 +48,6 @@ export function testLateShare(
   // Rounding can put a value just beyond the bound.
   const ceiling = Math.max(highest, Math.min(bound, assumed));
   return { isExact: assumed >= bound, probability: boundedMeanTest(values, sign * share, ceiling) };
-}
-
-/** Returns the first index from 0 to `count` that passes a test, given that all later ones pass too. */
-function findFirst(count: number, passes: (index: number) => boolean): number {
-  let [low, high] = [0, count];
-  while (low < high) {
-    const middle = Math.floor((low + high) / 2);
-    if (passes(middle)) high = middle;
-    else low = middle + 1;
-  }
-  return low;
 }
 
 /** The ends of an interval for a share are multiples of 1 / this number. */

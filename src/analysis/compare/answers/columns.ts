@@ -42,6 +42,24 @@ export interface OutcomeColumn extends ColumnSpec<OutcomeRow> {
  */
 export type ColumnRules = Partial<Record<OutcomeName, (rows: readonly OutcomeRow[]) => boolean>>;
 
+/** Checks whether rows have a traffic rate. A single item has none, unless the nodes keep sending for another reason. */
+export function hasRates(rows: readonly Pick<OutcomeRow, 'timedKind' | 'settings'>[]): boolean {
+  return (
+    rows.some(({ timedKind }) => timedKind!.views) ||
+    !rows.some(({ settings }) => settings.items === 1)
+  );
+}
+
+/** Checks whether a count of the false deaths of healthy nodes is worth showing, because there are others too. */
+export function differsFromFalseDeaths(
+  rows: readonly Pick<OutcomeRow, 'estimates'>[],
+  name: OutcomeName,
+): boolean {
+  return rows.some(
+    ({ estimates }) => estimates[name] && estimates[name].events !== estimates.false_deaths?.events,
+  );
+}
+
 /** An interval counts as wide if its half-width exceeds this fraction of the value. */
 const WIDE_INTERVAL_FRACTION = 0.05;
 

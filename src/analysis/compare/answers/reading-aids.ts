@@ -3,7 +3,7 @@ import { formatCount } from '../../../base/errors/index.ts';
 import { MIN_VALUES_FOR_INTERVAL, minRunsForQuantile } from '../../../base/statistics/index.ts';
 import type { OutcomeName } from '../../../simulation/record/outcomes.ts';
 import { context, type Note, warnings } from '../../answer/answer.ts';
-import { capitalized, listText } from '../../answer/format.ts';
+import { capitalized, listText, NOT_REACHED } from '../../answer/format.ts';
 import { hasFault } from '../../results/faults.ts';
 import { outlierShare, poolsRuns } from '../pooled.ts';
 import type { Statistic } from '../statistic.ts';
@@ -12,6 +12,10 @@ import { readWorkload, timeText } from '../support/timeline.ts';
 import type { OutcomeRow } from './columns.ts';
 
 type Rows = readonly OutcomeRow[];
+
+/** Notes for tables of runs in which deliveries are missing. */
+export const PARTIAL_MEANS_NOTE = 'Means of delivery times leave out the missing deliveries.';
+export const NOT_REACHED_NOTE = `${NOT_REACHED}: the value falls on a delivery that had not happened when its run ended.`;
 
 /** The outcomes that count every item that was due, and so also those that were never published. */
 const PER_DUE_ITEM = ['delivered', 'bytes_per_item', 'messages_per_item', 'duplicates'];
@@ -23,13 +27,12 @@ export function hasSuperseded({ timedKind, estimates }: OutcomeRow): boolean {
 
 /** Returns the notes for rows that show these statistics. */
 export function readingAids(rows: Rows, statistics: readonly Statistic[]): Note[] {
-  const shows = (...names: string[]) => statistics.some(({ outcome }) => names.includes(outcome));
   return [
     ...warnings('lower-bound', ...lowerBounds(rows, statistics)),
     ...warnings(
       'unpublished',
       rows.some(({ unpublished }) => unpublished) &&
-        shows(...PER_DUE_ITEM) &&
+        statistics.some(({ outcome }) => PER_DUE_ITEM.includes(outcome)) &&
         '"delivered" and the values per item also count the items that were never published.',
     ),
     ...warnings(

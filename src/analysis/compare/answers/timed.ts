@@ -11,7 +11,6 @@ import {
   EMPTY_CELL,
   formatValue,
   listText,
-  NOT_REACHED,
   numberCell,
   percentText,
   settingAmount,
@@ -29,6 +28,8 @@ import { deliveredShare, estimateIn, knownMean } from '../summarize.ts';
 import { caveatSentences } from './caveats.ts';
 import {
   type ColumnRules,
+  differsFromFalseDeaths,
+  hasRates,
   type OutcomeColumn,
   type OutcomeRow,
   outcomeColumn,
@@ -41,7 +42,12 @@ import {
   explainMissingTimes,
   wrongViewsText,
 } from './membership.ts';
-import { hasSuperseded, readingAids } from './reading-aids.ts';
+import {
+  hasSuperseded,
+  NOT_REACHED_NOTE,
+  PARTIAL_MEANS_NOTE,
+  readingAids,
+} from './reading-aids.ts';
 import type { Wording } from './wording.ts';
 
 type Rows = readonly OutcomeRow[];
@@ -55,27 +61,14 @@ const hasFullViews = ({ timedKind }: Pick<OutcomeRow, 'timedKind'>) => timedKind
  */
 const hasVaryingTimes = (rows: Rows) => !rows.every(({ timedKind }) => timedKind!.isMean);
 
-/** A single item has no rate, unless the nodes also keep sending for another reason. */
-const hasRates = (rows: Rows) =>
-  rows.some(({ timedKind }) => timedKind!.views) ||
-  !rows.some(({ settings }) => settings.items === 1);
-
-/** The false deaths of healthy nodes are worth a column only if there are others. */
-const differsFromFalseDeaths =
-  (name: OutcomeName) => (rows: readonly Pick<OutcomeRow, 'estimates'>[]) =>
-    rows.some(
-      ({ estimates }) =>
-        estimates[name] && estimates[name].events !== estimates.false_deaths?.events,
-    );
-
 const RULES: ColumnRules = {
   p50_ms: hasVaryingTimes,
   p99_ms: hasVaryingTimes,
   max_ms: hasVaryingTimes,
   delivery_p50_ms: hasVaryingTimes,
   first_dead_ms: (rows) => rows.some(hasFullViews),
-  healthy_deaths: differsFromFalseDeaths('healthy_deaths'),
-  deaths_among_healthy: differsFromFalseDeaths('deaths_among_healthy'),
+  healthy_deaths: (rows) => differsFromFalseDeaths(rows, 'healthy_deaths'),
+  deaths_among_healthy: (rows) => differsFromFalseDeaths(rows, 'deaths_among_healthy'),
   bytes_per_s: hasRates,
   load_bytes_per_s: hasRates,
   // If every node tracks all members (full views), most traffic is for membership and not for items.
@@ -183,13 +176,10 @@ export const TIMED_WORDING: Wording = {
     return [
       ...warnings(
         'partial',
-        isPartial('delivered') &&
-          !rows.every(isCompleteIfPublished) &&
-          'Means of delivery times leave out the missing deliveries.',
+        isPartial('delivered') && !rows.every(isCompleteIfPublished) && PARTIAL_MEANS_NOTE,
         columns.some(
           (column) => poolsRuns(column.statistic) && rowsWithGaps(rows, column).length > 0,
-        ) &&
-          `${NOT_REACHED}: the value falls on a delivery that had not happened when its run ended.`,
+        ) && NOT_REACHED_NOTE,
       ),
       ...warnings(
         'partial',
@@ -291,7 +281,7 @@ function falseDeaths(
     return findings('alarms', `${subject} running node was marked failed in any run.`);
   }
   const healthy = preferredOutcome(rows, 'healthy_deaths');
-  const hasOthers = differsFromFalseDeaths(healthy)(rows);
+  const hasOthers = differsFromFalseDeaths(rows, healthy);
   const outcome = OUTCOME[hasOthers ? healthy : 'false_deaths'];
   const rateOf = (row: ComparedRow) => row.estimates[outcome.name]!;
   const lowest = rows.reduce((best, row) =>

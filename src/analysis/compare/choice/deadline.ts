@@ -1,13 +1,14 @@
 /** Tests limits on the statistics that pool deliveries. Each such limit allows a certain share of them to be late. */
 
 import { formatCount } from '../../../base/errors/index.ts';
-import { type LateCount, type ShareTest, testLateShare } from '../../../base/statistics/index.ts';
+import { type ShareTest, testLateShare } from '../../../base/statistics/index.ts';
 import {
   countLate,
   countMissedDeadline,
   type LateDeliveries,
   outlierShare,
   readDeliveries,
+  shareInTime,
 } from '../pooled.ts';
 import type { Sample } from '../samples.ts';
 import type { Statistic } from '../statistic.ts';
@@ -46,18 +47,14 @@ export function checkDeadline(
     probability === null ? countMissedDeadline(run) : countLate(run, limit, isStrict),
   );
   const onTime = probability ?? limit;
-  const allows = (all: readonly LateCount[]) => {
-    const sum = (field: keyof LateCount) => all.reduce((total, count) => total + count[field], 0);
-    return (sum('total') - sum('late')) / sum('total') >= onTime;
-  };
   const certain = counts.map(({ late, pending, total }) => ({ late: late - pending, total }));
-  const isWithin = allows(counts);
+  const isWithin = shareInTime(counts) >= onTime;
   const deadline = probability === null ? runs[0]?.deadline : limit;
   return {
     counts,
     isWithin,
     objection:
-      !isWithin && allows(certain)
+      !isWithin && shareInTime(certain) >= onTime
         ? { reason: 'cut-short', ...describeUnwatched(samples[0], counts, deadline) }
         : null,
     test: () =>

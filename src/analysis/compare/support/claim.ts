@@ -48,6 +48,9 @@ export interface Claim {
   readonly acceptsMisses?: boolean;
 }
 
+/** The subjects of the claims that are about items. */
+export const ITEM_SUBJECTS: readonly Subject[] = ['delivery time', 'delivery share', 'item cost'];
+
 /** A reason why runs do not support a claim. Plain JSON. */
 export interface Objection {
   readonly reason:

@@ -1,6 +1,12 @@
 /** Detects runs that never encountered the faults configured in their simulation. */
 import { DEFAULT_TAIL_MS } from '../../../model/time/settings.ts';
-import type { Claim, Experiment, Objection, Problem } from './claim.ts';
+import {
+  type Claim,
+  type Experiment,
+  ITEM_SUBJECTS,
+  type Objection,
+  type Problem,
+} from './claim.ts';
 import {
   durationFlag,
   type FaultWindow,
@@ -19,8 +25,6 @@ const MIN_EXPECTED_STRIKES = 3;
  */
 const AFTER_FAULT_MS = 60_000;
 const ITEMS_AFTER_FAULT = 20;
-
-const ITEM_SUBJECTS: readonly Claim['subject'][] = ['delivery time', 'delivery share', 'item cost'];
 
 /**
  * Returns an objection if most runs missed a fault, or if a random fault is too rare. A run misses a fault by ending

@@ -1,11 +1,8 @@
 /** Objects to claims about a protocol whose items have no payload, such as a program that does not report sizes. */
 import { SEGMENT_BYTES } from '../../../model/time/congestion.ts';
 import { DEFAULT_ITEM_BYTES } from '../../../model/time/settings.ts';
-import type { Subject } from '../../../simulation/record/outcome-declaration.ts';
 import { settingAmount } from '../../answer/format.ts';
-import type { Claim, Experiment, Objection } from './claim.ts';
-
-const ITEM_SUBJECTS: readonly Subject[] = ['delivery share', 'delivery time', 'item cost'];
+import { type Claim, type Experiment, ITEM_SUBJECTS, type Objection } from './claim.ts';
 
 function lacksPayload({ timedKind }: Experiment): boolean {
   return timedKind?.description?.payloads === false && !timedKind.isWithoutItems;

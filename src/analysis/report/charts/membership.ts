@@ -2,6 +2,7 @@
  * Figures for membership protocols. Each question, such as how long it takes to notice a crash, is drawn as a dot plot
  * with one row per parameter combination.
  */
+
 import {
   OUTCOME,
   type OutcomeName,
@@ -9,6 +10,7 @@ import {
   TIMED_OUTCOME_LIST,
 } from '../../../simulation/record/outcomes.ts';
 import { percentText } from '../../answer/format.ts';
+import { differsFromFalseDeaths } from '../../compare/answers/columns.ts';
 import type { ComparedGraph, ComparedRow } from '../../compare/index.ts';
 import { UNSTEADY_RATE_CAVEAT } from '../../compare/kinds/workloads.ts';
 import { isMeaningful, outcomeCaveats } from '../../compare/protocol-descriptions.ts';
@@ -114,11 +116,9 @@ export function membershipFigures(
         name === 'healthy_deaths' ? rows.filter(hasAlarms) : rows,
         name,
       );
-      const differs = ({ estimates }: ComparedRow) =>
-        estimates[preferred]?.events !== estimates.false_deaths?.events;
       const isShown =
         name === 'healthy_deaths'
-          ? rows.some(differs)
+          ? differsFromFalseDeaths(rows, preferred)
           : mains.some(({ shown }) => shown.includes(name));
       return isShown ? preferred : [];
     });

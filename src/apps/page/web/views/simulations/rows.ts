@@ -126,6 +126,7 @@ const MAX_VALUES = 40;
  */
 export function findFacets(simulations: readonly Faceted[]): Facet[] {
   const names = new Set(simulations.flatMap(({ fields }) => Object.keys(fields)));
+  const tables = nameTables(simulations.map(({ tableFiles }) => tableFiles));
   return [...new Set(['kind', 'protocol', 'strategy', 'graph', 'faults', 'preset', ...names])]
     .filter((name) => !MINOR_FIELDS.test(name) && !STRATEGY_FIELDS.includes(name))
     .map((name) => ({ name, values: listFacetValues(simulations, name) }))
@@ -134,7 +135,7 @@ export function findFacets(simulations: readonly Faceted[]): Facet[] {
     .map(({ name, values }) => ({
       name,
       values,
-      texts: values.map((value) => facetText(simulations, name, value)),
+      texts: values.map((value) => facetText(simulations, name, value, tables)),
     }));
 }
 
@@ -155,7 +156,12 @@ function getFieldValues(
   return value === undefined ? [] : [value];
 }
 
-function facetText(simulations: readonly Faceted[], name: string, value: string): string {
+function facetText(
+  simulations: readonly Faceted[],
+  name: string,
+  value: string,
+  tables: ReadonlyMap<string, string>,
+): string {
   if (name === 'graph' || name === 'kind') return value;
   if (name === 'strategy') return nameText(value);
   const isNone = value === '-' || (name === 'faults' && value === 'none');
@@ -163,7 +169,6 @@ function facetText(simulations: readonly Faceted[], name: string, value: string)
   const having = simulations.find((simulation) =>
     getFieldValues(simulation, name).includes(value),
   )!;
-  const tables = nameTables(simulations.map(({ tableFiles }) => tableFiles));
   const text = tables.get(value) ?? getFieldValue(having, name)!;
   return (name === 'faults' ? having.faults : fieldTexts(name, text)).join(' · ');
 }
