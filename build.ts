@@ -32,7 +32,7 @@ const ASSETS = [
   'src/simulation/pictures/font/OFL.txt',
   'src/analysis/report/document/page.css',
   'src/analysis/report/document/page.js',
-  'src/apps/page/web/dist',
+  'src/apps/web-ui/web/dist',
   'examples/karate.yaml',
   'examples/gnutella.yaml',
   'examples/holme-kim.yaml',
@@ -41,7 +41,7 @@ const RESVG_FILES = [`node_modules/${RESVG}/index_bg.wasm`, `node_modules/${RESV
 
 /** Build the main UI first: it clears the output directory. */
 const WEB_UI_CONFIGS = ['', 'offline/', 'playground/'].map(
-  (folder) => `src/apps/page/web/${folder}vite.config.ts`,
+  (folder) => `src/apps/web-ui/web/${folder}vite.config.ts`,
 );
 
 /**
@@ -184,7 +184,7 @@ async function bundleWebUi(configFile: string): Promise<string[]> {
     .flatMap((file) =>
       file.type === 'chunk'
         ? file.moduleIds
-        : file.originalFileNames.map((name) => resolve('src/apps/page/web', name)),
+        : file.originalFileNames.map((name) => resolve('src/apps/web-ui/web', name)),
     )
     .map((path) => relative('.', path).replaceAll(sep, '/'));
 }

@@ -50,7 +50,7 @@ suite_deno() {
     src/base/{plugins,random,runtime}/ src/graph/formats/{index,read-} src/graph/measures/betweenness/ \
     src/simulation/{pictures,programs,run/executors,storage}/ src/analysis/results/archive/ \
     src/cluster/{host,http,kubernetes/api,processes,published,telemetry,tls,transport}/ \
-    src/apps/{cli/terminal,library,page/server/jobs,server-library}/ src/apps/page/server/server. \
+    src/apps/{cli/terminal,library,web-ui/server/jobs,server-library}/ src/apps/web-ui/server/server. \
     $(unit_tests_with '\bDeno\b|node:(child_process|worker_threads)|startGossip|commandLine\(|childrenOf\(process')
 }
 

@@ -6,8 +6,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createClient, createRouterTransport } from '@connectrpc/connect';
 import { stringify } from 'yaml';
-import { createJob } from '../src/apps/page/server/jobs/job.ts';
-import { prepare } from '../src/apps/page/server/jobs/prepare.ts';
+import { createJob } from '../src/apps/web-ui/server/jobs/job.ts';
+import { prepare } from '../src/apps/web-ui/server/jobs/prepare.ts';
 import { SimulationService } from '../src/base/gen/gossip/v1/simulation_pb.ts';
 import { median } from '../src/base/statistics/index.ts';
 

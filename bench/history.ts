@@ -5,8 +5,8 @@
  */
 import { parseArgs } from 'node:util';
 import { create, fromBinary, toBinary } from '@bufbuild/protobuf';
-import { createHistoryDecoder } from '../src/apps/page/replay/history-decoder.ts';
-import { createHistoryEncoder, createReplay } from '../src/apps/page/replay/index.ts';
+import { createHistoryDecoder } from '../src/apps/web-ui/replay/history-decoder.ts';
+import { createHistoryEncoder, createReplay } from '../src/apps/web-ui/replay/index.ts';
 import { ReadHistoryResponseSchema } from '../src/base/gen/gossip/v1/simulation_pb.ts';
 import { ring } from '../src/graph/generators/index.ts';
 import { type Graph, graphFromEdges } from '../src/graph/index.ts';

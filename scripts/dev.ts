@@ -5,7 +5,7 @@
 import { spawn } from 'node:child_process';
 import { createServer } from 'vite';
 
-const page = await createServer({ configFile: 'src/apps/page/web/vite.config.ts' });
+const page = await createServer({ configFile: 'src/apps/web-ui/web/vite.config.ts' });
 await page.listen();
 page.printUrls();
 const watch = ['--watch-path=src', '--watch-preserve-output'];

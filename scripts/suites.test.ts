@@ -20,7 +20,7 @@ function run(...lines) {
 }
 
 test('a change calls for the suites of all rows that its files begin with', () => {
-  assert.equal(suitesFor(['src/apps/page/web/app.tsx']), ['page']);
+  assert.equal(suitesFor(['src/apps/web-ui/web/app.tsx']), ['page']);
   assert.equal(suitesFor(['docs/reference/library.md', 'Dockerfile']), [
     'docs',
     'kubernetes',

@@ -46,7 +46,7 @@ export async function servicesAt(url: string): Promise<string> {
 
 /** Returns the paths of the files that a page consists of, in the folder of a program. */
 export function pageFiles(program: string): string[] {
-  const folder = join(program, 'src/apps/page/web/dist');
+  const folder = join(program, 'src/apps/web-ui/web/dist');
   return readdirSync(folder, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
     .map((entry) => join(entry.parentPath, entry.name).slice(folder.length))

@@ -6,7 +6,7 @@ import { Code, ConnectError } from '@connectrpc/connect';
 import { createAsyncIterable } from '@connectrpc/connect/protocol';
 import { createGrpcTransport, Http2SessionManager } from '@connectrpc/connect-node';
 import { serveRunnerPages } from '../../src/apps/cli/runner/run-assignment-in-pod.ts';
-import { withServer } from '../../src/apps/page/server/server.fixture.ts';
+import { withServer } from '../../src/apps/web-ui/server/server.fixture.ts';
 import { ServerReflection } from '../../src/base/gen/grpc/reflection/v1/reflection_pb.ts';
 import { serveHost } from '../../src/cluster/host/server/serve-host.ts';
 import { createProgressTracker } from '../../src/cluster/index.ts';

@@ -10,7 +10,7 @@ import { CORRECTIONS, IN_BROWSERS, PROTOCOL_NEUTRAL, RULES, TESTS } from './rule
 /** Maximum number of files in a folder, without tests. Larger folders need subfolders. */
 const MAX_FILES = 25;
 /** Generated files. */
-const GENERATED = 'src/apps/page/web/dist';
+const GENERATED = 'src/apps/web-ui/web/dist';
 
 /** The number of files, and one line for each import or folder that breaks a rule. */
 export interface Checked {

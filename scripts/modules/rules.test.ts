@@ -52,8 +52,8 @@ const BREACHES: readonly (readonly [rule: string, files: Files, message: string]
   ],
   [
     'no Node modules in a browser',
-    { 'src/apps/page/replay/read.ts': "import { readFile } from 'node:fs/promises';" },
-    'src/apps/page/replay/read.ts → fs/promises',
+    { 'src/apps/web-ui/replay/read.ts': "import { readFile } from 'node:fs/promises';" },
+    'src/apps/web-ui/replay/read.ts → fs/promises',
   ],
   [
     'no Node modules in a browser',

@@ -4,7 +4,7 @@ import type { IForbiddenRuleType } from 'dependency-cruiser';
 const LAYERS = ['base', 'graph', 'model', 'engine', 'simulation', 'analysis', 'cluster', 'apps'];
 
 /** What a browser runs. No import of these files, direct or indirect, may be a Node module. */
-export const IN_BROWSERS = /^src\/(model|engine|apps\/library|apps\/page\/(replay|web))\//;
+export const IN_BROWSERS = /^src\/(model|engine|apps\/library|apps\/web-ui\/(replay|web))\//;
 
 /** Files for tests and builds only. */
 export const TESTS = /\.(test|fixture|conformance)\.tsx?$|\/testing\/|\/vite\.config\.ts$/;

@@ -6,7 +6,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { moduleFromText } from '../../simulation/programs/programs.fixture.ts';
 import { createDirectoryStorage } from '../../simulation/storage/index.ts';
-import { reader, refused } from '../page/server/stored/reading.fixture.ts';
+import { reader, refused } from '../web-ui/server/stored/reading.fixture.ts';
 import { filesBelow, gossip, inFolder } from './command.fixture.ts';
 import { openCustomCode } from './flags/named-code.ts';
 

@@ -20,9 +20,9 @@ import {
 import { openStrategies } from '../../simulation/plugins/index.ts';
 import { TIMED_OUTCOME_LIST } from '../../simulation/record/outcomes.ts';
 import { openStorage } from '../../simulation/storage/index.ts';
-import { reader } from '../page/server/stored/reading.fixture.ts';
-import { exportedHandlers } from '../page/web/offline/handlers.ts';
-import { runsCsv } from '../page/web/views/simulations/runs-csv.ts';
+import { reader } from '../web-ui/server/stored/reading.fixture.ts';
+import { exportedHandlers } from '../web-ui/web/offline/handlers.ts';
+import { runsCsv } from '../web-ui/web/views/simulations/runs-csv.ts';
 import { asStored, gossip, graphYaml, inFolder, KARATE } from './command.fixture.ts';
 import { gatherExportData, openSource } from './page/gather.ts';
 

@@ -7,7 +7,7 @@ import { formatCount, inputError } from '../../base/errors/index.ts';
 import { GetServerResponseSchema } from '../../base/gen/gossip/v1/simulation_pb.ts';
 import { VERSION } from '../../base/runtime/index.ts';
 import { writeAtomically } from '../../simulation/storage/index.ts';
-import { offlineFolder, playgroundFolder } from '../page/server/index.ts';
+import { offlineFolder, playgroundFolder } from '../web-ui/server/index.ts';
 import { type CodeFlags, PROTOCOLS_FLAG, STRATEGIES_FLAG } from './flags/code-folders.ts';
 import { DEFAULT_RESULTS } from './flags/flags.ts';
 import { openCustomCode } from './flags/named-code.ts';

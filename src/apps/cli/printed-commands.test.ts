@@ -4,8 +4,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { deleteCommand } from '../../cluster/kubernetes/submit/index.ts';
-import { formatRerunCommand } from '../page/web/views/run/words.ts';
-import { formatRunCommand } from '../page/web/views/start/command.ts';
+import { formatRerunCommand } from '../web-ui/web/views/run/words.ts';
+import { formatRunCommand } from '../web-ui/web/views/start/command.ts';
 import { gossip, gossipFromShell, inFolder } from './command.fixture.ts';
 
 const NAMES = ['-a', '~a', `=it's "$HOME" !! \`id\`\n  b`];

@@ -6,8 +6,8 @@ import type { Identity } from '../../cluster/host/client/index.ts';
 import { isLocal, jsonLog } from '../../cluster/http/index.ts';
 import type { Credentials } from '../../cluster/tls/credentials.ts';
 import { formatAddress, parseAddress } from '../../cluster/transport/address.ts';
-import { pageFolder, serveSimulations } from '../page/server/index.ts';
-import type { JobLimits } from '../page/server/jobs/index.ts';
+import { pageFolder, serveSimulations } from '../web-ui/server/index.ts';
+import type { JobLimits } from '../web-ui/server/jobs/index.ts';
 import {
   type CodeFlags,
   codeFolders,

@@ -4,7 +4,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { inFolder } from '../../apps/cli/command.fixture.ts';
 import { planFromFlags } from '../../apps/cli/run/plan-from-flags.ts';
-import { prepare } from '../../apps/page/server/jobs/prepare.ts';
+import { prepare } from '../../apps/web-ui/server/jobs/prepare.ts';
 import { GossipError } from '../../base/errors/index.ts';
 import { GRAPH } from '../../cluster/kubernetes/api/kinds.ts';
 import { accept } from '../../cluster/kubernetes/operator/accept/accept.ts';

@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { inResults, karate } from '../../apps/page/server/stored/reading.fixture.ts';
+import { inResults, karate } from '../../apps/web-ui/server/stored/reading.fixture.ts';
 import { createMeasurer, runSimulations } from '../index.ts';
 import { planSimulation, simulationSpec } from '../plan/index.ts';
 import { openStrategies } from '../plugins/index.ts';

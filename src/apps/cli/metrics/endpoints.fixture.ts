@@ -6,7 +6,7 @@ import type { PublishedHost } from '../../../cluster/published/node/host.ts';
 import { nodeMetrics } from '../../../cluster/published/node/site.ts';
 import { metricsText } from '../../../cluster/telemetry/metrics.ts';
 import { createTcp } from '../../../cluster/transport/index.ts';
-import { serverMetrics } from '../../page/server/calls.ts';
+import { serverMetrics } from '../../web-ui/server/calls.ts';
 
 /** For tests: returns /metrics of each program, with a sample of every metric. */
 export async function scrapes(): Promise<Record<string, string>> {

@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import type { Exported } from '../../page/web/offline/exported.ts';
-import { unpackExported } from '../../page/web/offline/unpack.ts';
+import type { Exported } from '../../web-ui/web/offline/exported.ts';
+import { unpackExported } from '../../web-ui/web/offline/unpack.ts';
 import { exportedDocument } from './document.ts';
 
 const HOSTILE = '</script><script>alert(1)</script><!-- \u2028 \ud800 "\'`&quot;';

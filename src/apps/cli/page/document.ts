@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { gzipSync } from 'node:zlib';
-import type { Exported } from '../../page/web/offline/exported.ts';
-import { EXPORTED_ID } from '../../page/web/offline/unpack.ts';
+import type { Exported } from '../../web-ui/web/offline/exported.ts';
+import { EXPORTED_ID } from '../../web-ui/web/offline/unpack.ts';
 
 /** The parts of the page that are the same in every export. */
 export interface PageParts {

@@ -21,16 +21,16 @@ import {
 } from '../../../base/gen/gossip/v1/simulation_pb.ts';
 import type { HostConfiguration } from '../../../model/index.ts';
 import { parseManifest, timedKindOf } from '../../../simulation/plan/index.ts';
-import { executionMessage } from '../../page/server/stored/compare.ts';
-import { openStoredReader, type StoredReaderOptions } from '../../page/server/stored/index.ts';
+import { executionMessage } from '../../web-ui/server/stored/compare.ts';
+import { openStoredReader, type StoredReaderOptions } from '../../web-ui/server/stored/index.ts';
 import type {
   Exported,
   ExportedCandidate,
   ExportedExecution,
   ExportedGraph,
   ExportedSimulation,
-} from '../../page/web/offline/exported.ts';
-import { findReplayProblem, serializeSetup } from '../../page/web/offline/replay-setup.ts';
+} from '../../web-ui/web/offline/exported.ts';
+import { findReplayProblem, serializeSetup } from '../../web-ui/web/offline/replay-setup.ts';
 
 /** The service that provides the exported simulations. */
 type ExportSource = ReturnType<typeof openSource>;

@@ -197,7 +197,7 @@ const CANCEL_TIMEOUT_MS = 5000;
 function startJobThread(request: JobRequest, onEvent: (event: JobEvent) => void): JobThread {
   const { promise, resolve } = Promise.withResolvers<JobResult>();
   let timer: NodeJS.Timeout | undefined;
-  const thread = startThread('src/apps/page/server/jobs/run-job.worker', request, (error) =>
+  const thread = startThread('src/apps/web-ui/server/jobs/run-job.worker', request, (error) =>
     end({ ...toFailure(error), cpuSeconds: 0 }),
   );
   let ending: JobResult | null = null;

@@ -135,7 +135,7 @@ export function createGraphWorker(signal: AbortSignal, limits = LIMITS): WorkOnG
     }
     return enqueue(() =>
       workInThread<GraphWorkResult>(
-        'src/apps/page/server/stored/graph.worker',
+        'src/apps/web-ui/server/stored/graph.worker',
         { ...work, graph: { ...shareGraph(graph), labels: null } },
         signal,
       ),

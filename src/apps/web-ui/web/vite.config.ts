@@ -7,7 +7,7 @@ import { defineConfig } from 'vite';
 const server = 'http://localhost:8080';
 
 /**
- * The Vite configuration of the web UI. `npm run page` builds the web UI into src/apps/page/web/dist, and the `gossip
+ * The Vite configuration of the web UI. `npm run page` builds the web UI into src/apps/web-ui/web/dist, and the `gossip
  * serve` command serves that folder. `npm run dev` serves the web UI with live reload.
  */
 export default defineConfig({

@@ -79,7 +79,7 @@ function createPrepareThread(seconds: number, signal: AbortSignal): PrepareThrea
   let thread: Worker | null = null;
 
   async function open(): Promise<Worker> {
-    const opened = new Worker(resolveProgramModule('src/apps/page/server/jobs/prepare.worker'), {
+    const opened = new Worker(resolveProgramModule('src/apps/web-ui/server/jobs/prepare.worker'), {
       resourceLimits: { maxOldGenerationSizeMb: MAX_HEAP_MIB },
     });
     // The thread can also crash or exit while it is idle between requests.

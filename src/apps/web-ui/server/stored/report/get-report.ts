@@ -74,7 +74,7 @@ export function getReport(
       ),
       command: formatReproduceCommand(request, comparison, loaded.length),
     };
-    const worker = 'src/apps/page/server/stored/report/report.worker';
+    const worker = 'src/apps/web-ui/server/stored/report/report.worker';
     return workInThread<ReportWorkResult>(worker, work, signal);
   }
 

@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { GossipError } from '../../../base/errors/index.ts';
 import { resolveProgramFile } from '../../../base/runtime/index.ts';
 
-const DIST = 'src/apps/page/web/dist/';
+const DIST = 'src/apps/web-ui/web/dist/';
 /**
  * The module name is stored in a variable so that the bundler does not include Vite. The bundled program does not need
  * Vite, because it ships with the web UI already built.
@@ -16,7 +16,7 @@ const BUILDER = 'vite';
  * @throws GossipError if the web UI cannot be built
  */
 export function pageFolder(notice: (text: string) => void): Promise<URL> {
-  return ensureBuilt('index.html', 'src/apps/page/web/vite.config.ts', notice);
+  return ensureBuilt('index.html', 'src/apps/web-ui/web/vite.config.ts', notice);
 }
 
 /**
@@ -26,7 +26,7 @@ export function pageFolder(notice: (text: string) => void): Promise<URL> {
  * @throws GossipError if these files cannot be built
  */
 export function offlineFolder(notice: (text: string) => void): Promise<URL> {
-  return ensureBuilt('offline.js', 'src/apps/page/web/offline/vite.config.ts', notice);
+  return ensureBuilt('offline.js', 'src/apps/web-ui/web/offline/vite.config.ts', notice);
 }
 
 /**
@@ -36,7 +36,7 @@ export function offlineFolder(notice: (text: string) => void): Promise<URL> {
  * @throws GossipError if these files cannot be built
  */
 export function playgroundFolder(notice: (text: string) => void): Promise<URL> {
-  return ensureBuilt('playground.js', 'src/apps/page/web/playground/vite.config.ts', notice);
+  return ensureBuilt('playground.js', 'src/apps/web-ui/web/playground/vite.config.ts', notice);
 }
 
 /**

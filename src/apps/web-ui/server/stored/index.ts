@@ -74,7 +74,7 @@ interface StoredReader {
 
 /**
  * Creates the read-only handlers of SimulationService, and the `openRun` function that the handlers in
- * src/apps/page/replay use. The handlers throw ConnectError, or GossipError `input` if the stored results are invalid.
+ * src/apps/web-ui/replay use. The handlers throw ConnectError, or GossipError `input` if the stored results are invalid.
  * They read nothing outside the storage.
  */
 export function openStoredReader(options: StoredReaderOptions): StoredReader {
