@@ -8,7 +8,7 @@ import { mkdtempSync, openSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { hostNames } from '../../src/cluster/kubernetes/assignment/dns.ts';
+import { hostNames } from '../../src/cluster/kubernetes/runner/dns.ts';
 import { simulationSpec } from '../../src/model/settings.ts';
 import { runnerResources } from '../../src/simulation/estimate/pods.ts';
 import type { Assignment } from '../../src/simulation/plan/assignment.ts';

@@ -7,21 +7,21 @@
  * - tls/: encrypts the connections of transport/ and http/.
  * - telemetry/: metrics and traces.
  * - processes/: the executor that drives hosts. The runner obtains this executor through on-processes.ts.
- * - kubernetes/: submit/ creates a Simulation, operator/ creates its pods, and assignment/ is the code that the
+ * - kubernetes/: submit/ creates a Simulation, operator/ creates its pods, and runner/ is the code that the
  *   runner's pod executes. All three call the API server through api/.
  * - published/: implements the protocol of the original Python implementation.
  */
-export { createLookup, readClusterDomain } from './kubernetes/assignment/dns.ts';
+export { createLookup, readClusterDomain } from './kubernetes/runner/dns.ts';
 export {
   type AssignmentResult,
   executeAssignment,
-} from './kubernetes/assignment/execute-assignment.ts';
+} from './kubernetes/runner/execute-assignment.ts';
 export {
   createProgressTracker,
   type ProgressTracker,
   runnerMetrics,
   type StorageProblem,
-} from './kubernetes/assignment/progress.ts';
+} from './kubernetes/runner/progress.ts';
 export { openHosts, stopHosts } from './processes/addresses.ts';
 export { validatePlansForProcesses } from './processes/on-processes.ts';
 export type { ProcessSettings } from './processes/process-executor.ts';

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { RunnerProgress } from '../../../src/cluster/kubernetes/assignment/progress.ts';
+import type { RunnerProgress } from '../../../src/cluster/kubernetes/runner/progress.ts';
 import { nodeOptions } from '../../../src/simulation/estimate/pods.ts';
 import type { Assignment } from '../../../src/simulation/plan/assignment.ts';
 import { type Figures, figuresOf } from '../../../testing/process-figures.ts';

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { filesBelow, graphYaml, inFolder } from '../../apps/cli/command.fixture.ts';
-import { ringLines } from '../../cluster/kubernetes/assignment/assignment.fixture.ts';
+import { ringLines } from '../../cluster/kubernetes/runner/assignment.fixture.ts';
 import { simulationSpec } from '../../model/settings.ts';
 import { partOfWorker } from '../plan/part.ts';
 import { planSimulation, type SimulationPlan } from '../plan/plan.ts';

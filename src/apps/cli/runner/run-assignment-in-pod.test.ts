@@ -16,8 +16,8 @@ import {
   GRAPHS,
   NAMESPACE,
   playedAtOnce,
-} from '../../../cluster/kubernetes/assignment/assignment.fixture.ts';
-import type { RunnerProgress } from '../../../cluster/kubernetes/assignment/progress.ts';
+} from '../../../cluster/kubernetes/runner/assignment.fixture.ts';
+import type { RunnerProgress } from '../../../cluster/kubernetes/runner/progress.ts';
 import { withCollector } from '../../../cluster/telemetry/collector.fixture.ts';
 import { freePort } from '../../../cluster/transport/free-port.fixture.ts';
 import { timedTest } from '../../../cluster/transport/within.fixture.ts';

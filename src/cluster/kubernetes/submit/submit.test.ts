@@ -13,8 +13,8 @@ import { openStrategies } from '../../../simulation/plugins/index.ts';
 import { floodModule } from '../../../simulation/programs/programs.fixture.ts';
 import { CONFIG_MAP } from '../api/index.ts';
 import { GRAPH, type RawGraph, SIMULATION } from '../api/kinds.ts';
-import { readAssignedGraphs } from '../assignment/graphs.ts';
 import { type ClusterFixture, clusterFixture } from '../operator/cluster.fixture.ts';
+import { readAssignedGraphs } from '../runner/graphs.ts';
 import { type Submitted, submit } from './submit.ts';
 
 const OF_NODES = {

@@ -9,7 +9,7 @@ import {
 } from '../../../../simulation/estimate/index.ts';
 import type { Certificates } from '../../../tls/credentials.ts';
 import { type Cluster, JOB, type Job, NETWORK_POLICY, SECRET, SERVICE } from '../../api/index.ts';
-import { readClusterDomain } from '../../assignment/dns.ts';
+import { readClusterDomain } from '../../runner/dns.ts';
 import { createObjectNames, REQUESTED_ANNOTATION } from '../names.ts';
 import type { Decision, Removal } from '../observation.ts';
 import type { OperatorSettings } from '../settings.ts';
