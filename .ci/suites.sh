@@ -49,7 +49,7 @@ suite_deno() {
   alone tests 'unit tests' deno task test golden cli/earlier- \
     src/base/{plugins,random,runtime}/ src/graph/formats/{index,read-} src/graph/measures/betweenness/ \
     src/simulation/{pictures,programs,run/executors,storage}/ src/analysis/results/archive/ \
-    src/cluster/{host,http,kubernetes/api,processes,published,telemetry,tls,transport}/ \
+    src/cluster/{host,http,kubernetes/api,node-runner,node-service,processes,telemetry,tls,transport}/ \
     src/apps/{cli/terminal,library,web-ui/server/jobs,server-library}/ src/apps/web-ui/server/server. \
     $(unit_tests_with '\bDeno\b|node:(child_process|worker_threads)|startGossip|commandLine\(|childrenOf\(process')
 }

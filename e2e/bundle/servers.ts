@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { accepted } from '../../src/cluster/kubernetes/runner/assignment.fixture.ts';
-import { NODE } from '../../src/cluster/published/node/served-node.fixture.ts';
+import { NODE } from '../../src/cluster/node-service/served-node.fixture.ts';
 import { PROTOCOLS, startReceiver } from '../../src/cluster/telemetry/receiver.fixture.ts';
 import { PLAYED, startApiServer } from './api-server.ts';
 import { pageAt, pageFiles, servicesAt, waitFor } from './ask.ts';

@@ -11,8 +11,8 @@ import { SimulationService } from '../../src/base/gen/gossip/v1/simulation_pb.ts
 import { Health } from '../../src/base/gen/grpc/health/v1/health_pb.ts';
 import { ServerReflection } from '../../src/base/gen/grpc/reflection/v1/reflection_pb.ts';
 import { SECRET } from '../../src/cluster/host/server/live.fixture.ts';
+import { NODE, startNode } from '../../src/cluster/node-service/served-node.fixture.ts';
 import { startProcesses } from '../../src/cluster/processes/processes.ts';
-import { NODE, startNode } from '../../src/cluster/published/node/served-node.fixture.ts';
 import { beginPlaying } from '../../testing/playing.ts';
 import { callsOf } from './calls.ts';
 import { exchanges, framesOf, messagesOf } from './frames.ts';

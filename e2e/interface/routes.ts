@@ -11,7 +11,7 @@ import { ServerReflection } from '../../src/base/gen/grpc/reflection/v1/reflecti
 import { serveHost } from '../../src/cluster/host/server/serve-host.ts';
 import { createProgressTracker } from '../../src/cluster/index.ts';
 import { serveMetrics } from '../../src/cluster/kubernetes/operator/monitoring/metrics.ts';
-import { withNode } from '../../src/cluster/published/node/served-node.fixture.ts';
+import { withNode } from '../../src/cluster/node-service/served-node.fixture.ts';
 
 const SOURCE = join(import.meta.dirname, '../../src');
 const LOOPBACK = '127.0.0.1';

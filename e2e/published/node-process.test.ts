@@ -12,7 +12,7 @@ import {
   startNode,
   testInTime,
   withPeer,
-} from '../../src/cluster/published/node/served-node.fixture.ts';
+} from '../../src/cluster/node-service/served-node.fixture.ts';
 
 const HERE = ['--host', '127.0.0.1', '--port', '0', '--peer-port', '0'];
 

@@ -1,6 +1,8 @@
 /**
  * The cluster layer: runs nodes in other processes and on other machines.
  *
+ * - node-service/: the server of a single node, with the service gossip.Gossip.
+ * - node-runner/: the runner that drives such nodes.
  * - host/: the server that simulates a range of nodes on request, and its client.
  * - transport/: carries the exchanges between hosts.
  * - http/: serves gRPC, gRPC-web and Connect on one port.
@@ -9,7 +11,7 @@
  * - processes/: the executor that drives hosts. The runner obtains this executor through on-processes.ts.
  * - kubernetes/: submit/ creates a Simulation, operator/ creates its pods, and runner/ is the code that the
  *   runner's pod executes. All three call the API server through api/.
- * - published/: implements the protocol of the original Python implementation.
+ * - published/: only the former path of the node service's Deno entry.
  */
 export { createLookup, readClusterDomain } from './kubernetes/runner/dns.ts';
 export {

@@ -112,7 +112,7 @@ async function publishedNode({ allowOrigin: allowOrigins, ...flags }: NodeFlags)
       `ALGORITHM or NEIGHBORS is set, so this process acts as a node of the original Python implementation, which does not support ${flag}: to load custom strategies, set STRATEGY_DIR instead`,
     );
   }
-  const { readNodeEnvironment, serveNode } = await import('../../cluster/published/node/index.ts');
+  const { readNodeEnvironment, serveNode } = await import('../../cluster/node-service/index.ts');
   return serveNode(readNodeEnvironment(process.env), { ...flags, allowOrigins, log: jsonLog });
 }
 

@@ -2,7 +2,7 @@ import {
   readNodeEnvironment,
   type ServedNode,
   serveNode,
-} from '../../cluster/published/node/index.ts';
+} from '../../cluster/node-service/index.ts';
 import { contentHash } from '../../graph/content-hash.ts';
 import { type Graph, numberOf } from '../../graph/graph.ts';
 

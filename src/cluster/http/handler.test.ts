@@ -3,7 +3,7 @@ import { connect } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { withNode } from '../published/node/served-node.fixture.ts';
+import { withNode } from '../node-service/served-node.fixture.ts';
 import { fetchHandler } from './connect/fetch.ts';
 import { nodeHandler } from './connect/node-handler.ts';
 import { createGate } from './gate/gate.ts';

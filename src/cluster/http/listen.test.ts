@@ -3,7 +3,7 @@ import { connect, createServer, type Socket } from 'node:net';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { HELD, withHeldTimers } from '../../base/runtime/clocks.fixture.ts';
-import { testInTime } from '../published/node/served-node.fixture.ts';
+import { testInTime } from '../node-service/served-node.fixture.ts';
 import { listenOn, resolveHost } from './listen.ts';
 import { throttleLog } from './log.ts';
 import { silentConnections } from './silent-connections.ts';

@@ -1,7 +1,7 @@
 import { formatCount } from '../../../base/errors/index.ts';
 import { mean } from '../../../base/statistics/index.ts';
-import { readPublishedEnvironment } from '../../../cluster/published/runner/environment.ts';
-import { runPublishedNodes } from '../../../cluster/published/runner/run.ts';
+import { readPublishedEnvironment } from '../../../cluster/node-runner/environment.ts';
+import { runPublishedNodes } from '../../../cluster/node-runner/run.ts';
 import { timestamp } from '../../../simulation/plan/index.ts';
 import { tidyRow } from '../../../simulation/record/tidy-runs.ts';
 import {

@@ -10,7 +10,7 @@ import {
   Health,
   HealthCheckResponse_ServingStatus as Status,
 } from '../../../base/gen/grpc/health/v1/health_pb.ts';
-import { testInTime } from '../../published/node/served-node.fixture.ts';
+import { testInTime } from '../../node-service/served-node.fixture.ts';
 import { createTcp } from '../../transport/index.ts';
 import { ending, request } from '../../transport/request.fixture.ts';
 import { clientOf, withHosts } from './host.fixture.ts';

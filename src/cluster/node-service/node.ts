@@ -1,5 +1,5 @@
-import { deriveKey, deriveStreamKey, integer, Purpose } from '../../../base/random/index.ts';
-import { withDefaultSignals } from '../../../base/runtime/index.ts';
+import { deriveKey, deriveStreamKey, integer, Purpose } from '../../base/random/index.ts';
+import { withDefaultSignals } from '../../base/runtime/index.ts';
 import {
   createChoice,
   exchange,
@@ -7,8 +7,8 @@ import {
   pickOne,
   RANDOM_START_MAXIMUM,
   resetChoice,
-} from '../../../model/index.ts';
-import { drawSeed } from '../../../simulation/plan/draw-seed.ts';
+} from '../../model/index.ts';
+import { drawSeed } from '../../simulation/plan/draw-seed.ts';
 import type { NodeEnvironment } from './environment.ts';
 import { loadWeights } from './weights.ts';
 

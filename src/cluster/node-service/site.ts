@@ -1,16 +1,16 @@
 import type { ConnectRouter } from '@connectrpc/connect';
-import { file_gossip_gossip, Gossip } from '../../../base/gen/gossip/gossip_pb.ts';
-import { file_grpc_health_v1_health, Health } from '../../../base/gen/grpc/health/v1/health_pb.ts';
-import { file_grpc_reflection_v1_reflection } from '../../../base/gen/grpc/reflection/v1/reflection_pb.ts';
+import { file_gossip_gossip, Gossip } from '../../base/gen/gossip/gossip_pb.ts';
+import { file_grpc_health_v1_health, Health } from '../../base/gen/grpc/health/v1/health_pb.ts';
+import { file_grpc_reflection_v1_reflection } from '../../base/gen/grpc/reflection/v1/reflection_pb.ts';
 import {
   createCors,
   type FetchSite,
   healthService,
   nodeHandler,
   reflectionService,
-} from '../../http/connect/index.ts';
-import { createGate, type HttpHandler } from '../../http/index.ts';
-import { type Metric, metricsText } from '../../telemetry/metrics.ts';
+} from '../http/connect/index.ts';
+import { createGate, type HttpHandler } from '../http/index.ts';
+import { type Metric, metricsText } from '../telemetry/metrics.ts';
 import type { PublishedHost } from './host.ts';
 
 /**

@@ -1,6 +1,6 @@
-import { GossipError, inputError } from '../../../base/errors/index.ts';
-import { quoteInput } from '../../../base/schema/index.ts';
-import type { MemoryKind } from '../../../model/index.ts';
+import { GossipError, inputError } from '../../base/errors/index.ts';
+import { quoteInput } from '../../base/schema/index.ts';
+import type { MemoryKind } from '../../model/index.ts';
 import {
   createParameterSchema,
   executions,
@@ -8,8 +8,8 @@ import {
   type Measure,
   type Parameters,
   type View,
-} from '../../../model/strategies/index.ts';
-import { openStrategies } from '../../../simulation/plugins/index.ts';
+} from '../../model/strategies/index.ts';
+import { openStrategies } from '../../simulation/plugins/index.ts';
 import { type NodeEnvironment, VARIABLE_OF_MEASURE } from './environment.ts';
 
 /** The partner selection weights that an algorithm gives to the neighbors of one node. */

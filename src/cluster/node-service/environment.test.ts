@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { GossipError } from '../../../base/errors/errors.ts';
+import { GossipError } from '../../base/errors/errors.ts';
 import { readNodeEnvironment } from './environment.ts';
 import { createPublishedNode } from './node.ts';
 import { NODE } from './served-node.fixture.ts';

@@ -4,8 +4,8 @@ import { Code, ConnectError } from '@connectrpc/connect';
 import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { listenOn } from '../../http/listen.ts';
-import { freePort } from '../../transport/free-port.fixture.ts';
+import { listenOn } from '../http/listen.ts';
+import { freePort } from '../transport/free-port.fixture.ts';
 import { encodePublishedMessage, exchangeWith, parsePublishedMessage } from './peer.ts';
 import { runnerOf, sendRaw, testInTime, withNode, withPeer } from './served-node.fixture.ts';
 

@@ -1,7 +1,7 @@
 import http2 from 'node:http2';
 import type { ConnectRouter } from '@connectrpc/connect';
 import { connectNodeAdapter } from '@connectrpc/connect-node';
-import { Gossip } from '../../../base/gen/gossip/gossip_pb.ts';
+import { Gossip } from '../../base/gen/gossip/gossip_pb.ts';
 
 /** The calls that the nodes received, in order, such as "gossip 2". */
 export type NodeCalls = string[];

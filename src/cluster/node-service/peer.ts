@@ -5,8 +5,8 @@ import {
   listenOn,
   silentConnections,
   throttleLog,
-} from '../../http/index.ts';
-import type { Address } from '../../transport/address.ts';
+} from '../http/index.ts';
+import type { Address } from '../transport/address.ts';
 import { MAX_VALUE, MIN_VALUE } from './environment.ts';
 import type { PublishedNode } from './node.ts';
 

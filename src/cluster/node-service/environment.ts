@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import { inputError } from '../../../base/errors/index.ts';
+import { inputError } from '../../base/errors/index.ts';
 import {
   integerText,
   isName,
@@ -8,9 +8,9 @@ import {
   quoteInput,
   rejectText,
   required,
-} from '../../../base/schema/index.ts';
-import { wordsOfHash } from '../../../graph/content-hash.ts';
-import type { Measure } from '../../../model/strategies/index.ts';
+} from '../../base/schema/index.ts';
+import { wordsOfHash } from '../../graph/content-hash.ts';
+import type { Measure } from '../../model/strategies/index.ts';
 
 /** The range of node values, which are int32 in the original Python implementation's protocol. */
 export const MIN_VALUE = -(2 ** 31);

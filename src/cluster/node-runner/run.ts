@@ -1,6 +1,6 @@
-import { inputError } from '../../../base/errors/index.ts';
-import { components, numberOf } from '../../../graph/index.ts';
-import type { Parameters } from '../../../model/strategies/index.ts';
+import { inputError } from '../../base/errors/index.ts';
+import { components, numberOf } from '../../graph/index.ts';
+import type { Parameters } from '../../model/strategies/index.ts';
 import {
   createDrawer,
   createRecorder,
@@ -9,17 +9,17 @@ import {
   executeRun,
   type RecordedExecution,
   toConfiguredAlgorithm,
-} from '../../../simulation/index.ts';
-import { describeSkippedPictures, maxPicturedRounds } from '../../../simulation/pictures/limits.ts';
-import { COMMON_OUTCOMES } from '../../../simulation/record/outcomes.ts';
+} from '../../simulation/index.ts';
+import { describeSkippedPictures, maxPicturedRounds } from '../../simulation/pictures/limits.ts';
+import { COMMON_OUTCOMES } from '../../simulation/record/outcomes.ts';
 import {
   parseRunObject,
   type RunRow,
   runsCsv,
   runsCsvKey,
   type Storage,
-} from '../../../simulation/storage/index.ts';
-import { resolveAll } from '../../host/client/index.ts';
+} from '../../simulation/storage/index.ts';
+import { resolveAll } from '../host/client/index.ts';
 import type { PublishedEnvironment } from './environment.ts';
 import { createPublishedClient, createPublishedHosts } from './hosts.ts';
 

@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import { GossipError, inputError } from '../../../base/errors/index.ts';
+import { GossipError, inputError } from '../../base/errors/index.ts';
 import {
   integerText,
   isName,
@@ -7,17 +7,17 @@ import {
   quoteInput,
   rejectText,
   required,
-} from '../../../base/schema/index.ts';
-import { nameProblem, parseGraphResource } from '../../../graph/formats/index.ts';
-import { type Graph, type GraphSource, numberOf } from '../../../graph/index.ts';
-import { executions, type Parameters } from '../../../model/strategies/index.ts';
+} from '../../base/schema/index.ts';
+import { nameProblem, parseGraphResource } from '../../graph/formats/index.ts';
+import { type Graph, type GraphSource, numberOf } from '../../graph/index.ts';
+import { executions, type Parameters } from '../../model/strategies/index.ts';
 import {
   executionFolder,
   float,
   type PythonValue,
   simulationFolder,
-} from '../../../simulation/storage/index.ts';
-import { formatAddress, parseAddress } from '../../transport/address.ts';
+} from '../../simulation/storage/index.ts';
+import { formatAddress, parseAddress } from '../transport/address.ts';
 
 /** One entry of the NODES environment variable. */
 interface PublishedNodeName {

@@ -1,9 +1,9 @@
-import { GossipError } from '../../../base/errors/index.ts';
-import { Gossip } from '../../../base/gen/gossip/gossip_pb.ts';
-import type { Host } from '../../../engine/index.ts';
-import { computeProgress, countHolding, type RunStart } from '../../../model/index.ts';
-import { ZERO_COUNTS } from '../../../model/node/counters.ts';
-import { createCaller, type Unary } from '../../host/client/index.ts';
+import { GossipError } from '../../base/errors/index.ts';
+import { Gossip } from '../../base/gen/gossip/gossip_pb.ts';
+import type { Host } from '../../engine/index.ts';
+import { computeProgress, countHolding, type RunStart } from '../../model/index.ts';
+import { ZERO_COUNTS } from '../../model/node/counters.ts';
+import { createCaller, type Unary } from '../host/client/index.ts';
 
 /**
  * Controls the nodes of a graph through the original Python implementation's protocol. Each node runs as a separate

@@ -11,13 +11,13 @@ import {
 } from '@connectrpc/connect-node';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { Gossip } from '../../../base/gen/gossip/gossip_pb.ts';
+import { Gossip } from '../../base/gen/gossip/gossip_pb.ts';
 import {
   Health,
   HealthCheckResponse_ServingStatus as Status,
-} from '../../../base/gen/grpc/health/v1/health_pb.ts';
-import { ServerReflection } from '../../../base/gen/grpc/reflection/v1/reflection_pb.ts';
-import { fetchHandler } from '../../http/connect/fetch.ts';
+} from '../../base/gen/grpc/health/v1/health_pb.ts';
+import { ServerReflection } from '../../base/gen/grpc/reflection/v1/reflection_pb.ts';
+import { fetchHandler } from '../http/connect/fetch.ts';
 import { runnerOf, sendRaw, testInTime, withNode } from './served-node.fixture.ts';
 import { publishedSite } from './site.ts';
 

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type Log, type OnePort, resolveHost, serveOnePort } from '../../http/index.ts';
-import type { Address } from '../../transport/address.ts';
+import { type Log, type OnePort, resolveHost, serveOnePort } from '../http/index.ts';
+import type { Address } from '../transport/address.ts';
 import type { NodeEnvironment } from './environment.ts';
 import { createPublishedHost, type PublishedHost } from './host.ts';
 import { createPublishedNode } from './node.ts';

@@ -5,8 +5,8 @@ import { fileURLToPath } from 'node:url';
 import { createClient } from '@connectrpc/connect';
 import { createGrpcTransport } from '@connectrpc/connect-node';
 import { test } from 'uvu';
-import { Gossip } from '../../../base/gen/gossip/gossip_pb.ts';
-import { within } from '../../transport/within.fixture.ts';
+import { Gossip } from '../../base/gen/gossip/gossip_pb.ts';
+import { within } from '../transport/within.fixture.ts';
 import { readNodeEnvironment } from './environment.ts';
 import { type ServedNode, type ServeOptions, serveNode } from './serve-node.ts';
 
@@ -100,7 +100,7 @@ export async function withPeer(
 
 /** For tests: starts `gossip node` in a separate process, on the same runtime as the tests. */
 export function startNode(variables: Readonly<Record<string, string>>, ...flags: string[]) {
-  const program = fileURLToPath(new URL('../../../../bin/gossip.js', import.meta.url));
+  const program = fileURLToPath(new URL('../../../bin/gossip.js', import.meta.url));
   const runtime = 'Deno' in globalThis ? ['run', '-A'] : [];
   const { ALGORITHM, NEIGHBORS, HOSTNAME, ...others } = process.env;
   const child = spawn(process.execPath, [...runtime, program, 'node', ...flags], {

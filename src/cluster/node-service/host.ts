@@ -1,6 +1,6 @@
 import { Code, ConnectError } from '@connectrpc/connect';
-import type { Log } from '../../http/index.ts';
-import type { Address } from '../../transport/address.ts';
+import type { Log } from '../http/index.ts';
+import type { Address } from '../transport/address.ts';
 import type { PublishedNode } from './node.ts';
 import { type Counters, createCounters, exchangeWith } from './peer.ts';
 
