@@ -16,6 +16,7 @@ import { build, type Metafile, type Plugin } from 'esbuild';
 import { build as buildWebUi } from 'vite';
 import manifest from './package.json' with { type: 'json' };
 import { buildLibrary, EXPORTS, errorsOfLibrary, NODE_ONLY, OUTPUT } from './scripts/library.ts';
+import { BUILTIN_FOLDER, findBuiltinNames } from './src/simulation/plugins/builtin-folder.ts';
 
 const DIST = 'dist';
 const { '#cli': CLI, '#host': HOST } = manifest.imports;
@@ -117,6 +118,8 @@ const bundleGrpcExporter: Plugin = {
 const { external } = parseArgs({ options: { external: { type: 'boolean' } } }).values;
 process.chdir(import.meta.dirname);
 await rm(DIST, { recursive: true, force: true });
+// Bundles have only the strategies of the generated list, so update it.
+await import('./scripts/strategies.ts');
 
 const hostModules = await bundle([HOST]);
 if (hostModules.some((path) => path.includes('/@kubernetes/'))) {
@@ -128,7 +131,7 @@ const modules = [
   ...hostModules,
   ...(await bundle(['src/base/runtime/program-files.ts', ...globSync('src/**/*.worker.ts')])),
   // The CLI has its own copy of the strategies. These files exist for the public field LoadedStrategy.file.
-  ...(await bundle(globSync('src/model/strategies/builtin/*.ts'))),
+  ...(await bundle(findBuiltinNames().map((name) => `${BUILTIN_FOLDER}/${name}.ts`))),
   ...(await bundle(NODE_ONLY, errorsOfLibrary)),
   ...(await buildLibrary(DIST)),
 ];

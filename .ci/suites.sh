@@ -207,7 +207,7 @@ generated_is_fresh() {
   # Uses another folder, because other checks import the code in src/base/gen at the same time.
   buf generate --output "$work/generated" && node scripts/kernel.ts "$work/generated/src/base/gen" &&
     diff -r "$work/generated/src/base/gen" src/base/gen && node scripts/options.ts --check &&
-    node scripts/reference/write.ts --check
+    node scripts/strategies.ts --check && node scripts/reference/write.ts --check
 }
 
 workflows_are_valid() {

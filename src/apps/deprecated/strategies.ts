@@ -61,7 +61,7 @@ export {
  * because they may learn during a run. They would fail if an older program passed them a view object that it
  * constructed itself.
  */
-const NEWER_STRATEGIES: readonly string[] = Object.keys(STRATEGY.builtin).slice(10);
+const NEWER_STRATEGIES: readonly string[] = Object.keys(files.STRATEGY_FILE.builtin).slice(10);
 
 /**
  * The expected SHA-256 of a file. A number is accepted but ignored, because `files.map(load)` passes the array index as

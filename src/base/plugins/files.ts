@@ -9,6 +9,7 @@ import { toRecord } from '../schema/record.ts';
 import { type ExpectedCode, findMismatch, fingerprint } from './hashes.ts';
 import { checkSameFile, findProgramFiles, isModuleFile } from './named-programs.ts';
 import {
+  type BuiltinCode,
   createRegistry,
   type Plugin,
   type PluginKind,
@@ -26,8 +27,8 @@ import { PROVIDED_MODULE, readSources, type Sources } from './sources.ts';
  *
  * @param programs the paths of further plugins: WebAssembly modules, and executables, which run without a sandbox
  */
-export function openRegistry<Code>(
-  kind: PluginKind<Code>,
+export function openRegistry<Code extends object>(
+  kind: PluginKind<Code, BuiltinCode<Code>>,
   directories: readonly string[],
   fileOfBuiltin?: (name: string) => string,
   programs: readonly string[] = [],

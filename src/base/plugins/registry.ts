@@ -45,6 +45,9 @@ export interface PluginKind<Code, Builtin = Code> {
   whyReserved?(name: string): string | null;
 }
 
+/** A built-in plugin, or a function that loads it when it is needed. */
+export type BuiltinCode<Code> = Code | (() => Promise<Code>);
+
 /** The loaded code of a plugin, together with its file and hashes. */
 export interface Plugin<Code> extends CodeHashes {
   readonly code: Code;
@@ -98,8 +101,8 @@ export interface Registry<Loaded> {
  *
  * @param fileOfBuiltin returns the `Plugin.file` of a built-in plugin. Defaults to the plugin's name
  */
-export function createRegistry<Code>(
-  { noun, builtin, meant }: PluginKind<Code>,
+export function createRegistry<Code extends object>(
+  { noun, builtin, meant }: PluginKind<Code, BuiltinCode<Code>>,
   custom: ReadonlyMap<string, PluginSource<Code>> = new Map(),
   fileOfBuiltin = (name: string) => name,
 ): Registry<Plugin<Code>> {
@@ -126,7 +129,8 @@ export function createRegistry<Code>(
           `${name} is a built-in ${noun}, but a custom file with SHA-256 ${sha256} is expected`,
         );
       }
-      return { code: builtin[name], file, sha256: null };
+      const code = builtin[name];
+      return { code: typeof code === 'function' ? await code() : code, file, sha256: null };
     },
   };
 }
@@ -140,7 +144,7 @@ const NO_FILE = '';
  * @param option the name of the option that holds the plugins, for messages
  * @throws GossipError `input` if a name or a shape is invalid
  */
-export function registryOfValues<Code>(
+export function registryOfValues<Code extends object>(
   kind: PluginKind<Code>,
   option: string,
   values: Iterable<readonly [name: string, code: Code]>,

@@ -8,16 +8,19 @@ import {
 } from '../../base/plugins/registry.ts';
 import type { MemoryKind } from '../index.ts';
 import { createProtocols, type Protocols } from '../protocols/protocols.ts';
-import { BUILTIN_STRATEGIES } from './builtin-strategies.ts';
+import { BUILTIN_STRATEGIES } from './builtin-strategies.gen.ts';
 import { isBaseName, listAlgorithmNames, parseAlgorithmName, quoted } from './name.ts';
 import { strategyShape } from './shape.ts';
 import type { ParameterSchema, Strategy } from './strategy.ts';
+
+const BUILTIN_NAMES = Object.keys(BUILTIN_STRATEGIES);
 
 /** The plugin definition for strategies. */
 export const STRATEGY: PluginKind<Strategy> = {
   noun: 'strategy',
   builtin: BUILTIN_STRATEGIES,
-  replaceable: ['edge_weighted'],
+  // edge_weighted and every strategy after it, so that a new file never breaks a user's strategy of the same name.
+  replaceable: BUILTIN_NAMES.slice(BUILTIN_NAMES.indexOf('edge_weighted')),
   shape: strategyShape,
   isName: isBaseName,
   nameRule:

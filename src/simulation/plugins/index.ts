@@ -2,12 +2,14 @@
 import { parse } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { checkPluginFile, loadPluginFile, openRegistry } from '../../base/plugins/index.ts';
-import { createRegistry } from '../../base/plugins/registry.ts';
+import { type BuiltinCode, createRegistry, type PluginKind } from '../../base/plugins/registry.ts';
 import { resolveProgramModule } from '../../base/runtime/program-files.ts';
 import { createProtocols, PROTOCOL, type Protocols } from '../../model/protocols/protocols.ts';
 import type { NodeCode } from '../../model/setup.ts';
 import { createStrategies, STRATEGY, type Strategies } from '../../model/strategies/algorithms.ts';
 import type { StrategyFinding } from '../../model/strategies/conformance.ts';
+import type { Strategy } from '../../model/strategies/strategy.ts';
+import { BUILTIN_FOLDER, findBuiltinNames } from './builtin-folder.ts';
 import type { ProtocolFinding } from './exchange-check.ts';
 import type { TimedFinding } from './timed-check.ts';
 
@@ -31,14 +33,32 @@ export function openProtocols(
   return createProtocols(openRegistry(PROTOCOL_FILE, directories, undefined, programs));
 }
 
+function fileOfBuiltin(name: string): string {
+  return fileURLToPath(resolveProgramModule(`${BUILTIN_FOLDER}/${name}`));
+}
+
+const unlisted = findBuiltinNames().filter((name) => !Object.hasOwn(STRATEGY.builtin, name));
+const loaders = unlisted.map((name) => [
+  name,
+  async () => (await loadPluginFile(STRATEGY, fileOfBuiltin(name))).code,
+]);
+
+/**
+ * Strategies as files. A file in the built-in folder that the generated list still lacks is built in too, so its
+ * simulations have the same ids before and after `npm run generate`.
+ */
+export const STRATEGY_FILE: PluginKind<Strategy, BuiltinCode<Strategy>> = {
+  ...STRATEGY,
+  builtin: { ...STRATEGY.builtin, ...Object.fromEntries(loaders) },
+  replaceable: [...STRATEGY.replaceable!, ...unlisted],
+};
+
 /** Finds the built-in strategies and those in these folders. Throws the errors of openRegistry. */
 export function openStrategies(
   directories: readonly string[] = [],
   protocols?: Protocols,
 ): Strategies {
-  const fileOfBuiltin = (name: string) =>
-    fileURLToPath(resolveProgramModule(`src/model/strategies/builtin/${name}`));
-  return createStrategies(openRegistry(STRATEGY, directories, fileOfBuiltin), protocols);
+  return createStrategies(openRegistry(STRATEGY_FILE, directories, fileOfBuiltin), protocols);
 }
 
 /** The folders with custom code that the user running this process has specified. */

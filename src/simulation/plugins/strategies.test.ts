@@ -1,8 +1,7 @@
 import { createHash } from 'node:crypto';
-import { mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join, parse } from 'node:path';
-import { pathToFileURL } from 'node:url';
+import { join } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { GossipError } from '../../base/errors/errors.ts';
@@ -49,16 +48,6 @@ test('loads a built-in algorithm', async () => {
   const plain = await openStrategies().load('weighted_factor');
   assert.is(plain.strategy, loaded.strategy);
   assert.equal(Object.keys(plain.parameters), ['factor', 'favor']);
-});
-
-test('lists every file in builtin/ under its name', async () => {
-  const { fileOf, names, load } = openStrategies();
-  for (const entry of readdirSync(dirname(fileOf('default')))) {
-    const { name } = parse(entry);
-    assert.ok(names().includes(name), `add ${name} to BUILTIN_STRATEGIES`);
-    const { strategy, file } = await load(name);
-    assert.is(strategy, (await import(pathToFileURL(file).href)).default, name);
-  }
 });
 
 test("loads .ts, .js and .mjs files from a user's folder", async ({ directory }) => {

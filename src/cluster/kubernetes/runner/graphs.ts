@@ -11,11 +11,11 @@ import {
 } from '../../../graph/formats/index.ts';
 import { readChunksFromBytes } from '../../../graph/formats/read-chunks.ts';
 import { type GraphSource, useAttributes } from '../../../graph/index.ts';
-import { BUILTIN_STRATEGIES } from '../../../model/strategies/builtin-strategies.ts';
-import { parseAlgorithmName } from '../../../model/strategies/index.ts';
+import type { Strategy } from '../../../model/strategies/index.ts';
 import { namedAttributes } from '../../../simulation/plan/graphs/node-attributes.ts';
 import { type Assignment, prepareSimulatedGraph } from '../../../simulation/plan/index.ts';
 import { latencyAttributes } from '../../../simulation/plan/latency/latency.ts';
+import { openStrategies } from '../../../simulation/plugins/index.ts';
 import type { Storage } from '../../../simulation/storage/index.ts';
 
 /** Reads a Graph resource from the API server. */
@@ -37,7 +37,10 @@ export async function readAssignedGraphs(
   // Compute the graph's hash in the same way as the operator. The operator's hash includes the graph attributes that
   // the Simulation uses. It leaves out attributes that only a custom strategy declares, because the operator never
   // loads custom code.
-  const strategy = BUILTIN_STRATEGIES[parseAlgorithmName(spec.algorithm).base] ?? {};
+  const builtin = openStrategies();
+  const strategy: Partial<Strategy> = builtin.names().includes(spec.algorithm)
+    ? (await builtin.load(spec.algorithm)).strategy
+    : {};
   const used = {
     usedAttributes: namedAttributes(spec, strategy).map(({ name }) => name),
     usedEdgeAttributes: strategy.edgeAttributes,

@@ -1,0 +1,48 @@
+/**
+ * Writes the list of built-in strategies from their folder, for code that cannot read folders: bundles, the library and
+ * browsers. `npm run generate` and the builds run it. With --check, fails if the list is out of date.
+ */
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { findBuiltinNames } from '../src/simulation/plugins/builtin-folder.ts';
+
+const PATH = 'src/model/strategies/builtin-strategies.gen.ts';
+
+/** These keep their released order, which shows in JSON. Other strategies need no entry: they follow alphabetically. */
+const FIRST = [
+  'default',
+  'weighted_factor',
+  'community_probabilities',
+  'betweenness_weighted',
+  'eigenvector_weighted',
+  'hub_score_weighted',
+  'betweenness_community_probabilities',
+  'eigenvector_community_probabilities',
+  'hub_score_community_probabilities',
+  'community_based',
+  'community_label_propagation',
+  'edge_weighted',
+];
+
+const names = [...new Set([...FIRST, ...findBuiltinNames()])];
+// The suffix makes an identifier of a reserved word, such as `default`.
+const imports = names.map((name) => `import ${name}_strategy from './builtin/${name}.ts';`);
+const entries = names.map((name) => `  ${name}: ${name}_strategy,`);
+const text = `// Generated from the files in builtin/ by \`npm run generate\`. Do not edit.
+
+${imports.join('\n')}
+import type { Strategy } from './strategy.ts';
+
+/** The built-in strategies, in display order. Each key is the name of the strategy's file in builtin/. */
+export const BUILTIN_STRATEGIES: Readonly<Record<string, Strategy>> = {
+${entries.join('\n')}
+};
+`;
+
+const file = new URL(`../${PATH}`, import.meta.url);
+// A current list is left alone, because tests may import it during a build.
+if (!existsSync(file) || readFileSync(file, 'utf8') !== text) {
+  if (process.argv.includes('--check')) {
+    console.error(`${PATH} is out of date: run npm run generate`);
+    process.exitCode = 1;
+  } else writeFileSync(file, text);
+}
