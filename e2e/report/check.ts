@@ -67,10 +67,11 @@ try {
   await look(browser, timed, 'timed');
 
   const large = join(folder, 'many.html');
-  // Generated graphs have no weights.
-  const algorithms = openStrategies()
-    .names()
-    .filter((name) => !name.startsWith('edge_weighted'));
+  // Generated graphs have no attributes, such as edge weights.
+  const { names, load } = openStrategies();
+  const algorithms = (await Promise.all(names().map((name) => load(name))))
+    .filter(({ strategy }) => !strategy.attributes && !strategy.edgeAttributes)
+    .map(({ name }) => name);
   const many = ['--algorithm', algorithms.join(','), '--name', 'many'];
   many.push('--favor', 'inside', '--factor', '1.5,3');
   await gossip('compare', graphs, ...many, ...seeded, '30', '--report', large);

@@ -1,4 +1,6 @@
 import { shellWord, toFlag } from '../../../../base/errors/index.ts';
+import { BUILTIN_STRATEGIES } from '../../../../model/strategies/builtin-strategies.gen.ts';
+import { parseAlgorithmName } from '../../../../model/strategies/name.ts';
 import { strategiesWith } from '../../../library/plugins.ts';
 import { nameText } from '../simulation-titles.ts';
 import type { ExperimentChoices, GraphChoices } from './experiment.ts';
@@ -67,13 +69,19 @@ export const PROBLEMS = {
 export const STRATEGIES: Readonly<Record<string, { readonly title: string }>> = Object.fromEntries(
   strategiesWith({})
     .names()
-    // Omit this strategy. Its configuration contains the functions that implement its learning, and the worker cannot
-    // send functions to the main thread.
-    .filter((name) => !name.startsWith('community_label_propagation'))
-    // Omit the strategies that use edge weights, because generated graphs have none.
-    .filter((name) => !name.startsWith('edge_weighted'))
+    .filter(isOffered)
     .map((name) => [name, { title: nameText(name) }]),
 );
+
+/**
+ * Checks whether the playground can run an algorithm. The configuration of one that learns contains functions, which the
+ * worker cannot send to the main thread. Generated graphs have no attributes, such as edge weights.
+ */
+function isOffered(name: string): boolean {
+  const { learning, attributes, edgeAttributes } =
+    BUILTIN_STRATEGIES[parseAlgorithmName(name).base];
+  return learning === undefined && attributes === undefined && edgeAttributes === undefined;
+}
 
 /** Returns the shell commands that reproduce an experiment. Its sides may differ only in their algorithm. */
 export function formatCommands({ graph, sides }: ExperimentChoices): string {
