@@ -12,6 +12,7 @@ suite_bench-memory() {
   measure 'the SI process beside EoN and NDlib' npm run --silent bench -- --spreading
   measure 'ten million nodes' npm run --silent bench -- --large
   measure 'whole commands, with and without the kernel' node bench/commands.ts
+  measure 'measures of graphs beside graphology-metrics' node bench/graphology-metrics.ts
 }
 
 suite bench-sockets long 45 '' 'exchanges over TCP, silent connections, half an hour of runs'
