@@ -82,11 +82,6 @@ testInTime('process: bad input ends it with 2 and a sentence', async () => {
       /^gossip: cannot listen on 127.0.0.1, port \d+: .*--port/,
     ],
     [NODE, at({ '--port': '0', '--peer-port': port }), /^gossip: cannot listen .*--peer-port/],
-    [
-      { ...NODE, HOSTNAME: 'no-such-name.invalid', NODE_INDEX: '1' },
-      ['--port', '0', '--peer-port', '0'],
-      /^gossip: HOSTNAME no-such-name.invalid does not resolve/,
-    ],
     [NODE, [...HERE, '--allow-origin', 'localhost'], /--allow-origin .* It must be an origin/],
     [NODE, ['--port', '65536'], /--port .* It must be an integer from 0 to 65535/],
   ];

@@ -204,6 +204,9 @@ const latency = withUnit((text, reject) => {
   return [...new Set([low, high])].map((end) => amountText(end, 'duration')).join('..');
 });
 
+/** The number of runs if only flags or options define a simulation. */
+export const DEFAULT_REPETITIONS = 30;
+
 /**
  * The default number of repetitions of a live simulation. It is low because live runs take real time. It cannot be
  * lower, because confidence intervals need at least this many runs.

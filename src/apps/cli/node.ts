@@ -3,7 +3,7 @@ import { inputError } from '../../base/errors/index.ts';
 import { VERSION } from '../../base/runtime/index.ts';
 import { serveHost } from '../../cluster/host/server/serve-host.ts';
 import { jsonLog } from '../../cluster/http/index.ts';
-import { isLoopback } from '../../cluster/transport/address.ts';
+import { isLoopback, isOrigin } from '../../cluster/transport/address.ts';
 import type { NodeCode } from '../../model/setup.ts';
 import {
   type CodeFlags,
@@ -22,6 +22,12 @@ const HOST_PORT = 50051;
 const HOST_PEER_PORT = 50052;
 /** Maximum time for a graceful shutdown, in milliseconds. */
 const STOP_DEADLINE_MS = 1500;
+/** The flags that override options of a node service. */
+const NODE_FLAGS: Readonly<Record<string, string>> = {
+  port: '--port',
+  peerPort: '--peer-port',
+  peerHost: '--host',
+};
 
 interface NodeFlags extends TlsFlags, CodeFlags {
   readonly withParent?: boolean;
@@ -35,14 +41,14 @@ interface NodeFlags extends TlsFlags, CodeFlags {
 
 /**
  * Creates the command `gossip node`. It normally starts a host that a runner configures. Depending on the environment,
- * it instead starts a single node that is compatible with the original Python implementation.
+ * it instead starts a node service.
  */
 export function nodeCommand(done: (code: number) => void): Command {
   const port = integerFlag(0, 65535);
   const command = new DocumentedCommand('node')
-    .summary('start a host process for a runner to use')
+    .summary('start a node service, or a host for a runner to use')
     .description(
-      'start a host, which is a process that runs some of the nodes of a simulation; a runner assigns nodes to the host (see gossip runner --hosts)\n\nIf the environment variables of the original Python implementation are set (HOSTNAME, NEIGHBORS, ALGORITHM …), this command instead starts the single node that these variables describe. That node listens for the runner on GRPC_PORT (default: 50051), on all addresses. It listens for exchanges with other nodes on PEER_PORT (default: 90), on the address of HOSTNAME.',
+      'start a node service or a host\n\nIf the environment variables HOSTNAME and NEIGHBORS are set, this command starts the node service that they describe: a single node, with the ports GRPC_PORT and PEER_PORT (see docs/guides/node-service.md). Otherwise it starts a host, which is a process that runs the nodes that a runner assigns to it (see gossip runner --hosts). The defaults below are those of a host.',
     )
     .option(
       '--port <n>',
@@ -78,7 +84,7 @@ async function serve(flags: NodeFlags): Promise<number> {
   signal.addEventListener('abort', () => interrupted.resolve(exitCodeOf(signal)));
   let code: number;
   try {
-    const node = isPublishedNode() ? await publishedNode(flags) : await host(flags);
+    const node = isNodeService() ? await nodeService(flags) : await host(flags);
     code = await Promise.race([node.stopped.then(() => 0), interrupted.promise]);
     // Shutdown has begun. Stop listening to standard input, so that the process does not exit with code 1 if the parent
     // closes that stream now.
@@ -92,28 +98,37 @@ async function serve(flags: NodeFlags): Promise<number> {
   return code;
 }
 
-/**
- * Returns whether the environment configures a node as in the original Python implementation. Otherwise, this process
- * is a host that a runner configures.
- */
-function isPublishedNode(): boolean {
+/** Returns whether the environment describes a node service. Otherwise, this process is a host that a runner configures. */
+function isNodeService(): boolean {
   return process.env.ALGORITHM !== undefined || process.env.NEIGHBORS !== undefined;
 }
 
-async function publishedNode({ allowOrigin: allowOrigins, ...flags }: NodeFlags) {
-  if (flags.tlsCert ?? flags.tlsKey ?? flags.tlsCa) {
+async function nodeService(flags: NodeFlags) {
+  const cause = 'ALGORITHM or NEIGHBORS is set, so this process is a node service';
+  if (flags.tlsCert ?? flags.tlsKey ?? flags.tlsCa)
     throw inputError(
-      'ALGORITHM or NEIGHBORS is set, so this process acts as a node of the original Python implementation, which does not support TLS: remove --tls-cert, --tls-key and --tls-ca',
+      `${cause}, which does not support TLS: remove --tls-cert, --tls-key and --tls-ca`,
     );
-  }
   const [flag] = codeArguments(flags);
   if (flag !== undefined) {
     throw inputError(
-      `ALGORITHM or NEIGHBORS is set, so this process acts as a node of the original Python implementation, which does not support ${flag}: to load custom strategies, set STRATEGY_DIR instead`,
+      `${cause}, which does not support ${flag}: to load custom strategies, set STRATEGY_DIR instead`,
     );
   }
-  const { readNodeEnvironment, serveNode } = await import('../../cluster/node-service/index.ts');
-  return serveNode(readNodeEnvironment(process.env), { ...flags, allowOrigins, log: jsonLog });
+  const { readNodeOptions, serveNode } = await import('../../cluster/node-service/index.ts');
+  const options = readNodeOptions(process.env);
+  return serveNode(
+    {
+      ...options,
+      port: flags.port ?? options.port,
+      peerPort: flags.peerPort ?? options.peerPort,
+      peerHost: flags.host ?? options.peerHost,
+      allowOrigins: flags.allowOrigin ?? options.allowOrigins,
+      nameOption: (option) =>
+        [options.nameOption!(option), NODE_FLAGS[option] ?? []].flat().join(' or '),
+    },
+    flags.host,
+  );
 }
 
 async function host(flags: NodeFlags) {
@@ -163,8 +178,7 @@ function exitWithParent(): void {
 }
 
 function parseOriginFlag(text: string, before: string[] = []): string[] {
-  const origin = URL.canParse(text) ? new URL(text).origin : null;
-  if (origin !== text) {
+  if (!isOrigin(text)) {
     throw new InvalidArgumentError('It must be an origin, such as http://localhost:8080.');
   }
   return [...before, text];

@@ -1,8 +1,5 @@
-import {
-  readNodeEnvironment,
-  type ServedNode,
-  serveNode,
-} from '../../cluster/node-service/index.ts';
+import type { ServedNode } from '../../cluster/node-service/index.ts';
+import { serveTestNode } from '../../cluster/node-service/served-node.fixture.ts';
 import { contentHash } from '../../graph/content-hash.ts';
 import { type Graph, numberOf } from '../../graph/graph.ts';
 
@@ -35,13 +32,10 @@ export async function withPublishedNodes(
         ...environment,
       };
       const options = {
-        port: 0,
-        peerPort: 0,
-        host: '127.0.0.1',
         addressOf: (peer: string) => ({ host: '127.0.0.1', port: served.get(peer)!.peerPort }),
         log: (message: string) => said.push(message),
       };
-      served.set(HOSTNAME, await serveNode(readNodeEnvironment(variables), options));
+      served.set(HOSTNAME, await serveTestNode(variables, options));
     }
     const nodes = names.map((name) => `${name}=127.0.0.1:${served.get(name)!.port}`);
     const left = Promise.all([...served.values()].map(({ stopped }) => stopped));

@@ -27,25 +27,6 @@ export function integerText(minimum: number, maximum: number) {
   };
 }
 
-/** Parses a comma-separated list of node names. Duplicates are rejected, and whitespace around names is ignored. */
-export function nameList(text: string, context: z.RefinementCtx): string[] {
-  const names = text.split(',').map((name) => name.trim());
-  const invalid = names.find((name) => !isName(name));
-  if (invalid !== undefined) {
-    context.addIssue(
-      `contains ${quoteInput(invalid)}: the variable must be a list of node names, separated by commas`,
-    );
-    return z.NEVER;
-  }
-  const seen = new Set<string>();
-  const duplicate = names.find((name) => seen.size === seen.add(name).size);
-  if (duplicate !== undefined) {
-    context.addIssue(`lists ${quoteInput(duplicate)} twice: it must name each neighbor once`);
-    return z.NEVER;
-  }
-  return names;
-}
-
 /** Checks whether a string is a valid node name: a host name or address of at most 253 characters, without a colon. */
 export function isName(text: string): boolean {
   return /^[A-Za-z0-9]([A-Za-z0-9._-]{0,251}[A-Za-z0-9])?$/.test(text);
@@ -75,7 +56,7 @@ export function numberList(what: string, isValid: (value: number) => boolean) {
 }
 
 /** Parses a decimal number in Python's notation; returns NaN if it is invalid. */
-function parseDecimal(text: string): number {
+export function parseDecimal(text: string): number {
   return /^[+-]?(\d+\.?\d*|\.\d+)(e[+-]?\d+)?$/i.test(text.trim()) ? Number(text) : Number.NaN;
 }
 

@@ -1,8 +1,8 @@
 export {
   integerText,
   isName,
-  nameList,
   numberList,
+  parseDecimal,
   quoteInput,
   rejectText,
   required,

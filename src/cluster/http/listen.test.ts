@@ -4,7 +4,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { HELD, withHeldTimers } from '../../base/runtime/clocks.fixture.ts';
 import { testInTime } from '../node-service/served-node.fixture.ts';
-import { listenOn, resolveHost } from './listen.ts';
+import { listenOn } from './listen.ts';
 import { throttleLog } from './log.ts';
 import { silentConnections } from './silent-connections.ts';
 
@@ -40,14 +40,6 @@ testInTime('listen: reports a missing privilege', async () => {
     return server;
   }) as typeof server.listen;
   assert.match(await refusal(undefined, 90, server), /^cannot listen on port 90: .* privilege/);
-});
-
-testInTime('listen: resolves names', async () => {
-  assert.is(await resolveHost('127.0.0.1', 'HOSTNAME'), '127.0.0.1');
-  const message = await resolveHost('no-such-name.invalid', 'HOSTNAME').catch(
-    (error) => error.message,
-  );
-  assert.match(message, /^HOSTNAME no-such-name\.invalid does not resolve to an address/);
 });
 
 /** Opens connections one after the other. Each sends its text, or nothing. */

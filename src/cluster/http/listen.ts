@@ -1,4 +1,3 @@
-import { lookup } from 'node:dns/promises';
 import type { Server } from 'node:net';
 import { inputError } from '../../base/errors/index.ts';
 
@@ -14,16 +13,18 @@ export interface Listening {
  * Starts listening, and returns the port.
  *
  * @param setting the flag or variable that sets the port, for messages
+ * @param hostSetting the same for the address
  * @throws GossipError `input` if the address does not belong to this machine, is in use, or requires a privilege
  */
 export function listenOn(
   server: Server,
   { host, port }: Listening,
   setting: string,
+  hostSetting = '--host',
 ): Promise<number> {
   return new Promise((resolve, reject) => {
     const onError = (error: NodeJS.ErrnoException) => {
-      reject(inputError(listenProblem(error, host, port, setting), { cause: error }));
+      reject(inputError(listenProblem(error, host, port, setting, hostSetting), { cause: error }));
     };
     server.once('error', onError);
     server.listen({ port, host, backlog: 4096 }, () => {
@@ -39,6 +40,7 @@ function listenProblem(
   host: string | undefined,
   port: number,
   setting: string,
+  hostSetting: string,
 ): string {
   const where = host === undefined ? `port ${port}` : `${host}, port ${port}`;
   switch (error.code) {
@@ -49,25 +51,8 @@ function listenProblem(
       return `cannot listen on ${where}: ports below 1024 need a privilege (root, or CAP_NET_BIND_SERVICE); grant the privilege, or choose port 1024 or higher (${setting})`;
     case 'EADDRNOTAVAIL':
     case 'EINVAL': // Deno's code for the same error
-      return `cannot listen on ${where}: the address does not belong to this machine; choose one of this machine's addresses (--host)`;
+      return `cannot listen on ${where}: the address does not belong to this machine; choose one of this machine's addresses (${hostSetting})`;
     default:
       return `cannot listen on ${where}: ${error.message}`;
-  }
-}
-
-/**
- * Resolves a host name to an IPv4 address.
- *
- * @param what the flag or variable that the name came from, for messages
- * @throws GossipError `input` if the name does not resolve
- */
-export async function resolveHost(host: string, what: string): Promise<string> {
-  try {
-    return (await lookup(host, { family: 4 })).address;
-  } catch (cause) {
-    throw inputError(
-      `${what} ${host} does not resolve to an address (${(cause as Error).message}): it must be a name or an address of this machine`,
-      { cause },
-    );
   }
 }

@@ -3,8 +3,8 @@ import type { ConnectRouter } from '@connectrpc/connect';
 /** The data behind a service's /healthz and /metrics endpoints. */
 export interface PageSource {
   isServing(): boolean;
-  /** Returns the metrics in the text format of Prometheus. */
-  metrics(): Promise<string>;
+  /** Returns the metrics in the text format of Prometheus. If absent, there is no /metrics. */
+  metrics?(): Promise<string>;
 }
 
 /** A response to a GET request. */
@@ -18,6 +18,9 @@ export interface Page {
 export function textPage(body: string, status = 200): Page {
   return { status, type: 'text/plain; charset=utf-8', body };
 }
+
+/** The response for an unknown path. */
+export const NOT_FOUND = textPage('not found\n', 404);
 
 /** Returns a response with metrics in the Prometheus text format. */
 export function metricsPage(body: string): Page {
@@ -35,7 +38,7 @@ export async function page(path: string, source: PageSource): Promise<Page | nul
     case '/healthz':
       return healthPage(source.isServing());
     case '/metrics':
-      return metricsPage(await source.metrics());
+      return source.metrics ? metricsPage(await source.metrics()) : null;
     default:
       return null;
   }

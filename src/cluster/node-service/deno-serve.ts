@@ -1,26 +1,49 @@
 /*
- * Exposes a node as a fetch handler for Deno. The node is configured through environment variables. Start it with
- * `deno serve --port 50051 src/cluster/node-service/deno-serve.ts`. As with `gossip node`, the StopApplication RPC
- * exits the process.
+ * The node that the environment variables describe, as a fetch handler for Deno:
+ *
+ *   deno serve --allow-env --allow-net --port 50051 src/cluster/node-service/deno-serve.ts
+ *
+ * STRATEGY_DIR also needs --allow-read. SIGINT, SIGTERM and StopApplication finish the exchanges in flight, and exit
+ * with 0.
  */
 import process from 'node:process';
-import { fetchHandler } from '../http/connect/index.ts';
-import { jsonLog } from '../http/index.ts';
-import { readNodeEnvironment } from './environment.ts';
-import { hostWithPeers } from './serve-node.ts';
-import { publishedSite } from './site.ts';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { GossipError } from '../../base/errors/index.ts';
+import { readNodeOptions } from './environment.ts';
+import { NODE_PLATFORM } from './node-platform.ts';
+import { createService } from './service.ts';
 
-/**
- * How long to wait before exiting, in milliseconds, so that the response to StopApplication can be sent. A fixed delay
- * is needed because no event signals that the response has been sent.
- */
-const EXIT_DELAY_MS = 200;
+/** How long the last responses may take before the process exits, in milliseconds. */
+const DRAIN_DEADLINE = 2000;
 
-const { host, peers } = await hostWithPeers(readNodeEnvironment(process.env), { log: jsonLog });
+/** The responses that Deno has not sent completely. */
+const pending = new Set<Promise<unknown>>();
 
-async function stop(): Promise<void> {
-  await Promise.all([host.stop(), peers.close()]);
-  setTimeout(() => process.exit(0), EXIT_DELAY_MS);
+/** The node's options, and its handler. */
+export const { options, service } = await start().catch((error) => {
+  if (!(error instanceof GossipError)) throw error;
+  console.error(`gossip: ${error.message}`);
+  process.exit(2);
+});
+
+async function start() {
+  const options = readNodeOptions(process.env);
+  const service = await createService({ ...options, onStop: stop }, NODE_PLATFORM);
+  process.on('SIGINT', stop).on('SIGTERM', stop);
+  return { options, service };
 }
 
-export default { fetch: fetchHandler(publishedSite(host, () => void stop())) };
+async function stop(): Promise<never> {
+  await service.close();
+  await Promise.race([Promise.all(pending), sleep(DRAIN_DEADLINE)]);
+  process.exit(0);
+}
+
+export default {
+  fetch(request: Request, info?: { readonly completed: Promise<void> }): Promise<Response> {
+    const forget = (): boolean => pending.delete(sent);
+    const sent = Promise.resolve(info?.completed).then(forget, forget);
+    pending.add(sent);
+    return service.fetch(request);
+  },
+};

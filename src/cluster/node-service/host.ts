@@ -1,18 +1,42 @@
 import { Code, ConnectError } from '@connectrpc/connect';
-import type { Log } from '../http/index.ts';
-import type { Address } from '../transport/address.ts';
-import type { PublishedNode } from './node.ts';
-import { type Counters, createCounters, exchangeWith } from './peer.ts';
+import { quoteInput } from '../../base/schema/index.ts';
+import { throttleLog } from '../http/log.ts';
+import type { GossipNode, SimulationSettings } from './node.ts';
+import type { NodeSettings } from './settings.ts';
+import {
+  isPeerMessage,
+  type PeerMessage,
+  type PeerReply,
+  type PeerTransport,
+} from './transport.ts';
+
+/** The number of exchanges since the host started, by outcome. */
+interface Counters {
+  /** Exchanges that this node initiated and completed. */
+  initiated: number;
+  /** Exchanges that another node initiated and this node answered. */
+  answered: number;
+  /** Exchanges that this node initiated, but whose partner did not read the message, so nothing changed. */
+  unreachable: number;
+  /** Exchanges that this node initiated without learning whether the partner took part. */
+  lost: number;
+  /** Invalid messages from peers. */
+  refused: number;
+}
 
 /**
- * Wraps a node and executes its runner's calls one at a time. Methods throw `ConnectError`s, which are sent to the
- * runner.
+ * Connects a node to its transport, and executes its runner's calls one at a time. Methods throw `ConnectError`s, which
+ * are sent to the runner.
  */
-export interface PublishedHost {
-  readonly node: PublishedNode;
+export interface NodeHost {
+  readonly node: GossipNode;
   readonly counters: Counters;
   /** Aborts as soon as the host begins to stop. */
   readonly stopping: AbortSignal;
+  /** Describes the latest exchange of this run that failed or reached the wrong node. Empty if there was none. */
+  problem(): string;
+  /** Takes part in an exchange that another node initiated. Returns the reply, or null if the message is invalid. */
+  answer(message: unknown): PeerMessage | null;
   /**
    * Performs one exchange with a neighbor that the node picks. If the neighbor is unreachable, this is logged and
    * nothing changes. Throws `aborted` if the neighbor may have taken part but did not respond, and `unavailable` if the
@@ -21,6 +45,8 @@ export interface PublishedHost {
   gossip(): Promise<void>;
   /** Starts the next run. Throws `unavailable` if the host is stopping. */
   reset(): Promise<void>;
+  /** Begins a simulation. Throws `unavailable` if the host is stopping. */
+  configure(settings: SimulationSettings): Promise<void>;
   /** Rejects further calls, and resolves when the current call has finished. */
   stop(): Promise<void>;
 }
@@ -35,18 +61,16 @@ const MAX_CALLS = 1000;
  * nodes; otherwise, two nodes that contact each other at the same time would deadlock. Exchanges can therefore overlap,
  * unless the runner drives one node at a time. Overlapping exchanges do not affect the final values, because the
  * minimum of several values does not depend on their order.
- *
- * @param addressOf returns the address at which a node listens for its peers
- * @param deadline the deadline for one exchange, in milliseconds
  */
-export function createPublishedHost(
-  node: PublishedNode,
-  addressOf: (name: string) => Address,
-  deadline: number,
-  log: Log,
-): PublishedHost {
+export function createNodeHost(
+  node: GossipNode,
+  transport: PeerTransport,
+  { log, nameOption }: NodeSettings,
+): NodeHost {
   const stopping = new AbortController();
-  const counters = createCounters();
+  const counters: Counters = { initiated: 0, answered: 0, unreachable: 0, lost: 0, refused: 0 };
+  const logThrottled = throttleLog(log);
+  let problem = '';
   let calls = 0;
   let last: Promise<void> = Promise.resolve();
 
@@ -70,17 +94,32 @@ export function createPublishedHost(
     return done;
   }
 
+  /** Sends the node's message. A transport may be a user's, so what it throws or delivers is checked. */
+  async function send(partner: string): Promise<PeerReply> {
+    try {
+      const reply = await transport.exchange(partner, { name: node.name, value: node.value() });
+      if (reply.kind === 'unreachable' || reply.kind === 'lost' || isPeerMessage(reply.message))
+        return reply;
+      return { kind: 'lost', reason: 'its answer was not a name and an int32' };
+    } catch (error) {
+      return { kind: 'lost', reason: `${error}` };
+    }
+  }
+
   async function exchange(): Promise<void> {
     const partner = node.pick();
-    const message = () => ({ name: node.name, value: node.value() });
-    const reply = await exchangeWith(addressOf(partner), message, deadline);
+    const reply = await send(partner);
     if (reply.kind === 'reply') {
-      node.meet(partner, reply.message.value);
+      const { name, value } = reply.message;
+      node.meet(partner, value);
       counters.initiated++;
+      if (name !== partner)
+        problem = `${node.name} called ${partner}, but ${quoteInput(name)} answered: check the address of ${partner} in ${nameOption('neighbors')}`;
       return;
     }
     const { kind, reason } = reply;
     counters[kind]++;
+    problem = `${node.name} got no answer from ${partner}: ${reason}`;
     log(kind === 'lost' ? 'an exchange was lost' : 'a neighbor is unreachable', {
       partner,
       reason,
@@ -93,12 +132,33 @@ export function createPublishedHost(
     }
   }
 
+  async function beginRun(begin: () => void): Promise<void> {
+    await enqueue(() => {
+      problem = '';
+      begin();
+    });
+  }
+
   return {
     node,
     counters,
     stopping: stopping.signal,
+    problem: () => problem,
+    answer(message) {
+      if (!isPeerMessage(message)) {
+        counters.refused++;
+        return null;
+      }
+      if (!node.isNeighbor(message.name))
+        logThrottled(`answered an exchange from a node that is not in ${nameOption('neighbors')}`, {
+          partner: message.name,
+        });
+      counters.answered++;
+      return { name: node.name, value: node.meet(message.name, message.value) };
+    },
     gossip: async () => enqueue(exchange),
-    reset: async () => enqueue(() => node.reset()),
+    reset: () => beginRun(() => node.reset()),
+    configure: (settings) => beginRun(() => node.configure(settings)),
     stop() {
       stopping.abort();
       return last;

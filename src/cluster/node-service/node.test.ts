@@ -14,9 +14,8 @@ import { executions, type Measure } from '../../model/strategies/index.ts';
 import { createView } from '../../model/strategies/view.ts';
 import { weigh } from '../../model/strategies/weights.ts';
 import { openStrategies } from '../../simulation/plugins/index.ts';
-import { readNodeEnvironment } from './environment.ts';
-import { createPublishedNode, type PublishedNode } from './node.ts';
-import { NODE } from './served-node.fixture.ts';
+import type { GossipNode } from './node.ts';
+import { createTestNode, NODE } from './served-node.fixture.ts';
 
 const EXAMPLES = fileURLToPath(new URL('../../../examples/strategies', import.meta.url));
 const STRATEGIES = openStrategies([EXAMPLES]);
@@ -46,10 +45,10 @@ const VARIABLE: Readonly<Record<Measure, string>> = {
 };
 
 /** Creates the nodes of a graph from environment variables like those of the published operator. */
-async function nodesOf(graph: Graph, more: Record<string, string>): Promise<PublishedNode[]> {
+async function nodesOf(graph: Graph, more: Record<string, string>): Promise<GossipNode[]> {
   const { strategy } = await STRATEGIES.load(more.ALGORITHM);
   const { view, look } = createView(graph, { measures: strategy.measures }, measuresOf(graph));
-  const nodes: PublishedNode[] = [];
+  const nodes: GossipNode[] = [];
   for (let node = 0; node < graph.nodeCount; node++) {
     look(node);
     const neighbors = graph.neighbors.subarray(graph.offsets[node], graph.offsets[node + 1]);
@@ -74,7 +73,7 @@ async function nodesOf(graph: Graph, more: Record<string, string>): Promise<Publ
       ...Object.fromEntries(lists),
       ...more,
     };
-    nodes.push(await createPublishedNode(readNodeEnvironment(environment)));
+    nodes.push(await createTestNode(environment));
   }
   return nodes;
 }
@@ -139,39 +138,39 @@ const HUBS = graphFromEdges(
 for (const name of STRATEGIES.names()) {
   const { strategy } = await STRATEGIES.load(name);
   if (strategy.edgeAttributes !== undefined) {
-    test(`published node: rejects ${name}, which reads edge attributes`, async () => {
+    test(`node: rejects ${name}, which reads edge attributes`, async () => {
       const nodes = nodesOf(star(3), { ALGORITHM: name }).catch(({ message }) => message);
       assert.match(await nodes, 'reads attributes of nodes or edges');
     });
     continue;
   }
   if (strategy.learning !== undefined) {
-    test(`published node: rejects ${name}, which learns from exchanges`, async () => {
+    test(`node: rejects ${name}, which learns from exchanges`, async () => {
       const nodes = nodesOf(star(3), { ALGORITHM: name }).catch(({ message }) => message);
       assert.match(
         await nodes,
-        'learns from exchanges, which published nodes (nodes that speak the original Python protocol) cannot do',
+        'learns from exchanges, in which node services send only their values',
       );
     });
     continue;
   }
-  test(`published node: ${name} plays like a host in memory, over a sweep and all repetitions`, async () => {
+  test(`node: ${name} plays like a host in memory, over a sweep and all repetitions`, async () => {
     await compare(randomRegular(16, 5, sequence(deriveKey([5]))), name);
   });
 }
 
-test('published node: hubs play like hosts in memory', async () => {
+test('node: hubs play like hosts in memory', async () => {
   for (const name of ['default', 'default_memory', 'weighted_factor_complex_memory']) {
     await compare(HUBS, name);
     await compare(star(70), name);
   }
 });
 
-async function node(variables: Record<string, string>): Promise<PublishedNode> {
-  return createPublishedNode(readNodeEnvironment({ ...NODE, ...variables }));
+async function node(variables: Record<string, string>): Promise<GossipNode> {
+  return createTestNode({ ...NODE, ...variables });
 }
 
-test('published node: the history has one entry per exchange, even if the value stays the same', async () => {
+test('node: the history has one entry per exchange, even if the value stays the same', async () => {
   const it = await node({});
   assert.equal(it.history(), [50]);
   assert.is(it.meet('sim-g0-n2', 60), 50);
@@ -183,7 +182,7 @@ test('published node: the history has one entry per exchange, even if the value 
   assert.equal(it.history(), [50]);
 });
 
-test('published node: a random start value is from 0 to 100, depends on the seed, and survives resets', async () => {
+test('node: a random start value is from 0 to 100, depends on the seed, and survives resets', async () => {
   const starts = new Set<number>();
   for (let seed = 0; seed < 2000; seed++) {
     const it = await node({ RANDOM_INITIALIZATION: 'True', SEED: String(seed) });
@@ -198,18 +197,18 @@ test('published node: a random start value is from 0 to 100, depends on the seed
   assert.is(Math.max(...starts), 100);
 });
 
-test('published node: without SEED, every node draws its own seed', async () => {
+test('node: without SEED, every node draws its own seed', async () => {
   assert.is.not((await node({})).seed, (await node({})).seed);
 });
 
 /** Returns the share of the first neighbor in 400 picks without exchanges. */
-function share(it: PublishedNode): number {
+function share(it: GossipNode): number {
   let count = 0;
   for (let turn = 0; turn < 400; turn++) if (it.pick() === 'sim-g0-n2') count++;
   return count / 400;
 }
 
-test('published node: uses the next parameters after REPETITIONS runs, the last one varying fastest', async () => {
+test('node: uses the next parameters after REPETITIONS runs, the last one varying fastest', async () => {
   // Weights 1e9 : 1 and 1 : 1 by factor; then nothing or all of it by the prior factor of a neighbor met.
   const it = await node({
     ALGORITHM: 'weighted_factor_memory',
@@ -236,7 +235,7 @@ test('published node: uses the next parameters after REPETITIONS runs, the last 
   assert.ok(share(it) > 0.3 && share(it) < 0.7, 'after the last combination it stays');
 });
 
-test('published node: memory counts contacts from both sides, and only complex memory forgets', async () => {
+test('node: memory counts contacts from both sides, and only complex memory forgets', async () => {
   for (const [memory, forgets] of [
     ['memory', false],
     ['complex_memory', true],
@@ -254,7 +253,7 @@ test('published node: memory counts contacts from both sides, and only complex m
   }
 });
 
-test('published node: names a strategy with invalid weights', async () => {
+test('node: names a strategy with invalid weights', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'gossip-'));
   try {
     writeFileSync(

@@ -1,5 +1,6 @@
-import { deriveKey, deriveStreamKey, integer, Purpose } from '../../base/random/index.ts';
-import { withDefaultSignals } from '../../base/runtime/index.ts';
+import { hexToBytes } from '@noble/hashes/utils.js';
+import { deriveKey, deriveStreamKey, integer, type Key, Purpose } from '../../base/random/index.ts';
+import { wordsOfHash } from '../../graph/content-hash.ts';
 import {
   createChoice,
   exchange,
@@ -8,23 +9,28 @@ import {
   RANDOM_START_MAXIMUM,
   resetChoice,
 } from '../../model/index.ts';
+import type { Choice } from '../../model/partners/choice.ts';
 import { drawSeed } from '../../simulation/plan/draw-seed.ts';
-import type { NodeEnvironment } from './environment.ts';
-import { loadWeights } from './weights.ts';
+import type { NodeSettings } from './settings.ts';
+import type { NodeWeights } from './weights.ts';
 
-/**
- * A node compatible with the original Python implementation. It picks partners and keeps the smaller of two values. It
- * does no I/O.
- */
-export interface PublishedNode {
+/** The settings that a runner may change when it begins a simulation. */
+export type SimulationSettings = Pick<NodeSettings, 'repetitions' | 'seed' | 'graphHash' | 'index'>;
+
+/** The state of a node service. It picks partners and keeps the smaller of two values. It does no I/O. */
+export interface GossipNode {
   readonly name: string;
-  /** The node's random seed: the value of `SEED`, or a randomly drawn seed. */
+  /** The seed that it was started with, or else the one that it drew. */
   readonly seed: number;
+  /** Returns the combination of parameters in use and its run, both from 1. */
+  position(): { readonly execution: number; readonly repetition: number };
+  /** Returns the weight of each neighbor for the next pick. */
+  weights(): Float64Array;
   /** Returns the current value, an int32. */
   value(): number;
   /** Returns the start value, and the value after each exchange since the last reset. */
   history(): readonly number[];
-  /** Whether NEIGHBORS contains this name. */
+  /** Whether a neighbor has this name. */
   isNeighbor(name: string): boolean;
   /** Takes the next turn of the run, and returns the name of the picked neighbor. */
   pick(): string;
@@ -34,41 +40,37 @@ export interface PublishedNode {
    */
   meet(partner: string, value: number): number;
   /**
-   * Starts the next run, restoring the start value and the original weights. After `REPETITIONS` runs, the node
+   * Starts the next run, restoring the start value and the original weights. After `repetitions` runs, the node
    * advances to the next combination of parameters. After the last combination, it keeps using that combination.
    */
   reset(): void;
+  /** Returns to the first run of the first combination. Without a seed, the node uses `seed`. */
+  configure(settings: SimulationSettings): void;
 }
 
 /**
- * Creates the node that the environment variables describe.
+ * Creates the node that the settings describe.
  *
  * The node uses src/engine for partner selection and memory, on a graph that consists only of its own neighbors. The
- * neighbors have the indexes 0 to degree - 1, in the order of NEIGHBORS. As in an in-memory simulation, each random
+ * neighbors have the indexes 0 to degree - 1, in their given order. As in an in-memory simulation, each random
  * draw depends on (seed, graph, repetition, round, node), and each call to `pick` counts as one round. The node
  * therefore has the same start value and picks the same partners as in an in-memory simulation, provided that:
  *
- * - SEED and GRAPH_HASH are set,
- * - NODE_INDEX is set, or the graph's node ids are 0, 1, 2 … so that the number in HOSTNAME is the index,
- * - NEIGHBORS is in ascending order, and
+ * - `seed`, `graphHash` and `index` are those of the simulation,
+ * - the neighbors are in the order of the graph's nodes, and
  * - each node has one turn per round.
  *
  * There is one exception. If all nodes of a graph have uniform weights, an in-memory simulation uses fewer random bits
  * per draw. A single node cannot detect that case, because it knows only its own weights. With a strategy that uses
  * graph measures and has no memory, the node may then pick a different partner than the in-memory simulation does. The
  * probability of that is degree / 2^32 per draw.
- *
- * @param warn logs warnings about the settings
- * @throws GossipError that names the invalid variable, if the algorithm does not match the neighbors and parameters
  */
-export async function createPublishedNode(
-  environment: NodeEnvironment,
-  warn: (text: string) => void = () => {},
-): Promise<PublishedNode> {
-  const { name, neighbors, repetitions, index } = environment;
-  const { memory, executions, weigh } = await withDefaultSignals(() =>
-    loadWeights(environment, warn),
-  );
+export function createNode(
+  settings: NodeSettings,
+  { memory, executions, weigh }: NodeWeights,
+): GossipNode {
+  const { name, log } = settings;
+  const neighbors = settings.neighbors.map((neighbor) => neighbor.name);
   const degree = neighbors.length;
   const row = {
     nodeCount: 1,
@@ -79,74 +81,87 @@ export async function createPublishedNode(
     labels: null,
   };
   const slots = new Map(neighbors.map((neighbor, slot) => [neighbor, slot]));
-  const seed = environment.seed ?? drawSeed();
-  const simulation = { seed, graphWords: environment.graphWords };
-  const first = environment.start === 'random' ? drawFirst() : environment.start;
+  const seed = settings.seed ?? drawSeed();
 
-  let execution = 0;
-  let repetition = 1;
-  let round = 0;
-  let choice = createExecutionChoice(execution);
-  let runKey = deriveStreamKey(simulation, Purpose.choice, repetition);
-  let history = [first];
+  let current: SimulationSettings;
+  let simulation: { seed: number; graphWords: number[] };
+  let first: number;
+  let execution: number;
+  let startWeights: Float64Array | null;
+  let choice: Choice;
+  let repetition: number;
+  let runKey: Key;
+  let round: number;
+  let history: number[];
 
-  function drawFirst(): number {
+  function configure(given: SimulationSettings): void {
+    current = given;
+    const graphWords = given.graphHash ? wordsOfHash(hexToBytes(given.graphHash)) : [];
+    simulation = { seed: given.seed ?? seed, graphWords };
     const { k0, k1 } = deriveStreamKey(simulation, Purpose.start);
-    return integer(k0, k1, index, RANDOM_START_MAXIMUM + 1);
+    first = settings.value ?? integer(k0, k1, given.index, RANDOM_START_MAXIMUM + 1);
+    beginExecution(0);
   }
 
-  function createExecutionChoice(execution: number) {
-    const weights = weigh(execution);
+  function beginExecution(next: number): void {
+    execution = next;
+    startWeights = weigh(execution);
     const factor = executions[execution].priorPartnerFactor;
     const priorPartnerFactor = typeof factor === 'number' ? factor : 1;
     // Pass a placeholder for the table of reverse edges. That table is needed only to update other nodes, and this
     // graph has just one node.
-    return createChoice(
+    choice = createChoice(
       row,
-      { weights, memory, priorPartnerFactor },
+      { weights: startWeights, memory, priorPartnerFactor },
       () => new Uint32Array(degree),
     );
+    beginRun(1);
   }
 
+  function beginRun(next: number): void {
+    repetition = next;
+    runKey = deriveStreamKey(simulation, Purpose.choice, repetition);
+    round = 0;
+    history = [first];
+    resetChoice(choice);
+  }
+
+  configure(settings);
   return {
     name,
     seed,
+    configure,
+    position: () => ({ execution: execution + 1, repetition }),
+    weights: () => choice.memory?.weights ?? startWeights ?? new Float64Array(degree).fill(1),
     value: () => history[history.length - 1],
     history: () => history,
     isNeighbor: (name) => slots.has(name),
 
     pick() {
-      return neighbors[pickOne(choice, 0, index, deriveKey([++round], runKey))];
+      return neighbors[pickOne(choice, 0, current.index, deriveKey([++round], runKey))];
     },
 
     meet(partner, value) {
-      const current = history[history.length - 1];
-      const [result] = exchange('minimum', current, value);
+      const before = history[history.length - 1];
+      const [result] = exchange('minimum', before, value);
       history.push(result);
       if (choice.memory !== null) {
         const slot = slots.get(partner);
         const met = slot === undefined ? [] : [slot];
-        learn(choice.memory, 0, degree, result !== current, met);
+        learn(choice.memory, 0, degree, result !== before, met);
       }
       return result;
     },
 
     reset() {
-      repetition++;
-      if (repetition > repetitions && execution + 1 < executions.length) {
-        execution++;
-        repetition = 1;
-        choice = createExecutionChoice(execution);
-      } else {
-        if (repetition === repetitions + 1)
-          warn(
-            'Reset was called after the last run: running the last combination of parameters again',
-          );
-        resetChoice(choice);
-      }
-      round = 0;
-      runKey = deriveStreamKey(simulation, Purpose.choice, repetition);
-      history = [first];
+      if (repetition < current.repetitions) return beginRun(repetition + 1);
+      if (execution + 1 < executions.length) return beginExecution(execution + 1);
+      if (repetition === current.repetitions && executions.length > 1)
+        log(
+          'Reset was called after the last run: running the last combination of parameters again',
+          { node: name },
+        );
+      beginRun(repetition + 1);
     },
   };
 }

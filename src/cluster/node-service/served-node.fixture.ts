@@ -6,9 +6,17 @@ import { createClient } from '@connectrpc/connect';
 import { createGrpcTransport } from '@connectrpc/connect-node';
 import { test } from 'uvu';
 import { Gossip } from '../../base/gen/gossip/gossip_pb.ts';
+import type { Address } from '../transport/address.ts';
 import { within } from '../transport/within.fixture.ts';
-import { readNodeEnvironment } from './environment.ts';
-import { type ServedNode, type ServeOptions, serveNode } from './serve-node.ts';
+import { readNodeOptions } from './environment.ts';
+import type { GossipNode } from './node.ts';
+import { NODE_PLATFORM } from './node-platform.ts';
+import { openNode } from './open-node.ts';
+import type { NodeServiceOptions } from './options.ts';
+import { type ServedNode, serveNode } from './serve-node.ts';
+import { resolveOptions } from './settings.ts';
+import { createTcpTransport, exchangeWith } from './tcp.ts';
+import { createMemoryTransport, type PeerTransport } from './transport.ts';
 
 /** For tests: environment variables like those of the published operator. */
 export const NODE: Readonly<Record<string, string>> = {
@@ -28,20 +36,39 @@ export function testInTime(what: string, body: () => Promise<void>): void {
 /** For tests: the log of a node. */
 export type LoggedLines = { message: string; fields: Readonly<Record<string, unknown>> }[];
 
-/** For tests: serves a node in this process, on free ports of 127.0.0.1, and stops it afterwards. */
+/** For tests: options of a node. `addressOf` finds neighbors that start later, on ports that are not known yet. */
+export type TestOptions = Partial<NodeServiceOptions> & {
+  readonly addressOf?: (name: string) => Address;
+};
+
+/** For tests: serves a node in this process, on free ports of 127.0.0.1. */
+export function serveTestNode(
+  variables: Readonly<Record<string, string>>,
+  { addressOf, ...more }: TestOptions,
+): Promise<ServedNode> {
+  const options = {
+    ...readNodeOptions(variables, more.log),
+    port: 0,
+    peerPort: 0,
+    peerHost: '127.0.0.1',
+    ...more,
+  };
+  const transport: PeerTransport | undefined = addressOf && {
+    listen: createTcpTransport(resolveOptions(options)).listen,
+    exchange: (name, message) => exchangeWith(addressOf(name), message, 5000),
+  };
+  return serveNode({ transport, ...options }, '127.0.0.1');
+}
+
+/** For tests: serves a node in this process, and stops it afterwards. */
 export async function withNode(
   variables: Readonly<Record<string, string>>,
-  options: Partial<ServeOptions>,
+  options: TestOptions,
   use: (node: ServedNode, url: string, lines: LoggedLines) => Promise<void>,
 ): Promise<void> {
   const lines: LoggedLines = [];
-  const node = await serveNode(readNodeEnvironment({ ...NODE, ...variables }), {
-    port: 0,
-    peerPort: 0,
-    host: '127.0.0.1',
-    log: (message, fields = {}) => lines.push({ message, fields }),
-    ...options,
-  });
+  const log = (message: string, fields = {}) => void lines.push({ message, fields });
+  const node = await serveTestNode({ ...NODE, ...variables }, { log, ...options });
   try {
     await use(node, `http://127.0.0.1:${node.port}`, lines);
   } finally {
@@ -119,4 +146,12 @@ export function startNode(variables: Readonly<Record<string, string>>, ...flags:
     child.on('close', (code) => resolve({ code, said })),
   );
   return { child, listening, ended };
+}
+
+/** For tests: creates the state of the node that the variables describe, without a server. */
+export async function createTestNode(
+  variables: Readonly<Record<string, string | undefined>>,
+): Promise<GossipNode> {
+  const options = { ...readNodeOptions(variables), transport: createMemoryTransport(), log() {} };
+  return (await openNode(resolveOptions(options), NODE_PLATFORM)).host.node;
 }

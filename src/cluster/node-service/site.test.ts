@@ -12,14 +12,18 @@ import {
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { Gossip } from '../../base/gen/gossip/gossip_pb.ts';
+import { NodeService } from '../../base/gen/gossip/v1/node_pb.ts';
 import {
   Health,
   HealthCheckResponse_ServingStatus as Status,
 } from '../../base/gen/grpc/health/v1/health_pb.ts';
 import { ServerReflection } from '../../base/gen/grpc/reflection/v1/reflection_pb.ts';
 import { fetchHandler } from '../http/connect/fetch.ts';
-import { runnerOf, sendRaw, testInTime, withNode } from './served-node.fixture.ts';
-import { publishedSite } from './site.ts';
+import { readNodeOptions } from './environment.ts';
+import { NODE_PLATFORM } from './node-platform.ts';
+import { NODE, runnerOf, sendRaw, testInTime, withNode } from './served-node.fixture.ts';
+import { createService } from './service.ts';
+import { createMemoryTransport } from './transport.ts';
 
 const ORIGIN = 'http://localhost:8080';
 
@@ -27,18 +31,17 @@ const ORIGIN = 'http://localhost:8080';
 function onBoth(
   what: string,
   use: (call: (path: string, init?: RequestInit) => Promise<Response>) => Promise<void>,
+  variables = {},
 ): void {
+  const all = { ...NODE, ALLOW_ORIGINS: `https://example.org, ${ORIGIN}`, ...variables };
   testInTime(`one port: ${what}`, () =>
-    withNode({}, { allowOrigins: [ORIGIN] }, (_, url) =>
-      use((path, init) => fetch(url + path, init)),
-    ),
+    withNode(all, {}, (_, url) => use((path, init) => fetch(url + path, init))),
   );
-  testInTime(`fetch handler: ${what}`, () =>
-    withNode({}, {}, ({ host }) => {
-      const handler = fetchHandler(publishedSite(host, () => {}, [ORIGIN]));
-      return use((path, init) => handler(new Request(`http://127.0.0.1${path}`, init)));
-    }),
-  );
+  testInTime(`fetch handler: ${what}`, async () => {
+    const options = { ...readNodeOptions(all), transport: createMemoryTransport() };
+    const { fetch } = await createService(options, NODE_PLATFORM);
+    await use((path, init) => fetch(new Request(`http://127.0.0.1${path}`, init)));
+  });
 }
 
 const VALUE = '/gossip.Gossip/CurrentValue';
@@ -129,17 +132,54 @@ onBoth('a deadline of over 24.8 days does not end a stream', async (call) => {
   }
 });
 
-testInTime('fetch handler: closes a call without a message', () =>
-  withNode({}, {}, async ({ host }) => {
-    const handler = fetchHandler(
-      publishedSite(host, () => {}),
-      50,
-    );
-    const body = new ReadableStream({ start: (stream) => stream.enqueue(Buffer.from('{')) });
-    const asked = { ...ASKED, body, duplex: 'half' } as RequestInit;
-    assert.is((await handler(new Request(`http://127.0.0.1${VALUE}`, asked))).status, 503);
+onBoth(
+  'a required token guards both services, but not health checks',
+  async (call) => {
+    const ask = async (path, token) => {
+      const headers = { ...ASKED.headers, Origin: ORIGIN, ...(token && { 'gossip-token': token }) };
+      const response = await call(path, { ...ASKED, headers });
+      assert.is(response.headers.get('Access-Control-Allow-Origin'), ORIGIN);
+      return (await response.json()).code ?? 'ok';
+    };
+    for (const { parent, name } of [...Gossip.methods, ...NodeService.methods]) {
+      for (const token of [undefined, 'secreT', 'secret2'])
+        assert.is(await ask(`/${parent.typeName}/${name}`, token), 'unauthenticated', name);
+    }
+    assert.is(await ask(VALUE, 'secret'), 'ok');
+    assert.is(await ask('/grpc.health.v1.Health/Check'), 'ok');
+    assert.is(await (await call('/healthz')).text(), 'serving\n');
+  },
+  { REQUIRE_TOKEN: 'True', GOSSIP_TOKEN: 'secret' },
+);
+
+onBoth('ConfigureNode rejects what no node could be started with', async (call) => {
+  for (const [body, message] of [
+    [{ repetitions: 0 }, /^repetitions is 0/],
+    [{ seed: `${2n ** 63n}` }, /^seed is /],
+    [{ graphHash: 'abc' }, /^graphHash is "abc"/],
+  ]) {
+    const response = await call('/gossip.v1.NodeService/ConfigureNode', {
+      ...ASKED,
+      body: JSON.stringify(body),
+    });
+    assert.match((await response.json()).message, message);
+  }
+});
+
+testInTime('a token that is not required is ignored, with a warning', () =>
+  withNode({ GOSSIP_TOKEN: 'secret' }, {}, async (_, url, [{ message }]) => {
+    assert.match(message, /^GOSSIP_TOKEN is set, but anyone .* set REQUIRE_TOKEN=True$/);
+    assert.is((await runnerOf(url).currentValue({})).value, 50);
   }),
 );
+
+testInTime('fetch handler: closes a call without a message', async () => {
+  const routes = (router) => router.service(Gossip, {});
+  const handler = fetchHandler({ routes, pages: { isServing: () => true }, allowOrigins: [] }, 50);
+  const body = new ReadableStream({ start: (stream) => stream.enqueue(Buffer.from('{')) });
+  const asked = { ...ASKED, body, duplex: 'half' } as RequestInit;
+  assert.is((await handler(new Request(`http://127.0.0.1${VALUE}`, asked))).status, 503);
+});
 
 testInTime('one port: allows no origin by default', () =>
   withNode({}, {}, async (_, url) => {
@@ -255,7 +295,7 @@ testInTime('reflection: returns services and files, and reports unknown names', 
       } else answers.push(kind === 'errorResponse' ? `error ${value.errorCode}` : String(kind));
     }
     assert.equal(answers, [
-      'gossip.Gossip,grpc.health.v1.Health,grpc.reflection.v1.ServerReflection',
+      'gossip.Gossip,gossip.v1.NodeService,grpc.health.v1.Health,grpc.reflection.v1.ServerReflection',
       ...new Array(4).fill('gossip/gossip.proto'),
       'grpc/health/v1/health.proto',
       'gossip/gossip.proto',
@@ -263,8 +303,6 @@ testInTime('reflection: returns services and files, and reports unknown names', 
     ]);
   }),
 );
-
-test.run();
 
 const TRANSPORTS = {
   gRPC: (baseUrl: string) => createGrpcTransport({ baseUrl }),

@@ -1,65 +1,64 @@
-import type { ConnectRouter } from '@connectrpc/connect';
+import { Code, ConnectError, type HandlerContext, type ServiceImpl } from '@connectrpc/connect';
 import { file_gossip_gossip, Gossip } from '../../base/gen/gossip/gossip_pb.ts';
+import { file_gossip_v1_node, NodeService } from '../../base/gen/gossip/v1/node_pb.ts';
 import { file_grpc_health_v1_health, Health } from '../../base/gen/grpc/health/v1/health_pb.ts';
 import { file_grpc_reflection_v1_reflection } from '../../base/gen/grpc/reflection/v1/reflection_pb.ts';
-import {
-  createCors,
-  type FetchSite,
-  healthService,
-  nodeHandler,
-  reflectionService,
-} from '../http/connect/index.ts';
-import { createGate, type HttpHandler } from '../http/index.ts';
-import { type Metric, metricsText } from '../telemetry/metrics.ts';
-import type { PublishedHost } from './host.ts';
+import type { FetchSite } from '../http/connect/fetch.ts';
+import { healthService, reflectionService } from '../http/connect/standard-services.ts';
+import type { Metric } from '../telemetry/metrics.ts';
+import { TOKEN_HEADER, tokensMatch } from '../transport/token.ts';
+import type { NodeHost } from './host.ts';
+import type { OpenedNode } from './open-node.ts';
+import { findProblems } from './settings.ts';
+
+/** The number of values of its history that a node shows when it is inspected. */
+const MAX_SHOWN_VALUES = 100;
 
 /**
- * Returns all services and HTTP endpoints of a host: gossip.Gossip, health, reflection, /healthz and /metrics.
+ * Returns the services and endpoints of a node, which all of its entries serve: gossip.Gossip, gossip.v1.NodeService,
+ * health, reflection, /healthz and /metrics.
  *
- * @param stop called for StopApplication
+ * @param stop called for StopApplication; the response does not wait for the node to stop
  */
-export function publishedSite(
-  host: PublishedHost,
-  stop: () => void,
-  allowOrigins: readonly string[] = [],
-): FetchSite {
+export function createNodeSite(opened: OpenedNode, stop: () => void): FetchSite {
+  const { host, platform, settings } = opened;
+  const { name, token, allowOrigins = [] } = settings;
+
+  function requestGate({ requestHeader }: HandlerContext): void {
+    if (token === undefined || tokensMatch(token, requestHeader.get(TOKEN_HEADER) ?? '')) return;
+    throw new ConnectError(
+      `this node requires its token: send it in the header ${TOKEN_HEADER}`,
+      Code.Unauthenticated,
+    );
+  }
+
   return {
     routes(router) {
-      gossipService(router, host, stop);
-      healthService(router, [Gossip.typeName, Health.typeName], host.stopping);
+      router.service(Gossip, implementGossip(host, stop), { requestGate });
+      router.service(NodeService, implementNodeService(opened), { requestGate });
+      healthService(
+        router,
+        [Gossip.typeName, NodeService.typeName, Health.typeName],
+        host.stopping,
+      );
       reflectionService(router, [
         file_gossip_gossip,
+        file_gossip_v1_node,
         file_grpc_health_v1_health,
         file_grpc_reflection_v1_reflection,
       ]);
     },
     pages: {
       isServing: () => !host.stopping.aborted,
-      metrics: metricsText(nodeMetrics(host), { node: host.node.name }),
+      metrics: platform.formatMetrics?.(nodeMetrics(host), { node: name }),
     },
     allowOrigins,
   };
 }
 
-/** Returns the handler for all requests to a node. This module is loaded lazily, when the first request arrives. */
-export function publishedHandler(
-  host: PublishedHost,
-  stop: () => void,
-  allowOrigins?: readonly string[],
-): HttpHandler {
-  const site = publishedSite(host, stop, allowOrigins);
-  const cors = createCors(site.allowOrigins);
-  return createGate({ cors, judge: () => 'unauthenticated' }, nodeHandler(site));
-}
-
-/**
- * Registers a node's gossip.Gossip service, as defined by the original Python implementation.
- *
- * @param stop called for StopApplication; the response does not wait for the node to stop
- */
-function gossipService(router: ConnectRouter, host: PublishedHost, stop: () => void): void {
+function implementGossip(host: NodeHost, stop: () => void): ServiceImpl<typeof Gossip> {
   const { node } = host;
-  router.service(Gossip, {
+  return {
     async reset() {
       await host.reset();
       return {};
@@ -81,11 +80,54 @@ function gossipService(router: ConnectRouter, host: PublishedHost, stop: () => v
       stop();
       return {};
     },
-  });
+  };
+}
+
+function implementNodeService({
+  host,
+  settings,
+  executions,
+}: OpenedNode): ServiceImpl<typeof NodeService> {
+  const { node } = host;
+  const { name, algorithm, neighbors } = settings;
+  return {
+    inspectNode() {
+      const weights = node.weights();
+      return {
+        node: {
+          name,
+          algorithm,
+          executions: executions.map((parameters) => JSON.stringify(parameters)),
+          ...node.position(),
+          value: node.value(),
+          participations: node.history().length - 1,
+          history: node.history().slice(-MAX_SHOWN_VALUES),
+          neighbors: neighbors.map((neighbor, slot) => ({
+            name: neighbor.name,
+            weight: weights[slot],
+          })),
+          problem: host.problem(),
+          seed: settings.seed === undefined ? undefined : BigInt(settings.seed),
+        },
+      };
+    },
+    async configureNode(request) {
+      const simulation = {
+        repetitions: request.repetitions ?? settings.repetitions,
+        seed: request.seed === undefined ? settings.seed : Number(request.seed),
+        graphHash: request.graphHash ?? settings.graphHash,
+        index: request.index ?? settings.index,
+      };
+      const [problem] = findProblems({ name, neighbors: [neighbors[0].name], ...simulation });
+      if (problem !== undefined) throw new ConnectError(problem, Code.InvalidArgument);
+      await host.configure(simulation);
+      return {};
+    },
+  };
 }
 
 /** Returns the metrics of a node. */
-export function nodeMetrics({ node, counters }: PublishedHost): Metric[] {
+export function nodeMetrics({ node, counters }: NodeHost): Metric[] {
   return [
     {
       name: 'gossip_exchanges_total',

@@ -1,16 +1,14 @@
 import { GossipError, inputError } from '../../base/errors/index.ts';
-import { quoteInput } from '../../base/schema/index.ts';
 import type { MemoryKind } from '../../model/index.ts';
 import {
   createParameterSchema,
   executions,
   type LoadedStrategy,
-  type Measure,
   type Parameters,
+  type Strategies,
   type View,
 } from '../../model/strategies/index.ts';
-import { openStrategies } from '../../simulation/plugins/index.ts';
-import { type NodeEnvironment, VARIABLE_OF_MEASURE } from './environment.ts';
+import { formatInput, listProblems, type NodeSettings } from './settings.ts';
 
 /** The partner selection weights that an algorithm gives to the neighbors of one node. */
 export interface NodeWeights {
@@ -24,44 +22,51 @@ export interface NodeWeights {
   weigh(execution: number): Float64Array | null;
 }
 
-/** The swept parameters and their environment variables. The last parameter varies fastest. */
-const SWEPT = [
-  ['factor', 'FACTOR'],
-  ['priorPartnerFactor', 'PRIOR_PARTNER_FACTOR'],
-  ['weightingParamA', 'WEIGHTING_PARAM_A'],
-] as const;
-
 /**
  * Loads a node's algorithm, and validates it by computing the neighbors' weights for every parameter combination.
  *
- * @throws GossipError that names the invalid variable
+ * @param openStrategies returns the strategies that the node may use
+ * @throws GossipError that names each option that the algorithm misses or rejects
  */
 export async function loadWeights(
-  environment: NodeEnvironment,
-  warn: (text: string) => void,
+  settings: NodeSettings,
+  openStrategies: () => Strategies,
 ): Promise<NodeWeights> {
-  const algorithm = await withVariablePrefix('ALGORITHM', () =>
-    openStrategies(environment.strategyDirectories).load(environment.algorithm),
+  const { neighbors, parameters = {}, nameOption, log } = settings;
+  const algorithm = await withPrefix(nameOption('algorithm'), () =>
+    openStrategies().load(settings.algorithm),
   );
   const { strategy } = algorithm;
+  const subject = `${nameOption('algorithm')} ${algorithm.name}`;
   if (strategy.learning !== undefined) {
     throw inputError(
-      `ALGORITHM ${algorithm.name} learns from exchanges, which published nodes (nodes that speak the original Python protocol) cannot do: simulate it with gossip run instead`,
+      `${subject} learns from exchanges, in which node services send only their values: simulate it with gossip run instead`,
     );
   }
   if (strategy.attributes?.length || strategy.edgeAttributes?.length) {
     throw inputError(
-      `ALGORITHM ${algorithm.name} reads attributes of nodes or edges, which published nodes (nodes that speak the original Python protocol) do not have: simulate it with gossip run instead`,
+      `${subject} reads attributes of nodes or edges, which node services do not have: simulate it with gossip run instead`,
     );
   }
-  const measures = measuresFor(algorithm, environment);
-  const combinations = listParameterCombinations(algorithm, environment);
-  if (algorithm.parameters.favor !== undefined && environment.favor === undefined) {
-    warn(
-      'FAVOR is not set, so the parameter "factor" favors partners inside the community; to favor partners outside the community, as the originally published runs did, set FAVOR=outside',
+  const lists = Object.fromEntries(
+    Object.entries(parameters).map(([name, value]) => [name, [value ?? []].flat()]),
+  );
+  const problems = [
+    ...findMissingMeasures(algorithm, settings),
+    ...findInvalidParameters(algorithm, lists, settings),
+  ];
+  if (problems.length > 0) throw listProblems(problems);
+  const combinations = executions(algorithm, lists);
+  if (algorithm.parameters.favor !== undefined && parameters.favor === undefined) {
+    log(
+      `${nameOption('parameters.favor')} is not set, so the parameter "factor" favors partners inside the community; to favor partners outside it, as the originally published runs did, set it to outside`,
+      { node: settings.name },
     );
   }
-  const degree = environment.neighbors.length;
+  const degree = neighbors.length;
+  const measures = Object.fromEntries(
+    strategy.measures.map((measure) => [measure, Float64Array.from(settings.measures![measure]!)]),
+  );
   const view = { degree, measures } as View;
 
   function weigh(execution: number): Float64Array | null {
@@ -70,7 +75,7 @@ export async function loadWeights(
     const invalidIndex = weights.findIndex((weight) => !(weight >= 0 && weight < Infinity));
     if (invalidIndex !== -1) {
       throw inputError(
-        `ALGORITHM ${algorithm.name} gives the neighbor ${environment.neighbors[invalidIndex]} the weight ${weights[invalidIndex]}: a weight must be finite and not negative (run "gossip strategies check" to test the strategy further)`,
+        `${subject} gives the neighbor ${neighbors[invalidIndex].name} the weight ${weights[invalidIndex]}: a weight must be finite and not negative (run "gossip strategies check" to test the strategy further)`,
       );
     }
     const [first] = weights;
@@ -82,66 +87,39 @@ export async function loadWeights(
   return { memory: algorithm.memory, executions: combinations, weigh };
 }
 
-function measuresFor(
+function* findMissingMeasures(
   { name, strategy }: LoadedStrategy,
-  environment: NodeEnvironment,
-): Readonly<Record<Measure, Float64Array>> {
-  const measures: Partial<Record<Measure, Float64Array>> = {};
+  { measures = {}, neighbors, nameOption }: NodeSettings,
+): Generator<string> {
   for (const measure of strategy.measures) {
-    const list = environment.measures[measure];
-    if (list === undefined) {
-      const variable = VARIABLE_OF_MEASURE[measure];
-      throw inputError(
-        measure === 'sameCommunity'
-          ? `${variable} is missing: ALGORITHM ${name} needs the names of the neighbors in this node's community (set it to an empty string if there are none)`
-          : `${variable} is missing or empty: ALGORITHM ${name} needs a number for each of the ${environment.neighbors.length} neighbors`,
-      );
-    }
-    measures[measure] = list;
+    if (measures[measure] !== undefined) continue;
+    const needed =
+      measure === 'sameCommunity'
+        ? "to know which neighbors are in this node's community, even if none is"
+        : `a number for each neighbor (${neighbors.length} here)`;
+    yield `${nameOption(`measures.${measure}`)} is missing: ${nameOption('algorithm')} ${name} needs ${needed}`;
   }
-  return measures as Record<Measure, Float64Array>;
 }
 
-function listParameterCombinations(
-  algorithm: LoadedStrategy,
-  { sweeps, favor }: NodeEnvironment,
-): Parameters[] {
-  const lists: Record<string, readonly (number | string)[]> = {};
-  for (const [parameter, variable] of SWEPT) {
-    if (algorithm.parameters[parameter] === undefined) continue;
-    const list = sweeps[parameter];
-    if (list === undefined) {
-      throw inputError(
-        `${variable} is missing or empty: ALGORITHM ${algorithm.name} needs one number, or several to sweep, separated by commas`,
-      );
-    }
-    lists[parameter] = [...list];
-    for (const value of list) check(algorithm, parameter, variable, value);
-  }
-  if (favor !== undefined && algorithm.parameters.favor !== undefined) {
-    check(algorithm, 'favor', 'FAVOR', favor);
-    lists.favor = [favor];
-  }
-  return executions(algorithm, lists);
-}
-
-function check(
+function* findInvalidParameters(
   { parameters }: LoadedStrategy,
-  parameter: string,
-  variable: string,
-  value: number | string,
-): void {
-  const result = createParameterSchema(parameters[parameter]).safeParse(value);
-  if (result.success) return;
-  const given = typeof value === 'number' ? value : value === '' ? 'empty' : quoteInput(value);
-  throw inputError(`${variable} is ${given}: ${result.error.issues[0].message}`);
+  lists: Readonly<Record<string, readonly (number | string)[]>>,
+  { nameOption }: NodeSettings,
+): Generator<string> {
+  for (const [name, schema] of Object.entries(parameters)) {
+    for (const value of lists[name] ?? []) {
+      const { error } = createParameterSchema(schema).safeParse(value);
+      if (error)
+        yield `${nameOption(`parameters.${name}`)} is ${formatInput(value)}: ${error.issues[0].message}`;
+    }
+  }
 }
 
-async function withVariablePrefix<T>(variable: string, work: () => Promise<T>): Promise<T> {
+async function withPrefix<T>(option: string, work: () => Promise<T>): Promise<T> {
   try {
     return await work();
   } catch (error) {
     if (!(error instanceof GossipError)) throw error;
-    throw new GossipError(error.code, `${variable}: ${error.message}`, { cause: error });
+    throw new GossipError(error.code, `${option}: ${error.message}`, { cause: error });
   }
 }

@@ -1,4 +1,3 @@
-import { isIP } from 'node:net';
 import { inputError } from '../../base/errors/index.ts';
 
 /** The address of a host. */
@@ -9,7 +8,8 @@ export interface Address {
   readonly port: number;
 }
 
-const PATTERN = /^(?:\[(?<v6>[^\]]{1,64})\]|(?<host>[^[\]:\s/]{1,255})):(?<port>\d{1,5})$/;
+const PATTERN =
+  /^(?:\[(?<v6>(?<ip>[\da-fA-F:.]{2,45})(?:%[\w.:-]{1,32})?)\]|(?<host>[^[\]:\s/]{1,255})):(?<port>\d{1,5})$/;
 
 /**
  * Parses `host:port`, `1.2.3.4:port` or `[::1]:port`.
@@ -17,8 +17,8 @@ const PATTERN = /^(?:\[(?<v6>[^\]]{1,64})\]|(?<host>[^[\]:\s/]{1,255})):(?<port>
  * @throws GossipError `input`
  */
 export function parseAddress(text: string): Address {
-  const { v6, host = v6, port } = PATTERN.exec(text)?.groups ?? {};
-  if (host === undefined || (v6 !== undefined && isIP(v6) !== 6) || Number(port) > 65535) {
+  const { v6, ip, host = v6, port } = PATTERN.exec(text)?.groups ?? {};
+  if (host === undefined || (ip && !URL.canParse(`http://[${ip}]`)) || Number(port) > 65535) {
     throw inputError(
       `${JSON.stringify(text.slice(0, 300))} is not an address: use host:port, such as gossip-3:50052, 10.0.0.7:50052 or [::1]:50052`,
     );
@@ -29,6 +29,11 @@ export function parseAddress(text: string): Address {
 /** Checks whether an address or a name is reachable only from this machine. */
 export function isLoopback(host: string): boolean {
   return /^(localhost|127(\.\d{1,3}){3}|::1|\[::1\])$/.test(host);
+}
+
+/** Checks whether a text is an origin exactly as browsers send it: a scheme and a host, without a path. */
+export function isOrigin(text: string): boolean {
+  return URL.canParse(text) && new URL(text).origin === text;
 }
 
 /** Formats an address in the syntax that `parseAddress` accepts. */

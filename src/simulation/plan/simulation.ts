@@ -1,6 +1,6 @@
 import type { Place } from '../../base/errors/index.ts';
 import { UNCOMPILED } from '../../base/schema/index.ts';
-import { type SimulationSpec, simulationSpec } from '../../model/settings.ts';
+import { DEFAULT_REPETITIONS, type SimulationSpec, simulationSpec } from '../../model/settings.ts';
 import type { DeploymentSpec } from './deployment.ts';
 
 /** The largest seed. JavaScript numbers represent all integers up to it exactly. */
@@ -24,8 +24,6 @@ export interface SimulationSource {
   /** The origin of the spec, for messages: a location in a file, or a phrase such as "the command line". */
   readonly place: Place | string;
 }
-
-const DEFAULT_REPETITIONS = 30;
 
 /**
  * Returns a Simulation that selects all graphs and has the command line's defaults. `place` identifies it in messages.

@@ -1,11 +1,10 @@
 import { createFetchHandler } from '@connectrpc/connect/protocol';
-import { GATE_LIMITS } from '../gate/gate.ts';
+import { GATE_LIMITS } from '../gate/limits.ts';
 import { MAX_SMALL_MESSAGE_BYTES } from '../gate/message.ts';
 import { handleRequestError } from '../handler.ts';
-import { page, type Site } from '../pages.ts';
+import { NOT_FOUND, page, type Site } from '../pages.ts';
 import { createRpcHandlers } from './calls.ts';
 import { createCors } from './cors.ts';
-import { NOT_FOUND } from './node-handler.ts';
 
 /**
  * A set of RPC services and monitoring endpoints that is served as a fetch handler, without the admission control of

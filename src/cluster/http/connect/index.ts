@@ -1,5 +1,4 @@
 export { createCors } from './cors.ts';
-export { type FetchSite, fetchHandler } from './fetch.ts';
 export { nodeHandler } from './node-handler.ts';
 export { slowReader } from './slow-reader.ts';
 export { healthService, reflectionService } from './standard-services.ts';

@@ -13,7 +13,7 @@ import {
 } from '@connectrpc/connect-node';
 import type { AdmittedHandler } from '../gate/gate.ts';
 import { FRAME_PREFIX_BYTES, MAX_SMALL_MESSAGE_BYTES, rejectRequest } from '../gate/message.ts';
-import { page, type Site, textPage } from '../pages.ts';
+import { NOT_FOUND, page, type Site } from '../pages.ts';
 import { createRpcHandlers } from './calls.ts';
 import { createCompressions } from './compression.ts';
 
@@ -66,9 +66,6 @@ export function nodeHandler(
     response.end(body);
   };
 }
-
-/** The response for an unknown path. */
-export const NOT_FOUND = textPage('not found\n', 404);
 
 /** The content types in which protobuf messages are framed with a five-byte prefix. */
 const FRAMED = /^application\/(grpc|grpc-web|connect)(\+proto)?$/;

@@ -1,4 +1,3 @@
-import { once } from 'node:events';
 import { createRegistry, type DescFile, toBinary } from '@bufbuild/protobuf';
 import { FileDescriptorProtoSchema } from '@bufbuild/protobuf/wkt';
 import { Code, ConnectError, type ConnectRouter } from '@connectrpc/connect';
@@ -31,7 +30,8 @@ export function healthService(
     },
     async *watch({ service }, { signal }) {
       yield isKnown(service) ? now() : { status: Status.SERVICE_UNKNOWN };
-      if (!stopping.aborted) await once(AbortSignal.any([stopping, signal]), 'abort');
+      const ended = AbortSignal.any([stopping, signal]);
+      if (!ended.aborted) await new Promise((resolve) => ended.addEventListener('abort', resolve));
       signal.throwIfAborted();
       if (isKnown(service)) yield now();
     },

@@ -2,6 +2,7 @@ import type { TLSSocket } from 'node:tls';
 import { hasPeerRole } from '../../tls/credentials.ts';
 import { TOKEN_HEADER, tokensMatch } from '../../transport/token.ts';
 import type { HttpHandler, HttpRequest } from '../handler.ts';
+import { GATE_LIMITS } from './limits.ts';
 import {
   type CallMessage,
   createLargeMessageReader,
@@ -54,16 +55,6 @@ export interface GateRules {
   readonly largest?: number;
 }
 
-/** The limits of a gate. */
-interface GateLimits {
-  /** Maximum number of open calls from unauthenticated callers. */
-  readonly unauthenticated: number;
-  /** The read timeout, in milliseconds. It restarts each time another 64 KiB of a message has arrived. */
-  readonly patience: number;
-}
-
-/** The default limits of servers. */
-export const GATE_LIMITS: GateLimits = { unauthenticated: 2048, patience: 10_000 };
 const EMPTY_BODY = Buffer.alloc(0);
 /** The reflection methods, which all servers have. */
 const REFLECTION: Methods = {

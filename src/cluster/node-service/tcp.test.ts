@@ -6,14 +6,14 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { listenOn } from '../http/listen.ts';
 import { freePort } from '../transport/free-port.fixture.ts';
-import { encodePublishedMessage, exchangeWith, parsePublishedMessage } from './peer.ts';
 import { runnerOf, sendRaw, testInTime, withNode, withPeer } from './served-node.fixture.ts';
+import { encodePeerMessage, exchangeWith, parsePeerMessage } from './tcp.ts';
 
 test('published message: has the same bytes as in the published system', () => {
   const bytes = Buffer.from('70726f62652d67302d6e353a3530', 'hex');
-  assert.equal(encodePublishedMessage({ name: 'probe-g0-n5', value: 50 }), bytes);
-  assert.equal(parsePublishedMessage(bytes), { name: 'probe-g0-n5', value: 50 });
-  assert.equal(encodePublishedMessage({ name: 'a', value: -7 }).toString(), 'a:-7');
+  assert.equal(encodePeerMessage({ name: 'probe-g0-n5', value: 50 }), bytes);
+  assert.equal(parsePeerMessage(bytes), { name: 'probe-g0-n5', value: 50 });
+  assert.equal(encodePeerMessage({ name: 'a', value: -7 }).toString(), 'a:-7');
 });
 
 test('published message: parses what it has encoded', () => {
@@ -23,10 +23,10 @@ test('published message: parses what it has encoded', () => {
       fc.integer(),
       fc.constantFrom('', ' ', '\n', '\r\n', '\t '),
       (name, value, blanks) => {
-        const text = encodePublishedMessage({ name, value }).toString();
+        const text = encodePeerMessage({ name, value }).toString();
         const [, digits] = text.split(':');
         const padded = Buffer.from(`${name}:${blanks}${digits}${blanks}`);
-        assert.equal(parsePublishedMessage(padded), { name, value });
+        assert.equal(parsePeerMessage(padded), { name, value });
       },
     ),
     { seed: 1 },
@@ -55,12 +55,12 @@ const NO_MESSAGES = [
 ];
 
 test('published message: refuses invalid messages and random bytes', () => {
-  for (const text of NO_MESSAGES) assert.is(parsePublishedMessage(Buffer.from(text)), null, text);
-  assert.is(parsePublishedMessage(Uint8Array.of(0xff, 0x3a, 0x35)), null, 'not UTF-8');
-  assert.is.not(parsePublishedMessage(Buffer.from(`${'a'.repeat(1022)}:5`)), null, '1024 bytes');
+  for (const text of NO_MESSAGES) assert.is(parsePeerMessage(Buffer.from(text)), null, text);
+  assert.is(parsePeerMessage(Uint8Array.of(0xff, 0x3a, 0x35)), null, 'not UTF-8');
+  assert.is.not(parsePeerMessage(Buffer.from(`${'a'.repeat(1022)}:5`)), null, '1024 bytes');
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 1100 }), (bytes) => {
-      const message = parsePublishedMessage(bytes);
+      const message = parsePeerMessage(bytes);
       if (message !== null) assert.ok(Number.isInteger(message.value) && message.name.length > 0);
     }),
     { seed: 1 },
@@ -238,7 +238,7 @@ testInTime('initiator: stops waiting at the deadline', () =>
   withPeer(
     () => new Promise(() => {}),
     async (address) => {
-      const message = () => ({ name: 'a', value: 1 });
+      const message = { name: 'a', value: 1 };
       const reply = await exchangeWith(address, message, 100);
       assert.equal(reply, { kind: 'lost', reason: 'no answer in 100 ms' });
     },

@@ -1,0 +1,62 @@
+import type { Measure, Strategy } from '../../model/strategies/strategy.ts';
+import type { PeerTransport } from './transport.ts';
+
+/** The options of a node service. Only `name` and `neighbors` are required. */
+export interface NodeServiceOptions {
+  /** The name by which its neighbors know it: letters, digits, ".", "_" and "-". */
+  readonly name: string;
+  /**
+   * Its neighbors, each as `name`, `name:port` or `name=host:port`. Over TCP, a name without a host is the host name,
+   * and the default port is this node's `peerPort`.
+   */
+  readonly neighbors: readonly string[];
+  /** The strategy that picks partners, with `_memory` or `_complex_memory` if wanted. Default: `default`. */
+  readonly algorithm?: string;
+  /** The parameters of the algorithm. A list is a sweep: see `repetitions`. */
+  readonly parameters?: Readonly<Record<string, number | string | readonly (number | string)[]>>;
+  /** The measures that the strategy reads, each with one number per neighbor. `sameCommunity` is 1 or 0. */
+  readonly measures?: Readonly<Partial<Record<Measure, readonly number[]>>>;
+  /** The start value, an int32. Default: a random integer from 0 to 100. */
+  readonly value?: number;
+  /** The number of runs after which `Reset` moves on to the next combination of parameters. Default: 30. */
+  readonly repetitions?: number;
+  /** The seed of the start value and of all picks. Default: a random seed. */
+  readonly seed?: number;
+  /** The SHA-256 of the graph's content in hex, which is combined with `seed`. */
+  readonly graphHash?: string;
+  /** Its index in the graph, which `seed` requires. Default: the number at the end of a name such as `sim-n5`. */
+  readonly index?: number;
+  /** Custom strategies, by name. */
+  readonly strategies?: Readonly<Record<string, Strategy>>;
+  /** A folder with custom strategies, on Node and Deno. */
+  readonly strategyDirectory?: string;
+  /** Carries its exchanges. Default, on Node and Deno: TCP. */
+  readonly transport?: PeerTransport;
+  /** The TCP port for its neighbors. Default: 90, or 50052 if all neighbors have a loopback address and a port. */
+  readonly peerPort?: number;
+  /**
+   * The address of that port. Default: 127.0.0.1 if all neighbors have a loopback address and a port; otherwise the
+   * address of `name`, or all addresses if it has none.
+   */
+  readonly peerHost?: string;
+  /** The origins whose pages may call it, such as `http://localhost:8080`. */
+  readonly allowOrigins?: readonly string[];
+  /** If set, calls must send it in the header `gossip-token`. Health checks, metrics and exchanges need no token. */
+  readonly token?: string;
+  /** Called by `StopApplication`, whose response does not wait for it. Default: closes the service. */
+  readonly onStop?: () => unknown;
+  /** Receives warnings and failed exchanges. Default: JSON lines on standard error. */
+  readonly log?: (message: string, fields?: Readonly<Record<string, unknown>>) => void;
+  /** Returns the name by which messages call an option, such as `measures.degree`. `readNodeOptions` sets it. */
+  readonly nameOption?: (option: string) => string;
+}
+
+/** A running node. */
+export interface RunningNode {
+  /** Answers calls in gRPC-web and Connect, and /healthz. On Node and Deno, it also answers /metrics. */
+  readonly fetch: (request: Request) => Promise<Response>;
+  /** Finishes the exchanges in flight, rejects new ones, and leaves the transport. It may be called again. */
+  readonly close: () => Promise<void>;
+  /** The port on which it listens for its neighbors, if its transport has ports. */
+  readonly peerPort?: number;
+}

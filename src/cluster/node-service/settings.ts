@@ -1,0 +1,174 @@
+/** Validates the options of a node service, and adds their defaults. */
+import { formatCount, type GossipError, inputError } from '../../base/errors/index.ts';
+import { suggestion } from '../../base/plugins/registry.ts';
+import { isName, quoteInput } from '../../base/schema/index.ts';
+import { isRecord, toRecord } from '../../base/schema/record.ts';
+import { DEFAULT_REPETITIONS } from '../../model/settings.ts';
+import type { Measure } from '../../model/strategies/index.ts';
+import { jsonLog } from '../http/log.ts';
+import { isOrigin } from '../transport/address.ts';
+import { type NamedAddress, parseNamedAddress, parseNodeNumber } from './names.ts';
+import type { NodeServiceOptions } from './options.ts';
+import { MAX_VALUE, MIN_VALUE } from './transport.ts';
+
+type Defaulted = 'algorithm' | 'repetitions' | 'index' | 'log' | 'nameOption';
+
+/** Valid options, with the defaults that are the same on every platform. */
+export interface NodeSettings
+  extends Omit<NodeServiceOptions, Defaulted | 'neighbors'>,
+    Required<Pick<NodeServiceOptions, Defaulted>> {
+  readonly neighbors: readonly NamedAddress[];
+}
+
+/**
+ * Validates options, and adds their defaults.
+ *
+ * @throws GossipError `input` with a line for each problem
+ */
+export function resolveOptions(options: NodeServiceOptions): NodeSettings {
+  const problems = [...findProblems(options ?? {})];
+  if (problems.length > 0) throw listProblems(problems);
+  return {
+    ...options,
+    neighbors: options.neighbors.map((text) => parseNamedAddress(text)!),
+    algorithm: options.algorithm ?? 'default',
+    repetitions: options.repetitions ?? DEFAULT_REPETITIONS,
+    index: options.index ?? parseIndex(options.name) ?? 0,
+    log: options.log ?? jsonLog,
+    nameOption: options.nameOption ?? String,
+  };
+}
+
+/** Returns one error with a line for each problem, indented to align after "gossip: ". */
+export function listProblems(problems: readonly string[]): GossipError {
+  return inputError(problems.join('\n        '));
+}
+
+/** Returns what is wrong with a value, as the rest of a sentence about it, or null if nothing is. */
+type Check = (input: unknown) => string | null;
+
+function mustBe(what: string, isValid: (input: unknown) => boolean): Check {
+  return (input) => (isValid(input) ? null : `is ${formatInput(input)}: it must be ${what}`);
+}
+
+function listOf(what: string, isValid: (item: unknown) => boolean): Check {
+  return (input) => {
+    if (!Array.isArray(input)) return `is ${formatInput(input)}: it must be a list of ${what}`;
+    const wrong = input.findIndex((item) => !isValid(item));
+    if (wrong === -1) return null;
+    const item = input[wrong] === '' ? 'nothing' : formatInput(input[wrong]);
+    return `has ${item} at position ${wrong + 1}: it must be a list of ${what}`;
+  };
+}
+
+/** Describes a given value after "is", such as `missing` or `"abc"`. */
+export function formatInput(input: unknown): string {
+  if (input === undefined) return 'missing';
+  if (input === '') return 'empty';
+  if (typeof input === 'string') return quoteInput(input);
+  return typeof input === 'number' || input === null ? `${input}` : `of the type ${typeof input}`;
+}
+
+const isText = (input: unknown): input is string => typeof input === 'string' && input !== '';
+const isFunction = (input: unknown): boolean => typeof input === 'function';
+const isBetween = (minimum: number, maximum: number) => (input: unknown) =>
+  typeof input === 'number' && input >= minimum && input <= maximum;
+const isInteger = (minimum: number, maximum: number) => (input: unknown) =>
+  Number.isInteger(input) && isBetween(minimum, maximum)(input);
+const integer = (minimum: number, maximum: number): Check =>
+  mustBe(`an integer from ${minimum} to ${maximum}`, isInteger(minimum, maximum));
+
+const MAX_INDEX = 2 ** 32 - 1;
+const CENTRALITIES = listOf('numbers from 0 to 1', isBetween(0, 1));
+
+const MEASURE_CHECKS: Readonly<Record<Measure, Check>> = {
+  degree: listOf('integers of at least 1', isInteger(1, Number.MAX_SAFE_INTEGER)),
+  sameCommunity: listOf('ones and zeros', isInteger(0, 1)),
+  community: listOf('community ids (integers of at least 0)', isInteger(0, 2 ** 24 - 1)),
+  communityProbability: listOf('numbers above 0 and at most 1', isBetween(Number.MIN_VALUE, 1)),
+  betweenness: CENTRALITIES,
+  eigenvector: CENTRALITIES,
+  hubScore: CENTRALITIES,
+};
+
+const CHECKS: Readonly<Record<keyof NodeServiceOptions | 'port', Check>> = {
+  name: mustBe(
+    'the name of this node as its neighbors know it, such as a or sim-g0-n5',
+    (input) => isText(input) && isName(input),
+  ),
+  neighbors: listOf(
+    'neighbors, each as name, name:port or name=host:port',
+    (item) => isText(item) && parseNamedAddress(item) !== null,
+  ),
+  algorithm: mustBe('a name that "gossip strategies" lists, such as default', isText),
+  parameters: mustBe('an object with a value or a list for each parameter', isRecord),
+  measures: mustBe('an object with a list for each measure', isRecord),
+  value: integer(MIN_VALUE, MAX_VALUE),
+  repetitions: integer(1, 2 ** 31 - 1),
+  seed: integer(0, Number.MAX_SAFE_INTEGER),
+  graphHash: mustBe('64 hexadecimal digits', (input) => /^[0-9a-f]{64}$/i.test(`${input}`)),
+  index: integer(0, MAX_INDEX),
+  strategies: mustBe('an object with a strategy for each name', isRecord),
+  strategyDirectory: mustBe('the path of a folder', isText),
+  transport: mustBe('an object with the methods listen and exchange', (input) =>
+    [toRecord(input).listen, toRecord(input).exchange].every(isFunction),
+  ),
+  // `readNodeOptions` returns it for whoever serves the handler.
+  port: integer(0, 65535),
+  peerPort: integer(0, 65535),
+  peerHost: mustBe('an address or a name of this machine', isText),
+  allowOrigins: listOf('origins, such as http://localhost:8080', (item) => isOrigin(`${item}`)),
+  // A token must not appear in a message.
+  token: (input) => (isText(input) ? null : 'is empty or not a string: it must be the token'),
+  onStop: mustBe('a function', isFunction),
+  log: mustBe('a function', isFunction),
+  nameOption: mustBe('a function', isFunction),
+};
+
+/** Yields a sentence for each option that is missing, invalid, or in conflict with another. */
+export function* findProblems(options: NodeServiceOptions): Generator<string> {
+  const { name, neighbors, measures = {}, seed, index } = options;
+  const nameOption = isFunction(options.nameOption) ? options.nameOption! : String;
+  const invalid = [
+    ...runChecks({ ...options, name, neighbors }, CHECKS, nameOption),
+    ...runChecks(toRecord(measures), MEASURE_CHECKS, (key) => nameOption(`measures.${key}`)),
+  ];
+  yield* invalid;
+  if (invalid.length > 0) return;
+
+  const [NAME, NEIGHBORS] = [nameOption('name'), nameOption('neighbors')];
+  const names = neighbors.map((text) => parseNamedAddress(text)!.name);
+  const seen = new Set<string>();
+  const twice = names.find((neighbor) => seen.size === seen.add(neighbor).size);
+  if (names.length === 0) yield `${NEIGHBORS} is empty: it must name at least one neighbor`;
+  if (twice !== undefined) yield `${NEIGHBORS} lists ${twice} twice: name each neighbor once`;
+  if (names.includes(name))
+    yield `${NEIGHBORS} names the node itself, ${name}: it must name only its neighbors`;
+  for (const [measure, list] of Object.entries(measures)) {
+    if (list === undefined || list.length === names.length) continue;
+    yield `${nameOption(`measures.${measure}`)} has ${formatCount(list.length, 'number')}, but ${NEIGHBORS} has ${formatCount(names.length, 'name')}: give one number for each neighbor`;
+  }
+  if (seed !== undefined && (index ?? parseIndex(name)) === undefined)
+    yield `${nameOption('index')} is missing, and ${NAME} (${name}) does not end in -n<number>: ${nameOption('seed')} needs the node's index in the graph, so that nodes draw different numbers`;
+  if (options.strategies !== undefined && options.strategyDirectory !== undefined)
+    yield `${nameOption('strategies')} cannot be combined with ${nameOption('strategyDirectory')}: remove one of them`;
+}
+
+function* runChecks(
+  given: Readonly<Record<string, unknown>>,
+  checks: Readonly<Record<string, Check>>,
+  nameKey: (key: string) => string,
+): Generator<string> {
+  for (const [key, input] of Object.entries(given)) {
+    if (input === undefined && key !== 'name' && key !== 'neighbors') continue;
+    const problem = Object.hasOwn(checks, key)
+      ? checks[key](input)
+      : `is not an option${suggestion(key, Object.keys(checks))}`;
+    if (problem !== null) yield `${nameKey(key)} ${problem}`;
+  }
+}
+
+function parseIndex(name: string): number | undefined {
+  const number = parseNodeNumber(name);
+  return number !== undefined && number <= MAX_INDEX ? number : undefined;
+}

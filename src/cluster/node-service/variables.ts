@@ -1,0 +1,150 @@
+import * as z from 'zod';
+import { parseDecimal } from '../../base/schema/index.ts';
+
+/** The port on which runners call a node by default, as in the original Python implementation. */
+export const DEFAULT_PORT = 50051;
+
+// These only convert text. What does not convert stays text, so that `findProblems` reports it with all other problems.
+const text = z.string().optional();
+const integer = text.transform((given) =>
+  /^\s*[+-]?\d+\s*$/.test(given ?? '') ? Number(given) : given,
+);
+const splitList = (given: string): string[] => given.split(',').map((item) => item.trim());
+const list = text.transform((given) => (given ? splitList(given) : undefined));
+const numbers = list.transform((items) =>
+  items?.map((item) => (Number.isNaN(parseDecimal(item)) ? item : parseDecimal(item))),
+);
+
+/** Declares a variable that sets the option at a path such as `measures.degree`. */
+function sets<Schema extends z.ZodType>(option: string, schema: Schema, description: string) {
+  return schema.meta({ option, description });
+}
+
+/** The environment variables of a node. They include all of the original Python implementation. */
+export const NODE_VARIABLES = z.object({
+  HOSTNAME: sets('name', text, 'Required. The name by which its neighbors know the node.'),
+  NEIGHBORS: sets(
+    'neighbors',
+    text.transform((given) => given && splitList(given)),
+    'Required. Its neighbors, each as `name`, `name:port` or `name=host:port`. A name alone is a host name, whose port is `PEER_PORT`.',
+  ),
+  NODE_VALUE: sets(
+    'value',
+    integer,
+    'The start value, an int32. Default: a random integer from 0 to 100.',
+  ),
+  RANDOM_INITIALIZATION: text.describe(
+    '`False` requires `NODE_VALUE`, and any other text ignores it. Default: `False` if `NODE_VALUE` is set.',
+  ),
+  GRPC_PORT: sets(
+    'port',
+    integer,
+    `The port for gRPC, gRPC-web and Connect. Default: ${DEFAULT_PORT}. \`deno serve\` takes \`--port\` instead.`,
+  ),
+  PEER_PORT: sets(
+    'peerPort',
+    integer,
+    'The TCP port for its neighbors. Default: 90, or 50052 if all neighbors have a loopback address and a port.',
+  ),
+  PEER_HOST: sets(
+    'peerHost',
+    text,
+    'The address of that port. Default: 127.0.0.1 if all neighbors have a loopback address and a port; otherwise the address of `HOSTNAME`, or all addresses if it has none.',
+  ),
+  ALLOW_ORIGINS: sets(
+    'allowOrigins',
+    list,
+    'The origins whose pages may call the node, such as `http://localhost:8080`.',
+  ),
+  REQUIRE_TOKEN: text.describe(
+    '`True` makes the node require `GOSSIP_TOKEN` from its callers. Default: `False`.',
+  ),
+  GOSSIP_TOKEN: sets(
+    'token',
+    text,
+    'The token. Without `REQUIRE_TOKEN`, the node ignores it and warns.',
+  ),
+  ALGORITHM: sets(
+    'algorithm',
+    text,
+    'The strategy that picks partners. `gossip strategies` lists the names. Default: `default`.',
+  ),
+  STRATEGY_DIR: sets(
+    'strategyDirectory',
+    text.transform((given) => given || undefined),
+    'A folder with custom strategies.',
+  ),
+  FACTOR: sets(
+    'parameters.factor',
+    numbers,
+    "The parameter `factor`: one value, or several to sweep. Default: the strategy's.",
+  ),
+  PRIOR_PARTNER_FACTOR: sets(
+    'parameters.priorPartnerFactor',
+    numbers,
+    'The same for `priorPartnerFactor`, which varies faster in a sweep.',
+  ),
+  WEIGHTING_PARAM_A: sets(
+    'parameters.weightingParamA',
+    numbers,
+    'The same for `weightingParamA`, which varies fastest.',
+  ),
+  FAVOR: sets(
+    'parameters.favor',
+    text,
+    'Whom `factor` favors: partners `inside` or `outside` the community. Default: `inside`.',
+  ),
+  REPETITIONS: sets(
+    'repetitions',
+    integer,
+    "The number of runs after which `Reset` moves on in a sweep. Gossip's runner sets it. Default: 30.",
+  ),
+  COMMUNITY_NEIGHBORS: sets(
+    'measures.sameCommunity',
+    text.transform((given) =>
+      given === undefined ? undefined : given === '' ? [] : splitList(given),
+    ),
+    "The names of the neighbors in the node's community. It may be empty.",
+  ),
+  SAME_COMMUNITY_PROBABILITIES_NEIGHBORS: sets(
+    'measures.communityProbability',
+    numbers,
+    "For each neighbor, the share of its neighbors that are in this node's community.",
+  ),
+  NEIGHBORING_COMMUNITIES: sets(
+    'measures.community',
+    numbers,
+    'For each neighbor, the id of its community.',
+  ),
+  BETWEENNESS_CENTRALITIES_NEIGHBORS: sets(
+    'measures.betweenness',
+    numbers,
+    'For each neighbor, its betweenness, from 0 to 1.',
+  ),
+  EIGENVECTOR_CENTRALITIES_NEIGHBORS: sets(
+    'measures.eigenvector',
+    numbers,
+    'For each neighbor, its eigenvector centrality, from 0 to 1.',
+  ),
+  HUB_SCORES_NEIGHBORS: sets(
+    'measures.hubScore',
+    numbers,
+    'For each neighbor, its hub score, from 0 to 1.',
+  ),
+  DEGREES_NEIGHBORS: sets('measures.degree', numbers, 'For each neighbor, its degree.'),
+  SEED: sets(
+    'seed',
+    integer,
+    'The seed of the start value and of all picks. Default: a random seed.',
+  ),
+  NODE_INDEX: sets(
+    'index',
+    integer,
+    'The index of the node in the graph, from 0, which `SEED` requires. Default: the number at the end of a `HOSTNAME` such as `sim-g0-n5`.',
+  ),
+  GRAPH_HASH: sets(
+    'graphHash',
+    text,
+    "The SHA-256 of the graph's content in hex, which is combined with `SEED`.",
+  ),
+});
