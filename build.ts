@@ -27,6 +27,7 @@ const RESVG = '@resvg/resvg-wasm';
 const ASSETS = [
   'LICENSE',
   'bin/gossip.js',
+  'proto',
   'src/simulation/pictures/font/inter-latin-400.woff',
   'src/simulation/pictures/font/inter-latin-400.woff2',
   'src/simulation/pictures/font/inter-latin-600.woff2',

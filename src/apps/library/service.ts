@@ -1,0 +1,23 @@
+/** `gossip/service` for runtimes that have only web APIs. server-library/service.ts adds TCP for Node and Deno. */
+import type { NodeServiceOptions, RunningNode } from '../../cluster/node-service/options.ts';
+import { createService, WEB_PLATFORM } from '../../cluster/node-service/service.ts';
+
+export { readNodeOptions } from '../../cluster/node-service/environment.ts';
+export type { NodeServiceOptions, RunningNode } from '../../cluster/node-service/options.ts';
+export {
+  createMemoryTransport,
+  type PeerListener,
+  type PeerMessage,
+  type PeerReply,
+  type PeerTransport,
+} from '../../cluster/node-service/transport.ts';
+
+/**
+ * Creates a node that listens for its neighbors, and returns the fetch handler of its services. In this runtime, the
+ * option `transport` is required.
+ *
+ * @throws GossipError `input` with a line for each option that is missing or invalid
+ */
+export function createNodeService(options: NodeServiceOptions): Promise<RunningNode> {
+  return createService(options, WEB_PLATFORM);
+}
