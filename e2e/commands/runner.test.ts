@@ -231,7 +231,7 @@ timedTest('plays a simulation from the environment, and writes the published obj
       assert.is(runner.code, 0, runner.stderr);
       assert.match(
         runner.stdout,
-        /^holme-n10 weighted_factor factor=1.5: [\d.]+ rounds \(2 runs\)\nholme-n10 weighted_factor factor=3: /,
+        /^holme-n10 weighted_factor factor=1.5: [\d.]+ rounds? until all nodes agree \(mean of 2 runs\)\nholme-n10 weighted_factor factor=3: /,
       );
       await left;
       // Nodes are never reset more often than there are runs.
@@ -299,7 +299,7 @@ test('rejects flags that need --hosts, and an invalid environment', async () => 
   const environment = { SIMULATION: 'a', NODES: 'b' };
   const cases: [Record<string, string>, string[], RegExp][] = [
     [{}, [], /^gossip: there are no hosts to run on: use --hosts/],
-    [environment, [], /^gossip: SIMULATION_ID is missing: .*\n +SERIES_SIMULATION is missing/],
+    [environment, [], /^gossip: SIMULATION_ID is missing: .*\n +GRAPH_NAME is missing/],
     [
       environment,
       [KARATE],

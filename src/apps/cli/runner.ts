@@ -1,56 +1,23 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Command } from 'commander';
-import { inputError, toFlag } from '../../base/errors/index.ts';
+import { inputError } from '../../base/errors/index.ts';
 import type { Identity } from '../../cluster/host/client/index.ts';
 import { openHosts, stopHosts } from '../../cluster/index.ts';
 import { parseAddress } from '../../cluster/transport/address.ts';
-import { READING_FIELDS } from '../../graph/formats/index.ts';
 import type { SimulationPlan } from '../../simulation/plan/index.ts';
-import { DEFAULT_RESULTS, integerFlag, listFlag } from './flags/flags.ts';
-import { type RunFlags, runOptions, simulationFlags } from './flags/run-flags.ts';
-import { guardToken, loadCredentials, type TlsFlags, tlsOptions } from './flags/tls-flags.ts';
+import { integerFlag, listFlag } from './flags/flags.ts';
+import { runOptions } from './flags/run-flags.ts';
+import { guardToken, loadCredentials, tlsOptions } from './flags/tls-flags.ts';
 import { DocumentedCommand } from './help/command.ts';
 import { SIMULATION_FLAGS, SIMULATION_SECTIONS } from './help/common-flags.ts';
 import { type ProcessSettingsResolver, runFromFlags } from './run/run-planned.ts';
 import { DEFAULT_RETRIES, MAX_RUNS_AT_ONCE, RETRIES_FLAG, RUNS_AT_ONCE_FLAG } from './run.ts';
-import { runFromEnvironment } from './runner/run-from-environment.ts';
+import type { RunnerFlags } from './runner/flags.ts';
+import { findNodeServices, runFromEnvironment, runOnNodeServices } from './runner/on-nodes.ts';
 import { notice } from './terminal/print.ts';
 
-interface RunnerFlags extends RunFlags, TlsFlags {
-  readonly assignment?: string;
-  readonly hosts?: string[];
-  readonly nodesPerHost?: number;
-  readonly runsAtOnce?: number;
-  readonly retries?: number;
-  readonly stop?: boolean;
-  readonly port?: number;
-}
-
-/** The default node port and the results bucket of the original Python implementation. */
-const PUBLISHED_PORT = 50051;
-const PUBLISHED_RESULTS = 's3://simulations';
 /** How long to wait before each retry of a live run, so that a failed host can restart, in milliseconds. */
 const RESTART_DELAY_MS = 5000;
-/** Flags that require --hosts. */
-const HOSTS_ONLY = [
-  'from',
-  'resume',
-  'saveLatency',
-  'nodesPerHost',
-  'runsAtOnce',
-  'retries',
-  'stop',
-  'strategies',
-  'protocols',
-  'programs',
-  'exact',
-  'baseline',
-  'withMeasures',
-  'tlsCert',
-  'tlsKey',
-  'tlsCa',
-  'insecure',
-] as const;
 /** The only flags that can be combined with --assignment. All other settings come from the assignment file. */
 const WITH_ASSIGNMENT = [
   'assignment',
@@ -65,22 +32,22 @@ const WITH_ASSIGNMENT = [
 ];
 
 /**
- * Creates the command `gossip runner`, which runs simulations on hosts that are already running. The hosts are given by
- * --hosts, or by the --assignment file that the Kubernetes operator provides. Without either flag, the command acts as
- * the runner of the original Python implementation, and reads the list of nodes from environment variables.
+ * Creates the command `gossip runner`, which runs simulations on hosts or node services that are already running. They
+ * are given by --hosts, or by the --assignment file that the Kubernetes operator provides. Without either flag, it
+ * reads a list of node services from the environment variables of the original Python implementation.
  */
 export function runnerCommand(done: (code: number) => void): Command {
   const command = new DocumentedCommand('runner')
-    .summary('run simulations on running hosts')
+    .summary('run simulations on running hosts or node services')
     .description(
-      'run simulations on hosts that were started with gossip node\n\nWithout --hosts, this command acts as the runner of the original Python implementation. Environment variables (SIMULATION, NODES, ADJ_LIST …) then define the simulation and its nodes.',
+      'run simulations on hosts or node services that were started with gossip node\n\nNode services have their own algorithm and start values, so with them the command takes one graph file, and only the settings --repetitions, --seed, --max-rounds and --name.\n\nWithout --hosts, this command acts as the runner of the original Python implementation. Environment variables (SIMULATION, NODES, ADJ_LIST …) then define the simulation and its nodes.',
     )
     .argument('[path...]', 'files and folders, as for gossip run')
     .examples('gossip runner graph.txt --hosts localhost:50051,localhost:50061')
     .shortHelp({
       flags: {
         ...SIMULATION_FLAGS,
-        '--hosts': 'addresses of running hosts',
+        '--hosts': 'addresses of running hosts or node services',
         '--stop': 'stop the hosts afterward',
       },
       sections: SIMULATION_SECTIONS,
@@ -89,7 +56,7 @@ export function runnerCommand(done: (code: number) => void): Command {
     .optionsGroup('Hosts:')
     .option(
       '--hosts <host:port,…>',
-      'addresses of running hosts; if they require a token, set GOSSIP_TOKEN',
+      'addresses of running hosts or node services; if they require a token, set GOSSIP_TOKEN',
       listFlag,
     )
     .option(
@@ -117,7 +84,7 @@ export function runnerCommand(done: (code: number) => void): Command {
 
 function dispatch(paths: string[], flags: RunnerFlags, command: Command): Promise<number> {
   if (flags.assignment !== undefined) return onAssignment(flags.assignment, paths, flags, command);
-  return flags.hosts === undefined ? onPublished(paths, flags) : onHosts(paths, flags);
+  return flags.hosts === undefined ? runFromEnvironment(paths, flags) : onHosts(paths, flags);
 }
 
 async function onAssignment(
@@ -155,7 +122,13 @@ async function onHosts(paths: readonly string[], flags: RunnerFlags): Promise<nu
   const identity: Identity = { token, credentials: await loadCredentials(flags) };
   guardToken({ ...identity, addresses: hosts.map(parseAddress) }, flags, notice);
   // Check that all hosts respond before anything is measured or written.
-  await (await openHosts(hosts, identity)).kill();
+  try {
+    await (await openHosts(hosts, identity)).kill();
+  } catch (error) {
+    const nodes = await findNodeServices(hosts, identity);
+    if (nodes === null) throw error;
+    return runOnNodeServices(nodes, paths, flags);
+  }
   const resolveProcesses: ProcessSettingsResolver = (plans, notice) => {
     const isLive = plans.some(({ spec }) => spec.live);
     let opened = 0;
@@ -185,30 +158,4 @@ function maxNodeCount(plans: readonly SimulationPlan[]): number {
   return Math.max(
     ...plans.flatMap(({ graphs }) => graphs.map(({ source }) => source.graph.nodeCount)),
   );
-}
-
-function onPublished(paths: readonly string[], flags: RunnerFlags): Promise<number> {
-  if (process.env.SIMULATION === undefined && process.env.NODES === undefined) {
-    throw inputError(
-      'there are no hosts to run on: use --hosts host:port,…, or set the environment variables of the original Python runner (SIMULATION, NODES …)',
-    );
-  }
-  const others = [...HOSTS_ONLY, ...READING_FIELDS]
-    .filter((name) => flags[name] !== undefined)
-    .map(toFlag);
-  const [wrong] = [...paths, ...simulationFlags({ ...flags, maxRounds: undefined }), ...others];
-  if (wrong !== undefined) {
-    throw inputError(
-      `${wrong} requires --hosts: without --hosts, the simulation is defined entirely by environment variables`,
-    );
-  }
-  const { maxRounds = null, port = PUBLISHED_PORT, format } = flags;
-  if (typeof maxRounds === 'object' && maxRounds !== null)
-    throw inputError(
-      '--max-rounds with several values requires --hosts: without --hosts, the environment variables define a single simulation',
-    );
-  // The runner of the original Python implementation always writes to this bucket.
-  const results =
-    flags.results ?? (process.env.MINIO_ENDPOINT ? PUBLISHED_RESULTS : DEFAULT_RESULTS);
-  return runFromEnvironment({ results, maxRounds, port, format });
 }

@@ -2,7 +2,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { GossipError } from '../../base/errors/errors.ts';
 import { pythonJson } from '../../simulation/storage/index.ts';
-import { readPublishedEnvironment } from './environment.ts';
+import { readRunnerEnvironment } from './environment.ts';
 
 /** Environment variables like those of the published operator. */
 const RUNNER = {
@@ -26,7 +26,7 @@ type Changes = Readonly<Record<string, string | undefined>>;
 
 function complaint(changes: Changes): string {
   try {
-    readPublishedEnvironment({ ...RUNNER, ...changes });
+    readRunnerEnvironment({ ...RUNNER, ...changes });
     return '';
   } catch (error) {
     assert.instance(error, GossipError);
@@ -36,13 +36,13 @@ function complaint(changes: Changes): string {
 }
 
 test('reads an example of the environment', () => {
-  const read = readPublishedEnvironment(RUNNER);
-  const { variables } = read;
+  const { simulation: read, listed } = readRunnerEnvironment(RUNNER);
+  const { graphMetadata } = read.metadata;
   assert.is(read.folder, 'sim-wf-18946627-0e7d-45dd-8abb-66cb11d4e211');
-  assert.is(read.adjacencyText, '0 2 6,2 6,6 10,10');
-  assert.equal([read.graph.nodeCount, read.graph.edgeCount], [4, 4]);
+  assert.is(read.source.adjacencyText, '0 2 6,2 6,6 10,10');
+  assert.equal([read.source.graph.nodeCount, read.source.graph.edgeCount], [4, 4]);
   assert.equal(
-    read.nodes.map(({ number }) => number),
+    listed.map(({ number }) => number),
     [0, 2, 6, 10],
   );
   assert.equal(
@@ -55,34 +55,35 @@ test('reads an example of the environment', () => {
     ],
   );
   assert.equal(
-    [variables.REPETITIONS, variables.SERIES_SIMULATION, variables.VISUALIZE, variables.SEED],
-    [2, false, true, undefined],
+    [read.repetitions, read.isSeries, read.visualize, read.seed],
+    [2, false, true, null],
   );
   // In the order of the text, and floats as floats.
-  assert.equal(variables.NODE_COMMUNITIES, [
+  assert.equal(graphMetadata.nodeCommunities, [
     [0, 1],
     [10, 0],
     [2, 1],
     [6, 0],
   ]);
   assert.is(
-    pythonJson(variables.GRAPH_PROPERTIES),
+    pythonJson(graphMetadata.properties),
     '{\n  "m": 2,\n  "p": 1.0,\n  "graphType": "holme-kim"\n}',
   );
 });
 
 test('reads addresses of nodes', () => {
   const NODES = 'a-n0,b-n2:50061, c-n6=10.0.0.7:50052 ,d-n10=[::1]:5';
-  assert.equal(readPublishedEnvironment({ ...RUNNER, NODES }).nodes, [
+  assert.equal(readRunnerEnvironment({ ...RUNNER, NODES }).listed, [
     { name: 'a-n0', number: 0, address: null },
-    { name: 'b-n2', number: 2, address: 'b-n2:50061' },
-    { name: 'c-n6', number: 6, address: '10.0.0.7:50052' },
-    { name: 'd-n10', number: 10, address: '[::1]:5' },
+    { name: 'b-n2', number: 2, address: { host: 'b-n2', port: 50061 } },
+    { name: 'c-n6', number: 6, address: { host: '10.0.0.7', port: 50052 } },
+    { name: 'd-n10', number: 10, address: { host: '::1', port: 5 } },
   ]);
 });
 
 test('accepts missing and empty optional variables', () => {
   const optional = [
+    'SERIES_SIMULATION',
     'NODE_COMMUNITIES',
     'FACTOR',
     'PRIOR_PARTNER_FACTOR',
@@ -95,16 +96,22 @@ test('accepts missing and empty optional variables', () => {
     for (const value of [undefined, '']) assert.is(complaint({ [name]: value }), '', name);
   }
   const without = Object.fromEntries(optional.map((name) => [name, undefined]));
-  const { executions, variables } = readPublishedEnvironment({ ...RUNNER, ...without, SEED: '7' });
+  const { executions, metadata, seed } = readRunnerEnvironment({
+    ...RUNNER,
+    ...without,
+    SEED: '7',
+  }).simulation;
   assert.equal(executions, [{}]);
-  assert.equal([variables.NODE_COMMUNITIES, variables.GRAPH_PROPERTIES], [null, {}]);
-  assert.is(variables.SEED, 7);
+  assert.equal(
+    [metadata.graphMetadata.nodeCommunities, metadata.graphMetadata.properties],
+    [null, {}],
+  );
+  assert.is(seed, 7);
 });
 
 const REQUIRED = [
   'SIMULATION',
   'SIMULATION_ID',
-  'SERIES_SIMULATION',
   'GRAPH_NAME',
   'ALGORITHM',
   'REPETITIONS',

@@ -1,8 +1,6 @@
 import * as z from 'zod';
-import { GossipError, inputError } from '../../base/errors/index.ts';
 import {
   integerText,
-  isName,
   numberList,
   quoteInput,
   rejectText,
@@ -17,15 +15,14 @@ import {
   type PythonValue,
   simulationFolder,
 } from '../../simulation/storage/index.ts';
-import { formatAddress, parseAddress } from '../transport/address.ts';
+import { type NamedAddress, parseNamedAddress, parseNodeNumber } from '../node-service/names.ts';
+import { listProblems } from '../node-service/settings.ts';
+import type { NodeSimulation } from './simulation.ts';
 
 /** One entry of the NODES environment variable. */
-interface PublishedNodeName {
-  readonly name: string;
+export interface ListedNode extends NamedAddress {
   /** The node id, which is the number at the end of the name. */
   readonly number: number;
-  /** The "host:port" address at which the runner calls the node. Null means the node's name with the default port. */
-  readonly address: string | null;
 }
 
 /**
@@ -34,18 +31,12 @@ interface PublishedNodeName {
  */
 const MAX_NAME_LENGTH = 150;
 
-const sweep = () => numberList('numbers', () => true).describe('one value, or several to sweep');
+const sweep = (description: string) => numberList('numbers', () => true).describe(description);
 const name = (what: string) =>
   required(what).superRefine((text, context) => {
     const problem = nameProblem(text);
     if (problem !== null) context.addIssue(`is ${quoteInput(text)}, which ${problem}`);
   });
-const booleanVariable = (what: string) =>
-  required(what).transform((text, context) =>
-    /^(true|false)$/i.test(text)
-      ? text.toLowerCase() === 'true'
-      : rejectText(context, text, 'True or False'),
-  );
 const properties = () =>
   z
     .string()
@@ -53,71 +44,82 @@ const properties = () =>
     .transform((text, context) => jsonObject(text ?? '', context));
 
 /**
- * The environment variables of the original Python implementation's runner, plus a few additions. Optional variables
- * may be empty.
+ * The environment variables of a runner of node services. They include all of the original Python implementation.
+ * Optional variables may be empty.
  */
-const publishedRunnerVariables = z.object({
+export const RUNNER_VARIABLES = z.object({
   SIMULATION: name("the simulation's name")
     .refine((text) => text.length <= MAX_NAME_LENGTH, {
       error: `is too long: it must be at most ${MAX_NAME_LENGTH} characters, because it is part of file names`,
     })
-    .describe('prefix of the names of all stored result objects'),
+    .describe('Required. The name of the simulation.'),
   SIMULATION_ID: required('the id of the simulation, such as a UUID')
     .regex(/^[A-Za-z0-9][A-Za-z0-9._-]{0,99}$/, {
       error: ({ input }) =>
         `is ${quoteInput(String(input))}: it must be at most 100 letters, digits, ".", "_" and "-"`,
     })
-    .describe('id of the simulation; the results folder is named SIMULATION-SIMULATION_ID'),
-  SERIES_SIMULATION: booleanVariable('True or False').describe(
-    'whether the graph is one of a series',
-  ),
-  GRAPH_NAME: name("the graph's name"),
-  ALGORITHM: required('an algorithm\'s name, such as "default"').regex(/^[\w.-]{1,100}$/, {
-    error: ({ input }) =>
-      `is ${quoteInput(String(input))}: it must be an algorithm's name, such as "default"`,
-  }),
-  REPETITIONS: required('the number of runs for each combination of parameters').transform(
-    integerText(1, 1_000_000),
-  ),
+    .describe(
+      'Required. Its id, such as a UUID. The results are in the folder `SIMULATION-SIMULATION_ID`.',
+    ),
+  SERIES_SIMULATION: z
+    .string()
+    .optional()
+    .transform((text = '', context) =>
+      /^(true|false|)$/i.test(text)
+        ? text.toLowerCase() === 'true'
+        : rejectText(context, text, 'True or False'),
+    )
+    .describe(
+      '`True` if other runners store runs on other graphs in the same folder. Default: `False`.',
+    ),
+  GRAPH_NAME: name("the graph's name").describe('Required. The name of the graph.'),
+  ALGORITHM: required('an algorithm\'s name, such as "default"')
+    .regex(/^[\w.-]{1,100}$/, {
+      error: ({ input }) =>
+        `is ${quoteInput(String(input))}: it must be an algorithm's name, such as "default"`,
+    })
+    .describe('Required. The `ALGORITHM` of the nodes. It only labels the results.'),
+  REPETITIONS: required('the number of runs for each combination of parameters')
+    .transform(integerText(1, 1_000_000))
+    .describe('Required. The number of runs for each combination of parameters.'),
   ADJ_LIST: required('the lines of the adjacency list, each followed by a comma').describe(
-    'adjacency list in which each edge appears once, such as "0 1 2,1 2,2,"',
+    'Required. The adjacency list, with each edge once and a comma after each line: `0 1 2,1 2,2,`.',
   ),
   NODES: required(
     'the names of the nodes in the order in which they take turns, separated by commas',
   )
     .transform(nodeNames)
     .describe(
-      'node names such as sim-g0-n5, each ending in -n and a number; to give an address, write name:port or name=host:port',
+      'Required. The nodes in the order of their turns, each as `name`, `name:port` or `name=host:port`. A name ends in `-n` and its number in `ADJ_LIST`: `sim-g0-n5`.',
     ),
   NODE_COMMUNITIES: z
     .string()
     .optional()
     .transform(communities)
-    .describe(
-      'community of each node, such as {"0": 1}; leave it unset if no communities are used',
-    ),
-  FACTOR: sweep(),
-  PRIOR_PARTNER_FACTOR: sweep(),
-  WEIGHTING_PARAM_A: sweep(),
+    .describe('The community of each node, for summaries and pictures: `{"0": 1, "2": 1}`.'),
+  FACTOR: sweep('The `FACTOR` of the nodes. Each value is run.'),
+  PRIOR_PARTNER_FACTOR: sweep('The same for `PRIOR_PARTNER_FACTOR`.'),
+  WEIGHTING_PARAM_A: sweep('The same for `WEIGHTING_PARAM_A`.'),
   VISUALIZE: z
     .string()
     .optional()
     .transform((text) => (text ?? 'false').toLowerCase() !== 'false')
-    .describe('whether to write pictures; any text except "false" means yes'),
-  SIMULATION_PROPERTIES: properties(),
-  GRAPH_PROPERTIES: properties().describe('properties of the graph, including graphType'),
-
+    .describe('Any text except `False` stores pictures of the runs. Default: `False`.'),
+  SIMULATION_PROPERTIES: properties().describe(
+    'A JSON object that summaries hold as `algorithm_metadata`.',
+  ),
+  GRAPH_PROPERTIES: properties().describe('A JSON object that summaries hold as `graph_metadata`.'),
   SEED: z
     .string()
     .transform(integerText(0, Number.MAX_SAFE_INTEGER))
     .optional()
-    .describe('the random seed with which all nodes were started'),
+    .describe('The `SEED` of the nodes. It only labels the results.'),
 });
 
 /** The parsed variables. Contradictions between them are not checked yet. */
-type PublishedRunnerVariables = z.output<typeof publishedRunnerVariables>;
+type RunnerVariables = z.output<typeof RUNNER_VARIABLES>;
 
-function nodeNames(text: string, context: z.RefinementCtx): PublishedNodeName[] {
+function nodeNames(text: string, context: z.RefinementCtx): ListedNode[] {
   // The list may end with a comma.
   const nodes = text.replace(/,\s*$/, '').split(',').map(nodeName);
   const wrong = nodes.indexOf(null);
@@ -127,7 +129,7 @@ function nodeNames(text: string, context: z.RefinementCtx): PublishedNodeName[] 
     );
     return z.NEVER;
   }
-  const named = nodes as PublishedNodeName[];
+  const named = nodes as ListedNode[];
   const seen = new Set<number>();
   const duplicate = named.find(({ number }) => seen.size === seen.add(number).size);
   if (duplicate === undefined) return named;
@@ -137,18 +139,10 @@ function nodeNames(text: string, context: z.RefinementCtx): PublishedNodeName[] 
   return z.NEVER;
 }
 
-function nodeName(text: string): PublishedNodeName | null {
-  const [, name = '', port, elsewhere] = /^([^:=]*)(?::(\d+)|=(.*))?$/.exec(text.trim()) ?? [];
-  const number = Number(/-n(\d+)$/.exec(name)?.[1] ?? Number.NaN);
-  if (!isName(name) || !Number.isSafeInteger(number)) return null;
-  const address = port === undefined ? elsewhere : `${name}:${port}`;
-  if (address === undefined) return { name, number, address: null };
-  try {
-    return { name, number, address: formatAddress(parseAddress(address)) };
-  } catch (error) {
-    if (error instanceof GossipError) return null;
-    throw error;
-  }
+function nodeName(text: string): ListedNode | null {
+  const named = parseNamedAddress(text);
+  const number = parseNodeNumber(named?.name ?? '');
+  return named === null || number === undefined ? null : { ...named, number };
 }
 
 /**
@@ -187,44 +181,47 @@ function jsonObject(text: string, context: z.RefinementCtx): Readonly<Record<str
   return rejectText(context, text, 'a JSON object, such as {"nodeCount": "20"}');
 }
 
-/** A runner's settings, read from the environment variables of the original Python implementation. */
-export interface PublishedEnvironment {
-  readonly variables: PublishedRunnerVariables;
-  /** The results folder, `<SIMULATION>-<SIMULATION_ID>`. */
-  readonly folder: string;
-  readonly graph: Graph;
-  /** The text of ADJ_LIST without the last comma. */
-  readonly adjacencyText: string;
-  /** The nodes, in the order in which they take their turns. */
-  readonly nodes: readonly PublishedNodeName[];
-  /** The combinations of parameters, in the order in which the nodes use them. */
-  readonly executions: readonly Parameters[];
-}
-
 /**
- * Reads the runner's environment variables, as defined by the original Python implementation.
+ * Reads a simulation from the runner's environment variables, and its nodes in the order in which they take turns.
  *
  * @throws GossipError `input` that lists each invalid variable and its valid values
  */
-export function readPublishedEnvironment(
-  variables: Readonly<Record<string, string | undefined>>,
-): PublishedEnvironment {
-  const result = publishedRunnerVariables.safeParse(variables);
+export function readRunnerEnvironment(environment: Readonly<Record<string, string | undefined>>): {
+  simulation: NodeSimulation;
+  listed: ListedNode[];
+} {
+  const result = RUNNER_VARIABLES.safeParse(environment);
   if (!result.success) throw wrong(result.error.issues);
-  const { data } = result;
-  const { graph } = parseAdjacency(data);
-  const issues = [...contradictions(data, graph)];
+  const variables = result.data;
+  const { graph } = parseAdjacency(variables);
+  const issues = [...contradictions(variables, graph)];
   if (issues.length > 0) throw wrong(issues);
-  const folder = simulationFolder(data.SIMULATION, data.SIMULATION_ID);
-  executionFolder({ folder, graph: data.GRAPH_NAME, execution: 1, executions: 1 });
-  return {
-    variables: data,
+  const folder = simulationFolder(variables.SIMULATION, variables.SIMULATION_ID);
+  executionFolder({ folder, graph: variables.GRAPH_NAME, execution: 1, executions: 1 });
+  const simulation = {
+    name: variables.SIMULATION,
     folder,
-    graph,
-    adjacencyText: data.ADJ_LIST.replace(/,\s*$/, ''),
-    nodes: data.NODES,
-    executions: listExecutions(data),
+    source: {
+      name: variables.GRAPH_NAME,
+      graph,
+      adjacencyText: variables.ADJ_LIST.replace(/,\s*$/, ''),
+    },
+    algorithm: variables.ALGORITHM,
+    executions: listExecutions(variables),
+    repetitions: variables.REPETITIONS,
+    seed: variables.SEED ?? null,
+    isSeries: variables.SERIES_SIMULATION,
+    visualize: variables.VISUALIZE,
+    metadata: {
+      graphMetadata: {
+        properties: variables.GRAPH_PROPERTIES,
+        graphType: null, // included in `properties`
+        nodeCommunities: variables.NODE_COMMUNITIES,
+      },
+      algorithmMetadata: variables.SIMULATION_PROPERTIES,
+    },
   };
+  return { simulation, listed: variables.NODES };
 }
 
 interface Issue {
@@ -233,11 +230,10 @@ interface Issue {
 }
 
 function wrong(issues: readonly Issue[]) {
-  const lines = issues.map(({ path, message }) => `${String(path[0])} ${message}`);
-  return inputError(lines.join('\n        '));
+  return listProblems(issues.map(({ path, message }) => `${String(path[0])} ${message}`));
 }
 
-function parseAdjacency({ ADJ_LIST, GRAPH_NAME }: PublishedRunnerVariables): GraphSource {
+function parseAdjacency({ ADJ_LIST, GRAPH_NAME }: RunnerVariables): GraphSource {
   const adjacencyList = ADJ_LIST.replace(/,\s*$/, '').split(',');
   const resource = {
     apiVersion: 'gossip.io/v1',
@@ -250,7 +246,7 @@ function parseAdjacency({ ADJ_LIST, GRAPH_NAME }: PublishedRunnerVariables): Gra
 
 /** Yields an issue for each conflict between variables that are individually valid. */
 function* contradictions(
-  { NODES, NODE_COMMUNITIES }: PublishedRunnerVariables,
+  { NODES, NODE_COMMUNITIES }: RunnerVariables,
   graph: Graph,
 ): Generator<Issue> {
   const numbers = new Set(
@@ -294,7 +290,7 @@ function* contradictions(
  * Returns all combinations of the parameter values in the environment. Every parameter that is set is included, because
  * the runner does not know which parameters the nodes' algorithm uses.
  */
-function listExecutions(variables: PublishedRunnerVariables): Parameters[] {
+function listExecutions(variables: RunnerVariables): Parameters[] {
   const { FACTOR, PRIOR_PARTNER_FACTOR, WEIGHTING_PARAM_A } = variables;
   const given = Object.entries({
     factor: FACTOR,

@@ -1,33 +1,32 @@
 import { GossipError } from '../../base/errors/index.ts';
-import { Gossip } from '../../base/gen/gossip/gossip_pb.ts';
 import type { Host } from '../../engine/index.ts';
 import { computeProgress, countHolding, type RunStart } from '../../model/index.ts';
 import { ZERO_COUNTS } from '../../model/node/counters.ts';
-import { createCaller, type Unary } from '../host/client/index.ts';
+import type { NodeClient } from '../node-service/client.ts';
+import type { SimulationNode } from './simulation.ts';
 
-/**
- * Controls the nodes of a graph through the original Python implementation's protocol. Each node runs as a separate
- * server, but this interface presents all of them as a single `Host`.
- */
-export interface PublishedHosts extends Host {
+/** Presents the node services of a graph, each a server of its own, as a single `Host`. */
+export interface NodeHosts extends Host {
   /** Number of exchanges in the run that changed a value. Valid only after `participations` has been called. */
   readonly useful: number;
-  /** Stops all nodes. Returns an error message for each node that did not respond. */
-  stopAll(): Promise<string[]>;
 }
+
+/** The number of rounds after which the nodes are asked for problems. */
+const CHECKED_ROUNDS = 20;
 
 /**
  * Combines the nodes of a graph into one `Host`. The nodes must be given in the order in which they take turns.
  *
- * These nodes always keep the smaller of two values. They read their neighbors, weights and parameters from their own
- * environment, so `configure` does nothing. A node is ready for its first run when it starts, and each Reset call moves
- * it to the next run. The first `reset` therefore only reads the values.
+ * These nodes always keep the smaller of two values. They have their own neighbors, weights and parameters, so
+ * `configure` does nothing. The nodes must be ready for their first run, and each Reset call moves them to the next
+ * run. The first `reset` therefore only reads the values.
  *
  * Each turn is one exchange with two participants, so `participations` throws unless the nodes report exactly two
  * participations per turn. Any other count means that an exchange was lost, or that another runner is using the same
  * nodes.
  */
-export function createPublishedHosts(nodes: readonly PublishedClient[]): PublishedHosts {
+export function createNodeHosts(connected: readonly SimulationNode[]): NodeHosts {
+  const nodes = connected.map(({ client }) => client);
   let begun = false;
   let round = 0;
   let values = new Float64Array(nodes.length);
@@ -35,7 +34,7 @@ export function createPublishedHosts(nodes: readonly PublishedClient[]): Publish
   let useful = 0;
 
   /** Calls all nodes concurrently. Errors are prefixed with the current round. */
-  const all = <T>(call: (node: PublishedClient) => Promise<T>) =>
+  const all = <T>(call: (node: NodeClient) => Promise<T>) =>
     inRound(() => Promise.all(nodes.map(call)));
 
   async function inRound<T>(call: () => Promise<T>): Promise<T> {
@@ -51,7 +50,19 @@ export function createPublishedHosts(nodes: readonly PublishedClient[]): Publish
     values = Float64Array.from(await all((node) => node.currentValue({})), ({ value }) => value);
   }
 
-  const hosts: PublishedHosts = {
+  /** Throws if a node reports an exchange that failed or reached the wrong node. Only Gossip's nodes can. */
+  async function throwIfProblem(): Promise<void> {
+    const inspected = connected
+      .filter(({ state }) => state !== null)
+      .map(({ client }) => client.inspectNode({}));
+    await inRound(async () => {
+      const problem = (await Promise.all(inspected)).find(({ node }) => node?.problem)?.node
+        ?.problem;
+      if (problem) throw new GossipError('failed', problem);
+    });
+  }
+
+  return {
     get useful() {
       return useful;
     },
@@ -71,6 +82,8 @@ export function createPublishedHosts(nodes: readonly PublishedClient[]): Publish
     async play(of) {
       round = of;
       for (const node of nodes) await inRound(() => node.gossip({}));
+      // A node that cannot reach its neighbors would otherwise go unnoticed until the last round.
+      if (round % CHECKED_ROUNDS === 0) await throwIfProblem();
       await readValues();
       return {
         ...ZERO_COUNTS,
@@ -85,6 +98,7 @@ export function createPublishedHosts(nodes: readonly PublishedClient[]): Publish
       return values;
     },
     async participations() {
+      await throwIfProblem();
       const histories = await all((node) => node.history({}));
       useful = 0;
       let sum = 0;
@@ -106,52 +120,15 @@ export function createPublishedHosts(nodes: readonly PublishedClient[]): Publish
       return Uint32Array.from(histories, ({ valueEntries }) => valueEntries.length - 1);
     },
     async stop() {
-      await hosts.stopAll();
-    },
-    async stopAll() {
-      const answers = await Promise.allSettled(nodes.map((node) => node.stopApplication({})));
-      return answers.flatMap((answer) =>
-        answer.status === 'rejected' ? [(answer.reason as Error).message] : [],
-      );
+      await stopNodes(connected);
     },
   };
-  return hosts;
 }
 
-type Methods = typeof Gossip.method;
-
-/**
- * A client for a node's gossip.Gossip service. Calls throw a GossipError `failed` that names the node and its address.
- */
-export interface PublishedClient {
-  readonly name: string;
-  readonly number: number;
-  readonly reset: Unary<Methods['reset']>;
-  readonly gossip: Unary<Methods['gossip']>;
-  readonly history: Unary<Methods['history']>;
-  readonly currentValue: Unary<Methods['currentValue']>;
-  readonly stopApplication: Unary<Methods['stopApplication']>;
-  /** Cancels in-flight calls and closes the connection. */
-  close(): void;
-}
-
-/** Creates a client of the node at "host:port". The deadline of each call is in milliseconds. */
-export function createPublishedClient(
-  { name, number }: { name: string; number: number },
-  address: string,
-  deadline: number,
-): PublishedClient {
-  const peerDescription = `node ${number} (${name} at ${address})`;
-  const { unary, close } = createCaller(address, { peerDescription, deadline });
-  const { reset, gossip, history, currentValue, stopApplication } = Gossip.method;
-  return {
-    name,
-    number,
-    reset: unary(reset),
-    gossip: unary(gossip),
-    history: unary(history),
-    currentValue: unary(currentValue),
-    stopApplication: unary(stopApplication),
-    close,
-  };
+/** Stops all nodes. Returns an error message for each node that did not respond. */
+export async function stopNodes(nodes: readonly SimulationNode[]): Promise<string[]> {
+  const answers = await Promise.allSettled(nodes.map(({ client }) => client.stopApplication({})));
+  return answers.flatMap((answer) =>
+    answer.status === 'rejected' ? [(answer.reason as Error).message] : [],
+  );
 }

@@ -9,9 +9,11 @@ import { GossipError } from '../../base/errors/errors.ts';
 import { HELD, withHeldTimers } from '../../base/runtime/clocks.fixture.ts';
 import { createDirectoryStorage, type RunRow } from '../../simulation/storage/index.ts';
 import { timedTest } from '../transport/within.fixture.ts';
-import { readPublishedEnvironment } from './environment.ts';
+import { connectToListed } from './connect.ts';
+import { readRunnerEnvironment } from './environment.ts';
+import { stopNodes } from './hosts.ts';
 import { type Ring, withRing } from './nodes.fixture.ts';
-import { type PublishedRunOptions, runPublishedNodes } from './run.ts';
+import { runOnNodes } from './run.ts';
 
 const forever = new Promise<void>(() => {});
 const ENVIRONMENT = {
@@ -36,17 +38,18 @@ interface Played {
 /** Plays in a new folder. Returns an error instead of throwing it. */
 async function played(
   variables: Readonly<Record<string, string>>,
-  options: Partial<PublishedRunOptions> = {},
+  { deadline, ...options } = {},
 ): Promise<Played> {
   const folder = await mkdtemp(join(tmpdir(), 'gossip-'));
   const notices: string[] = [];
   let rows: RunRow[] = [];
   let error: unknown = null;
+  let nodes = [];
   try {
-    const environment = readPublishedEnvironment({ ...ENVIRONMENT, ...variables });
-    const play = runPublishedNodes(environment, {
+    const { simulation, listed } = readRunnerEnvironment({ ...ENVIRONMENT, ...variables });
+    nodes = await connectToListed(listed, { port: 1, deadline, readToken: () => '' });
+    rows = await runOnNodes(simulation, nodes, {
       storage: createDirectoryStorage(folder),
-      port: 1,
       maxRounds: null,
       timestamp: '2026-01-02-03-04-05',
       signal: new AbortController().signal,
@@ -54,10 +57,11 @@ async function played(
       onRun() {},
       ...options,
     });
-    rows = await play;
+    notices.push(...(await stopNodes(nodes)));
   } catch (reason) {
     error = reason;
   }
+  for (const { client } of nodes) client.close();
   const files = (await readdir(folder, { recursive: true })).filter((name) => name.includes('.'));
   const read = files.map(async (name) => [name, await readFile(join(folder, name), 'utf8')]);
   const texts = Object.fromEntries(await Promise.all(read));
@@ -212,7 +216,7 @@ onRing('a node that hangs ends the run at the deadline', [4, 5, 6, 7], async (ri
       expire();
       await forever;
     };
-    return played({ NODES: ring.names.join(',') }, { callDeadline: HELD });
+    return played({ NODES: ring.names.join(',') }, { deadline: HELD });
   });
   assert.match(String(error), /round 1: node 1 .* did not answer Gossip: .*deadline/i);
 });
@@ -259,10 +263,7 @@ timedTest('reports an unreachable node, and a name that does not resolve', async
     ['x-n0:1', 'x-n1:1', 'x-n2:1', last].join(',').replaceAll(/x-n(\d):/g, 'x-n$1=127.0.0.1:');
   const silent = await played({ NODES: names('x-n3:1') });
   assert.is((silent.error as GossipError).code, 'failed');
-  assert.match(
-    String(silent.error),
-    /round 0: node \d \(x-n\d at 127.0.0.1:1\) did not answer CurrentValue/,
-  );
+  assert.match(String(silent.error), /node \d \(x-n\d at 127.0.0.1:1\) did not answer/);
   const unknown = await played({ NODES: names('nowhere.invalid-n3') });
   assert.is((unknown.error as GossipError).code, 'input');
   assert.match(String(unknown.error), /nowhere.invalid-n3:1 does not resolve/);
@@ -286,14 +287,10 @@ timedTest('the runs.csv of a series has the runs on all graphs, from several run
   await rm(folder, { recursive: true });
 });
 
-test('refuses a graph in parts without --max-rounds', async () => {
-  const parts = { ADJ_LIST: '0 1,1,2 3,3,', NODES: 'x-n0,x-n1,x-n2,x-n3' };
-  const { error } = await played(parts);
+onRing('refuses a disconnected graph without --max-rounds', [1, 2, 3, 4], async (ring) => {
+  const { error } = await played({ ADJ_LIST: '0 1,1,2 3,3,', NODES: ring.names.join(',') });
   assert.is((error as GossipError).code, 'input');
-  assert.match(
-    String(error),
-    /ADJ_LIST is a disconnected graph with 2 connected components.*--max-rounds/,
-  );
+  assert.match(String(error), /the graph ring-n4 has 2 connected components.*--max-rounds/);
 });
 
 test.run();

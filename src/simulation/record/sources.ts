@@ -88,7 +88,11 @@ export async function readCode({
 }
 
 /** Writes `number,label` for each node if the graph's node labels differ from its numeric node ids. */
-async function recordNodes(storage: Storage, folder: string, source: GraphSource): Promise<void> {
+export async function recordNodes(
+  storage: Storage,
+  folder: string,
+  source: Pick<GraphSource, 'name' | 'graph'>,
+): Promise<void> {
   const { labels } = source.graph;
   if (labels === null) return;
   const lines = labels.map((label, node) => `${numberOf(source.graph, node)},${csvField(label)}\n`);

@@ -1,0 +1,237 @@
+/** `gossip runner` on node services, which --hosts or the environment lists. */
+
+import { parametersText } from '../../../analysis/compare/samples.ts';
+import { summarize } from '../../../analysis/compare/summarize.ts';
+import { formatCount, inputError, toFlag, visibleLine } from '../../../base/errors/index.ts';
+import type { Identity } from '../../../cluster/host/client/index.ts';
+import { connectToListed } from '../../../cluster/node-runner/connect.ts';
+import { readRunnerEnvironment } from '../../../cluster/node-runner/environment.ts';
+import { describeNodeSimulation } from '../../../cluster/node-runner/from-graph.ts';
+import { stopNodes } from '../../../cluster/node-runner/hosts.ts';
+import { runOnNodes } from '../../../cluster/node-runner/run.ts';
+import type { NodeSimulation, SimulationNode } from '../../../cluster/node-runner/simulation.ts';
+import {
+  allOrClose,
+  type ConnectedNode,
+  closeAll,
+  findNodeService,
+} from '../../../cluster/node-service/client.ts';
+import { DEFAULT_PORT } from '../../../cluster/node-service/variables.ts';
+import { pickReading, READING_FIELDS } from '../../../graph/formats/index.ts';
+import type { GraphSource } from '../../../graph/index.ts';
+import { DEFAULT_REPETITIONS } from '../../../model/settings.ts';
+import { readResources, summarizeReadGraphs, timestamp } from '../../../simulation/plan/index.ts';
+import { tidyRow } from '../../../simulation/record/tidy-runs.ts';
+import {
+  guardedField,
+  openStorageToWrite,
+  type RunRow,
+  runsCsv,
+} from '../../../simulation/storage/index.ts';
+import { DEFAULT_RESULTS } from '../flags/flags.ts';
+import { parseNameFlag, simulationFlags } from '../flags/run-flags.ts';
+import { guardToken } from '../flags/tls-flags.ts';
+import { forReader, notice, printRead } from '../terminal/print.ts';
+import { watchRuns } from '../terminal/progress.ts';
+import type { RunnerFlags } from './flags.ts';
+
+/** The bucket that the runner of the original Python implementation always writes to. */
+const ORIGINAL_RESULTS = 's3://simulations';
+/** The flags that only hosts support, besides those of settings. */
+const HOSTS_ONLY = [
+  'from',
+  'resume',
+  'saveLatency',
+  'nodesPerHost',
+  'runsAtOnce',
+  'retries',
+  'strategies',
+  'protocols',
+  'programs',
+  'exact',
+  'baseline',
+  'withMeasures',
+  'tlsCert',
+  'tlsKey',
+  'tlsCa',
+] as const;
+
+/**
+ * Connects to the addresses if they are node services. Returns null if none is.
+ *
+ * @throws GossipError `input` if only some are, or if a node rejects the token
+ */
+export async function findNodeServices(
+  addresses: readonly string[],
+  identity: Identity,
+): Promise<ConnectedNode[] | null> {
+  const found = await allOrClose(addresses.map((address) => findNodeService(address, identity)));
+  const nodes = found.filter((node) => node !== null);
+  if (nodes.length === 0) return null;
+  if (nodes.length === addresses.length) return nodes;
+  closeAll(nodes);
+  throw inputError(
+    `--hosts: no node service answers at ${addresses[found.indexOf(null)]}, although one does at ${nodes[0].address}: start that node, and give its GRPC_PORT; hosts and node services cannot be mixed`,
+  );
+}
+
+/** Simulates a graph file on node services, closes their clients, and returns the exit code. */
+export async function runOnNodeServices(
+  connected: readonly ConnectedNode[],
+  paths: readonly string[],
+  flags: RunnerFlags,
+): Promise<number> {
+  try {
+    const { repetitions, seed, maxRounds, name, ...others } = flags;
+    const [wrong] = findHostFlags(others);
+    if (wrong !== undefined) {
+      throw inputError(
+        `${wrong} does not apply to node services, which take their algorithm and start value from variables such as ALGORITHM and NODE_VALUE: remove ${wrong}, or start hosts (gossip node without NEIGHBORS)`,
+      );
+    }
+    const source = await readOneGraph(paths, flags);
+    const request = {
+      name: parseNameFlag(flags) ?? source.name,
+      source,
+      repetitions: readSingle(flags, 'repetitions') ?? DEFAULT_REPETITIONS,
+      seed: readSingle(flags, 'seed'),
+    };
+    const { simulation, nodes } = describeNodeSimulation(request, connected);
+    return await runAndPrint(simulation, async () => nodes, {
+      ...flags,
+      results: flags.results ?? DEFAULT_RESULTS,
+    });
+  } finally {
+    closeAll(connected);
+  }
+}
+
+/** Runs the simulation that the environment variables define, stops its nodes, and returns the exit code. */
+export function runFromEnvironment(paths: readonly string[], flags: RunnerFlags): Promise<number> {
+  const { SIMULATION, NODES, MINIO_ENDPOINT, GOSSIP_TOKEN: token = '' } = process.env;
+  if (SIMULATION === undefined && NODES === undefined) {
+    throw inputError(
+      'there are no hosts to run on: use --hosts host:port,…, or set the environment variables of the original Python runner (SIMULATION, NODES …)',
+    );
+  }
+  const [wrong] = [
+    ...paths,
+    ...findHostFlags({ ...flags, maxRounds: undefined }, ['stop', ...READING_FIELDS]),
+  ];
+  if (wrong !== undefined) {
+    throw inputError(
+      `${wrong} requires --hosts: without --hosts, the simulation is defined entirely by environment variables`,
+    );
+  }
+  const { simulation, listed } = readRunnerEnvironment(process.env);
+  let hasWarned = false;
+  function readToken(host: string): string {
+    guardToken({ token, addresses: [{ host }] }, flags, (text) => {
+      if (!hasWarned) notice(text);
+      hasWarned = true;
+    });
+    return token;
+  }
+  const { port = DEFAULT_PORT, results = MINIO_ENDPOINT ? ORIGINAL_RESULTS : DEFAULT_RESULTS } =
+    flags;
+  const connect = (signal: AbortSignal) => connectToListed(listed, { port, readToken, signal });
+  return runAndPrint(simulation, connect, { ...flags, results, stop: true });
+}
+
+function findHostFlags(flags: RunnerFlags, more: readonly (keyof RunnerFlags)[] = []): string[] {
+  const given = [...HOSTS_ONLY, ...more].filter((name) => flags[name] !== undefined);
+  return [...simulationFlags(flags), ...given.map(toFlag)];
+}
+
+function readSingle(
+  flags: RunnerFlags,
+  name: 'repetitions' | 'seed' | 'maxRounds',
+): number | undefined {
+  const value = flags[name];
+  if (value === undefined || typeof value === 'number') return value;
+  throw inputError(
+    `${toFlag(name)} must be one number, because node services run a single simulation`,
+  );
+}
+
+async function readOneGraph(paths: readonly string[], flags: RunnerFlags): Promise<GraphSource> {
+  const { graphs, simulations, warnings } = await readResources(paths, pickReading(flags));
+  if (graphs.length !== 1 || simulations.length > 0) {
+    throw inputError(
+      `node services run on one graph, but ${formatCount(graphs.length, 'graph')} and ${formatCount(simulations.length, 'Simulation')} were given: pass one file with only the graph of their NEIGHBORS, such as an edge list`,
+    );
+  }
+  printRead(summarizeReadGraphs(graphs));
+  warnings.forEach(notice);
+  if (graphs[0].valueList !== null)
+    notice(
+      "the graph's valueList is not used: a node service starts with its NODE_VALUE, or a random value",
+    );
+  return graphs[0];
+}
+
+async function runAndPrint(
+  simulation: NodeSimulation,
+  connect: (signal: AbortSignal) => Promise<readonly SimulationNode[]>,
+  flags: RunnerFlags & { readonly results: string },
+): Promise<number> {
+  const { executions, repetitions, folder } = simulation;
+  const { results, format } = flags;
+  const maxRounds = readSingle(flags, 'maxRounds') ?? null;
+  return watchRuns(
+    executions.length * repetitions,
+    results,
+    async ({ signal, notice, step, end }) => {
+      const storage = await openStorageToWrite(results, process.env, { notice, signal });
+      const nodes = await connect(signal);
+      let rows: RunRow[];
+      try {
+        const options = {
+          storage,
+          maxRounds,
+          timestamp: timestamp(new Date()),
+          signal,
+          notice,
+          onRun: step,
+        };
+        rows = await runOnNodes(simulation, nodes, options);
+        if (flags.stop) (await stopNodes(nodes)).forEach(notice);
+      } finally {
+        closeAll(nodes);
+      }
+      end();
+      if (format === 'csv')
+        process.stdout.write(
+          forReader(runsCsv(rows.map(tidyRow), undefined, undefined, guardedField)),
+        );
+      else if (format === 'json') console.log(JSON.stringify(rows, null, 2));
+      else for (const line of formatExecutions(simulation, rows)) console.log(visibleLine(line));
+      console.error(`Results: ${storage.describe()}/${folder}`);
+    },
+  );
+}
+
+/** Yields one line per execution, with graph, algorithm, parameters and mean number of rounds. */
+function* formatExecutions(
+  { source, algorithm, executions, seed }: NodeSimulation,
+  rows: readonly RunRow[],
+): Generator<string> {
+  const format = (rounds: number) => Number(rounds.toFixed(2));
+  for (const [index, parameters] of executions.entries()) {
+    const { runs, converged, meanRounds, interval, lowerBound } = summarize(
+      rows.filter(({ execution }) => execution === index + 1),
+    );
+    const label = [source.name, algorithm, parametersText(parameters)].join(' ').trim();
+    const rounds = meanRounds === null ? `at least ${format(lowerBound!)}` : format(meanRounds);
+    const details = [
+      // Equal runs have no interval.
+      interval &&
+        interval.low < interval.high &&
+        `95 % CI ${format(interval.low)} to ${format(interval.high)}`,
+      `mean of ${formatCount(runs, 'run')}`,
+      converged < runs && `${runs - converged} not converged`,
+      seed !== null && `seed ${seed}`,
+    ];
+    yield `${label}: ${rounds} ${rounds === 1 ? 'round' : 'rounds'} until all nodes agree (${details.filter(Boolean).join('; ')})`;
+  }
+}

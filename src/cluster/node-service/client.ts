@@ -1,0 +1,213 @@
+import { Agent } from 'node:http';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { type DescMethodUnary, equals } from '@bufbuild/protobuf';
+import { Code, ConnectError } from '@connectrpc/connect';
+import { createConnectTransport } from '@connectrpc/connect-node';
+import { GossipError, inputError } from '../../base/errors/index.ts';
+import { Gossip } from '../../base/gen/gossip/gossip_pb.ts';
+import { NodeService, type NodeState, NodeStateSchema } from '../../base/gen/gossip/v1/node_pb.ts';
+import {
+  type Caller,
+  type CallerSettings,
+  createCaller,
+  type Identity,
+  type Unary,
+} from '../host/client/index.ts';
+import { TOKEN_HEADER } from '../transport/token.ts';
+
+type Methods = typeof Gossip.method & typeof NodeService.method;
+
+/** A client of a node service. Calls throw a GossipError `failed` that names the node. */
+export type NodeClient = { readonly [Name in keyof Methods]: Unary<Methods[Name]> } & {
+  /** Cancels in-flight calls and closes the connection. */
+  close(): void;
+};
+
+/** A client, and the state that its node had when it connected. */
+export interface ConnectedNode<State = NodeState> {
+  readonly address: string;
+  readonly client: NodeClient;
+  readonly state: State;
+}
+
+/** How to call a node. */
+export interface NodeCallSettings extends Pick<CallerSettings, 'peerDescription' | 'deadline'> {
+  /** The deadline of the first call, in milliseconds. Default: `deadline`. */
+  readonly connectDeadline?: number;
+  /** Returns the token, or an empty string. It is called only if the node asks for one. */
+  readonly readToken: () => string;
+  /** The environment variable with the token, for messages. */
+  readonly variable?: string;
+  readonly signal?: AbortSignal;
+}
+
+/** The time between two calls that follow a node, in milliseconds. */
+const POLL_INTERVAL = 250;
+/** The deadline of a call to an idle node, in milliseconds. */
+const SHORT_DEADLINE = 5000;
+/** The deadline of other calls, in milliseconds. It is longer than a node's own deadline for a neighbor's reply. */
+export const CALL_DEADLINE = 30_000;
+
+/**
+ * Connects to the node at "host:port" over gRPC, or over the Connect protocol if it is a fetch handler, which has no
+ * gRPC. `state` is null for a gRPC server without NodeService, such as a node of the original Python implementation.
+ *
+ * @throws GossipError `input` if the node rejects the token, and `failed` if it does not answer
+ */
+export async function connectToNode(
+  address: string,
+  settings: NodeCallSettings,
+): Promise<ConnectedNode<NodeState | null>> {
+  const { peerDescription, deadline, variable = 'GOSSIP_TOKEN', signal } = settings;
+
+  async function connect(
+    create: typeof createConnectCaller,
+    token = '',
+  ): Promise<ConnectedNode<NodeState | null>> {
+    signal?.throwIfAborted();
+    const metadata = token === '' ? undefined : { [TOKEN_HEADER]: token };
+    const client = createNodeClient(create(address, { peerDescription, deadline, metadata }));
+    signal?.addEventListener('abort', client.close);
+    try {
+      const { node = null } = await client.inspectNode({}, settings.connectDeadline);
+      return { address, client, state: node };
+    } catch (error) {
+      // gRPC and Connect share their codes.
+      const { code } = (error as GossipError).cause as { code: Code };
+      if (code === Code.Unimplemented && create === createCaller)
+        return { address, client, state: null };
+      client.close();
+      if (code === Code.Unauthenticated) {
+        const known = token === '' ? settings.readToken() : '';
+        if (known !== '') return await connect(create, known);
+        throw inputError(
+          `${peerDescription} requires a token: set ${variable} to the node's token`,
+        );
+      }
+      if (create !== createCaller || code === Code.DeadlineExceeded) throw error;
+      return await connect(createConnectCaller).catch((other) => {
+        throw other.code === 'input' ? other : error;
+      });
+    } finally {
+      signal?.removeEventListener('abort', client.close);
+    }
+  }
+
+  return connect(createCaller);
+}
+
+/**
+ * Connects to "host:port" if it is one of Gossip's node services. Returns null if it is another server, or does not
+ * answer.
+ *
+ * @throws GossipError `input` if the node rejects the token
+ */
+export async function findNodeService(
+  address: string,
+  { token, credentials }: Identity,
+  settings?: Pick<NodeCallSettings, 'variable' | 'signal'>,
+): Promise<ConnectedNode | null> {
+  // Node services have no TLS, and whoever asks for TLS must not get a connection without it.
+  if (credentials !== undefined) return null;
+  try {
+    const { client, state } = await connectToNode(address, {
+      ...settings,
+      peerDescription: `the node at ${address}`,
+      deadline: CALL_DEADLINE,
+      connectDeadline: SHORT_DEADLINE,
+      readToken: () => token,
+    });
+    if (state !== null) return { address, client, state };
+    client.close();
+  } catch (error) {
+    if (!(error instanceof GossipError && error.code === 'failed')) throw error;
+  }
+  return null;
+}
+
+/**
+ * Yields the state of a node, and then each state that differs from the last, until the signal aborts. It asks four
+ * times a second, so it misses states in between. Closes the client at the end.
+ *
+ * @throws GossipError `failed` when the node no longer answers
+ */
+export async function* pollNode(
+  { client, state }: ConnectedNode,
+  signal: AbortSignal,
+): AsyncGenerator<NodeState> {
+  signal.addEventListener('abort', client.close);
+  try {
+    yield state;
+    for (let last = state; ; ) {
+      await sleep(POLL_INTERVAL, undefined, { signal });
+      const { node = last } = await client.inspectNode({}, SHORT_DEADLINE);
+      if (!equals(NodeStateSchema, node, last)) yield node;
+      last = node;
+    }
+  } catch (error) {
+    if (!signal.aborted) throw error;
+  } finally {
+    signal.removeEventListener('abort', client.close);
+    client.close();
+  }
+}
+
+/** Waits for all connections. If one fails, closes the others, and throws the first error. */
+export async function allOrClose<Node extends { readonly client: NodeClient } | null>(
+  connections: readonly Promise<Node>[],
+): Promise<Node[]> {
+  const results = await Promise.allSettled(connections);
+  const nodes = results.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []));
+  const failure = results.find((result) => result.status === 'rejected');
+  if (failure === undefined) return nodes;
+  closeAll(nodes);
+  throw failure.reason;
+}
+
+/** Closes the clients of these nodes. */
+export function closeAll(nodes: readonly ({ readonly client: NodeClient } | null)[]): void {
+  for (const node of nodes) node?.client.close();
+}
+
+function createNodeClient({ unary, close }: Pick<Caller, 'unary' | 'close'>): NodeClient {
+  const methods = [...Gossip.methods, ...NodeService.methods];
+  const calls = Object.fromEntries(methods.map((method) => [method.localName, unary(method)]));
+  return { ...calls, close } as NodeClient;
+}
+
+/** Creates a caller for the Connect protocol over HTTP/1.1, which every server of a fetch handler speaks. */
+function createConnectCaller(
+  address: string,
+  { peerDescription, metadata, deadline: defaultDeadline }: CallerSettings,
+): Pick<Caller, 'unary' | 'close'> {
+  const agent = new Agent({ keepAlive: true });
+  const transport = createConnectTransport({
+    baseUrl: `http://${address}`,
+    httpVersion: '1.1',
+    nodeOptions: { agent },
+  });
+  return {
+    unary:
+      (method) =>
+      async (request, deadline = defaultDeadline) => {
+        try {
+          const call = transport.unary(
+            method as DescMethodUnary,
+            undefined,
+            deadline,
+            metadata,
+            request as never,
+          );
+          return (await call).message as never;
+        } catch (reason) {
+          const cause = ConnectError.from(reason);
+          throw new GossipError(
+            'failed',
+            `${peerDescription} did not answer ${method.name}: ${cause.rawMessage}`,
+            { cause },
+          );
+        }
+      },
+    close: () => agent.destroy(),
+  };
+}
