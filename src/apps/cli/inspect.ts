@@ -1,6 +1,6 @@
 import { toJson } from '@bufbuild/protobuf';
 import { type Command, Option } from 'commander';
-import { inputError, visibleLine } from '../../base/errors/index.ts';
+import { GossipError, inputError, visibleLine } from '../../base/errors/index.ts';
 import {
   type DescribeResponse,
   type ExplainResponse,
@@ -13,12 +13,20 @@ import {
   type WatchResponse,
   WatchResponseSchema,
 } from '../../base/gen/gossip/v1/host_pb.ts';
+import { type NodeState, NodeStateSchema } from '../../base/gen/gossip/v1/node_pb.ts';
+import type { Identity } from '../../cluster/host/client/index.ts';
 import { createInspector, type Inspector } from '../../cluster/host/client/inspector.ts';
+import {
+  type ConnectedNode,
+  findNodeService,
+  pollNode,
+} from '../../cluster/node-service/client.ts';
 import { parseAddress } from '../../cluster/transport/address.ts';
 import { createChoiceOption } from './flags/flags.ts';
 import { guardToken, loadCredentials, type TlsFlags, tlsOptions } from './flags/tls-flags.ts';
 import { DocumentedCommand } from './help/command.ts';
 import { liveLine, liveText, shouldPrint } from './terminal/live-status.ts';
+import { nodeLine, nodeText } from './terminal/node-state.ts';
 import { notice } from './terminal/print.ts';
 import { plainTable } from './terminal/table.ts';
 
@@ -32,18 +40,18 @@ const INTERRUPTED = 130;
 /** Options that keep fields in the JSON output even if they are 0 or empty. Protobuf omits such fields by default. */
 const JSON_OPTIONS = { alwaysEmitImplicit: true } as const;
 
-/** Creates `gossip inspect ADDRESS`, which shows the state of a running host. */
+/** Creates `gossip inspect ADDRESS`, which shows the state of a running host or node service. */
 export function inspectCommand(done: (code: number) => void): Command {
   const command = new DocumentedCommand('inspect')
-    .summary('show the nodes of a running host')
+    .summary('show a running node service, or the nodes of a host')
     .description(
-      'show the nodes of a running host, with their values, neighbor weights and last exchanges; during a live run, show the elapsed time, the messages, and how far the host lags behind the clock\n\nIf the host requires a token, set GOSSIP_TOKEN.',
+      'show the nodes of a running host, with their values, neighbor weights and last exchanges; during a live run, show the elapsed time, the messages, and how far the host lags behind the clock\n\nFor a node service, show its value, history, neighbors and weights.\n\nIf the host or node requires a token, set GOSSIP_TOKEN.',
     )
-    .argument('<address>', 'address of the host, as host:port')
+    .argument('<address>', 'address of the host or node service, as host:port')
     .addOption(
       new Option(
         '--watch',
-        'print a line after every round (once per second in a live run), until the host stops',
+        'print a line after every round (once per second in a live run, and when the state of a node service has changed), until the host stops',
       ).conflicts('why'),
     )
     .option(
@@ -60,13 +68,72 @@ export function inspectCommand(done: (code: number) => void): Command {
     guardToken({ token, addresses: [parseAddress(address)], credentials }, flags, notice);
     const inspector = createInspector(address, { token, credentials });
     try {
+      const node = await findNodeInstead(inspector, address, { token, credentials });
+      if (node !== null) return done(await inspectNode(node, flags));
       if (flags.why !== undefined) await explain(inspector, flags.why, flags.format);
-      else if (flags.watch) done(await watch(inspector, flags.format));
+      else if (flags.watch)
+        done(await untilInterrupted((signal) => watch(inspector, flags.format, signal)));
       else await show(inspector, address, flags.format);
     } finally {
       inspector.close();
     }
   });
+}
+
+/** Returns null if a host answers at the address, or else the node service that does. Throws the host's error. */
+async function findNodeInstead(
+  inspector: Inspector,
+  address: string,
+  identity: Identity,
+): Promise<ConnectedNode | null> {
+  try {
+    await inspector.describe();
+    return null;
+  } catch (error) {
+    const node = await findNodeService(address, identity);
+    if (node === null) throw error;
+    return node;
+  }
+}
+
+/** Shows or watches a node service, and returns the exit code. */
+async function inspectNode(
+  node: ConnectedNode,
+  { why, watch, format }: InspectFlags,
+): Promise<number> {
+  const toJsonText = (state: NodeState, indent?: number) =>
+    JSON.stringify(toJson(NodeStateSchema, state, JSON_OPTIONS), null, indent);
+  if (!watch) {
+    node.client.close();
+    if (why !== undefined)
+      throw inputError(
+        '--why needs a host, but this is a node service, which does not record its picks: remove --why to see its weights',
+      );
+    console.log(format === 'json' ? toJsonText(node.state, 2) : nodeText(node.address, node.state));
+    return 0;
+  }
+  return untilInterrupted(async (signal) => {
+    try {
+      for await (const state of pollNode(node, signal))
+        console.log(format === 'json' ? toJsonText(state) : nodeLine(state));
+    } catch (error) {
+      if (!(error instanceof GossipError)) throw error;
+      notice(`the node at ${node.address} has stopped answering`);
+    }
+  });
+}
+
+/** Runs work that ends when its signal aborts, which Ctrl-C causes. Returns the exit code. */
+async function untilInterrupted(work: (signal: AbortSignal) => Promise<void>): Promise<number> {
+  const interrupt = new AbortController();
+  const listener = () => interrupt.abort();
+  process.once('SIGINT', listener);
+  try {
+    await work(interrupt.signal);
+  } finally {
+    process.off('SIGINT', listener);
+  }
+  return interrupt.signal.aborted ? INTERRUPTED : 0;
 }
 
 async function show(
@@ -111,38 +178,34 @@ function describeUnknownNode(name: string, nodes: InspectResponse['nodes']): str
 
 /**
  * Prints the host's progress, round by round or as status lines of a live run. Stops when the host closes the stream or
- * Ctrl-C is pressed, and returns the exit code.
+ * the signal aborts.
  */
-async function watch(inspector: Inspector, format: InspectFlags['format']): Promise<number> {
-  const interrupt = new AbortController();
-  const listener = () => interrupt.abort();
-  process.once('SIGINT', listener);
+async function watch(
+  inspector: Inspector,
+  format: InspectFlags['format'],
+  signal: AbortSignal,
+): Promise<void> {
   let names = new Map<number, string>();
   let epoch = 0n;
   let before: WatchResponse | undefined;
-  try {
-    for await (const round of inspector.watch(interrupt.signal)) {
-      if (!shouldPrint(round, before)) continue;
-      before = round;
-      if (format === 'json') {
-        console.log(JSON.stringify(toJson(WatchResponseSchema, round, JSON_OPTIONS)));
-        continue;
-      }
-      if (round.live !== undefined) {
-        console.log(liveLine(round.live));
-        continue;
-      }
-      if (round.epoch !== epoch) {
-        const { nodes } = await inspector.inspect();
-        names = new Map(nodes.map(({ node, name }) => [node, name]));
-        epoch = round.epoch;
-      }
-      console.log(roundText(round, names));
+  for await (const round of inspector.watch(signal)) {
+    if (!shouldPrint(round, before)) continue;
+    before = round;
+    if (format === 'json') {
+      console.log(JSON.stringify(toJson(WatchResponseSchema, round, JSON_OPTIONS)));
+      continue;
     }
-  } finally {
-    process.off('SIGINT', listener);
+    if (round.live !== undefined) {
+      console.log(liveLine(round.live));
+      continue;
+    }
+    if (round.epoch !== epoch) {
+      const { nodes } = await inspector.inspect();
+      names = new Map(nodes.map(({ node, name }) => [node, name]));
+      epoch = round.epoch;
+    }
+    console.log(roundText(round, names));
   }
-  return interrupt.signal.aborted ? INTERRUPTED : 0;
 }
 
 /** Maximum number of neighbors, and of node values, to print per line. */

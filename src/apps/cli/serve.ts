@@ -93,7 +93,7 @@ export function serveCommand(done: (code: number) => void): Command {
     .option(...PROTOCOLS_FLAG)
     .option(
       '--hosts <host:port,…>',
-      'show the state of these hosts in the web UI while a runner uses them; if the hosts require a token, set GOSSIP_HOSTS_TOKEN',
+      'show the state of these hosts or node services in the web UI; if they require a token, set GOSSIP_HOSTS_TOKEN',
       listFlag,
     )
     .examples('gossip serve', 'gossip serve --results s3://simulations --port 9000');

@@ -5,8 +5,10 @@ import type {
   InspectedNode,
   WatchResponse,
 } from '../../../base/gen/gossip/v1/host_pb.ts';
+import type { NodeState } from '../../../base/gen/gossip/v1/node_pb.ts';
 import type { Identity } from '../../../cluster/host/client/index.ts';
 import { createInspector } from '../../../cluster/host/client/inspector.ts';
+import { findNodeService, pollNode } from '../../../cluster/node-service/client.ts';
 
 /** The nodes of a host. */
 export interface HostNodes {
@@ -27,6 +29,8 @@ export interface HostEvents {
   onHeld(hostNodes: HostNodes): void;
   /** Called for each round. */
   onRound(round: WatchResponse): void;
+  /** Called with each state of a node service at the address, and with null when it no longer answers. */
+  onNode(state: NodeState | null): void;
   /** Called with an error message when watching the host fails, and with null when the host responds again. */
   onProblem(text: string | null): void;
 }
@@ -48,7 +52,7 @@ const INITIAL_BACKOFF_MS = 250;
 const MAX_BACKOFF_MS = 5000;
 
 /**
- * Watches the host at `address` ("host:port") and reports its events until the signal aborts. It uses a single
+ * Watches the host or node service at `address` ("host:port") and reports its events until the signal aborts. It uses a single
  * connection, and reconnects when that connection fails.
  */
 export async function followHost(
@@ -62,10 +66,20 @@ export async function followHost(
     pause = INITIAL_BACKOFF_MS;
     events.onProblem(null);
   };
+
+  /** Follows the node service at the address, where no host answers. Throws the host's error if there is none either. */
+  async function followNode(hostError: unknown): Promise<void> {
+    const node = await findNodeService(address, identity, { variable: TOKEN_VARIABLE, signal });
+    if (node === null) throw hostError;
+    answered();
+    for await (const state of pollNode(node, signal)) events.onNode(state);
+  }
+
   while (!signal.aborted) {
     try {
-      await connect(address, identity, { ...events, answered }, signal);
+      await connect(address, identity, { ...events, answered }, signal).catch(followNode);
     } catch (error) {
+      events.onNode(null);
       if (!signal.aborted) events.onProblem((error as Error).message);
     }
     await sleep(pause, undefined, { signal }).catch(() => {});

@@ -10,6 +10,7 @@ import {
 import { configureRequest } from '../../../cluster/host/converters/setup-message.ts';
 import { KARATE, settings, withHosts } from '../../../cluster/host/server/host.fixture.ts';
 import { liveDriverOf } from '../../../cluster/host/server/live.fixture.ts';
+import { sendRaw, withNode } from '../../../cluster/node-service/served-node.fixture.ts';
 import {
   type Processes,
   type StartedProcesses,
@@ -329,5 +330,39 @@ timedTest('hosts: says that a host is in a live run, and how to watch it', () =>
     }
   }),
 );
+
+timedTest('hosts: follows node services, and drops one that stops', () => {
+  const pair = { NODE_VALUE: '9', ALGORITHM: 'default_memory' };
+  return withNode({ ...pair, HOSTNAME: 'a', NEIGHBORS: 'b,unlisted' }, {}, (a) =>
+    withNode({ ...pair, HOSTNAME: 'b', NEIGHBORS: 'a' }, {}, async (b) => {
+      const watching = watcher([`127.0.0.1:${b.port}`, `127.0.0.1:${a.port}`], '');
+      const seen = watching.watch();
+      const latest = () => seen.told.findLast(({ nodeServices }) => nodeServices)?.nodeServices;
+      try {
+        await until('both answer', () => latest()?.nodes.length === 2);
+        const { names, sources, targets } = latest().graph;
+        assert.equal([names, sources, targets, seen.problems()], [['b', 'a'], [0], [1], []]);
+        await sendRaw(a.peerPort, 'b:4');
+        await until('the new value', () => latest().nodes[1].value === 4);
+        const { history, neighbors } = latest().nodes[1];
+        assert.equal(
+          [history, neighbors.map(({ weight }) => weight)],
+          [
+            [9, 4],
+            [0.5, 1],
+          ],
+        );
+        await b.stop();
+        await until('one is left', () => latest().graph.names.join() === 'a');
+        assert.match(seen.problems()[0], `at 127.0.0.1:${b.port}`);
+        await a.stop();
+        await until('none is left', () => latest().nodes.length === 0);
+      } finally {
+        await seen.end();
+        watching.close();
+      }
+    }),
+  );
+});
 
 test.run();

@@ -59,12 +59,12 @@ export function hosts({
 }
 
 /**
- * Drops the oldest round from the queue if too many events are queued. Events that carry a graph or report problems are
- * never dropped.
+ * Drops the oldest round or state of node services from the queue if too many events are queued. Events that carry the
+ * hosts' graph or report problems are never dropped.
  */
 function dropRound(waiting: HostsEvent[]): void {
   if (waiting.length <= MAX_BUFFERED_ROUNDS) return;
-  const oldest = waiting.findIndex((event) => 'round' in event);
+  const oldest = waiting.findIndex((event) => 'round' in event || 'nodeServices' in event);
   if (oldest >= 0) waiting.splice(oldest, 1);
 }
 
@@ -98,6 +98,7 @@ function createWriter(): (event: HostsEvent) => Message {
       problems = [...event.problems];
       return { problems };
     }
+    if ('nodeServices' in event) return { problems, ...event };
     if ('picture' in event) {
       aggregate = event.aggregate;
       run = null;

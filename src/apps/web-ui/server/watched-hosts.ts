@@ -1,15 +1,17 @@
 import { GossipError } from '../../../base/errors/index.ts';
 import type { Aggregate, WatchResponse } from '../../../base/gen/gossip/v1/host_pb.ts';
-import type { GraphPicture } from '../../../base/gen/gossip/v1/simulation_pb.ts';
+import type { GraphPicture, WatchedNodes } from '../../../base/gen/gossip/v1/simulation_pb.ts';
 import type { Identity } from '../../../cluster/host/client/index.ts';
 import { followHost, type HostNodes } from './follow-host.ts';
 import { buildHostsGraph, type HostsGraph } from './host-graph.ts';
 import { createRoundJoiner, type RoundJoiner, type WholeRound } from './host-rounds.ts';
+import { collectNodes } from './watched-nodes.ts';
 
 /** An event for watchers. A watcher first receives the current state, and then each change. */
 export type HostsEvent =
   | { readonly picture: GraphPicture; readonly aggregate: Aggregate }
   | { readonly round: WholeRound }
+  | { readonly nodeServices: WatchedNodes }
   /** The complete list of current problems. */
   | { readonly problems: readonly string[] };
 
@@ -69,6 +71,11 @@ function followAll(
   const unreachable = new Map<string, string>();
   let problems: readonly string[] = [];
   let simulation = createSimulationState(0n);
+  let nodeServices: WatchedNodes | null = null;
+  const onNode = collectNodes(addresses, draw, (watched) => {
+    nodeServices = watched;
+    if (!controller.signal.aborted) emit({ nodeServices });
+  });
 
   function createSimulationState(epoch: bigint) {
     return {
@@ -173,6 +180,7 @@ function followAll(
           if (round.epoch === simulation.epoch && simulation.joiner !== null) join(round);
           else early.set(address, [...(early.get(address) ?? []), round].slice(-MAX_EARLY_ROUNDS));
         },
+        onNode: (state) => onNode(address, state),
         onProblem(text) {
           if (text === null) unreachable.delete(address);
           else unreachable.set(address, text);
@@ -190,6 +198,7 @@ function followAll(
         { problems },
         ...(drawn === null ? [] : [drawn]),
         ...(last === null ? [] : [{ round: last }]),
+        ...(nodeServices === null ? [] : [{ nodeServices }]),
       ];
     },
     end: () => controller.abort(),

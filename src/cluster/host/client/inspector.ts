@@ -122,7 +122,7 @@ function toInputError(address: string, variable: string, error: ConnectError): G
       return inputError(`the host at ${address} rejected the request: ${message}`, cause);
     case Code.Unimplemented:
       return inputError(
-        `${address} is not a host that can be inspected: use the --port of a \`gossip node\` process that is controlled by a runner`,
+        `${address} is not a host or a node service of Gossip: use the --port or GRPC_PORT of a \`gossip node\` process`,
         cause,
       );
     default:

@@ -18,16 +18,18 @@ import { computePaint } from '../../graph/paint.ts';
 import { Name } from '../../name.tsx';
 import { goTo, linkWith, type PageView } from '../../place.ts';
 import { Heads, Scroll, VirtualRows } from '../../table.tsx';
+import { NodeServices } from './node-services.tsx';
 import { type HostsState, initialHostsState, roundText, withMessage } from './watched.ts';
 
 /**
  * The view that shows the nodes of the configured hosts in real time, while a runner executes a simulation on those
- * hosts. The URL parameter `node` selects a node.
+ * hosts, and the state of node services. The URL parameter `node` selects a node.
  */
 const Hosts: PageView = ({ params }) => {
   const { value: server } = useServer();
   const { watched, error } = useWatched();
-  const { picture, decoder, problems } = watched;
+  const { picture, decoder, problems, nodeServices } = watched;
+  const { nodes = [], graph } = nodeServices ?? {};
   const hosts = server?.hosts ?? [];
   return (
     <div class="hosts">
@@ -40,10 +42,10 @@ const Hosts: PageView = ({ params }) => {
           </p>
         ))}
       </div>
-      {picture === null ? (
+      {nodes.length > 0 && <NodeServices nodes={nodes} picture={graph!} />}
+      {picture !== null && <CurrentRun picture={picture} decoder={decoder} params={params} />}
+      {picture === null && nodeServices === undefined && (
         <p class="quiet">The graph appears when a runner starts a run on these hosts.</p>
-      ) : (
-        <CurrentRun picture={picture} decoder={decoder} params={params} />
       )}
     </div>
   );

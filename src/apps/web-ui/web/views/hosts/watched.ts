@@ -1,6 +1,7 @@
 import { formatCount } from '../../../../../base/errors/index.ts';
 import type {
   GraphPicture,
+  WatchedNodes,
   WatchHostsResponse,
 } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import {
@@ -16,6 +17,8 @@ export interface HostsState {
   readonly picture: GraphPicture | null;
   /** The rounds of the current run. Empty before the first round. */
   readonly decoder: HistoryDecoder;
+  /** The node services among the addresses. Absent if none has answered yet. */
+  readonly nodeServices?: WatchedNodes;
   /** Messages about current problems with the hosts, such as a host that does not respond. */
   readonly problems: readonly string[];
 }
@@ -31,11 +34,16 @@ export function initialHostsState(): HostsState {
  */
 export function withMessage(
   before: HostsState,
-  { graph, part, problems }: Pick<WatchHostsResponse, 'graph' | 'part' | 'problems'>,
+  {
+    graph,
+    part,
+    problems,
+    nodeServices = before.nodeServices,
+  }: Omit<WatchHostsResponse, '$typeName'>,
 ): HostsState {
   const decoder = graph === undefined ? before.decoder : createHistoryDecoder();
   if (part !== undefined) decoder.add(part);
-  return { picture: graph ?? before.picture, decoder, problems };
+  return { picture: graph ?? before.picture, decoder, problems, nodeServices };
 }
 
 /** Describes the state of all nodes after a round. */

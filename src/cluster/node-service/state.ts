@@ -1,0 +1,13 @@
+/** What the terminal and the web UI derive from the state of a node. */
+import type { NodeState } from '../../base/gen/gossip/v1/node_pb.ts';
+
+/** Returns the probability with which the node picks each neighbor next. */
+export function pickProbabilities({ neighbors }: NodeState): number[] {
+  const sum = neighbors.reduce((sum, { weight }) => sum + weight, 0);
+  return neighbors.map(({ weight }) => (sum > 0 ? weight / sum : 1 / neighbors.length));
+}
+
+/** Lists the values of the node in this run. The text begins with "…" if the state lacks the earliest ones. */
+export function describeHistory({ history, participations }: NodeState): string {
+  return [...(history.length > participations ? [] : ['…']), ...history].join(', ');
+}
