@@ -1,12 +1,13 @@
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
-import { join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { temporaryFolder } from './temporary-folder.ts';
 
 const IMPORTS = `import { test } from '${import.meta.resolve('uvu')}';
+import { needs } from '${import.meta.resolve('../src/base/needs.fixture.ts')}';
 import { slow } from '${import.meta.resolve('../src/base/slow.fixture.ts')}';`;
 const PASSES = `test('passes', () => {});`;
 
@@ -54,6 +55,16 @@ test('GOSSIP_RUNS selects the quick tests, the slow ones, or both', () => {
   const code = `${PASSES} ${PASSES} slow(test)('is slow', () => {});`;
   const count = (GOSSIP_RUNS) => /Passed: +(\d+)/.exec(runTests([code], { GOSSIP_RUNS }).stdout)[1];
   assert.equal(['', 'slow', 'full'].map(count), ['2', '1', '3']);
+});
+
+test('a test whose program is not on the PATH is skipped with the reason', () => {
+  const program = basename(process.execPath, '.exe');
+  const code = `needs(test, '${program}')('runs', () => {});
+    needs(test, '${program}', 'absent')('waits', () => { throw new Error('ran'); });`;
+  const { status, stdout } = runTests([code], { PATH: dirname(process.execPath) });
+  assert.is(status, 0);
+  assert.equal(stdout.match(/^skip .*/gm), ['skip  waits: needs absent on the PATH']);
+  assert.match(stdout, /Passed: +1\n +Skipped: +1\n/);
 });
 
 test('the command to repeat a failed slow test selects the slow tests', () => {

@@ -1,7 +1,8 @@
 /**
  * `npm test [TEXT…]`: runs the test files whose paths contain one of the texts (default: all of src/; those in e2e/
  * take long). It uses one process more than there are cores, since many tests wait. The output of a file is printed only
- * if it fails. GOSSIP_TEST_TIMEOUT is the time limit of each file, in seconds. To run a single file: `node FILE`.
+ * if it fails, except for the reasons of skipped tests. GOSSIP_TEST_TIMEOUT is the time limit of each file, in seconds. To
+ * run a single file: `node FILE`.
  */
 import { globSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
@@ -49,7 +50,8 @@ console.log(`  Passed:    ${total.passed}`);
 console.log(`  Skipped:   ${total.skipped}`);
 console.log(`  Duration:  ${secondsSince(begin)} s`);
 const selection = process.env.GOSSIP_RUNS ? `GOSSIP_RUNS=${process.env.GOSSIP_RUNS} ` : '';
-for (const file of failed) console.log(`\n  failed: ${selection}npm test -- ${file}`);
+const command = 'Deno' in globalThis ? 'deno task test' : 'npm test --';
+for (const file of failed) console.log(`\n  failed: ${selection}${command} ${file}`);
 process.exitCode = failed.length === 0 ? 0 : 1;
 
 /**
@@ -94,6 +96,7 @@ function report(file: string, result: FileResult, began: number): void {
   console.log(`${place} ${good ? 'ok  ' : 'FAIL'} ${file} (${time})`);
   if (failure !== undefined) console.log(`${file} did not finish: ${failure}`);
   if (!good) console.log(output);
+  else for (const line of output.match(/^skip .*/gm) ?? []) console.log(line);
 }
 
 function secondsSince(time: number): string {

@@ -1,12 +1,15 @@
 /** Runs the commands that Gossip prints in bash, in folders whose names mean something to a shell. */
 import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
-import { test } from 'uvu';
+import { test as suite } from 'uvu';
 import * as assert from 'uvu/assert';
+import { needs } from '../../base/needs.fixture.ts';
 import { deleteCommand } from '../../cluster/kubernetes/submit/index.ts';
 import { formatRerunCommand } from '../web-ui/web/views/run/words.ts';
 import { formatRunCommand } from '../web-ui/web/views/start/command.ts';
 import { gossip, gossipFromShell, inFolder } from './command.fixture.ts';
+
+const test = needs(suite, 'bash');
 
 const NAMES = ['-a', '~a', `=it's "$HOME" !! \`id\`\n  b`];
 const RING = 'ann bob\nbob cid\ncid ann\n';
@@ -95,4 +98,4 @@ test('kubectl deletes in the context that was chosen', () => {
   assert.is(words("Ann's lab"), "delete|graph|a|-n|n|--context|Ann's lab|");
 });
 
-test.run();
+suite.run();

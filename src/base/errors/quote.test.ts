@@ -2,7 +2,10 @@ import { execFileSync } from 'node:child_process';
 import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { needs } from '../needs.fixture.ts';
 import { shellPath, shellWord, visible, visibleLine } from './quote.ts';
+
+const withBash = needs(test, 'bash');
 
 test('escapes control characters, direction marks and invisible characters', () => {
   assert.is(
@@ -26,16 +29,19 @@ test('escaped JSON has the same values', () => {
   assert.match(shown, /^[ -~]*$/);
 });
 
-test('bash reads a quoted word back, also with history expansion, and it is one visible line', () => {
-  const unit = fc.constantFrom(...'a7 \'"\\$!`~=-*#;&{,}\n\t\r\u001bé\u202e👩');
-  const words = fc.sample(fc.string({ unit, maxLength: 6 }), { seed: 1, numRuns: 1000 });
-  const quoted = words.map(shellWord);
-  for (const word of quoted) assert.is(visibleLine(word), word);
-  const input = `set -o history -H\n${quoted.map((word) => `printf '%s\\0' ${word}\n`).join('')}`;
-  const env = { PATH: process.env.PATH, HISTFILE: '' };
-  const read = execFileSync('bash', { input, env, encoding: 'utf8' });
-  assert.equal(read.split('\0').slice(0, -1), words);
-});
+withBash(
+  'bash reads a quoted word back, also with history expansion, and it is one visible line',
+  () => {
+    const unit = fc.constantFrom(...'a7 \'"\\$!`~=-*#;&{,}\n\t\r\u001bé\u202e👩');
+    const words = fc.sample(fc.string({ unit, maxLength: 6 }), { seed: 1, numRuns: 1000 });
+    const quoted = words.map(shellWord);
+    for (const word of quoted) assert.is(visibleLine(word), word);
+    const input = `set -o history -H\n${quoted.map((word) => `printf '%s\\0' ${word}\n`).join('')}`;
+    const env = { PATH: process.env.PATH, HISTFILE: '' };
+    const read = execFileSync('bash', { input, env, encoding: 'utf8' });
+    assert.equal(read.split('\0').slice(0, -1), words);
+  },
+);
 
 test('quotes only where necessary, and no path looks like a flag', () => {
   assert.equal(['a/b.txt', 'a=1', '=a', '~a', '-a', '-a b'].map(shellPath), [

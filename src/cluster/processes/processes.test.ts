@@ -3,14 +3,16 @@ import { promisify } from 'node:util';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { GossipError } from '../../base/errors/errors.ts';
+import { needs } from '../../base/needs.fixture.ts';
 import { hostConformance } from '../../engine/host.conformance.ts';
 import { childrenOf, gone, portsOf, stillListening } from './processes.fixture.ts';
 import { type StartedProcesses, startProcesses } from './processes.ts';
 import { openHostOn } from './remote-host.fixture.ts';
 
+const withShell = needs(test, 'sh', 'sleep');
 const shell = (script: string) => () => ['sh', '-c', script];
 
-test('a failed start explains the cause and leaves no process', async () => {
+withShell('a failed start explains the cause and leaves no process', async () => {
   const before = childrenOf(process.pid);
   const cases: [string, () => string[], RegExp][] = [
     ['no such program', () => ['/no/such/program'], /^a host process did not start: .*ENOENT/],
@@ -52,14 +54,14 @@ test('a failed start explains the cause and leaves no process', async () => {
   }
 });
 
-test('detects a process that hangs during its start long before the deadline', async () => {
+withShell('detects a process that hangs during its start long before the deadline', async () => {
   const before = childrenOf(process.pid);
   const error = await startProcesses(1, { commandOf: shell('kill -STOP $$') }).catch((e) => e);
   assert.match(error.message, /^a host process hung during startup: /);
   assert.equal(childrenOf(process.pid), before);
 });
 
-test('a start without free file descriptors says so and leaves no process', async () => {
+withShell('a start without free file descriptors says so and leaves no process', async () => {
   const runtime = 'Deno' in globalThis ? ['eval'] : ['--input-type=module', '--eval'];
   const program = `
     import { childrenOf } from ${JSON.stringify(import.meta.resolve('./processes.fixture.ts'))};
@@ -94,7 +96,7 @@ test('aborting a start ends it immediately', async () => {
   assert.equal(childrenOf(process.pid), before);
 });
 
-test('starts each process with its own command', async () => {
+withShell('starts each process with its own command', async () => {
   const seen: number[] = [];
   const { remotes, kill } = await startProcesses(2, {
     commandOf(index) {

@@ -2,6 +2,7 @@ import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { needs } from '../../base/needs.fixture.ts';
 import { createCpuActivityCheck } from './remote-process.ts';
 
 test('a program that only waits for a check does not end before its answer', () => {
@@ -12,7 +13,7 @@ test('a program that only waits for a check does not end before its answer', () 
   assert.is(execFileSync(process.execPath, args, { encoding: 'utf8' }), 'answered\n');
 });
 
-const onLinux = process.platform === 'linux' ? test : test.skip;
+const onLinux = process.platform === 'linux' ? needs(test, 'sh') : test.skip;
 
 onLinux(
   'a runnable process counts as computing even between clock ticks, and a stopped one does not',

@@ -8,12 +8,14 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { needs } from '../../base/needs.fixture.ts';
 import { createDirectoryStorage } from './directory.ts';
 import { temporaryName } from './file-system.ts';
 import { openStorageToWrite } from './open.ts';
 import { storageConformance } from './storage.conformance.ts';
 import type { Storage } from './storage.ts';
 
+const withShell = needs(test, 'sh');
 const newFolder = () => mkdtemp(join(tmpdir(), 'gossip-storage-'));
 
 storageConformance('directory', async () => {
@@ -58,7 +60,7 @@ const rejection = (promise: Promise<unknown>) =>
     (error) => error,
   );
 
-test('a process that is killed while it writes leaves only complete objects', async () => {
+withShell('a process that is killed while it writes leaves only complete objects', async () => {
   const folder = await temporaryFolder();
   const storage = createDirectoryStorage(folder);
   const unfinished = async () => (await readdir(folder)).filter((name) => name.endsWith('.tmp'));
@@ -107,7 +109,7 @@ test('unfinished files are not listed, and are removed only after their process 
   assert.not.ok(own.includes(hostname()));
 });
 
-test('a failed put leaves no file, and its message has the path and a fix', async () => {
+withShell('a failed put leaves no file, and its message has the path and a fix', async () => {
   const folder = await temporaryFolder();
   // A limit on file sizes simulates a full disk. Without the trap, a signal would end the process first.
   const child = putter(folder, 4_000_000, "trap '' XFSZ; ulimit -f 100;");
@@ -133,7 +135,7 @@ test('rejects a folder path that is a file or below a file', async () => {
   }
 });
 
-test('names the part of the path that prevents creating a folder', async () => {
+withShell('names the part of the path that prevents creating a folder', async () => {
   const folder = await temporaryFolder();
   const link = join(folder, 'link');
   await symlink(join(folder, 'nowhere', 'at', 'all'), link);

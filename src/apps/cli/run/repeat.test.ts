@@ -2,9 +2,12 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { needs } from '../../../base/needs.fixture.ts';
 import { slow } from '../../../base/slow.fixture.ts';
 import { floodModule } from '../../../simulation/programs/programs.fixture.ts';
 import { filesBelow, gossip, gossipFromShell, inFolder, timeless } from '../command.fixture.ts';
+
+const withBash = needs(test, 'bash');
 
 /** Floods. With the parameter `risk`, the source fails in some runs. It leaves a file if a worker thread loads it. */
 const SHAKY = `import { writeFileSync } from 'node:fs';
@@ -134,22 +137,26 @@ slow(test)(
     }),
 );
 
-test('the printed command names the execution and the graph', () =>
+withBash('the printed command names the execution and the graph', () =>
   within(async () => {
     const flags = ['--protocol', 'shaky', '--parameter', 'risk=0,0.3', '--seed', '3'];
     const { stderr } = await gossip('run', 'pair.txt', 'ring.txt', ...SMALL, ...flags);
     assert.match((await repeat(stderr)).command, /--only run=2,execution=2,graph=ring /);
-  }));
+  }),
+);
 
-test('a failure in the logged first run also prints the command, which knows the random seed', () =>
-  within(async () => {
-    const flags = ['--protocol', 'shaky', '--parameter', 'risk=1', '--log', 'first.log'];
-    const { stderr } = await gossip('run', 'pair.txt', ...SMALL, ...flags);
-    assert.match(stderr, /first\.log contains the 1 log line of run 1 .*, up to its failure/);
-    assert.is((await repeat(stderr)).log, readFileSync('first.log', 'utf8'));
-  }));
+withBash(
+  'a failure in the logged first run also prints the command, which knows the random seed',
+  () =>
+    within(async () => {
+      const flags = ['--protocol', 'shaky', '--parameter', 'risk=1', '--log', 'first.log'];
+      const { stderr } = await gossip('run', 'pair.txt', ...SMALL, ...flags);
+      assert.match(stderr, /first\.log contains the 1 log line of run 1 .*, up to its failure/);
+      assert.is((await repeat(stderr)).log, readFileSync('first.log', 'utf8'));
+    }),
+);
 
-test("a program's failure names no handler, and its stderr is the log", () =>
+withBash("a program's failure names no handler, and its stderr is the log", () =>
   within(async () => {
     const exits = 'if (id == "n1") { write(2, "last words"); proc_exit(3); }';
     writeFileSync('my code/mine.wasm', await floodModule(exits));
@@ -163,6 +170,7 @@ test("a program's failure names no handler, and its stderr is the log", () =>
       (await repeat(stderr)).log,
       /\n0\.000\t0\tgot 0 from c\d+\n50\.000\t1\tgot 0 from n0\n50\.000\t1\tlast words\n$/,
     );
-  }));
+  }),
+);
 
 test.run();

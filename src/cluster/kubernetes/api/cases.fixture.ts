@@ -51,6 +51,9 @@ export const withPlugin = (fields = {}) => ({
   },
 });
 
+/** The programs that the script of `plugin` starts. */
+export const PLUGIN_PROGRAMS = ['cat', 'dirname'];
+
 /** The file of a plugin that runs a script, and then prints a status. By default, its token is the file `home/token`. */
 export function plugin(script = '', status: object = { token: '$(cat ../token)' }, version = 'v1') {
   const output = JSON.stringify({

@@ -1,15 +1,17 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { GossipError } from '../../../base/errors/index.ts';
-import { casesFor, outcomeOf, prepare, REFUSED } from './cases.fixture.ts';
+import { needs } from '../../../base/needs.fixture.ts';
+import { casesFor, outcomeOf, PLUGIN_PROGRAMS, prepare, REFUSED } from './cases.fixture.ts';
 import { startMockCluster, useCluster } from './mock-cluster.fixture.ts';
 
 const mock = await startMockCluster();
 test.after(mock.stop);
 
-for (const one of casesFor(mock))
+for (const one of casesFor(mock)) {
+  const declare = one.name.startsWith('plugin') ? needs(test, ...PLUGIN_PROGRAMS) : test;
   for (const isExec of one.exec ? [false, true] : [false])
-    test(`${one.name}${isExec ? ', for pods/exec' : ''}`, async () => {
+    declare(`${one.name}${isExec ? ', for pods/exec' : ''}`, async () => {
       const error = await useCluster(prepare(mock, one), isExec).catch((error) => error);
       if (typeof one.expected === 'string') {
         assert.is(error?.message, undefined);
@@ -21,6 +23,7 @@ for (const one of casesFor(mock))
       assert.is(error.code, 'input');
       assert.is(outcomeOf(mock, isExec), REFUSED);
     });
+}
 
 test('a refused impersonation is reported in the words of the server', async () => {
   for (const isExec of [false, true]) {

@@ -5,9 +5,10 @@ import { join } from 'node:path';
 import { Writable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { test } from 'uvu';
+import { test as suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { outcomeOf, plugin, prepare, withPlugin } from './cases.fixture.ts';
+import { needs } from '../../../base/needs.fixture.ts';
+import { outcomeOf, PLUGIN_PROGRAMS, plugin, prepare, withPlugin } from './cases.fixture.ts';
 import type { Cluster } from './cluster.ts';
 import { connectKubernetes } from './connection.ts';
 import { execute } from './exec.ts';
@@ -19,7 +20,8 @@ import { startMockCluster, useCluster } from './mock-cluster.fixture.ts';
 import { openCluster } from './open-cluster.ts';
 
 const mock = await startMockCluster();
-test.after(mock.stop);
+suite.after(mock.stop);
+const test = needs(suite, ...PLUGIN_PROGRAMS, 'sleep', 'yes');
 
 /** A login that notes its process, and lasts until `finishLogin`. */
 const LOGIN = 'echo $$ >>pids; until [ -e done ] || [ ! -e pids ]; do sleep 0.02; done';
@@ -163,4 +165,4 @@ test('an abort of pods/exec ends the login', async () => {
   await until(() => !isRunning(pids()[0]));
 });
 
-test.run();
+suite.run();
