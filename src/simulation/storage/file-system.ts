@@ -56,7 +56,10 @@ export async function prepareFolder(path: string): Promise<void> {
 function isFolder(path: string): boolean {
   try {
     return statSync(path, { throwIfNoEntry: false })?.isDirectory() ?? false;
-  } catch {
+  } catch (cause) {
+    // Deno's permissions hide this path. Creating its parents would blame the root folder.
+    if ((cause as Error).name === 'NotCapable')
+      throw inputError(`cannot use the folder ${path}: ${(cause as Error).message}`, { cause });
     return false;
   }
 }
