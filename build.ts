@@ -117,7 +117,7 @@ const bundleGrpcExporter: Plugin = {
 };
 
 const { external } = parseArgs({ options: { external: { type: 'boolean' } } }).values;
-process.chdir(import.meta.dirname);
+process.chdir(import.meta.dirname!);
 await rm(DIST, { recursive: true, force: true });
 // Bundles have only the strategies of the generated list, so update it.
 await import('./scripts/strategies.ts');

@@ -26,7 +26,7 @@ const claims = {
   ...Object.fromEntries(Object.entries(SERIES).map(([study, series]) => [study, ofRuns(series)])),
   'community-averaging': ofRates(join(directory, 'sirocchi/open.csv')),
 };
-const file = join(import.meta.dirname, 'published.json');
+const file = join(import.meta.dirname!, 'published.json');
 writeFileSync(file, `${JSON.stringify(claims, null, 2)}\n`);
 
 function ofRuns(series: readonly string[]): Claim[] {
