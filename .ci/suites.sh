@@ -17,6 +17,7 @@ suite_lint() {
   check 'workflows' workflows_are_valid
   check 'every test file runs its tests' every_test_runs
   tests 'suites and their paths' node scripts/suites.test.ts
+  tests 'deno.lock follows package-lock.json' node scripts/deno-lock.test.ts
   tests 'the test runner' node testing/run.test.ts
   tests 'commands in the docs, and pointers to the docs' node scripts/docs.test.ts
 }
@@ -44,8 +45,9 @@ suite_slow() {
   GOSSIP_RUNS=slow on_node_and_deno 'slow tests' $(unit_tests_with slow.fixture.ts)
 }
 
-suite deno all 2 'deno page' 'on Deno: golden and stored results, and the unit tests of sockets, files, threads, processes and WebAssembly'
+suite deno all 3 'deno page' 'on Deno: a checkout without Node, golden and stored results, and the unit tests of sockets, files, threads, processes and WebAssembly'
 suite_deno() {
+  tests 'a checkout with only Deno on the PATH' node e2e/deno/alone.test.ts
   alone tests 'unit tests' deno task test golden cli/earlier- \
     src/base/{plugins,random,runtime}/ src/graph/formats/{index,read-} src/graph/measures/betweenness/ \
     src/simulation/{pictures,programs,run/executors,storage}/ src/analysis/results/archive/ \
