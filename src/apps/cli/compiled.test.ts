@@ -1,6 +1,7 @@
-import { execFileSync } from 'node:child_process';
+import { execFile, execFileSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { promisify } from 'node:util';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { slow } from '../../base/slow.fixture.ts';
@@ -11,7 +12,9 @@ test('caches compiled code in the home folder, where other users cannot write', 
     const home = join(folder, 'home');
     const temporary = join(folder, 'temporary');
     const [program, args] = commandLine('node', '--help');
-    execFileSync(program, args, { env: { PATH: process.env.PATH, HOME: home, TMPDIR: temporary } });
+    const env = { PATH: process.env.PATH, HOME: home, TMPDIR: temporary };
+    // On Deno, execFileSync adds this process's variables, which may name another cache.
+    await promisify(execFile)(program, args, { env });
     assert.equal(readdirSync(temporary), ['here']);
     // Deno has its own cache, which is also in the home folder.
     assert.ok(readdirSync(home).includes('.cache'));

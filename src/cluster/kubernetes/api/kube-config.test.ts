@@ -4,6 +4,7 @@ import { delimiter, join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { GossipError } from '../../../base/errors/errors.ts';
+import { needs } from '../../../base/needs.fixture.ts';
 import { kubeConfig } from './api-server.fixture.ts';
 import { connectKubernetes } from './connection.ts';
 import { CONFIG_MAP } from './kinds.ts';
@@ -106,7 +107,9 @@ test('finds a context in a later file, and lists each name once', async () => {
   assert.throws(() => loadKubeConfig({ KUBECONFIG }, 'w'), /has no context "w", only x, z$/);
 });
 
-test('reports missing credentials before it sends a request', async () => {
+const withShell = needs(test, 'sh');
+
+withShell('reports missing credentials before it sends a request', async () => {
   const text = kubeConfig(GOOD);
   const cases: [string, RegExp][] = [
     ['{"client-certificate":"nowhere.pem","client-key":"nowhere.pem"}', /ENOENT.*nowhere\.pem/],
