@@ -65,13 +65,12 @@ test('deno task serve answers with a custom strategy, and ends with 0 on SIGTERM
   const variables = {
     ...NODE,
     HOSTNAME: '127.0.0.1',
-    NEIGHBORS: 'localhost',
+    NEIGHBORS: 'localhost:1',
     DEGREES_NEIGHBORS: '1',
     STRATEGY_DIR: 'examples/strategies',
     ALGORITHM: 'low_degree',
     PEER_PORT: '0',
     GRPC_PORT: `${port}`,
-    DENO_SERVE_ADDRESS: `tcp:127.0.0.1:${port}`,
   };
   const options = { cwd, env: { ...env, ...variables }, stdio: 'inherit', detached: true };
   const task = spawn('deno', ['task', 'serve'], options);
