@@ -13,7 +13,7 @@ export function exposed(scrape: string): Map<string, Set<string>> {
 
 /**
  * Returns the documented metrics of a program by name, with their labels, from docs/operate/kubernetes/operate.md. Programs are operator,
- * page, runner, host and published node.
+ * page, runner, host and node service.
  */
 export function documented(markdown: string, program: string): Map<string, Set<string>> {
   const found = new Map<string, Set<string>>();

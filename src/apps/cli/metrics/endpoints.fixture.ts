@@ -33,6 +33,6 @@ export async function scrapes(): Promise<Record<string, string>> {
     page: await metricsText(page)(),
     runner: await metricsText(runnerMetrics(createProgressTracker()))(),
     host: await metricsText(hostMetrics({ traffic }, live))(),
-    'published node': await metricsText(published, { node: 'a' })(),
+    'node service': await metricsText(published, { node: 'a' })(),
   };
 }

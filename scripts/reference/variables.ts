@@ -1,0 +1,28 @@
+/** The reference of the environment variables of node services and their runner, from their schemas. */
+import type { ZodObject } from 'zod';
+import { RUNNER_VARIABLES } from '../../src/cluster/node-runner/environment.ts';
+import { NODE_VARIABLES } from '../../src/cluster/node-service/variables.ts';
+import { code, table } from './markdown.ts';
+
+/** Returns the blocks of the page. */
+export function variablesPage(): string[] {
+  return [
+    '# Environment variables',
+    'These configure a [node service](../guides/node-service.md) and its runner. Commas separate the items of a list. For MinIO and S3, see [Storage](../operate/storage.md).',
+    '## A node',
+    'The flags `--port`, `--peer-port`, `--host` and `--allow-origin` of `gossip node` take precedence. `--host` sets the address of both ports. By default, `GRPC_PORT` listens on 127.0.0.1 if all neighbors have a loopback address and a port, and otherwise on all addresses.',
+    'The variables from `COMMUNITY_NEIGHBORS` to `DEGREES_NEIGHBORS` are measures of the graph. A node needs those that its strategy reads, and names the missing ones. Their numbers follow the order of `NEIGHBORS`.',
+    describeVariables(NODE_VARIABLES),
+    '## The runner',
+    '`gossip runner GRAPH --hosts …` needs none of these. Without `--hosts`, the runner reads its simulation from them, as in the [original Python implementation](../project/migration.md), and stops the nodes at the end. It then stores in the bucket `simulations` if `MINIO_ENDPOINT` is set. It sends `GOSSIP_TOKEN` to the nodes that ask for a token.',
+    describeVariables(RUNNER_VARIABLES),
+  ];
+}
+
+function describeVariables({ shape }: ZodObject): string {
+  const rows = Object.entries(shape).map(([name, { description }]) => {
+    if (description === undefined) throw new Error(`${name} has no description in its schema`);
+    return [code(name), description];
+  });
+  return table(['variable', 'meaning'], rows);
+}
