@@ -13,7 +13,6 @@ import { SIMULATION_FLAGS, SIMULATION_SECTIONS } from './help/common-flags.ts';
 import { type ProcessSettingsResolver, runFromFlags } from './run/run-planned.ts';
 import { DEFAULT_RETRIES, MAX_RUNS_AT_ONCE, RETRIES_FLAG, RUNS_AT_ONCE_FLAG } from './run.ts';
 import type { RunnerFlags } from './runner/flags.ts';
-import { findNodeServices, runFromEnvironment, runOnNodeServices } from './runner/on-nodes.ts';
 import { notice } from './terminal/print.ts';
 
 /** How long to wait before each retry of a live run, so that a failed host can restart, in milliseconds. */
@@ -82,9 +81,13 @@ export function runnerCommand(done: (code: number) => void): Command {
   );
 }
 
-function dispatch(paths: string[], flags: RunnerFlags, command: Command): Promise<number> {
+/** The clients of node services are slow to load, and runners of hosts do not need them. */
+const loadOnNodes = () => import('./runner/on-nodes.ts');
+
+async function dispatch(paths: string[], flags: RunnerFlags, command: Command): Promise<number> {
   if (flags.assignment !== undefined) return onAssignment(flags.assignment, paths, flags, command);
-  return flags.hosts === undefined ? runFromEnvironment(paths, flags) : onHosts(paths, flags);
+  if (flags.hosts !== undefined) return onHosts(paths, flags);
+  return (await loadOnNodes()).runFromEnvironment(paths, flags);
 }
 
 async function onAssignment(
@@ -125,6 +128,7 @@ async function onHosts(paths: readonly string[], flags: RunnerFlags): Promise<nu
   try {
     await (await openHosts(hosts, identity)).kill();
   } catch (error) {
+    const { findNodeServices, runOnNodeServices } = await loadOnNodes();
     const nodes = await findNodeServices(hosts, identity);
     if (nodes === null) throw error;
     return runOnNodeServices(nodes, paths, flags);
