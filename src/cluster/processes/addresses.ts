@@ -1,6 +1,7 @@
 import { GossipError } from '../../base/errors/index.ts';
 import type { DescribeResponse } from '../../base/gen/gossip/v1/host_pb.ts';
 import { VERSION } from '../../base/runtime/index.ts';
+import { toRecord } from '../../base/schema/record.ts';
 import type { HostClient, Identity } from '../host/client/index.ts';
 import { formatAddress, parseAddress } from '../transport/address.ts';
 import type { Processes } from './processes.ts';
@@ -10,6 +11,8 @@ import type { RemoteProcess } from './remote-process.ts';
 const CALL_DEADLINE = 120_000;
 /** Deadline for a call to an idle host, in milliseconds. */
 const SHORT_DEADLINE = 10_000;
+/** The gRPC status of a call to a method that the server does not have. */
+const UNIMPLEMENTED = 12;
 
 /**
  * Connects to hosts that are already running at the given "host:port" addresses. The hosts use the same host names to
@@ -40,7 +43,7 @@ export async function openHosts(
         const described = client.describe({}, SHORT_DEADLINE);
         return toRemoteProcess(
           client,
-          await described.catch(explainTlsMismatch(client, identity, closed.signal)),
+          await described.catch(explainFailure(client, identity, closed.signal)),
         );
       }),
     );
@@ -66,7 +69,7 @@ export async function stopHosts(
       await client
         .stop({})
         .finally(() => client.close())
-        .catch(explainTlsMismatch(client, identity));
+        .catch(explainFailure(client, identity));
     }),
   );
   return answers.flatMap((answer) =>
@@ -80,16 +83,19 @@ function loadClient() {
 }
 
 /**
- * Returns an error handler for the first call to a host. If the call failed because the TLS settings of the two sides
- * do not match, the handler throws an error that explains the mismatch. Otherwise, it rethrows the original error.
+ * Returns an error handler for the first call to a host. If the server is no host, or the TLS settings of the two sides
+ * do not match, the handler throws an error that says so. Otherwise, it rethrows the original error.
  */
-function explainTlsMismatch(
-  { address }: HostClient,
-  { credentials }: Identity,
-  signal?: AbortSignal,
-) {
+function explainFailure({ address }: HostClient, { credentials }: Identity, signal?: AbortSignal) {
   return async (cause: unknown): Promise<never> => {
     signal?.throwIfAborted();
+    if (toRecord(toRecord(cause).cause).code === UNIMPLEMENTED) {
+      throw new GossipError(
+        'failed',
+        `the gRPC server at ${address} is not one of Gossip's: give the port of a gossip node process; for nodes of the original Python implementation, set the runner's variables instead of --hosts`,
+        { cause },
+      );
+    }
     const { findTlsMismatch } = await import('../tls/mismatch.ts');
     const mismatch = await findTlsMismatch(address, credentials, signal);
     throw mismatch === null ? cause : new GossipError('failed', mismatch, { cause });

@@ -6,6 +6,7 @@ import { buffer } from 'node:stream/consumers';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { listenOn } from '../../../cluster/http/index.ts';
+import { withRing } from '../../../cluster/node-runner/nodes.fixture.ts';
 import { serveNode } from '../../../cluster/node-service/index.ts';
 import { freePort } from '../../../cluster/transport/free-port.fixture.ts';
 import { timedTest } from '../../../cluster/transport/within.fixture.ts';
@@ -187,6 +188,16 @@ timedTest('names an address at which no node answers', () =>
     assert.match(
       (await runner([...addresses, nobody])).stderr,
       `no node service answers at ${nobody}`,
+    );
+  }),
+);
+
+timedTest('says how to drive nodes of the original implementation', () =>
+  withRing([1, 2], async ({ names }) => {
+    const { stderr } = await runner(names.map((name) => name.split('=')[1]));
+    assert.match(
+      stderr,
+      /is not one of Gossip's: .* set the runner's variables instead of --hosts/,
     );
   }),
 );
