@@ -22,6 +22,7 @@ import { leaving } from './flows/leaving.ts';
 import { comparisonLinked, runLinked } from './flows/links.ts';
 import { live } from './flows/live.ts';
 import { motion } from './flows/motion.ts';
+import { nodeServices } from './flows/node-services.ts';
 import { protocols } from './flows/protocols.ts';
 import { broadcastQuestion, crashQuestion } from './flows/questions.ts';
 import { readingOnly, token } from './flows/reading-only.ts';
@@ -52,6 +53,8 @@ const FLOWS: Readonly<Record<string, (stage: Stage) => Promise<readonly string[]
   'time: times and counts are those of the stored rows, and paths add up': timedItems,
   'time: beliefs about a crashed node are those of the stored row': timedBeliefs,
   'time: a live run appears as it happens, and then beside its prediction': timedLive,
+  'node services: the Hosts view follows their values and weights, and says which has stopped':
+    nodeServices,
   'task: from a latency table to the cheapest broadcast, also in an export': broadcastTask,
   'task: from a latency table to the cheapest failure detector, also in an export': crashTask,
   'words: titles, rumors, the axis of a ranking and the form are for people': words,

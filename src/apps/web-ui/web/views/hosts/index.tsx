@@ -15,9 +15,9 @@ import { computeDegrees } from '../../graph/geometry.ts';
 import { GraphView } from '../../graph/graph-view.tsx';
 import { ValueLegend } from '../../graph/legend.tsx';
 import { computePaint } from '../../graph/paint.ts';
-import { Name } from '../../name.tsx';
 import { goTo, linkWith, type PageView } from '../../place.ts';
 import { Heads, Scroll, VirtualRows } from '../../table.tsx';
+import { NodeHeader } from './node-header.tsx';
 import { NodeServices } from './node-services.tsx';
 import { type HostsState, initialHostsState, roundText, withMessage } from './watched.ts';
 
@@ -207,15 +207,7 @@ function NodeTable({ picture, values, selected, onSelect }: NodeTableProps) {
               class={node === selected ? 'selected' : undefined}
               aria-rowindex={node + 2}
             >
-              <th scope="row">
-                <button
-                  type="button"
-                  aria-pressed={node === selected}
-                  onClick={() => onSelect(node === selected ? null : node)}
-                >
-                  <Name text={name} />
-                </button>
-              </th>
+              <NodeHeader name={name} node={node} selected={selected} onSelect={onSelect} />
               <td class="number">
                 {values[node] === undefined ? '–' : formatNumber(values[node])}
               </td>

@@ -6,8 +6,8 @@ import { formatNumber } from '../../charts/axis.ts';
 import { GraphView } from '../../graph/graph-view.tsx';
 import { ValueLegend } from '../../graph/legend.tsx';
 import { computePaint } from '../../graph/paint.ts';
-import { Name } from '../../name.tsx';
 import { Heads, Scroll, VirtualRows } from '../../table.tsx';
+import { NodeHeader } from './node-header.tsx';
 
 interface NodeServicesProps {
   readonly nodes: readonly NodeState[];
@@ -17,7 +17,11 @@ interface NodeServicesProps {
 
 /** Shows node services as a graph, and as a table of their values, histories, neighbors and weights. */
 export function NodeServices({ nodes, picture }: NodeServicesProps) {
-  const [selected, select] = useState<number | null>(null);
+  // Indexes change when a node stops or starts.
+  const [selectedName, selectName] = useState<string | null>(null);
+  const index = nodes.findIndex(({ name }) => name === selectedName);
+  const selected = index === -1 ? null : index;
+  const select = (node: number | null) => selectName(node === null ? null : nodes[node].name);
   const seen = nodes.flatMap(({ history }) => history);
   const scale = {
     low: seen.reduce((a, b) => Math.min(a, b)),
@@ -70,7 +74,14 @@ export function NodeServices({ nodes, picture }: NodeServicesProps) {
               columns={6}
               pinned={selected ?? undefined}
               row={(state, node) => (
-                <Row key={node} state={state} index={node} isSelected={node === selected} />
+                <tr
+                  key={node}
+                  class={node === selected ? 'selected' : undefined}
+                  aria-rowindex={node + 2}
+                >
+                  <NodeHeader name={state.name} node={node} selected={selected} onSelect={select} />
+                  <StateCells state={state} />
+                </tr>
               )}
             />
           </table>
@@ -80,21 +91,10 @@ export function NodeServices({ nodes, picture }: NodeServicesProps) {
   );
 }
 
-function Row({
-  state,
-  index,
-  isSelected,
-}: {
-  state: NodeState;
-  index: number;
-  isSelected: boolean;
-}) {
+function StateCells({ state }: { state: NodeState }) {
   const probabilities = pickProbabilities(state);
   return (
-    <tr class={isSelected ? 'selected' : undefined} aria-rowindex={index + 2}>
-      <th scope="row">
-        <Name text={state.name} />
-      </th>
+    <>
       <td>{state.algorithm}</td>
       <td class="number">{state.repetition}</td>
       <td class="number">{state.value}</td>
@@ -106,6 +106,6 @@ function Row({
           </div>
         ))}
       </td>
-    </tr>
+    </>
   );
 }

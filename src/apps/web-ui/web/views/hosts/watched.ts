@@ -1,8 +1,10 @@
+import { equals } from '@bufbuild/protobuf';
 import { formatCount } from '../../../../../base/errors/index.ts';
-import type {
-  GraphPicture,
-  WatchedNodes,
-  WatchHostsResponse,
+import {
+  type GraphPicture,
+  GraphPictureSchema,
+  type WatchedNodes,
+  type WatchHostsResponse,
 } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import {
   createHistoryDecoder,
@@ -43,7 +45,18 @@ export function withMessage(
 ): HostsState {
   const decoder = graph === undefined ? before.decoder : createHistoryDecoder();
   if (part !== undefined) decoder.add(part);
-  return { picture: graph ?? before.picture, decoder, problems, nodeServices };
+  return {
+    picture: graph ?? before.picture,
+    decoder,
+    problems,
+    nodeServices: nodeServices && keepGraph(nodeServices, before.nodeServices?.graph),
+  };
+}
+
+/** Each report has the graph. A new object would make the view draw it from scratch, and lose the zoom. */
+function keepGraph(report: WatchedNodes, graph?: GraphPicture): WatchedNodes {
+  const isSame = graph && report.graph && equals(GraphPictureSchema, graph, report.graph);
+  return isSame ? { ...report, graph } : report;
 }
 
 /** Describes the state of all nodes after a round. */
