@@ -48,6 +48,7 @@ suite_slow() {
 suite deno all 3 'deno page' 'on Deno: a checkout without Node, golden and stored results, and the unit tests of sockets, files, threads, processes and WebAssembly'
 suite_deno() {
   tests 'a checkout with only Deno on the PATH' node e2e/deno/alone.test.ts
+  tests 'how the node service ends, on both entries' node e2e/deno/entries.test.ts
   alone tests 'unit tests' deno task test golden cli/earlier- \
     src/base/{plugins,random,runtime}/ src/graph/formats/{index,read-} src/graph/measures/betweenness/ \
     src/simulation/{pictures,programs,run/executors,storage}/ src/analysis/results/archive/ \
@@ -137,6 +138,7 @@ suite_clients() {
   check 'grpcurl and Python grpcio work with a node' bash e2e/clients/grpc.sh
   check 'connect-web in Chromium reads a host, but only with its token and from allowed origins' node e2e/clients/connect-web/check.ts
   check 'the same with a host on Deno' node e2e/clients/connect-web/check.ts deno run -A bin/gossip.js
+  check 'the same with a node service, on each of its entries' node e2e/clients/connect-web/node-service.ts
 }
 
 suite page all 5 'deno chromium go page' 'the web UI, its export, the playground, reports and the engine in Chromium'

@@ -1,9 +1,9 @@
 // The page that e2e/clients/connect-web/check.ts opens with ?protocol=…&host=…&token=…&last=…. It reads the host's values,
 // watches until the host stops, and reads the values again after the round `last`. It prints everything to the console,
-// one line of JSON each.
+// one line of JSON each. node-service.ts opens it without `last`, and then it has a node service exchange once.
 import { ConnectError, createClient } from '@connectrpc/connect';
 import { createConnectTransport, createGrpcWebTransport } from '@connectrpc/connect-web';
-import { HostService, type NodeValue } from '../../../src/base/gen/gossip/v1/host_pb.ts';
+import { Gossip, HostService, type host, NodeService } from '../../../src/apps/library/client.ts';
 
 /** A line of output. */
 export type Said =
@@ -11,7 +11,8 @@ export type Said =
   | { readonly call: 'Watch'; readonly round: number; readonly nodes: readonly Seen[] }
   | { readonly call: 'Watch'; readonly delivered: number; readonly isOver: boolean }
   | { readonly call: 'Watch'; readonly ended: true }
-  | { readonly call: 'Values' | 'Watch'; readonly error: string };
+  | { readonly call: 'InspectNode'; readonly history?: readonly number[] }
+  | { readonly call: 'Values' | 'Watch' | 'InspectNode'; readonly error: string };
 
 /** A node as the page receives it. */
 export interface Seen {
@@ -23,15 +24,28 @@ const TRANSPORTS = { Connect: createConnectTransport, 'gRPC-web': createGrpcWebT
 
 const { location } = globalThis as unknown as { location: { href: string } };
 const asked = new URL(location.href).searchParams;
-const transport = TRANSPORTS[asked.get('protocol') as keyof typeof TRANSPORTS];
-const client = createClient(HostService, transport({ baseUrl: asked.get('host')! }));
+const createTransport = TRANSPORTS[asked.get('protocol') as keyof typeof TRANSPORTS];
+const transport = createTransport({ baseUrl: asked.get('host')! });
+const client = createClient(HostService, transport);
 const token = asked.get('token');
 const headers = {
   ...(token && { 'gossip-token': token }),
   traceparent: '00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01',
 };
-await values();
-await watch(Number(asked.get('last')));
+if (asked.has('last')) {
+  await values();
+  await watch(Number(asked.get('last')));
+} else await exchange();
+
+async function exchange(): Promise<void> {
+  try {
+    await createClient(Gossip, transport).gossip({}, { headers });
+    const { node } = await createClient(NodeService, transport).inspectNode({}, { headers });
+    say({ call: 'InspectNode', history: node?.history });
+  } catch (error) {
+    say({ call: 'InspectNode', error: ConnectError.from(error).message });
+  }
+}
 
 async function values(): Promise<void> {
   try {
@@ -55,7 +69,7 @@ async function watch(last: number): Promise<void> {
   }
 }
 
-function seen({ value, participations }: NodeValue): Seen {
+function seen({ value, participations }: host.NodeValue): Seen {
   return { value, participations };
 }
 
