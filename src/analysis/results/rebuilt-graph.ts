@@ -59,8 +59,8 @@ export async function rebuildGraph(
 }
 
 /**
- * Reconstructs a graph from the summary of the first run on that graph. The result has no start values or node names.
- * Returns null if the summary contains no graph.
+ * Reconstructs a graph from the summary of the first run on that graph. The result has no start values. It has the
+ * node names of nodes.csv, if there are any. Returns null if the summary contains no graph.
  */
 export async function summarizedGraph(
   storage: Storage,
@@ -69,7 +69,8 @@ export async function summarizedGraph(
 ): Promise<GraphSource | null> {
   const run = await firstRun(storage, folder, name);
   const summary = run && (await readSummary(storage, run));
-  return summary && resource(name, summary, null, run!.key);
+  const source = summary && resource(name, summary, null, run!.key);
+  return (await withNames(storage, folder, source)) ?? source;
 }
 
 /**
@@ -163,7 +164,7 @@ function resource(
   }
 }
 
-/** Returns the graph with the node names of nodes.csv, or null if that file is missing. */
+/** Returns the graph with the node names of nodes.csv, or null if that file is missing or has other nodes. */
 async function withNames(
   storage: Storage,
   folder: string,
@@ -173,6 +174,7 @@ async function withNames(
   const bytes = await storage.get(nodesKey({ folder, graph: source.name }));
   if (bytes === null) return null;
   const lines = [...csvRecords(new TextDecoder().decode(bytes))].slice(1);
+  if (lines.length !== source.graph.nodeCount) return null;
   const labels = lines.map((fields) => fields?.[1] ?? '');
   return { ...source, graph: { ...source.graph, labels } };
 }

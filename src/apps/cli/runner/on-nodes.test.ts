@@ -10,11 +10,13 @@ import { withRing } from '../../../cluster/node-runner/nodes.fixture.ts';
 import { serveNode } from '../../../cluster/node-service/index.ts';
 import { freePort } from '../../../cluster/transport/free-port.fixture.ts';
 import { timedTest } from '../../../cluster/transport/within.fixture.ts';
+import { createDirectoryStorage } from '../../../simulation/storage/index.ts';
 import {
   createMemoryTransport,
   createNodeService,
   readNodeOptions,
 } from '../../server-library/service.ts';
+import { reader } from '../../web-ui/server/stored/reading.fixture.ts';
 import { gossip, gossipWith } from '../command.fixture.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'gossip-'));
@@ -123,6 +125,27 @@ timedTest('stores the runs with the names of the nodes, and stops them only with
       /^number,label\n0,e\n1,d\n/,
     );
     assert.match((await gossip('results', at)).stdout, /^kite +\w{8} +default +kite/m);
+  }),
+);
+
+timedTest('the web UI shows the same names and curve as for a simulation in memory', () =>
+  withNodes({}, async (addresses) => {
+    const at = results();
+    const flags = [GRAPH, '--results', at, '--seed', '1', '--repetitions', '2'];
+    await gossip('run', ...flags, '--name', 'memory');
+    await gossip('runner', ...flags, '--name', 'nodes', '--hosts', addresses.join());
+    async function show(folder) {
+      const client = reader(createDirectoryStorage(at));
+      const { graph } = await client.getGraph({ folder, graph: 'kite', withoutLayout: true });
+      return { graph, curve: (await client.getSimulation({ folder })).curve };
+    }
+    const [inMemory, onNodes] = readdirSync(at).sort();
+    const shown = await show(onNodes);
+    assert.equal([shown.graph.names.join(''), shown.curve.at(-1)], ['edcba', 1]);
+    assert.equal(shown, await show(inMemory));
+
+    writeFileSync(join(at, onNodes, '_gossip/kite/nodes.csv'), 'number,label\n0,e\n');
+    assert.is((await show(onNodes)).graph.names.join(''), '01234', 'incomplete names are not used');
   }),
 );
 

@@ -66,14 +66,15 @@ export function getSimulation(
       }
     }
     const text = manifest === null ? null : await storage.get(manifestKey(folder));
+    const graphSummaries =
+      manifest?.graphs.map(graphSummary) ??
+      (await pMap(graphs, (graph) => summarizeLegacyGraph(simulation, graph), {
+        concurrency: READ_CONCURRENCY,
+      }));
     return {
       simulation: simulationMessage(simulation),
       manifest: text === null ? '' : new TextDecoder().decode(text),
-      graphs:
-        manifest?.graphs.map(graphSummary) ??
-        (await pMap(graphs, (graph) => summarizeLegacyGraph(simulation, graph), {
-          concurrency: READ_CONCURRENCY,
-        })),
+      graphs: graphSummaries,
       executions: [...executions.values()].sort((a, b) => a.execution! - b.execution!),
       summaries,
       columns,
@@ -82,7 +83,7 @@ export function getSimulation(
         rows.length === 0
           ? ''
           : JSON.stringify(createTable('', wordingOf(rows[0]).columns(rows), rows)),
-      curve: await firstCurve(storage, simulation),
+      curve: await firstCurve(storage, simulation, graphSummaries[0]?.nodes),
     };
   }
 
@@ -182,14 +183,19 @@ const MAX_POINTS = 100;
 
 /**
  * Returns the progress toward agreement by round, or the delivered share by time, for `GetSimulationResponse.curve`.
- * It uses the first finished run on the first graph.
+ * It uses the first finished run on the first graph, which has `nodeCount` nodes.
  */
-async function firstCurve(storage: Storage, simulation: StoredSimulation): Promise<number[]> {
-  const [graph] = simulation.manifest?.graphs ?? [];
-  if (graph === undefined || simulation.finished === 0) return [];
-  for await (const { holding, spread, delivery } of readRecords(storage, simulation, graph.name)) {
+async function firstCurve(
+  storage: Storage,
+  simulation: StoredSimulation,
+  nodeCount?: number,
+): Promise<number[]> {
+  const { graphs, kind, finished } = simulation;
+  // The summaries of the original Python implementation have no curves.
+  if (nodeCount === undefined || kind === 'summary' || finished === 0) return [];
+  for await (const { holding, spread, delivery } of readRecords(storage, simulation, graphs[0])) {
     if (delivery !== undefined) return atEvenTimes(delivery);
-    if (holding !== undefined) return downsample(holding.map((nodes) => nodes / graph.nodes));
+    if (holding !== undefined) return downsample(holding.map((nodes) => nodes / nodeCount));
     const [first = 0] = spread ?? [];
     return downsample((spread ?? []).map((distance) => (first === 0 ? 1 : 1 - distance / first)));
   }
