@@ -16,7 +16,7 @@ provide() {
     [ "$need" != page ] || wait
     current=needs run_check by_exit_code "$need" "need_$need"
     case $need in
-      deno | garage) PATH=$PATH:$tools/$need/bin ;;
+      deno | garage | containers) PATH=$PATH:$tools/$need/bin ;;
       kubectl) has_kubectl || PATH=$tools/kubectl/bin:$PATH ;;
       python) export PATH=$tools/python/bin:$PATH PYTHON=$tools/python/bin/python ;;
       cluster) [ -n "${KUBECONFIG:-}" ] || PATH=${MINIKLUSTER_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/minikluster}/bin:$PATH ;;
@@ -31,6 +31,8 @@ why_absent() {
     echo 'needs public data that is not in the repository: set GOSSIP_DATA, as CONTRIBUTING.md says'
   elif [[ " $* " == *' cluster '* && -z ${KUBECONFIG:-} && ! -x ../shared/kube/build ]]; then
     echo 'needs a Kubernetes cluster: set KUBECONFIG, or provide ../shared/kube to create one'
+  elif [[ " $* " == *' containers '* && ! -x ../shared/kube/build ]] && ! docker info >/dev/null 2>&1; then
+    echo 'needs a Docker engine, or ../shared/kube to create a base image for podman'
   else return 1; fi
 }
 
@@ -54,8 +56,8 @@ from_debian() {
   local root=(env)
   [ "$(id -u)" = 0 ] || root=(sudo -n)
   "${root[@]}" apt-get update -qq &&
-    "${root[@]}" DEBIAN_FRONTEND=noninteractive apt-get install -qq --no-install-recommends "$1" ||
-    missing "$1 could not be installed with apt-get: install it yourself"
+    "${root[@]}" DEBIAN_FRONTEND=noninteractive apt-get install -qq --no-install-recommends "$@" ||
+    missing "$* could not be installed with apt-get: install it yourself"
 }
 
 missing() { echo "$1" && return 1; }
@@ -111,6 +113,14 @@ has_kubectl() { kubectl version --client 2>/dev/null | grep '^Client Version' | 
 need_cluster() {
   [ -z "${KUBECONFIG:-}" ] || { kubectl version; return; }
   ../shared/kube/build && testing/minio-server
+}
+
+# need_containers: Docker with Compose, or else root, podman from apt-get, Compose from conda-forge, and the base image of ../shared/kube
+need_containers() {
+  ! docker info >/dev/null 2>&1 || { docker compose version; return; }
+  need_root && from_conda containers docker-compose && ../shared/kube/build && testing/minio-server || return
+  { command -v podman && command -v dnsmasq; } ||
+    from_debian podman golang-github-containernetworking-plugin-dnsname dnsmasq-base
 }
 
 # need_root: the user root, to mount a small disk or to create network namespaces

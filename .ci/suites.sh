@@ -177,6 +177,12 @@ suite_package() {
   alone lines 'the installed package' e2e/package/check
 }
 
+suite compose all 3 'containers chromium go' 'compose.yaml on real containers: the answer, MinIO, the web UI and the ports'
+suite_compose() {
+  # With Docker, it takes fixed ports.
+  alone lines 'compose.yaml' e2e/compose/run
+}
+
 suite kubernetes all 16 'cluster chromium page' 'the image, the operator and Simulations on a real cluster'
 suite_kubernetes() {
   # Its pods use all cores.

@@ -22,6 +22,7 @@ function run(...lines) {
 test('a change calls for the suites of all rows that its files begin with', () => {
   assert.equal(suitesFor(['src/apps/web-ui/web/app.tsx']), ['page']);
   assert.equal(suitesFor(['docs/reference/library.md', 'Dockerfile']), [
+    'compose',
     'docs',
     'kubernetes',
     'package',

@@ -30,6 +30,7 @@ jobs:
           - page clients
           - package
           - smoke deploy
+          - compose
           - kubernetes
     env:
       CLUSTER: ${{ contains(matrix.suites, 'deploy') || matrix.suites == 'kubernetes' }}

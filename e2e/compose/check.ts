@@ -1,0 +1,107 @@
+/** Checks compose.yaml on real containers. The arguments are the command of Compose; `run` passes them. */
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { parse } from 'yaml';
+import { launchChromium } from '../../testing/chromium.ts';
+import { check, exitCode } from '../../testing/report.ts';
+import { temporaryFolder } from '../../testing/temporary-folder.ts';
+import { lookAt } from '../page/look.ts';
+import { runLink, saidAt } from '../page/run-screen.ts';
+import { openTab } from '../page/tab.ts';
+
+const DEADLINE = 300_000;
+const [program, ...leading] = process.argv.slice(2);
+const file = parse(readFileSync('compose.yaml', 'utf8'));
+const env = { ...process.env, ...file['x-storage'], MINIO_ENDPOINT: '127.0.0.1:9000' };
+
+function output(command: string, ...args: string[]): string {
+  return execFileSync(command, args, { encoding: 'utf8', stdio: 'pipe', timeout: DEADLINE, env });
+}
+const compose = (...args: string[]) => output(program, ...leading, ...args);
+const gossip = (...args: string[]) => output(process.execPath, 'bin/gossip.js', ...args);
+
+function listContainers() {
+  const lines = compose('ps', '--all', '--format', 'json').trim().split('\n');
+  return lines.map((line) => JSON.parse(line));
+}
+
+const graph = join(temporaryFolder(), 'example');
+writeFileSync(graph, file.configs.example.content);
+const inMemory = gossip('run', graph, '--seed', '1', '--results', temporaryFolder());
+const [, mean, interval] = /takes (\S+) \((\S+ to \S+)\) rounds/.exec(inMemory)!;
+const ANSWER = `example default: ${mean} rounds until all nodes agree (95 % CI ${interval}; mean of 30 runs; seed 1)`;
+
+/** Starts everything, and checks the runner's answer. The web UI must have started, too. */
+async function up(): Promise<string[]> {
+  compose('up', '--detach');
+  compose('up', '--wait', '--no-recreate', 'web');
+  const findRunner = () => listContainers().find(({ Service }) => Service === 'runner');
+  for (const end = Date.now() + DEADLINE; findRunner().State !== 'exited'; await sleep(500))
+    assert(Date.now() < end, 'the runner does not end');
+  const log = compose('logs', '--no-log-prefix', '--tail', '3', 'runner').split('\n');
+  return findRunner().ExitCode === 0 && log.includes(ANSWER) ? [] : [`not "${ANSWER}":`, ...log];
+}
+
+async function checkResults(): Promise<string[]> {
+  const listed = gossip('results', 's3://simulations');
+  const ids = [...listed.matchAll(/^example +(\w{8}) .* 30 of /gm)].map((match) => match[1]);
+  assert.equal(ids.length, 4, listed);
+  const browser = await launchChromium();
+  try {
+    const tab = await openTab(browser, 'http://localhost:8080/');
+    const { page } = tab;
+    for (const id of ids) await page.getByRole('row', { name: id }).getByText(mean).waitFor();
+    const wrong = await lookAt(tab, 'compose-overview');
+    await page.goto(`http://localhost:8080/${runLink(`example-${ids[0]}`, 'example')}`);
+    await saidAt(page, 'round 0');
+    await page.getByRole('button', { name: 'Play', exact: true }).click();
+    await page.locator('.moment b', { hasText: '5 of 5 nodes hold' }).waitFor();
+    wrong.push(...(await lookAt(tab, 'compose-run')));
+    await page.getByRole('link', { name: 'Hosts' }).click();
+    for (const node of 'abcde')
+      await page.getByRole('row', { name: `${node} default 30` }).waitFor();
+    return [...wrong, ...(await lookAt(tab, 'compose-hosts')), ...tab.complaints];
+  } finally {
+    await browser.close();
+  }
+}
+
+try {
+  await check('up prints the answer of a simulation in memory', up);
+  await check('up again', up);
+  await check('the ports are on 127.0.0.1, and grpcurl calls a node', async () => {
+    const ports = listContainers()
+      .flatMap(({ Publishers }) => Publishers ?? [])
+      .filter(({ PublishedPort }) => PublishedPort !== 0)
+      .map(({ URL, PublishedPort }) => `${URL}:${PublishedPort}`);
+    assert.deepEqual(ports.sort(), ['127.0.0.1:50051', '127.0.0.1:8080', '127.0.0.1:9000']);
+    const grpcurl = output('testing/go-tool', 'github.com/fullstorydev/grpcurl/cmd/grpcurl@v1.9.4');
+    const reply = output(grpcurl.trim(), '-plaintext', 'localhost:50051', 'gossip.Gossip/History');
+    return JSON.parse(reply).valueEntries.length > 1 ? [] : [reply];
+  });
+  await check('all containers stop without being killed', async () => {
+    // This is Docker's default. Without it, podman kills at once.
+    compose('stop', '--timeout', '10');
+    const containers = listContainers();
+    compose('down');
+    // 143 is the web UI's code for SIGTERM.
+    const failed = containers.filter(({ ExitCode }) => ![0, 143].includes(ExitCode));
+    return failed.map(({ Service, ExitCode }) => `${Service} exits with ${ExitCode}`);
+  });
+  await check('up after down', up);
+  // With podman, `up` replaces the running nodes.
+  await check('the runner alone gives the same answer on used nodes', async () => {
+    const answer = compose('run', '--rm', '--no-deps', 'runner');
+    return answer.includes(ANSWER) ? [] : [answer];
+  });
+  await check(
+    'MinIO and the web UI have all four results; a run plays; Hosts has the nodes',
+    checkResults,
+  );
+} finally {
+  compose('down', '--volumes');
+}
+process.exitCode = exitCode();
