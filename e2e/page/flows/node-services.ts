@@ -25,10 +25,14 @@ export async function nodeServices(stage: Stage): Promise<string[]> {
       const { page } = tab;
       const showsRow = (name: string) => page.getByRole('row', { name, exact: true }).waitFor();
       for (const { name } of PATH) await page.getByRole('rowheader', { name }).waitFor();
-      await showsRow('bob default_memory 1 30 30 ann: 1 (50.0 %) cid: 1 (50.0 %)');
+      await showsRow(
+        'bob default_memory priorPartnerFactor=0.5 1 30 30 ann: 1 (50.0 %) cid: 1 (50.0 %)',
+      );
       const canvas = await page.locator('.graph canvas').first().elementHandle();
       await cid.host.gossip();
-      await showsRow('bob default_memory 1 10 30, 10 ann: 1 (66.7 %) cid: 0.5 (33.3 %)');
+      await showsRow(
+        'bob default_memory priorPartnerFactor=0.5 1 10 30, 10 ann: 1 (66.7 %) cid: 0.5 (33.3 %)',
+      );
       const wrong = await lookAt(tab, 'node-services');
       if (!(await canvas!.evaluate((element) => element.isConnected)))
         wrong.push('a new value has reset the graph, and with it the zoom');

@@ -95,7 +95,12 @@ function StateCells({ state }: { state: NodeState }) {
   const probabilities = pickProbabilities(state);
   return (
     <>
-      <td>{state.algorithm}</td>
+      <td>
+        {state.algorithm}
+        {Object.entries(JSON.parse(state.executions[state.execution - 1])).map(([name, value]) => (
+          <div key={name}>{`${name}=${value}`}</div>
+        ))}
+      </td>
       <td class="number">{state.repetition}</td>
       <td class="number">{state.value}</td>
       <td class="history">{describeHistory(state)}</td>
