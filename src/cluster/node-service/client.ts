@@ -80,9 +80,8 @@ export async function connectToNode(
       if (code === Code.Unauthenticated) {
         const known = token === '' ? settings.readToken() : '';
         if (known !== '') return await connect(create, known);
-        throw inputError(
-          `${peerDescription} requires a token: set ${variable} to the node's token`,
-        );
+        const problem = token === '' ? 'requires a token' : 'has another token';
+        throw inputError(`${peerDescription} ${problem}: set ${variable} to the node's token`);
       }
       if (create !== createCaller || code === Code.DeadlineExceeded) throw error;
       return await connect(createConnectCaller).catch((other) => {

@@ -173,6 +173,15 @@ testInTime('a token that is not required is ignored, with a warning', () =>
   }),
 );
 
+testInTime('fetch handler: tells a gRPC client at once which protocols it has', async () => {
+  const options = { name: 'a', neighbors: ['b'], transport: createMemoryTransport() };
+  const { fetch } = await createService(options, NODE_PLATFORM);
+  const headers = { 'Content-Type': 'application/grpc+proto' };
+  const asked = { method: 'POST', headers, body: new ReadableStream(), duplex: 'half' };
+  const response = await fetch(new Request(`http://127.0.0.1${VALUE}`, asked));
+  assert.match(response.headers.get('grpc-message'), 'use gRPC-web or Connect');
+});
+
 testInTime('fetch handler: closes a call without a message', async () => {
   const routes = (router) => router.service(Gossip, {});
   const handler = fetchHandler({ routes, pages: { isServing: () => true }, allowOrigins: [] }, 50);

@@ -250,6 +250,8 @@ timedTest('with the token, the runner drives the nodes and inspect shows them', 
     async (addresses) => {
       const withToken = (...args) => gossipWith({ GOSSIP_TOKEN: 'x' }, ...args);
       const [a, b, c] = addresses;
+      const wrong = await gossipWith({ GOSSIP_TOKEN: 'y' }, 'inspect', b);
+      assert.match(wrong.stderr, 'has another token: set GOSSIP_TOKEN');
       assert.match(
         (await gossip('inspect', c)).stderr,
         `the node at ${c} requires a token: set GOSSIP_TOKEN`,

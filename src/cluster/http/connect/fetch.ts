@@ -1,3 +1,4 @@
+import { Code } from '@connectrpc/connect';
 import { createFetchHandler } from '@connectrpc/connect/protocol';
 import { GATE_LIMITS } from '../gate/limits.ts';
 import { MAX_SMALL_MESSAGE_BYTES } from '../gate/message.ts';
@@ -16,6 +17,18 @@ export interface FetchSite extends Site {
 }
 
 const UNAVAILABLE_MESSAGE = 'the message took too long to arrive, or too many calls are waiting\n';
+
+const NATIVE_GRPC = /^application\/grpc($|[+;])/;
+/**
+ * The answer to native gRPC: an error needs no trailers. It does not wait for the request's end, which a client of
+ * reflection never sends.
+ */
+const NO_GRPC = {
+  'content-type': 'application/grpc',
+  'grpc-status': `${Code.FailedPrecondition}`,
+  'grpc-message':
+    'this server is a fetch handler, which has no native gRPC: use gRPC-web or Connect',
+};
 
 /**
  * Returns the site as a fetch handler, for `deno serve` and edge runtimes. These runtimes cannot send trailers, so the
@@ -61,6 +74,8 @@ export function fetchHandler(
   async function answer(request: Request): Promise<Response> {
     const { pathname } = new URL(request.url);
     const call = calls.get(pathname);
+    if (call !== undefined && NATIVE_GRPC.test(request.headers.get('content-type') ?? ''))
+      return new Response(null, { headers: NO_GRPC });
     if (call !== undefined) return answerCall(createFetchHandler(call), request);
     const isRead = request.method === 'GET' || request.method === 'HEAD';
     const { status, type, body } = (isRead && (await renderPage(pathname))) || NOT_FOUND;

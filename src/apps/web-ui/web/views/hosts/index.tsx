@@ -45,7 +45,9 @@ const Hosts: PageView = ({ params }) => {
       {nodes.length > 0 && <NodeServices nodes={nodes} picture={graph!} />}
       {picture !== null && <CurrentRun picture={picture} decoder={decoder} params={params} />}
       {picture === null && nodeServices === undefined && (
-        <p class="quiet">The graph appears when a runner starts a run on these hosts.</p>
+        <p class="quiet">
+          The graph appears when a runner starts a run on hosts, or when a node service answers.
+        </p>
       )}
     </div>
   );
