@@ -83,6 +83,7 @@ export const VALUES: Record<string, readonly [unknown, unknown]> = {
   itemInterval: ['1s', '2s'],
   warmUp: ['1s', '2s'],
   duration: ['60s', '90s'],
+  deadline: ['1s', '2s'],
   period: ['100ms', '1s'],
   preset: ['ethereum', 'default'],
   live: [false, true],

@@ -1,6 +1,7 @@
 import * as z from 'zod';
 import { inputError } from '../../base/errors/index.ts';
 import { simulationSpec } from '../../model/settings.ts';
+import { tableFilesSchema } from './manifest.ts';
 
 const name = z.string().min(1).max(253);
 
@@ -43,6 +44,7 @@ const assignment = z.strictObject({
   strategies: z.boolean(),
   /** The SHA-256 that the protocol's module must have. Absent unless the protocol is a module in the image. */
   moduleSha256: z.string().length(64).optional(),
+  tableFiles: tableFilesSchema.optional(),
 });
 
 /** The operator's instructions for a runner: what to run, and where. */

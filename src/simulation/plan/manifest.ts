@@ -49,6 +49,8 @@ const MAX_PATH_LENGTH = 4096;
 /** Maximum length of the name of a table's file in a manifest. */
 export const MAX_FILE_NAME_LENGTH = 255;
 const fileName = z.string().max(MAX_FILE_NAME_LENGTH).optional();
+/** The names of the files that the latency table and the node table were read from. They are informational. */
+export const tableFilesSchema = z.strictObject({ latency: fileName, nodeTable: fileName });
 
 const code = z.strictObject({
   file: z.string(),
@@ -144,8 +146,7 @@ const format2 = z
      */
     runsPerBlock: z.int().min(1).nullable(),
     ...executionFields,
-    /** The names of the files that the latency table and the node table were read from. They are informational. */
-    tableFiles: z.strictObject({ latency: fileName, nodeTable: fileName }).optional(),
+    tableFiles: tableFilesSchema.optional(),
     // The order of the fields matters, because rerunning a simulation writes the parsed manifest back.
     graphs: createListSchema(
       z.strictObject({

@@ -31,6 +31,9 @@ export const MANAGER = 'gossip-operator';
  */
 export const ALLOW_RUN_ANNOTATION = 'gossip.io/play';
 
+/** The annotation with the names of the files that a Simulation's tables were read from, as JSON. Results show them. */
+export const TABLE_FILES_ANNOTATION = 'gossip.io/table-files';
+
 /**
  * The annotation that records when the operator last requested a Job's pods. Changing it makes Kubernetes immediately
  * retry pods that a quota rejected.

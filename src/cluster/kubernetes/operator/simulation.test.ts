@@ -33,4 +33,11 @@ test('keeps the valid fields of an edited status', () => {
   assert.equal(parseRawSimulation({ metadata, spec, status: 'x' }).status, {});
 });
 
+test('reads the names of table files from an annotation, and ignores a broken one', () => {
+  const read = (text) =>
+    parseRawSimulation({ metadata: { annotations: { 'gossip.io/table-files': text } } }).tableFiles;
+  assert.equal(read('{"latency":"wan.csv"}'), { latency: 'wan.csv' });
+  for (const text of [undefined, '{', '{"latency":1}']) assert.is(read(text), undefined);
+});
+
 test.run();

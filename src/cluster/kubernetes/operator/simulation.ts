@@ -1,6 +1,7 @@
 import { GossipError } from '../../../base/errors/index.ts';
 import { toRecord } from '../../../base/schema/record.ts';
 import { fieldError } from '../../../graph/formats/index.ts';
+import type { Assignment } from '../../../simulation/plan/assignment.ts';
 import {
   type DeploymentSpec,
   drawMeasurement,
@@ -8,8 +9,9 @@ import {
   simulationResource,
   splitResourceSpec,
 } from '../../../simulation/plan/index.ts';
+import { tableFilesSchema } from '../../../simulation/plan/manifest.ts';
 import { type Kind, type RawGraph, type RawSimulation, SIMULATION } from '../api/index.ts';
-import { ALLOW_RUN_ANNOTATION, kueueLabels } from './names.ts';
+import { ALLOW_RUN_ANNOTATION, kueueLabels, TABLE_FILES_ANNOTATION } from './names.ts';
 import { onHosts } from './objects/blueprint.ts';
 import { type SimulationStatus, simulationStatus } from './status.ts';
 
@@ -29,6 +31,8 @@ export interface ParsedSimulation {
   readonly mayRun: boolean;
   /** The Simulation's Kueue labels, which are copied to its Jobs. */
   readonly kueue: Readonly<Record<string, string>>;
+  /** The names of its tables' files, if an annotation has valid ones. */
+  readonly tableFiles?: Assignment['tableFiles'];
   /** The parsed spec, or a message that explains why it is invalid. */
   readonly requested:
     | { readonly spec: SimulationSpec; readonly deployment: DeploymentSpec }
@@ -53,9 +57,19 @@ export function parseRawSimulation(resource: RawSimulation): ParsedSimulation {
     deleting: metadata.deletionTimestamp !== undefined,
     mayRun: annotations[ALLOW_RUN_ANNOTATION] === 'true',
     kueue: kueueLabels(metadata.labels),
+    tableFiles: parseTableFiles(annotations[TABLE_FILES_ANNOTATION]),
     requested: parseSpec(resource),
     status: parseStatus(status),
   };
+}
+
+function parseTableFiles(annotation = 'null'): Assignment['tableFiles'] {
+  try {
+    return tableFilesSchema.safeParse(JSON.parse(annotation)).data;
+  } catch {
+    // The names only label results, so a broken annotation must not stop the Simulation.
+    return undefined;
+  }
 }
 
 /** Returns the valid fields of a status, and drops the others. */

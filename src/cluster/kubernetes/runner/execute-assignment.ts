@@ -64,7 +64,8 @@ export async function executeAssignment(
   dependencies: AssignmentDependencies,
 ): Promise<AssignmentResult> {
   const { storage, progress, notice, jobs } = dependencies;
-  const plan = await planAssignment(assignment, dependencies);
+  const { tableFiles } = assignment;
+  const plan = { ...(await planAssignment(assignment, dependencies)), tableFiles };
   const part = computeAssignedRange(assignment, plan, dependencies.worker);
   progress.update({ runs: sizeOfPart(part), folder: plan.folder });
   const failed = new AbortController();

@@ -12,11 +12,13 @@ import {
 import type { GraphSource } from '../../../graph/index.ts';
 import {
   type DeploymentSpec,
+  type SimulationPlan,
   type SimulationSource,
   simulationResource,
   simulationSpec,
 } from '../../../simulation/plan/index.ts';
 import type { Metadata, RawSimulation } from '../api/index.ts';
+import { TABLE_FILES_ANNOTATION } from '../operator/names.ts';
 
 const API_VERSION = 'gossip.io/v1';
 /**
@@ -90,6 +92,8 @@ interface ClusterFields {
   readonly deployment: DeploymentSpec;
   /** If this is null and the spec has no seed, the operator picks a random seed. */
   readonly seed: number | null;
+  /** The names of the files of the spec's tables, which the cluster cannot know. */
+  readonly tableFiles?: SimulationPlan['tableFiles'];
 }
 
 /**
@@ -98,7 +102,7 @@ interface ClusterFields {
  */
 export function buildSimulationResource(
   { name, spec, labels }: SimulationSource,
-  { matchLabels, deployment, seed }: ClusterFields,
+  { matchLabels, deployment, seed, tableFiles }: ClusterFields,
 ): RawSimulation & { readonly spec: object } {
   if (name.length > MAX_NAME_LENGTH) {
     throw inputError(
@@ -118,7 +122,11 @@ export function buildSimulationResource(
   const resource = {
     apiVersion: API_VERSION,
     kind: 'Simulation',
-    metadata: { name, ...(labels !== undefined && { labels: labels as Metadata['labels'] }) },
+    metadata: {
+      name,
+      ...(labels !== undefined && { labels: labels as Metadata['labels'] }),
+      ...(tableFiles && { annotations: { [TABLE_FILES_ANNOTATION]: JSON.stringify(tableFiles) } }),
+    },
     spec: { ...Object.fromEntries(fields), ...deployment },
   };
   const parsed = simulationResource.safeParse(resource);

@@ -96,7 +96,7 @@ export async function submit(
     );
     const resource = buildSimulationResource(
       { ...simulation, spec },
-      { matchLabels, deployment, seed: drawn ? seed : null },
+      { matchLabels, deployment, seed: drawn ? seed : null, tableFiles: plan.tableFiles },
     );
     const found = existing.get(plan.name);
     return { asked: planned, graphs, matchLabels, deployment, resource, found };

@@ -1,4 +1,5 @@
 import type { PodResources } from '../../../../simulation/estimate/index.ts';
+import type { Assignment } from '../../../../simulation/plan/assignment.ts';
 import { resolveNodesPerHost } from '../../../../simulation/plan/deployment.ts';
 import type { DeploymentSpec, SimulationSpec } from '../../../../simulation/plan/index.ts';
 import type { Metadata } from '../../api/index.ts';
@@ -42,6 +43,7 @@ export interface Blueprint
   readonly simulation: { readonly name: string; readonly namespace: string; readonly uid: string };
   /** Labels for Kueue. If they name a queue, the Job of hosts or workers is suspended until Kueue admits it. */
   readonly kueue: Readonly<Record<string, string>>;
+  readonly tableFiles?: Assignment['tableFiles'];
   readonly spec: SimulationSpec & { readonly seed: number };
   readonly deployment: DeploymentSpec;
   /** All graphs, in the order in which they are run. */

@@ -36,7 +36,7 @@ export function createBlueprint(
   graph: number,
   settings: OperatorSettings,
 ): Blueprint | null {
-  const { name, namespace, uid, kueue, requested } = simulation;
+  const { name, namespace, uid, kueue, tableFiles, requested } = simulation;
   if (typeof requested === 'string') return null;
   const { spec } = requested;
   const { seed, startTime, accepted } = status;
@@ -51,6 +51,7 @@ export function createBlueprint(
     ...settings,
     simulation: { name, namespace, uid },
     kueue,
+    tableFiles,
     spec: { ...spec, seed, ...resolveMeasurement(simulation) },
     deployment,
     graphs: accepted,

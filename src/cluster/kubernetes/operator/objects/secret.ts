@@ -75,6 +75,7 @@ export function buildAssignment(blueprint: Blueprint): Assignment {
     play,
     strategies: deployment.strategies !== undefined,
     ...(deployment.moduleSha256 !== undefined && { moduleSha256: deployment.moduleSha256 }),
+    ...(blueprint.tableFiles && { tableFiles: blueprint.tableFiles }),
   };
 }
 
