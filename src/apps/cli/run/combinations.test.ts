@@ -234,7 +234,10 @@ test('refuses lists that make no sense, and stores nothing', () =>
     }
     assert.equal(filesBelow(folder), {});
     const { stderr } = await gossipWith({ SIMULATION: 'a' }, 'runner', '--max-rounds', '1,2');
-    assert.match(stderr, '--max-rounds with several values requires --hosts: without --hosts');
+    assert.match(
+      stderr,
+      '--max-rounds must be one number, because node services run a single simulation',
+    );
   }));
 
 test.run();

@@ -100,6 +100,7 @@ export async function runOnNodeServices(
     return await runAndPrint(simulation, async () => nodes, {
       ...flags,
       results: flags.results ?? DEFAULT_RESULTS,
+      maxRounds: readSingle(flags, 'maxRounds'),
     });
   } finally {
     closeAll(connected);
@@ -123,6 +124,7 @@ export function runFromEnvironment(paths: readonly string[], flags: RunnerFlags)
       `${wrong} requires --hosts: without --hosts, the simulation is defined entirely by environment variables`,
     );
   }
+  const maxRounds = readSingle(flags, 'maxRounds');
   const { simulation, listed } = readRunnerEnvironment(process.env);
   let hasWarned = false;
   function readToken(host: string): string {
@@ -135,7 +137,7 @@ export function runFromEnvironment(paths: readonly string[], flags: RunnerFlags)
   const { port = DEFAULT_PORT, results = MINIO_ENDPOINT ? ORIGINAL_RESULTS : DEFAULT_RESULTS } =
     flags;
   const connect = (signal: AbortSignal) => connectToListed(listed, { port, readToken, signal });
-  return runAndPrint(simulation, connect, { ...flags, results, stop: true });
+  return runAndPrint(simulation, connect, { ...flags, results, maxRounds, stop: true });
 }
 
 function findHostFlags(flags: RunnerFlags, more: readonly (keyof RunnerFlags)[] = []): string[] {
@@ -173,11 +175,13 @@ async function readOneGraph(paths: readonly string[], flags: RunnerFlags): Promi
 async function runAndPrint(
   simulation: NodeSimulation,
   connect: (signal: AbortSignal) => Promise<readonly SimulationNode[]>,
-  flags: RunnerFlags & { readonly results: string },
+  flags: Pick<RunnerFlags, 'format' | 'stop'> & {
+    readonly results: string;
+    readonly maxRounds?: number;
+  },
 ): Promise<number> {
   const { executions, repetitions, folder } = simulation;
-  const { results, format } = flags;
-  const maxRounds = readSingle(flags, 'maxRounds') ?? null;
+  const { results, format, maxRounds = null } = flags;
   return watchRuns(
     executions.length * repetitions,
     results,
