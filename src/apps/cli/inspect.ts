@@ -21,6 +21,7 @@ import {
   findNodeService,
   pollNode,
 } from '../../cluster/node-service/client.ts';
+import { pickProbabilities } from '../../cluster/node-service/state.ts';
 import { parseAddress } from '../../cluster/transport/address.ts';
 import { createChoiceOption } from './flags/flags.ts';
 import { guardToken, loadCredentials, type TlsFlags, tlsOptions } from './flags/tls-flags.ts';
@@ -68,27 +69,26 @@ export function inspectCommand(done: (code: number) => void): Command {
     guardToken({ token, addresses: [parseAddress(address)], credentials }, flags, notice);
     const inspector = createInspector(address, { token, credentials });
     try {
-      const node = await findNodeInstead(inspector, address, { token, credentials });
-      if (node !== null) return done(await inspectNode(node, flags));
+      const found = await describeServer(inspector, address, { token, credentials });
+      if ('client' in found) return done(await inspectNode(found, flags));
       if (flags.why !== undefined) await explain(inspector, flags.why, flags.format);
       else if (flags.watch)
         done(await untilInterrupted((signal) => watch(inspector, flags.format, signal)));
-      else await show(inspector, address, flags.format);
+      else await show(inspector, address, found, flags.format);
     } finally {
       inspector.close();
     }
   });
 }
 
-/** Returns null if a host answers at the address, or else the node service that does. Throws the host's error. */
-async function findNodeInstead(
+/** Describes the host at the address, or else connects to the node service there. Throws the host's error. */
+async function describeServer(
   inspector: Inspector,
   address: string,
   identity: Identity,
-): Promise<ConnectedNode | null> {
+): Promise<DescribeResponse | ConnectedNode> {
   try {
-    await inspector.describe();
-    return null;
+    return await inspector.describe();
   } catch (error) {
     const node = await findNodeService(address, identity);
     if (node === null) throw error;
@@ -139,12 +139,10 @@ async function untilInterrupted(work: (signal: AbortSignal) => Promise<void>): P
 async function show(
   inspector: Inspector,
   address: string,
+  host: DescribeResponse,
   format: InspectFlags['format'],
 ): Promise<void> {
-  const [host, state]: [DescribeResponse, InspectResponse] = await Promise.all([
-    inspector.describe(),
-    inspector.inspect(),
-  ]);
+  const state = await inspector.inspect();
   if (format === 'table') return console.log(hostText(address, host, state));
   const { version, peerPort, nodeCount } = host;
   const json = toJson(InspectResponseSchema, state, JSON_OPTIONS);
@@ -251,8 +249,7 @@ function hostText(address: string, host: DescribeResponse, state: InspectRespons
 function explanationText(explained: ExplainResponse): string {
   const exchange = explained.exchange!;
   const { round, turn, otherName, valueBefore, valueAfter } = exchange;
-  const sum = explained.neighbors.reduce((sum, { weight }) => sum + weight, 0);
-  const share = (weight: number) => (sum > 0 ? weight / sum : 1 / explained.neighbors.length);
+  const probabilities = pickProbabilities(explained.neighbors);
   const changed =
     valueBefore === valueAfter
       ? `kept its value ${valueAfter}`
@@ -263,10 +260,10 @@ function explanationText(explained: ExplainResponse): string {
     '',
     plainTable(
       ['neighbor', 'weight', 'probability', ''],
-      explained.neighbors.map(({ name, weight, node }) => [
+      explained.neighbors.map(({ name, weight, node }, slot) => [
         visibleLine(name),
         String(weight),
-        `${(100 * share(weight)).toFixed(1)} %`,
+        `${(100 * probabilities[slot]).toFixed(1)} %`,
         node === exchange.other ? 'picked' : '',
       ]),
       ['left', 'right', 'right', 'left'],

@@ -1,15 +1,10 @@
 import * as z from 'zod';
-import { excerpt } from '../errors/index.ts';
+import { quoted } from '../errors/index.ts';
 
 /*
  * Schemas for environment variables. Each error message is a sentence fragment, such as "is missing: …", and the caller
  * puts the variable's name in front of it.
  */
-
-/** Quotes and shortens untrusted text for a message. */
-export function quoteInput(text: string): string {
-  return JSON.stringify(excerpt(text));
-}
 
 /** Returns a schema for a required, non-empty string. `what` describes valid values in messages. */
 export function required(what: string) {
@@ -49,7 +44,7 @@ export function numberList(what: string, isValid: (value: number) => boolean) {
       const invalid = values.findIndex((value) => !Number.isFinite(value) || !isValid(value));
       if (invalid === -1) return values;
       context.addIssue(
-        `has ${quoteInput(items[invalid])} at position ${invalid + 1}: the variable must contain ${what}, separated by commas`,
+        `has ${quoted(items[invalid])} at position ${invalid + 1}: the variable must contain ${what}, separated by commas`,
       );
       return z.NEVER;
     });
@@ -63,7 +58,7 @@ export function parseDecimal(text: string): number {
 /** Adds a zod issue that quotes the invalid input and describes the valid values (`what`). */
 export function rejectText(context: z.RefinementCtx, text: string, what: string): never {
   context.addIssue(
-    text === '' ? `is empty: it must be ${what}` : `is ${quoteInput(text)}: it must be ${what}`,
+    text === '' ? `is empty: it must be ${what}` : `is ${quoted(text)}: it must be ${what}`,
   );
   return z.NEVER;
 }

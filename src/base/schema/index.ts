@@ -3,7 +3,6 @@ export {
   isName,
   numberList,
   parseDecimal,
-  quoteInput,
   rejectText,
   required,
 } from './environment-text.ts';

@@ -1,11 +1,6 @@
 import * as z from 'zod';
-import {
-  integerText,
-  numberList,
-  quoteInput,
-  rejectText,
-  required,
-} from '../../base/schema/index.ts';
+import { quoted } from '../../base/errors/index.ts';
+import { integerText, numberList, rejectText, required } from '../../base/schema/index.ts';
 import { nameProblem, parseGraphResource } from '../../graph/formats/index.ts';
 import { type Graph, type GraphSource, numberOf } from '../../graph/index.ts';
 import { executions, type Parameters } from '../../model/strategies/index.ts';
@@ -35,7 +30,7 @@ const sweep = (description: string) => numberList('numbers', () => true).describ
 const name = (what: string) =>
   required(what).superRefine((text, context) => {
     const problem = nameProblem(text);
-    if (problem !== null) context.addIssue(`is ${quoteInput(text)}, which ${problem}`);
+    if (problem !== null) context.addIssue(`is ${quoted(text)}, which ${problem}`);
   });
 const properties = () =>
   z
@@ -56,7 +51,7 @@ export const RUNNER_VARIABLES = z.object({
   SIMULATION_ID: required('the id of the simulation, such as a UUID')
     .regex(/^[A-Za-z0-9][A-Za-z0-9._-]{0,99}$/, {
       error: ({ input }) =>
-        `is ${quoteInput(String(input))}: it must be at most 100 letters, digits, ".", "_" and "-"`,
+        `is ${quoted(String(input))}: it must be at most 100 letters, digits, ".", "_" and "-"`,
     })
     .describe(
       'Required. Its id, such as a UUID. The results are in the folder `SIMULATION-SIMULATION_ID`.',
@@ -76,7 +71,7 @@ export const RUNNER_VARIABLES = z.object({
   ALGORITHM: required('an algorithm\'s name, such as "default"')
     .regex(/^[\w.-]{1,100}$/, {
       error: ({ input }) =>
-        `is ${quoteInput(String(input))}: it must be an algorithm's name, such as "default"`,
+        `is ${quoted(String(input))}: it must be an algorithm's name, such as "default"`,
     })
     .describe('Required. The `ALGORITHM` of the nodes. It only labels the results.'),
   REPETITIONS: required('the number of runs for each combination of parameters')
@@ -125,7 +120,7 @@ function nodeNames(text: string, context: z.RefinementCtx): ListedNode[] {
   const wrong = nodes.indexOf(null);
   if (wrong !== -1) {
     context.addIssue(
-      `has ${quoteInput(text.split(',')[wrong])} at position ${wrong + 1}: each entry must have the form name, name:port or name=host:port, where the name ends in -n and a number, such as sim-g0-n5`,
+      `has ${quoted(text.split(',')[wrong])} at position ${wrong + 1}: each entry must have the form name, name:port or name=host:port, where the name ends in -n and a number, such as sim-g0-n5`,
     );
     return z.NEVER;
   }

@@ -1,4 +1,4 @@
-import { quoteInput } from '../../base/schema/index.ts';
+import { quoted } from '../../base/errors/index.ts';
 import { toRecord } from '../../base/schema/record.ts';
 import { jsonLog } from '../http/log.ts';
 import { parseNamedAddress } from './names.ts';
@@ -50,7 +50,7 @@ export function readNodeOptions(
 
   const requiresToken = /^true$/i.test(REQUIRE_TOKEN);
   if (!requiresToken && !/^false$/i.test(REQUIRE_TOKEN))
-    problems.push(`REQUIRE_TOKEN is ${quoteInput(REQUIRE_TOKEN)}: it must be True or False`);
+    problems.push(`REQUIRE_TOKEN is ${quoted(REQUIRE_TOKEN)}: it must be True or False`);
   if (requiresToken && !GOSSIP_TOKEN)
     problems.push(
       'GOSSIP_TOKEN is missing or empty: it must be the token, since REQUIRE_TOKEN is True',
@@ -60,7 +60,7 @@ export function readNodeOptions(
   const stranger = COMMUNITY_NEIGHBORS?.find((name) => !names.includes(name));
   if (stranger !== undefined)
     problems.push(
-      `COMMUNITY_NEIGHBORS names ${quoteInput(stranger)}: it must name only nodes that are in NEIGHBORS`,
+      `COMMUNITY_NEIGHBORS names ${quoted(stranger)}: it must name only nodes that are in NEIGHBORS`,
     );
 
   const options = toOptions({

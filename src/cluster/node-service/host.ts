@@ -1,5 +1,5 @@
 import { Code, ConnectError } from '@connectrpc/connect';
-import { quoteInput } from '../../base/schema/index.ts';
+import { quoted } from '../../base/errors/index.ts';
 import { throttleLog } from '../http/log.ts';
 import type { GossipNode, SimulationSettings } from './node.ts';
 import type { NodeSettings } from './settings.ts';
@@ -114,7 +114,7 @@ export function createNodeHost(
       node.meet(partner, value);
       counters.initiated++;
       if (name !== partner)
-        problem = `${node.name} called ${partner}, but ${quoteInput(name)} answered: check the address of ${partner} in ${nameOption('neighbors')}`;
+        problem = `${node.name} called ${partner}, but ${quoted(name)} answered: check the address of ${partner} in ${nameOption('neighbors')}`;
       return;
     }
     const { kind, reason } = reply;

@@ -6,7 +6,7 @@ import process from 'node:process';
 import { jsonLog } from '../http/log.ts';
 import handler, { options, service } from './deno-serve.ts';
 import { resolveOptions } from './settings.ts';
-import { isLocalNode } from './tcp.ts';
+import { findCallerHost } from './tcp.ts';
 
 declare const Deno: {
   serve(
@@ -18,7 +18,7 @@ declare const Deno: {
 try {
   Deno.serve(
     {
-      hostname: isLocalNode(resolveOptions(options)) ? '127.0.0.1' : undefined,
+      hostname: findCallerHost(resolveOptions(options)),
       port: options.port,
       onListen: ({ port }) =>
         jsonLog('listening', { node: options.name, port, peerPort: service.peerPort }),

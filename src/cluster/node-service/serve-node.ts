@@ -6,7 +6,7 @@ import { NODE_PLATFORM } from './node-platform.ts';
 import { openNode } from './open-node.ts';
 import type { NodeServiceOptions } from './options.ts';
 import { resolveOptions } from './settings.ts';
-import { isLocalNode } from './tcp.ts';
+import { findCallerHost } from './tcp.ts';
 
 /** How long shutdown may take, in milliseconds. This is longer than an exchange may take. */
 const STOP_DEADLINE = 8000;
@@ -73,10 +73,7 @@ export async function serveNode(
   }
 
   try {
-    const address = {
-      host: host ?? (isLocalNode(settings) ? '127.0.0.1' : undefined),
-      port: options.port,
-    };
+    const address = { host: host ?? findCallerHost(settings), port: options.port };
     web = await serveOnePort(load, address, settings.nameOption('port'));
   } catch (error) {
     await opened.listener.close();

@@ -1,7 +1,7 @@
 /** Validates the options of a node service, and adds their defaults. */
-import { formatCount, type GossipError, inputError } from '../../base/errors/index.ts';
+import { formatCount, type GossipError, inputError, quoted } from '../../base/errors/index.ts';
 import { suggestion } from '../../base/plugins/registry.ts';
-import { isName, quoteInput } from '../../base/schema/index.ts';
+import { isName } from '../../base/schema/index.ts';
 import { isRecord, toRecord } from '../../base/schema/record.ts';
 import { DEFAULT_REPETITIONS } from '../../model/settings.ts';
 import type { Measure } from '../../model/strategies/index.ts';
@@ -65,7 +65,7 @@ function listOf(what: string, isValid: (item: unknown) => boolean): Check {
 export function formatInput(input: unknown): string {
   if (input === undefined) return 'missing';
   if (input === '') return 'empty';
-  if (typeof input === 'string') return quoteInput(input);
+  if (typeof input === 'string') return quoted(input);
   return typeof input === 'number' || input === null ? `${input}` : `of the type ${typeof input}`;
 }
 

@@ -1,8 +1,8 @@
 /** What the terminal and the web UI derive from the state of a node. */
 import type { NodeState } from '../../base/gen/gossip/v1/node_pb.ts';
 
-/** Returns the probability with which the node picks each neighbor next. */
-export function pickProbabilities({ neighbors }: NodeState): number[] {
+/** Returns the probability with which a node picks each of its neighbors. */
+export function pickProbabilities(neighbors: readonly { readonly weight: number }[]): number[] {
   const sum = neighbors.reduce((sum, { weight }) => sum + weight, 0);
   return neighbors.map(({ weight }) => (sum > 0 ? weight / sum : 1 / neighbors.length));
 }

@@ -27,8 +27,13 @@ const ORIGINAL_PORT = 90;
 const LOCAL_PORT = 50052;
 
 /** Whether the node's neighbors are all on this machine, at ports of their own. Then it needs no public address. */
-export function isLocalNode({ neighbors }: NodeSettings): boolean {
+function isLocalNode({ neighbors }: NodeSettings): boolean {
   return neighbors.every(({ address }) => address !== null && isLoopback(address.host));
+}
+
+/** Returns the default address of the port for the node's callers, or undefined for all addresses. */
+export function findCallerHost(settings: NodeSettings): string | undefined {
+  return isLocalNode(settings) ? '127.0.0.1' : undefined;
 }
 
 /**

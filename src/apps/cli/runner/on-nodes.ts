@@ -1,5 +1,6 @@
 /** `gossip runner` on node services, which --hosts or the environment lists. */
 
+import { isZeroWidth } from '../../../analysis/answer/format.ts';
 import { parametersText } from '../../../analysis/compare/samples.ts';
 import { summarize } from '../../../analysis/compare/summarize.ts';
 import { formatCount, inputError, toFlag, visibleLine } from '../../../base/errors/index.ts';
@@ -217,20 +218,19 @@ async function runAndPrint(
 
 /** Yields one line per execution, with graph, algorithm, parameters and mean number of rounds. */
 function* formatExecutions(
-  { source, algorithm, executions, seed }: NodeSimulation,
+  { source, algorithm, executions, repetitions, seed }: NodeSimulation,
   rows: readonly RunRow[],
 ): Generator<string> {
   const format = (rounds: number) => Number(rounds.toFixed(2));
   for (const [index, parameters] of executions.entries()) {
     const { runs, converged, meanRounds, interval, lowerBound } = summarize(
-      rows.filter(({ execution }) => execution === index + 1),
+      rows.slice(index * repetitions, (index + 1) * repetitions),
     );
     const label = [source.name, algorithm, parametersText(parameters)].join(' ').trim();
     const rounds = meanRounds === null ? `at least ${format(lowerBound!)}` : format(meanRounds);
     const details = [
-      // Equal runs have no interval.
       interval &&
-        interval.low < interval.high &&
+        !isZeroWidth(interval) &&
         `95 % CI ${format(interval.low)} to ${format(interval.high)}`,
       `mean of ${formatCount(runs, 'run')}`,
       converged < runs && `${runs - converged} not converged`,

@@ -9,7 +9,7 @@ import { plainTable } from './table.ts';
 export function nodeText(address: string, state: NodeState): string {
   const { name, algorithm, executions, execution, neighbors } = state;
   const parameters = parametersText(JSON.parse(executions[execution - 1]));
-  const probabilities = pickProbabilities(state);
+  const probabilities = pickProbabilities(neighbors);
   return [
     visibleLine(`Node ${name} at ${address}: ${algorithm} ${parameters}`.trim()),
     nodeLine(state),

@@ -17,7 +17,7 @@ import { ValueLegend } from '../../graph/legend.tsx';
 import { computePaint } from '../../graph/paint.ts';
 import { goTo, linkWith, type PageView } from '../../place.ts';
 import { Heads, Scroll, VirtualRows } from '../../table.tsx';
-import { NodeHeader } from './node-header.tsx';
+import { NodeRow } from './node-row.tsx';
 import { NodeServices } from './node-services.tsx';
 import { type HostsState, initialHostsState, roundText, withMessage } from './watched.ts';
 
@@ -204,17 +204,12 @@ function NodeTable({ picture, values, selected, onSelect }: NodeTableProps) {
           columns={3}
           pinned={selected ?? undefined}
           row={(name, node) => (
-            <tr
-              key={node}
-              class={node === selected ? 'selected' : undefined}
-              aria-rowindex={node + 2}
-            >
-              <NodeHeader name={name} node={node} selected={selected} onSelect={onSelect} />
+            <NodeRow key={node} name={name} node={node} selected={selected} onSelect={onSelect}>
               <td class="number">
                 {values[node] === undefined ? '–' : formatNumber(values[node])}
               </td>
               <td class="number">{degrees[node]}</td>
-            </tr>
+            </NodeRow>
           )}
         />
       </table>

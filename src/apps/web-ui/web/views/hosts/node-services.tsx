@@ -7,7 +7,7 @@ import { GraphView } from '../../graph/graph-view.tsx';
 import { ValueLegend } from '../../graph/legend.tsx';
 import { computePaint } from '../../graph/paint.ts';
 import { Heads, Scroll, VirtualRows } from '../../table.tsx';
-import { NodeHeader } from './node-header.tsx';
+import { NodeRow } from './node-row.tsx';
 
 interface NodeServicesProps {
   readonly nodes: readonly NodeState[];
@@ -74,14 +74,15 @@ export function NodeServices({ nodes, picture }: NodeServicesProps) {
               columns={6}
               pinned={selected ?? undefined}
               row={(state, node) => (
-                <tr
+                <NodeRow
                   key={node}
-                  class={node === selected ? 'selected' : undefined}
-                  aria-rowindex={node + 2}
+                  name={state.name}
+                  node={node}
+                  selected={selected}
+                  onSelect={select}
                 >
-                  <NodeHeader name={state.name} node={node} selected={selected} onSelect={select} />
                   <StateCells state={state} />
-                </tr>
+                </NodeRow>
               )}
             />
           </table>
@@ -92,7 +93,7 @@ export function NodeServices({ nodes, picture }: NodeServicesProps) {
 }
 
 function StateCells({ state }: { state: NodeState }) {
-  const probabilities = pickProbabilities(state);
+  const probabilities = pickProbabilities(state.neighbors);
   return (
     <>
       <td>
