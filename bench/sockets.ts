@@ -6,7 +6,7 @@ import { createHost, type Host } from '../src/engine/index.ts';
 import { contentHash, wordsOfHash } from '../src/graph/content-hash.ts';
 import type { Graph } from '../src/graph/graph.ts';
 import type { HostConfiguration } from '../src/model/index.ts';
-import { readResources } from '../src/simulation/plan/index.ts';
+import { readResources } from '../src/simulation/requests/index.ts';
 import { costs } from './costs.ts';
 import { benchGraph } from './workload.ts';
 

@@ -9,9 +9,11 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { edgeList } from '../src/apps/cli/command.fixture.ts';
 import { median } from '../src/base/statistics/index.ts';
+import { simulationSpec } from '../src/model/settings.ts';
 import { createMeasurer, runSimulations, simulateRows } from '../src/simulation/index.ts';
-import { planSimulation, readResources, simulationSpec } from '../src/simulation/plan/index.ts';
+import { planSimulation } from '../src/simulation/plan/index.ts';
 import { openStrategies } from '../src/simulation/plugins/index.ts';
+import { readResources } from '../src/simulation/requests/index.ts';
 import { createDirectoryStorage } from '../src/simulation/storage/index.ts';
 import { benchGraph } from './workload.ts';
 

@@ -1,10 +1,7 @@
 import { deriveKey, sequence } from '../src/base/random/index.ts';
 import { validatePlansForProcesses } from '../src/cluster/index.ts';
-import {
-  planSimulation,
-  type SimulationPlan,
-  simulationSpec,
-} from '../src/simulation/plan/index.ts';
+import { simulationSpec } from '../src/model/settings.ts';
+import { planSimulation, type SimulationPlan } from '../src/simulation/plan/index.ts';
 import { openProtocols, openStrategies } from '../src/simulation/plugins/index.ts';
 
 type Graphs = Parameters<typeof planSimulation>[1];

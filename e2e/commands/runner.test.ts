@@ -15,7 +15,7 @@ import { type ServedHost, serveHost } from '../../src/cluster/host/server/serve-
 import { timedTest } from '../../src/cluster/transport/within.fixture.ts';
 import { parseGraphResource } from '../../src/graph/formats/index.ts';
 import { graphFromEdges } from '../../src/graph/index.ts';
-import { readResources } from '../../src/simulation/plan/index.ts';
+import { readResources } from '../../src/simulation/requests/index.ts';
 import { RUN_COLUMNS } from '../../src/simulation/storage/index.ts';
 
 async function withHosts(

@@ -11,7 +11,7 @@ import { fileURLToPath } from 'node:url';
 import { hostNames } from '../../src/cluster/kubernetes/runner/dns.ts';
 import { simulationSpec } from '../../src/model/settings.ts';
 import { runnerResources } from '../../src/simulation/estimate/pods.ts';
-import type { Assignment } from '../../src/simulation/plan/assignment.ts';
+import type { Assignment } from '../../src/simulation/manifests/assignment.ts';
 import { openStorage } from '../../src/simulation/storage/index.ts';
 import {
   circle,

@@ -4,7 +4,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { simulationStatus } from '../../src/cluster/kubernetes/operator/status.ts';
 import { graphResource } from '../../src/graph/formats/index.ts';
-import { simulationResource } from '../../src/simulation/plan/index.ts';
+import { simulationResource } from '../../src/simulation/requests/index.ts';
 import { publicData } from '../../testing/public-data.ts';
 import { exitCode, report, skip } from '../../testing/report.ts';
 import {

@@ -3,13 +3,10 @@ import { deriveKey, Purpose, seedWords, sequence } from '../../src/base/random/i
 import type { Host } from '../../src/engine/host.ts';
 import type { GraphSource } from '../../src/graph/index.ts';
 import { communities } from '../../src/graph/measures/index.ts';
+import { simulationSpec } from '../../src/model/settings.ts';
 import type { Measure } from '../../src/model/strategies/index.ts';
 import { createExecutor, createMeasurer, type RunSetup } from '../../src/simulation/index.ts';
-import {
-  planSimulation,
-  type SimulationPlan,
-  simulationSpec,
-} from '../../src/simulation/plan/index.ts';
+import { planSimulation, type SimulationPlan } from '../../src/simulation/plan/index.ts';
 import { openStrategies } from '../../src/simulation/plugins/index.ts';
 import { executeRun } from '../../src/simulation/run/executors/execute-run.ts';
 import type { Group } from './runs.ts';

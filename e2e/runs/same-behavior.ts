@@ -13,7 +13,7 @@ import {
   type RecordedRun,
   recordRounds,
 } from '../../src/simulation/index.ts';
-import { readResources } from '../../src/simulation/plan/index.ts';
+import { readResources } from '../../src/simulation/requests/index.ts';
 import { CODE, combinations, planOf } from '../../testing/combinations.ts';
 import { createNaivePlayer } from '../../testing/naive-executor.ts';
 import { DENO, NODE } from '../../testing/played-files.ts';

@@ -1,13 +1,11 @@
 // node e2e/runs/same-traces.ts: checks that a seed always gives the same results. Plays karate in 1, 4 and 34 processes
 // and a published graph of 1,000 nodes in 4, on Node, on Deno and on a mix of both, and compares every file with those
 // from memory. Needs deno.
-import {
-  planSimulation,
-  readResources,
-  type SimulationPlan,
-  simulationSpec,
-} from '../../src/simulation/plan/index.ts';
+
+import { simulationSpec } from '../../src/model/settings.ts';
+import { planSimulation, type SimulationPlan } from '../../src/simulation/plan/index.ts';
 import { openStrategies } from '../../src/simulation/plugins/index.ts';
+import { readResources } from '../../src/simulation/requests/index.ts';
 import { DENO, NODE, playedFiles } from '../../testing/played-files.ts';
 
 const ALGORITHMS = ['default', 'community_probabilities_complex_memory', 'low_degree'];

@@ -1,20 +1,16 @@
 /** Plays runs in this process without storing them. */
 import { buildCompletedSamples, type Sample } from '../../src/analysis/compare/index.ts';
 import { createHost } from '../../src/engine/index.ts';
+import { simulationSpec } from '../../src/model/settings.ts';
 import {
   createInterruptibleSetup,
   createMeasurer,
   executeRun,
   simulateRows,
 } from '../../src/simulation/index.ts';
-import {
-  planOn,
-  planResources,
-  readResources,
-  type SimulationPlan,
-  simulationSpec,
-} from '../../src/simulation/plan/index.ts';
+import { planOn, planResources, type SimulationPlan } from '../../src/simulation/plan/index.ts';
 import { openStrategies } from '../../src/simulation/plugins/index.ts';
+import { readResources } from '../../src/simulation/requests/index.ts';
 
 const quiet = () => {};
 const measurer = createMeasurer({ jobs: 1, exact: true, sample: null, notice: quiet });

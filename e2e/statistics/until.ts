@@ -11,9 +11,11 @@ import type { Comparison } from '../../src/analysis/compare/index.ts';
 import { computeAccuracy, nextRepetitions } from '../../src/apps/cli/study/repetitions.ts';
 import { deriveKey, sequence } from '../../src/base/random/index.ts';
 import { mean, pairedMeans, ratioInterval } from '../../src/base/statistics/index.ts';
+import { simulationSpec } from '../../src/model/settings.ts';
 import { createMeasurer, simulateRows } from '../../src/simulation/index.ts';
-import { planOn, readResources, simulationSpec } from '../../src/simulation/plan/index.ts';
+import { planOn } from '../../src/simulation/plan/index.ts';
 import { openStrategies } from '../../src/simulation/plugins/index.ts';
+import { readResources } from '../../src/simulation/requests/index.ts';
 
 const POPULATION = 40_000;
 const CONFIDENCE = 0.95;

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { withPublishedNodes } from '../../src/apps/cli/published-nodes.fixture.ts';
-import { readResources } from '../../src/simulation/plan/index.ts';
+import { readResources } from '../../src/simulation/requests/index.ts';
 import { openStorage } from '../../src/simulation/storage/index.ts';
 import { startMinio } from '../../testing/minio.ts';
 import { differences, objectsOf } from '../../testing/objects.ts';

@@ -14,7 +14,7 @@ import { type Processes, startProcesses } from '../../../src/cluster/processes/p
 import { createHost, type Host } from '../../../src/engine/index.ts';
 import { contentHash, wordsOfHash } from '../../../src/graph/content-hash.ts';
 import type { HostConfiguration } from '../../../src/model/index.ts';
-import { readResources } from '../../../src/simulation/plan/index.ts';
+import { readResources } from '../../../src/simulation/requests/index.ts';
 import { launchChromium } from '../../../testing/chromium.ts';
 import { openPage, type Tab } from './open-page.ts';
 import type { Seen } from './page.ts';

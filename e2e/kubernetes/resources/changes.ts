@@ -1,4 +1,4 @@
-import { simulationResource } from '../../../src/simulation/plan/index.ts';
+import { simulationResource } from '../../../src/simulation/requests/index.ts';
 import { report } from '../../../testing/report.ts';
 import { type Answer, attempt, simulation } from './attempts.ts';
 import { VALUES } from './cases.ts';

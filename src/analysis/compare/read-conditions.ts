@@ -9,7 +9,7 @@ import {
   settingsWhere,
   settingText,
 } from '../../model/settings.ts';
-import { endsCutOff, type Manifest, rulesOf } from '../../simulation/plan/manifest.ts';
+import { endsCutOff, type Manifest, rulesOf } from '../../simulation/manifests/manifest.ts';
 import { describeEnd } from '../../simulation/plan/model/until.ts';
 import type { Conditions } from './conditions.ts';
 import { describeStart } from './start-texts.ts';

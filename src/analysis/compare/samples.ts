@@ -2,8 +2,12 @@ import { settingValues } from '../../model/setting-values.ts';
 import type { Knowledge, Parameters } from '../../model/strategies/index.ts';
 import { knowledge } from '../../model/strategies/index.ts';
 import type { CompletedSimulation } from '../../simulation/index.ts';
-import { createManifest } from '../../simulation/plan/create-manifest.ts';
-import { type Manifest, resolveDescribedKind, rulesOf } from '../../simulation/plan/manifest.ts';
+import { createManifest } from '../../simulation/manifests/create-manifest.ts';
+import {
+  type Manifest,
+  resolveDescribedKind,
+  rulesOf,
+} from '../../simulation/manifests/manifest.ts';
 import type { SimulationPlan } from '../../simulation/plan/plan.ts';
 import { missingCorrections } from '../../simulation/plan/rules.ts';
 import { isTimedRow, type OutcomeName } from '../../simulation/record/outcomes.ts';

@@ -1,6 +1,6 @@
 import { excerpt } from '../../base/errors/index.ts';
 import type { Start } from '../../model/index.ts';
-import type { SimulationSpec } from '../../simulation/plan/index.ts';
+import type { SimulationSpec } from '../../model/settings.ts';
 
 /** Descriptions of how the runs of a simulation start on one graph. */
 export interface StartTexts {

@@ -3,7 +3,7 @@ import * as assert from 'uvu/assert';
 import { ratioInterval, separateMeans } from '../../base/statistics/index.ts';
 import { ring } from '../../graph/generators/index.ts';
 import { simulationSpec } from '../../model/settings.ts';
-import { createManifest } from '../../simulation/plan/create-manifest.ts';
+import { createManifest } from '../../simulation/manifests/create-manifest.ts';
 import { planSimulation } from '../../simulation/plan/plan.ts';
 import { openStrategies } from '../../simulation/plugins/index.ts';
 import type { CompletedSimulation } from '../../simulation/run/run.ts';

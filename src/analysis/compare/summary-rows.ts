@@ -5,9 +5,11 @@ import {
   meanInterval,
 } from '../../base/statistics/index.ts';
 import { findsMean } from '../../model/protocols/builtin-protocols.ts';
+import type { SimulationSpec } from '../../model/settings.ts';
 import { describeFields } from '../../model/settings.ts';
 import type { CompletedSimulation } from '../../simulation/index.ts';
-import type { Connection, SimulationPlan, SimulationSpec } from '../../simulation/plan/index.ts';
+import type { Connection } from '../../simulation/networks/index.ts';
+import type { SimulationPlan } from '../../simulation/plan/index.ts';
 import { describeEnd } from '../../simulation/plan/model/until.ts';
 import { OUTCOME } from '../../simulation/record/outcomes.ts';
 import type { BehaviorTexts } from './combination.ts';

@@ -5,12 +5,9 @@ import {
   createRunRecord,
   recordedExecution,
 } from '../../simulation/index.ts';
-import {
-  findBetweennessSample,
-  type Manifest,
-  type SimulationPlan,
-} from '../../simulation/plan/index.ts';
-import { timedKindOf } from '../../simulation/plan/manifest.ts';
+import { findBetweennessSample, type Manifest } from '../../simulation/manifests/index.ts';
+import { timedKindOf } from '../../simulation/manifests/manifest.ts';
+import type { SimulationPlan } from '../../simulation/plan/index.ts';
 import { listRunOutcomes } from '../../simulation/record/create-record.ts';
 import { executeTimedRun } from '../../simulation/run/executors/execute-run.ts';
 import { openTrace } from '../../simulation/run/live.ts';

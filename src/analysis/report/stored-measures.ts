@@ -7,7 +7,7 @@ import {
   type MeasureName,
   measureGraph,
 } from '../../graph/measures/index.ts';
-import { withAllEdges } from '../../simulation/plan/graphs/nodes-graph.ts';
+import { withAllEdges } from '../../simulation/networks/nodes-graph.ts';
 import type { Storage } from '../../simulation/storage/index.ts';
 import type { Sample } from '../compare/index.ts';
 import { readConditions } from '../compare/read-conditions.ts';

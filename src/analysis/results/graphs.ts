@@ -4,14 +4,9 @@ import { GossipError, inputError } from '../../base/errors/index.ts';
 import { sourceHash } from '../../graph/content-hash.ts';
 import { pickReading, type Reading, readingFlags } from '../../graph/formats/index.ts';
 import { type GraphSource, useAttributes } from '../../graph/index.ts';
-import {
-  connectionOf,
-  findFiles,
-  type Manifest,
-  prepareSimulatedGraph,
-  readResources,
-  unusedReading,
-} from '../../simulation/plan/index.ts';
+import { connectionOf, type Manifest } from '../../simulation/manifests/index.ts';
+import { prepareSimulatedGraph } from '../../simulation/networks/index.ts';
+import { findFiles, readResources, unusedReading } from '../../simulation/requests/index.ts';
 import type { Storage } from '../../simulation/storage/index.ts';
 import { rebuildGraph } from './rebuilt-graph.ts';
 

@@ -12,8 +12,8 @@ import {
   type Manifest,
   planFromManifest,
   rejectUnavailableCode,
-  type SimulationPlan,
-} from '../../simulation/plan/index.ts';
+} from '../../simulation/manifests/index.ts';
+import type { SimulationPlan } from '../../simulation/plan/index.ts';
 import { manifestKey, type Storage } from '../../simulation/storage/index.ts';
 import { type GivenGraphs, loadManifestGraphs } from './graphs.ts';
 

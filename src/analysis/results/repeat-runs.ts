@@ -18,8 +18,8 @@ import {
   parseManifest,
   rulesOf,
   runsPerBlockOf,
-  type SimulationPlan,
-} from '../../simulation/plan/index.ts';
+} from '../../simulation/manifests/index.ts';
+import type { SimulationPlan } from '../../simulation/plan/index.ts';
 import { LATEST_RULES } from '../../simulation/plan/rules.ts';
 import { evaluateStoredTrace } from '../../simulation/run/live.ts';
 import {

@@ -1,6 +1,6 @@
 import { pMapIterable } from 'p-map';
 import { inputError } from '../../base/errors/index.ts';
-import type { Manifest } from '../../simulation/plan/index.ts';
+import type { Manifest } from '../../simulation/manifests/index.ts';
 import { resolveRowForm } from '../../simulation/record/describe-runs.ts';
 import {
   csvRecords,

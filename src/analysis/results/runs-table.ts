@@ -6,8 +6,8 @@ import {
   listLeadingColumns,
   mergeColumns,
 } from '../../simulation/index.ts';
-import { withAllEdges } from '../../simulation/plan/graphs/nodes-graph.ts';
-import { timedKindOf } from '../../simulation/plan/manifest.ts';
+import { timedKindOf } from '../../simulation/manifests/manifest.ts';
+import { withAllEdges } from '../../simulation/networks/nodes-graph.ts';
 import { listRunOutcomes } from '../../simulation/record/create-record.ts';
 import { CONNECTION_COLUMNS, LIVE_COLUMNS } from '../../simulation/record/describe-runs.ts';
 import {

@@ -1,6 +1,6 @@
 import { pMapIterable } from 'p-map';
 import { GossipError, inputError } from '../../base/errors/index.ts';
-import { type Manifest, parseManifest } from '../../simulation/plan/index.ts';
+import { type Manifest, parseManifest } from '../../simulation/manifests/index.ts';
 import {
   manifestKey,
   parseBlockKey,

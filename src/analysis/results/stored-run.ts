@@ -1,5 +1,5 @@
 import { GossipError } from '../../base/errors/index.ts';
-import { type Manifest, runsPerBlockOf } from '../../simulation/plan/index.ts';
+import { type Manifest, runsPerBlockOf } from '../../simulation/manifests/index.ts';
 import {
   blockAtPosition,
   blockKey,

@@ -15,12 +15,8 @@ import {
 } from '../../graph/generators/index.ts';
 import type { GraphSource } from '../../graph/index.ts';
 import { WRITERS } from '../../graph/writers.ts';
-import {
-  drawSeed,
-  isYaml,
-  readResources,
-  summarizeReadGraphs,
-} from '../../simulation/plan/index.ts';
+import { drawSeed, summarizeReadGraphs } from '../../simulation/plan/index.ts';
+import { isYaml, readResources } from '../../simulation/requests/index.ts';
 import { createChoiceOption, integerFlag } from './flags/flags.ts';
 import { MEASURES_FLAG } from './flags/measure-names.ts';
 import {

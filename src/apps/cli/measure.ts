@@ -18,13 +18,9 @@ import {
 } from '../../graph/measures/index.ts';
 import { WRITERS } from '../../graph/writers.ts';
 import { announceBetweenness } from '../../simulation/index.ts';
-import {
-  connectionText,
-  plainSimulation,
-  prepareSimulatedGraph,
-  readResources,
-  summarizeReadGraphs,
-} from '../../simulation/plan/index.ts';
+import { connectionText, prepareSimulatedGraph } from '../../simulation/networks/index.ts';
+import { summarizeReadGraphs } from '../../simulation/plan/index.ts';
+import { plainSimulation, readResources } from '../../simulation/requests/index.ts';
 import { guardedField, pythonFloat, writeAtomically } from '../../simulation/storage/index.ts';
 import { createChoiceOption, integerFlag, listFlag } from './flags/flags.ts';
 import { createJobsOption } from './flags/jobs-flag.ts';

@@ -8,7 +8,7 @@ import {
   unpackSimulation,
 } from '../../analysis/results/archive/index.ts';
 import { formatCount, inputError, shellWord } from '../../base/errors/index.ts';
-import { listCustomCode, type Manifest } from '../../simulation/plan/index.ts';
+import { listCustomCode, type Manifest } from '../../simulation/manifests/index.ts';
 import { codeKey, manifestKey, openStorageToWrite } from '../../simulation/storage/index.ts';
 import { createChoiceOption, DEFAULT_RESULTS, listFlag, numberFlag } from './flags/flags.ts';
 import { MEASURES_FLAG } from './flags/measure-names.ts';

@@ -14,12 +14,12 @@ import { settingValues } from '../../model/setting-values.ts';
 import { SWEEPS } from '../../model/settings.ts';
 import { rejectTooLarge } from '../../simulation/estimate/threads.ts';
 import type { Measurer } from '../../simulation/index.ts';
-import { createManifest } from '../../simulation/plan/create-manifest.ts';
-import { nodesName } from '../../simulation/plan/graphs/nodes-graph.ts';
-import { summarizeReadGraphs } from '../../simulation/plan/graphs/read-summary.ts';
-import type { Manifest, Overrides, Planning, SimulationPlan } from '../../simulation/plan/index.ts';
+import { createManifest } from '../../simulation/manifests/create-manifest.ts';
+import type { Manifest } from '../../simulation/manifests/index.ts';
+import { nodesName } from '../../simulation/networks/nodes-graph.ts';
+import type { Overrides, Planning, SimulationPlan } from '../../simulation/plan/index.ts';
 import { planResources } from '../../simulation/plan/plan-resources.ts';
-import { plainSimulation } from '../../simulation/plan/simulation.ts';
+import { summarizeReadGraphs } from '../../simulation/plan/read-summary.ts';
 import {
   createRunRecord,
   listRunOutcomes,
@@ -27,6 +27,7 @@ import {
 } from '../../simulation/record/create-record.ts';
 import { describeRuns } from '../../simulation/record/describe-runs.ts';
 import { type CommonOutcomeCells, cutOffText, OUTCOME } from '../../simulation/record/outcomes.ts';
+import { plainSimulation } from '../../simulation/requests/simulation.ts';
 import { executeRun, executeTimedRun } from '../../simulation/run/executors/execute-run.ts';
 import { definedScores, estimateNotice, measureNodes } from '../../simulation/run/node-measures.ts';
 import { createRunSetup } from '../../simulation/run/run-setup.ts';

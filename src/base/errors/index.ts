@@ -1,4 +1,5 @@
 export { formatCount } from './count.ts';
+export { withErrorPlace } from './error-place.ts';
 export {
   collectErrors,
   type ErrorCode,

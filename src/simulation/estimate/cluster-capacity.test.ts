@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import type { DeploymentSpec } from '../plan/deployment.ts';
+import type { DeploymentSpec } from '../requests/deployment.ts';
 import { checkClusterCapacity } from './cluster-capacity.ts';
 import type { Machine } from './fit.ts';
 import type { SimulationSizes } from './sizes.ts';

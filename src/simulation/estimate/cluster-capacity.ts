@@ -1,5 +1,5 @@
 import { formatCount } from '../../base/errors/index.ts';
-import type { DeploymentSpec } from '../plan/index.ts';
+import type { DeploymentSpec } from '../requests/index.ts';
 import { clusterNeeds, findLargestSizes } from './cluster.ts';
 import { type Machine, podsThatFit, usableMachines } from './fit.ts';
 import { countText } from './format.ts';

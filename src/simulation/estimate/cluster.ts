@@ -1,5 +1,5 @@
 import { parseQuantity } from '../../base/schema/index.ts';
-import { type DeploymentSpec, resolveNodesPerHost } from '../plan/deployment.ts';
+import { type DeploymentSpec, resolveNodesPerHost } from '../requests/deployment.ts';
 import { ETCD, SECRET } from './costs.ts';
 import {
   hostResources,

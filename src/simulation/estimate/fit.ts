@@ -1,7 +1,7 @@
 import { formatCount } from '../../base/errors/index.ts';
 import { parseQuantity } from '../../base/schema/index.ts';
 import { MAX_LIVE_HOSTS } from '../../model/time/settings.ts';
-import type { DeploymentSpec } from '../plan/index.ts';
+import type { DeploymentSpec } from '../requests/index.ts';
 import type { ClusterNeeds, Pods } from './cluster.ts';
 import { bytesText, coresText } from './format.ts';
 

@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import type { DeploymentSpec } from '../plan/deployment.ts';
+import type { DeploymentSpec } from '../requests/deployment.ts';
 import type { Limits } from './fit.ts';
 import { estimateNeeds, type Needs } from './needs.ts';
 import type { GraphSizes, SimulationSizes } from './sizes.ts';

@@ -1,6 +1,7 @@
 import { formatCount } from '../../base/errors/index.ts';
 import { parseQuantity } from '../../base/schema/index.ts';
-import { concurrentRunsFor, type DeploymentSpec, type Sharing } from '../plan/index.ts';
+import { concurrentRunsFor, type Sharing } from '../plan/index.ts';
+import type { DeploymentSpec } from '../requests/index.ts';
 import { type ClusterNeeds, clusterNeeds, findLargestSizes } from './cluster.ts';
 import { checkClusterCapacity } from './cluster-capacity.ts';
 import { findLimitViolations, type Limits } from './fit.ts';

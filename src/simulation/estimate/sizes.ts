@@ -3,15 +3,9 @@ import type { Loop } from '../../engine/index.ts';
 import { chooseLoop } from '../../engine/rounds/loops.ts';
 import { type Graph, numberOf } from '../../graph/index.ts';
 import type { Measure } from '../../model/strategies/index.ts';
+import { computeBlockSize, type HistoryKind, resolveHistory } from '../manifests/index.ts';
 import { isDrawn, maxPicturedRounds } from '../pictures/limits.ts';
-import {
-  computeBlockSize,
-  type HistoryKind,
-  type PlannedGraph,
-  plannedSetup,
-  resolveHistory,
-  type SimulationPlan,
-} from '../plan/index.ts';
+import { type PlannedGraph, plannedSetup, type SimulationPlan } from '../plan/index.ts';
 import { type EventSizes, guessEvents, keepsObjects } from './events.ts';
 import type { HeapEstimate } from './heap.ts';
 import { computeLiveSizes, type LiveSizes } from './live.ts';

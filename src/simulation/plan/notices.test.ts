@@ -2,8 +2,8 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { simulationSpec } from '../../model/settings.ts';
 import { openStrategies } from '../plugins/index.ts';
+import { parseResources } from '../requests/resources.ts';
 import { planSimulation } from './plan.ts';
-import { parseResources } from './resources.ts';
 
 const strategies = openStrategies();
 

@@ -6,10 +6,10 @@ import type { LoadedProtocol } from '../../model/protocols/index.ts';
 import { isMembership, isTimedProtocol } from '../../model/protocols/timed-protocol.ts';
 import { isTimed, type SimulationSpec, simulationSpec } from '../../model/settings.ts';
 import type { LoadedStrategy, Parameters } from '../../model/strategies/index.ts';
-import { findUploadAttribute } from './graphs/uploads.ts';
-import { COORDINATES } from './latency/coordinates.ts';
-import { parseForm } from './latency/form.ts';
-import { REGION } from './latency/regions.ts';
+import { COORDINATES } from '../networks/latency/coordinates.ts';
+import { parseForm } from '../networks/latency/form.ts';
+import { REGION } from '../networks/latency/regions.ts';
+import { findUploadAttribute } from '../networks/uploads.ts';
 import { faultTimes } from './model/faults.ts';
 
 /** The parts of a plan that its notices depend on. */

@@ -2,8 +2,8 @@ import { type GossipError, inputError, placeText } from '../../base/errors/index
 import { UNCOMPILED } from '../../base/schema/index.ts';
 import { isRecord, toRecord } from '../../base/schema/record.ts';
 import { LIVE_REPETITIONS, type SimulationSpec, simulationSpec } from '../../model/settings.ts';
+import type { SimulationSource } from '../requests/simulation.ts';
 import { describeUnknownParameter, hasParameter, type SimulationCode } from './model/executions.ts';
-import type { SimulationSource } from './simulation.ts';
 
 /** Values that override the fields of Simulations, such as those from command-line flags. */
 export interface Overrides {

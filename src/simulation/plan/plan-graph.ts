@@ -1,5 +1,5 @@
 /** Plans a simulation on one graph: the connected component to run on, the start values, the network and the faults. */
-import { formatCount, inputError, type Place } from '../../base/errors/index.ts';
+import { formatCount, inputError, type Place, withErrorPlace } from '../../base/errors/index.ts';
 import { contentHash, sourceHash, wordsOfHash } from '../../graph/content-hash.ts';
 import { type GraphSource, useAttributes } from '../../graph/index.ts';
 import type { UsedAttributes } from '../../graph/source.ts';
@@ -8,28 +8,27 @@ import type { FaultSettings, Start } from '../../model/index.ts';
 import { isMembership } from '../../model/protocols/timed-protocol.ts';
 import { inferMode, isTimed, type SimulationSpec } from '../../model/settings.ts';
 import type { Latency } from '../../model/time/settings.ts';
-import { executionFolder } from '../storage/layout.ts';
-import { withErrorPlace } from './error-place.ts';
 import {
   listComponentWarnings,
   prepareSimulatedGraph,
   withComponentHint,
-} from './graphs/connected-graph.ts';
-import type { Connection } from './graphs/connection.ts';
-import { loadEdgeAttributes } from './graphs/edge-attributes.ts';
-import { graphError } from './graphs/graph-error.ts';
-import { faultSelections, sourceSelection } from './graphs/named-nodes.ts';
+} from '../networks/connected-graph.ts';
+import type { Connection } from '../networks/connection.ts';
+import { loadEdgeAttributes } from '../networks/edge-attributes.ts';
+import { graphError } from '../networks/graph-error.ts';
+import { latencyAttributes, planLatency } from '../networks/latency/latency.ts';
+import { faultSelections, sourceSelection } from '../networks/named-nodes.ts';
 import {
   loadNodeAttributes,
   namedAttributes,
   resolveClockRates,
-} from './graphs/node-attributes.ts';
-import { oncePerSource } from './graphs/per-source.ts';
-import { parsePlantedCommunities, withPlanted } from './graphs/planted.ts';
-import { type Selectable, selectedAttribute, selectNodes } from './graphs/selection.ts';
-import { resolveStart, storedValues, withStartValues } from './graphs/start.ts';
-import { findUploadAttribute, readUploads } from './graphs/uploads.ts';
-import { latencyAttributes, planLatency } from './latency/latency.ts';
+} from '../networks/node-attributes.ts';
+import { oncePerSource } from '../networks/per-source.ts';
+import { parsePlantedCommunities, withPlanted } from '../networks/planted.ts';
+import { type Selectable, selectedAttribute, selectNodes } from '../networks/selection.ts';
+import { resolveStart, storedValues, withStartValues } from '../networks/start.ts';
+import { findUploadAttribute, readUploads } from '../networks/uploads.ts';
+import { executionFolder } from '../storage/layout.ts';
 import type { SimulationCode } from './model/executions.ts';
 import { resolveFaults } from './model/faults.ts';
 

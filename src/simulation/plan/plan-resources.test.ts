@@ -12,8 +12,8 @@ import { readGraphs } from '../../cluster/kubernetes/operator/accept/read-graphs
 import { clusterFixture } from '../../cluster/kubernetes/operator/cluster.fixture.ts';
 import { parseRawSimulation } from '../../cluster/kubernetes/operator/simulation.ts';
 import { openStrategies } from '../plugins/index.ts';
+import { parseResources } from '../requests/resources.ts';
 import { planResources } from './plan-resources.ts';
-import { parseResources } from './resources.ts';
 
 const NAMESPACE = 'n';
 const FILE = 'all.yaml';

@@ -1,16 +1,16 @@
-import { collectErrors, GossipError, inputError } from '../../base/errors/index.ts';
+import { collectErrors, GossipError, inputError, withErrorPlace } from '../../base/errors/index.ts';
 import type { GraphSource } from '../../graph/index.ts';
 import { parseNodeTable } from '../../graph/node-data/node-table.ts';
 import { SETTINGS } from '../../model/settings.ts';
 import type { Strategies } from '../../model/strategies/index.ts';
 import type { Regions } from '../../model/time/regions.ts';
+import { MAX_FILE_NAME_LENGTH } from '../manifests/manifest.ts';
+import { withNodeLabels } from '../networks/named-nodes.ts';
+import { generateNodesGraph, withNodes } from '../networks/nodes-graph.ts';
+import { type LabeledGraph, selectGraphs } from '../networks/select-graphs.ts';
+import { withNodeTable } from '../networks/with-node-table.ts';
+import type { SimulationSource } from '../requests/simulation.ts';
 import { drawSeed } from './draw-seed.ts';
-import { withErrorPlace } from './error-place.ts';
-import { withNodeLabels } from './graphs/named-nodes.ts';
-import { generateNodesGraph, withNodes } from './graphs/nodes-graph.ts';
-import { type LabeledGraph, selectGraphs } from './graphs/select-graphs.ts';
-import { withNodeTable } from './graphs/with-node-table.ts';
-import { MAX_FILE_NAME_LENGTH } from './manifest.ts';
 import { drawMeasurement } from './measurement.ts';
 import { findOwnWork, type OwnWork, type SharedWork } from './model/shared-work.ts';
 import {
@@ -24,7 +24,6 @@ import {
   withUsedParameters,
 } from './overrides.ts';
 import { planOn, type SimulationPlan, withMeasurement } from './plan.ts';
-import type { SimulationSource } from './simulation.ts';
 
 /** The resources to plan, and the strategies for them. */
 export interface PlanRequest {

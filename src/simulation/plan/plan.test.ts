@@ -3,8 +3,8 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { simulationSpec } from '../../model/settings.ts';
 import { openStrategies } from '../plugins/index.ts';
+import { readResources } from '../requests/resources.ts';
 import { planSimulation } from './plan.ts';
-import { readResources } from './resources.ts';
 
 const KARATE = fileURLToPath(new URL('../../../examples/karate.yaml', import.meta.url));
 

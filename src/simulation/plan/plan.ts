@@ -1,4 +1,4 @@
-import { inputError, type Place } from '../../base/errors/index.ts';
+import { inputError, type Place, withErrorPlace } from '../../base/errors/index.ts';
 import { byName, UNCOMPILED } from '../../base/schema/index.ts';
 import { type GraphSource, orderNodes } from '../../graph/index.ts';
 import type { Aggregate, BehaviorOrigin, Schedule, Until } from '../../model/index.ts';
@@ -15,17 +15,17 @@ import type { Setup } from '../../model/setup.ts';
 import type { LoadedStrategy, Parameters, Strategies } from '../../model/strategies/index.ts';
 import { typedParameters } from '../../model/strategies/parameters.ts';
 import { DEFAULT_STREAMS } from '../../model/time/settings.ts';
+import type { Connection } from '../networks/connection.ts';
+import { graphError } from '../networks/graph-error.ts';
+import { withLatency } from '../networks/latency/latency.ts';
+import { withNodeLabels } from '../networks/named-nodes.ts';
+import { generateNodesGraph } from '../networks/nodes-graph.ts';
+import { selectGraphs } from '../networks/select-graphs.ts';
+import { withNodeTable } from '../networks/with-node-table.ts';
 import { describeSkippedPictures } from '../pictures/limits.ts';
 import type { TimedKind } from '../record/timed-outcomes.ts';
+import type { SimulationSource } from '../requests/simulation.ts';
 import { simulationFolder } from '../storage/layout.ts';
-import { withErrorPlace } from './error-place.ts';
-import type { Connection } from './graphs/connection.ts';
-import { graphError } from './graphs/graph-error.ts';
-import { withNodeLabels } from './graphs/named-nodes.ts';
-import { generateNodesGraph } from './graphs/nodes-graph.ts';
-import { selectGraphs } from './graphs/select-graphs.ts';
-import { withNodeTable } from './graphs/with-node-table.ts';
-import { withLatency } from './latency/latency.ts';
 import { drawMeasurement } from './measurement.ts';
 import { resolveBehavior } from './model/behavior.ts';
 import { listExecutions, withoutAliases } from './model/executions.ts';
@@ -45,7 +45,6 @@ import {
   withSelectedCounts,
 } from './plan-graph.ts';
 import { currentRules } from './rules.ts';
-import type { SimulationSource } from './simulation.ts';
 import { simulationId } from './simulation-id.ts';
 
 export type { PlannedGraph };

@@ -4,7 +4,7 @@ import { createSha256 } from '../../base/runtime/sha256.ts';
 import { byName } from '../../base/schema/index.ts';
 import { namesWhere, type SimulationSpec } from '../../model/settings.ts';
 import type { Parameters } from '../../model/strategies/index.ts';
-import type { Connection } from './graphs/connection.ts';
+import type { Connection } from '../networks/connection.ts';
 import type { SimulationCode } from './model/executions.ts';
 
 /** Returns a hash of everything that a simulation's results depend on, 8 hex digits. */

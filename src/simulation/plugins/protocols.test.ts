@@ -7,7 +7,7 @@ import * as assert from 'uvu/assert';
 import { GossipError } from '../../base/errors/errors.ts';
 import { slow } from '../../base/slow.fixture.ts';
 import { isTimedProtocol } from '../../model/protocols/timed-protocol.ts';
-import { findMissingCode } from '../plan/index.ts';
+import { findMissingCode } from '../manifests/index.ts';
 import { checkProtocolFile, openProtocols, openStrategies } from './index.ts';
 
 const GOOD = `export default {

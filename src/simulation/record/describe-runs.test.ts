@@ -1,7 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { simulationSpec } from '../../model/settings.ts';
-import type { Manifest } from '../plan/manifest.ts';
+import type { Manifest } from '../manifests/manifest.ts';
 import { describeRuns, mergeColumns } from './describe-runs.ts';
 
 function manifest(spec: object, executions: Manifest['executions']): Manifest {

@@ -7,7 +7,7 @@ import {
   settingText,
   toNumericColumn,
 } from '../../model/settings.ts';
-import { connectionOf, type Manifest } from '../plan/manifest.ts';
+import { connectionOf, type Manifest } from '../manifests/manifest.ts';
 import { ROUNDS_FORM, type RowForm, timedForm } from '../storage/run-record.ts';
 import { type Cell, RUN_COLUMNS } from '../storage/runs-csv.ts';
 import { listRunOutcomes, type OutcomesOrigin } from './create-record.ts';

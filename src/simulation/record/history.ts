@@ -1,6 +1,6 @@
 import type { TimedMeasurements } from '../../engine/events/measurements.ts';
 import type { LiveMeasurements } from '../../engine/live/judge.ts';
-import type { HistoryKind } from '../plan/index.ts';
+import type { HistoryKind } from '../manifests/index.ts';
 import type { OnRound } from '../run/executors/execute-run.ts';
 import type { RunResult } from '../run/executors/tally.ts';
 import { historyWriter } from '../storage/index.ts';

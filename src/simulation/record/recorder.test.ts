@@ -6,8 +6,8 @@ import { ringLines } from '../../cluster/kubernetes/runner/assignment.fixture.ts
 import { simulationSpec } from '../../model/settings.ts';
 import { partOfWorker } from '../plan/part.ts';
 import { planSimulation, type SimulationPlan } from '../plan/plan.ts';
-import { readResources } from '../plan/resources.ts';
 import { openStrategies } from '../plugins/index.ts';
+import { readResources } from '../requests/resources.ts';
 import { createMeasurer } from '../run/measures.ts';
 import { runSimulations } from '../run/run.ts';
 import { createDirectoryStorage } from '../storage/index.ts';

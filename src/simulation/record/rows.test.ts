@@ -5,7 +5,7 @@ import { inFolder } from '../../apps/cli/command.fixture.ts';
 import { accepted, dependencies } from '../../cluster/kubernetes/runner/assignment.fixture.ts';
 import { executeAssignment } from '../../cluster/kubernetes/runner/execute-assignment.ts';
 import { readAssignedGraphs } from '../../cluster/kubernetes/runner/graphs.ts';
-import { parseManifest } from '../plan/manifest.ts';
+import { parseManifest } from '../manifests/manifest.ts';
 import { planOn } from '../plan/plan.ts';
 import { createDirectoryStorage, manifestKey, type RunRow, runKey } from '../storage/index.ts';
 import { runPlaceAt } from './recorded-execution.ts';

@@ -1,12 +1,11 @@
 import pMap from 'p-map';
+import { type Manifest, runsPerBlockOf } from '../manifests/index.ts';
 import {
   executionAt,
   indexOfRun,
   intersectParts,
-  type Manifest,
   type Part,
   partOfAllRuns,
-  runsPerBlockOf,
   type SimulationPlan,
   sizeOfPart,
 } from '../plan/index.ts';

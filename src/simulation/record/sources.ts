@@ -3,12 +3,8 @@ import { readFile } from 'node:fs/promises';
 import { isModuleFile, readSources } from '../../base/plugins/index.ts';
 import { toGraphResource } from '../../graph/formats/index.ts';
 import { type GraphSource, numberOf } from '../../graph/index.ts';
-import {
-  type CustomCode,
-  listCustomCode,
-  type Manifest,
-  type SimulationPlan,
-} from '../plan/index.ts';
+import { type CustomCode, listCustomCode, type Manifest } from '../manifests/index.ts';
+import type { SimulationPlan } from '../plan/index.ts';
 import { codeObjects, csvField, graphKey, nodesKey, type Storage } from '../storage/index.ts';
 
 /** Maximum size of a serialized graph that is stored with its simulation, in bytes. */

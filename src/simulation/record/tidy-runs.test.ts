@@ -1,7 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { simulationSpec } from '../../model/settings.ts';
-import type { Manifest } from '../plan/manifest.ts';
+import type { Manifest } from '../manifests/manifest.ts';
 import { tidyRow, tidyRuns } from './tidy-runs.ts';
 
 function manifest(spec: object, parameters = {}, graph = {}): Manifest {

@@ -14,7 +14,7 @@ import {
   settingsWhere,
   settingText,
 } from '../../model/settings.ts';
-import { type Manifest, timedKindOf } from '../plan/manifest.ts';
+import { type Manifest, timedKindOf } from '../manifests/manifest.ts';
 import { type Cell, type PartialRunRow, RUN_COLUMNS } from '../storage/runs-csv.ts';
 import { listRunOutcomes } from './create-record.ts';
 import { type Cells, type Column, describeRuns, mergeColumns } from './describe-runs.ts';

@@ -8,9 +8,9 @@ import { computeSimulationSizes, estimateNeeds } from '../estimate/index.ts';
 import { threadsThatFit } from '../estimate/threads.ts';
 import { plannedSetup } from '../plan/plan.ts';
 import { planResources } from '../plan/plan-resources.ts';
-import { plainSimulation } from '../plan/simulation.ts';
 import { loadWasmProtocol } from '../programs/index.ts';
 import { floodModule } from '../programs/programs.fixture.ts';
+import { plainSimulation } from '../requests/simulation.ts';
 import { createMeasurer } from './measures.ts';
 import { estimateTimedByPilot } from './pilot-run.ts';
 

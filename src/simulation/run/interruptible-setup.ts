@@ -1,5 +1,6 @@
 import { withDefaultSignals } from '../../base/runtime/index.ts';
-import type { Manifest, SimulationPlan } from '../plan/index.ts';
+import type { Manifest } from '../manifests/index.ts';
+import type { SimulationPlan } from '../plan/index.ts';
 import type { RecordingSetup } from './executors/recording-executor.ts';
 import type { RunOptions } from './run-options.ts';
 import { createRunSetup } from './run-setup.ts';

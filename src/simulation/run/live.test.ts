@@ -7,7 +7,7 @@ import { inFolder } from '../../apps/cli/command.fixture.ts';
 import { openCustomCode } from '../../apps/cli/flags/named-code.ts';
 import { judgeTrace } from '../../engine/live/judge.ts';
 import { FACT } from '../../engine/live/trace.ts';
-import { parseManifest } from '../plan/index.ts';
+import { parseManifest } from '../manifests/index.ts';
 import { traceFile } from '../record/trace-file.ts';
 import { manifestKey, openStorage, traceKey } from '../storage/index.ts';
 import { evaluateStoredTrace, openTrace, storeTrace } from './live.ts';

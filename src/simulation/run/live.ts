@@ -1,9 +1,8 @@
 /** Stores and loads the trace of a live run. The run's outcomes and its prediction are derived from this trace. */
-import { GossipError, inputError } from '../../base/errors/index.ts';
+import { GossipError, inputError, withErrorPlace } from '../../base/errors/index.ts';
 import type { LiveMeasurements } from '../../engine/live/judge.ts';
 import { createFactList, type FactList, type TraceHead } from '../../engine/live/trace.ts';
 import type { HostConfiguration } from '../../model/index.ts';
-import { withErrorPlace } from '../plan/error-place.ts';
 import { readTraceFile, traceFile } from '../record/trace-file.ts';
 import { type RunPlace, traceKey } from '../storage/layout.ts';
 import type { Storage } from '../storage/storage.ts';

@@ -2,7 +2,8 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { ring } from '../../graph/generators/index.ts';
 import type { GraphSource } from '../../graph/index.ts';
-import { planOn, simulationSpec } from '../plan/index.ts';
+import { simulationSpec } from '../../model/settings.ts';
+import { planOn } from '../plan/index.ts';
 import { openStrategies } from '../plugins/index.ts';
 import { announceBetweenness, createMeasurer } from './measures.ts';
 

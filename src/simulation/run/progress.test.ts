@@ -1,8 +1,9 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { inResults, karate } from '../../apps/web-ui/server/stored/reading.fixture.ts';
+import { simulationSpec } from '../../model/settings.ts';
 import { createMeasurer, runSimulations } from '../index.ts';
-import { planSimulation, simulationSpec } from '../plan/index.ts';
+import { planSimulation } from '../plan/index.ts';
 import { openStrategies } from '../plugins/index.ts';
 
 test('timed runs count as progress while they wait to be stored', () =>

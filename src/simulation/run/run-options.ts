@@ -1,4 +1,5 @@
-import type { HistoryKind, Manifest, Part, SimulationPlan } from '../plan/index.ts';
+import type { HistoryKind, Manifest } from '../manifests/index.ts';
+import type { Part, SimulationPlan } from '../plan/index.ts';
 import type { RunPlace, RunRow, Storage } from '../storage/index.ts';
 import type { OnRound } from './executors/execute-run.ts';
 import type { Executor } from './executors/executor.ts';

@@ -1,10 +1,11 @@
+import { withErrorPlace } from '../../base/errors/index.ts';
 import { shareGraph } from '../../graph/index.ts';
 import { createCodeFromPlan, loadSetup } from '../../model/setup.ts';
 import { createLearningOrigin } from '../../model/strategies/learning-origin.ts';
 import { EQUAL, weigh } from '../../model/strategies/weights.ts';
+import type { Manifest } from '../manifests/index.ts';
 import { maxPicturedRounds } from '../pictures/limits.ts';
-import { withErrorPlace } from '../plan/error-place.ts';
-import type { Manifest, SimulationPlan } from '../plan/index.ts';
+import type { SimulationPlan } from '../plan/index.ts';
 import { plannedSetup } from '../plan/plan.ts';
 import type { RecordingSetup } from './executors/recording-executor.ts';
 import type { RunOptions } from './run-options.ts';

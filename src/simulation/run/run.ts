@@ -1,28 +1,29 @@
 import { setImmediate } from 'node:timers/promises';
-import { GossipError, inputError } from '../../base/errors/index.ts';
+import { GossipError, inputError, withErrorPlace } from '../../base/errors/index.ts';
 import { oldSpaceLimit } from '../../base/runtime/memory.ts';
 import { guessEvents, workOfTimedRun } from '../estimate/events.ts';
 import { findHeapWarning } from '../estimate/heap.ts';
 import { declaredCost } from '../estimate/protocol-cost.ts';
 import { threadsThatFit } from '../estimate/threads.ts';
 import { computeViewSizes, estimateRunHeap, fewerThreadsText } from '../estimate/views.ts';
-import { withErrorPlace } from '../plan/error-place.ts';
 import {
   createManifest,
-  intersectParts,
   isSameSimulation,
   type Manifest,
   type MeasuredGraph,
+  resolveHistory,
+  withStoredCutOffRule,
+} from '../manifests/index.ts';
+import {
+  intersectParts,
   MIN_WORK_FOR_THREADS,
   type Part,
   type PlannedGraph,
   partOfAllRuns,
   partOfGraph,
   plannedSetup,
-  resolveHistory,
   type SimulationPlan,
   sizeOfPart,
-  withStoredCutOffRule,
 } from '../plan/index.ts';
 import { createRunRecord } from '../record/create-record.ts';
 import { type CompletedRun, listRecordedBuffers } from '../record/history.ts';

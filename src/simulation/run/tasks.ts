@@ -1,16 +1,13 @@
 import { type Cache, createCache } from '../../base/runtime/cache.ts';
 import { chooseLoop } from '../../engine/rounds/loops.ts';
+import { alignPart, claim, type Manifest, runsPerBlockOf } from '../manifests/index.ts';
 import {
-  alignPart,
-  claim,
   indexOfRun,
   intersectParts,
-  type Manifest,
   type Part,
   partOfAllRuns,
   partOfExecution,
   partOfGraph,
-  runsPerBlockOf,
   type SimulationPlan,
   sizeOfPart,
 } from '../plan/index.ts';

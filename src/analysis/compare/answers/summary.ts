@@ -1,6 +1,6 @@
 /** Builds the answer of `gossip run`: the outcomes of each row. Unlike a ranking, it needs no pairwise tests. */
 import type { Interval } from '../../../base/statistics/index.ts';
-import { connectionSentences } from '../../../simulation/plan/graphs/connection.ts';
+import { connectionSentences } from '../../../simulation/networks/connection.ts';
 import { hasOutcome, OUTCOME } from '../../../simulation/record/outcomes.ts';
 import {
   type Answer,

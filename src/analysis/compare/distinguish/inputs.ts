@@ -6,7 +6,7 @@ import { fingerprint } from '../../../base/plugins/hashes.ts';
 import { LATENCY_PREFIX } from '../../../graph/listed-edges.ts';
 import type { SettingValues } from '../../../model/setting-values.ts';
 import { SETTINGS, tableName } from '../../../model/settings.ts';
-import type { Manifest } from '../../../simulation/plan/manifest.ts';
+import type { Manifest } from '../../../simulation/manifests/manifest.ts';
 import type { Conditions } from '../conditions.ts';
 
 /** An input, and the value that a sample has for it. */

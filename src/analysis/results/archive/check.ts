@@ -1,6 +1,10 @@
 import { createHash } from 'node:crypto';
 import { inputError } from '../../../base/errors/index.ts';
-import { listCustomCode, type Manifest, parseManifest } from '../../../simulation/plan/index.ts';
+import {
+  listCustomCode,
+  type Manifest,
+  parseManifest,
+} from '../../../simulation/manifests/index.ts';
 import { resolveRowForm } from '../../../simulation/record/describe-runs.ts';
 import { readTraceFile } from '../../../simulation/record/trace-file.ts';
 import {

@@ -1,5 +1,5 @@
 import { graphText, readCode } from '../../../simulation/index.ts';
-import { type CustomCode, listCustomCode } from '../../../simulation/plan/index.ts';
+import { type CustomCode, listCustomCode } from '../../../simulation/manifests/index.ts';
 import { codeKey, codeObjects, graphKey, type Storage } from '../../../simulation/storage/index.ts';
 import { fromFile } from '../graphs.ts';
 import { rebuildGraph } from '../rebuilt-graph.ts';

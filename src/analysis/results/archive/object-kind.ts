@@ -2,7 +2,7 @@ import {
   listCustomCode,
   MAX_MANIFEST_BYTES,
   type Manifest,
-} from '../../../simulation/plan/index.ts';
+} from '../../../simulation/manifests/index.ts';
 import {
   averageKey,
   changesKey,

@@ -1,5 +1,5 @@
 import { GossipError, inputError } from '../../../base/errors/index.ts';
-import type { Manifest } from '../../../simulation/plan/index.ts';
+import type { Manifest } from '../../../simulation/manifests/index.ts';
 import { type Storage, timingsCsvKey } from '../../../simulation/storage/index.ts';
 import { type ArchivedObject, readArchive } from './archive.ts';
 import { checkObjects, simulationInArchive } from './check.ts';

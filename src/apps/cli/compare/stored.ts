@@ -10,11 +10,8 @@ import {
 } from '../../../analysis/results/index.ts';
 import { GossipError, inputError } from '../../../base/errors/index.ts';
 import { createKnowledgeLookup } from '../../../model/strategies/index.ts';
-import {
-  endsCutOff,
-  rejectNewerRules,
-  type SimulationPlan,
-} from '../../../simulation/plan/index.ts';
+import { endsCutOff, rejectNewerRules } from '../../../simulation/manifests/index.ts';
+import type { SimulationPlan } from '../../../simulation/plan/index.ts';
 import type { Storage } from '../../../simulation/storage/index.ts';
 import type { CodeFlags } from '../flags/code-folders.ts';
 import { openCustomCode } from '../flags/named-code.ts';

@@ -1,8 +1,8 @@
 import type { Command } from 'commander';
 import { inputError, toFlag } from '../../../base/errors/index.ts';
-import { deploymentFor } from '../../../simulation/plan/deployment.ts';
-import type { DeploymentSpec } from '../../../simulation/plan/index.ts';
 import { type PlannedSimulation, rejectTimedOnHosts } from '../../../simulation/plan/index.ts';
+import { deploymentFor } from '../../../simulation/requests/deployment.ts';
+import type { DeploymentSpec } from '../../../simulation/requests/index.ts';
 import { TOPICS } from '../help/topics.ts';
 import { createChoiceOption, integerFlag } from './flags.ts';
 

@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import { inputError, toFlag } from '../../../base/errors/index.ts';
 import { nameProblem, type Reading } from '../../../graph/formats/index.ts';
-import type { HistoryKind } from '../../../simulation/plan/index.ts';
+import type { HistoryKind } from '../../../simulation/manifests/index.ts';
 import { TOPICS } from '../help/topics.ts';
 import { PROTOCOLS_FLAG, STRATEGIES_FLAG } from './code-folders.ts';
 import { createChoiceOption, integerFlag, listFlag, RESULTS_FLAG } from './flags.ts';

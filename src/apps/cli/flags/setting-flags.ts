@@ -16,7 +16,7 @@ import {
 } from '../../../model/settings.ts';
 import { parseParameterValue } from '../../../model/strategies/parameters.ts';
 import { splitLatencies } from '../../../model/time/latency-list.ts';
-import type { LatencyReading } from '../../../simulation/plan/latency/meaning.ts';
+import type { LatencyReading } from '../../../simulation/networks/latency/meaning.ts';
 import { TOPICS, type Topic } from '../help/topics.ts';
 import { FAULT_FLAGS } from './fault-flags.ts';
 import {

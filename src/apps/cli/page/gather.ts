@@ -20,7 +20,7 @@ import {
   SimulationService,
 } from '../../../base/gen/gossip/v1/simulation_pb.ts';
 import type { HostConfiguration } from '../../../model/index.ts';
-import { parseManifest, timedKindOf } from '../../../simulation/plan/index.ts';
+import { parseManifest, timedKindOf } from '../../../simulation/manifests/index.ts';
 import { executionMessage } from '../../web-ui/server/stored/compare.ts';
 import { openStoredReader, type StoredReaderOptions } from '../../web-ui/server/stored/index.ts';
 import type {

@@ -14,11 +14,8 @@ import {
   scaleTime,
 } from '../../../simulation/estimate/index.ts';
 import { createMeasurer } from '../../../simulation/index.ts';
-import type {
-  HistoryKind,
-  PlannedSimulation,
-  SimulationPlan,
-} from '../../../simulation/plan/index.ts';
+import type { HistoryKind } from '../../../simulation/manifests/index.ts';
+import type { PlannedSimulation, SimulationPlan } from '../../../simulation/plan/index.ts';
 import { estimateRoundsByPilot, estimateTimedByPilot } from '../../../simulation/run/pilot-run.ts';
 import { resolveDeployment } from '../flags/on-kubernetes-flags.ts';
 import type { RunFlags } from '../flags/run-flags.ts';

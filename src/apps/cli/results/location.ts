@@ -7,7 +7,7 @@ import {
   type StoredSimulation,
 } from '../../../analysis/results/index.ts';
 import { inputError, shellPath } from '../../../base/errors/index.ts';
-import { describeOutdated } from '../../../simulation/plan/index.ts';
+import { describeOutdated } from '../../../simulation/manifests/index.ts';
 import { openStorage } from '../../../simulation/storage/index.ts';
 import { listFlag } from '../flags/flags.ts';
 import { withInterruption } from '../terminal/interruption.ts';

@@ -19,7 +19,7 @@ import { inputError, visibleLine } from '../../../base/errors/index.ts';
 import { knownMeasures, loadMeasures } from '../../../graph/measures/index.ts';
 import { SETTING_DEFAULTS } from '../../../model/setting-defaults.gen.ts';
 import { nameTables } from '../../../model/table-names.ts';
-import { connectionNote } from '../../../simulation/plan/graphs/connection.ts';
+import { connectionNote } from '../../../simulation/networks/connection.ts';
 import { LIVE_COLUMNS } from '../../../simulation/record/describe-runs.ts';
 import { tidyRuns } from '../../../simulation/record/tidy-runs.ts';
 import { type DescribedRow, writeAtomically } from '../../../simulation/storage/index.ts';

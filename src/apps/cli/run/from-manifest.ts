@@ -4,12 +4,14 @@ import { loadManifestGraphs } from '../../../analysis/results/index.ts';
 import { inputError } from '../../../base/errors/index.ts';
 import { pickReading } from '../../../graph/formats/index.ts';
 import {
-  drawMeasurement,
   type Manifest,
   parseManifest,
   planFromManifest,
   rejectNewerRules,
   rejectUnavailableCode,
+} from '../../../simulation/manifests/index.ts';
+import {
+  drawMeasurement,
   type SimulationPlan,
   summarizeReadGraphs,
   withMeasurement,

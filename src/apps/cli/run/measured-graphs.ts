@@ -13,7 +13,7 @@ import {
   type MeasureName,
   measureGraph,
 } from '../../../graph/measures/index.ts';
-import { withAllEdges } from '../../../simulation/plan/graphs/nodes-graph.ts';
+import { withAllEdges } from '../../../simulation/networks/nodes-graph.ts';
 import type { SimulationPlan } from '../../../simulation/plan/index.ts';
 
 /** The measures of all graphs that one command simulated. */

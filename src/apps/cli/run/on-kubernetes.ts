@@ -19,9 +19,8 @@ import {
 } from '../../../cluster/kubernetes/submit/index.ts';
 import { liveTimeText } from '../../../simulation/estimate/index.ts';
 import { type CompletedSimulation, countRuns } from '../../../simulation/index.ts';
+import { endsCutOff, type Manifest } from '../../../simulation/manifests/index.ts';
 import {
-  endsCutOff,
-  type Manifest,
   type PlannedSimulation,
   withMeasurement,
   withSeed,

@@ -8,19 +8,21 @@ import { readNodeTables } from '../../../graph/node-data/read-node-table.ts';
 import { createNodeNames } from '../../../graph/node-names.ts';
 import { parseSelection } from '../../../model/faults/selection.ts';
 import type { Strategies } from '../../../model/strategies/index.ts';
+import { readLatencyTables } from '../../../simulation/networks/latency/read-table.ts';
+import { nameWithoutGraph } from '../../../simulation/networks/nodes-graph.ts';
 import { planCombinations, splitListable } from '../../../simulation/plan/combinations.ts';
-import { nameWithoutGraph } from '../../../simulation/plan/graphs/nodes-graph.ts';
 import {
-  isYaml,
   type PlannedSimulation,
   type Planning,
+  summarizeReadGraphs,
+} from '../../../simulation/plan/index.ts';
+import {
+  isYaml,
   plainSimulation,
   type Resources,
   readResources,
   type SimulationSource,
-  summarizeReadGraphs,
-} from '../../../simulation/plan/index.ts';
-import { readLatencyTables } from '../../../simulation/plan/latency/read-table.ts';
+} from '../../../simulation/requests/index.ts';
 import { COMMAND_LINE, withFlagNames } from '../flags/flag-names.ts';
 import { listFlag } from '../flags/flags.ts';
 import { openCustomCode } from '../flags/named-code.ts';

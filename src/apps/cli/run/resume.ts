@@ -4,12 +4,11 @@ import {
   defaultedStreams,
   findEarlierPlan,
   planWithoutWindow,
-} from '../../../simulation/plan/earlier-plan.ts';
+} from '../../../simulation/manifests/earlier-plan.ts';
+import { type Manifest, parseManifest } from '../../../simulation/manifests/index.ts';
 import {
   isDrawnMeasurement,
-  type Manifest,
   type PlannedSimulation,
-  parseManifest,
   type SimulationPlan,
   withMeasurement,
   withSeed,

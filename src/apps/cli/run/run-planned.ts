@@ -4,15 +4,15 @@ import type { ProcessSettings } from '../../../cluster/index.ts';
 import { onProcesses, validatePlansForProcesses } from '../../../cluster/processes/on-processes.ts';
 import { rejectTooLarge } from '../../../simulation/estimate/threads.ts';
 import { countRuns, createMeasurer, runSimulations } from '../../../simulation/index.ts';
-import { gexfBytes } from '../../../simulation/pictures/limits.ts';
 import {
   describeOutdated,
   findBetweennessSample,
   type Manifest,
   resolveHistory,
-  type SimulationPlan,
   timestamp,
-} from '../../../simulation/plan/index.ts';
+} from '../../../simulation/manifests/index.ts';
+import { gexfBytes } from '../../../simulation/pictures/limits.ts';
+import type { SimulationPlan } from '../../../simulation/plan/index.ts';
 import { manifestKey, openStorageToWrite } from '../../../simulation/storage/index.ts';
 import { DEFAULT_RESULTS } from '../flags/flags.ts';
 import type { RunFlags } from '../flags/run-flags.ts';

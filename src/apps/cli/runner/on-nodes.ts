@@ -21,8 +21,10 @@ import { DEFAULT_PORT } from '../../../cluster/node-service/variables.ts';
 import { pickReading, READING_FIELDS } from '../../../graph/formats/index.ts';
 import type { GraphSource } from '../../../graph/index.ts';
 import { DEFAULT_REPETITIONS } from '../../../model/settings.ts';
-import { readResources, summarizeReadGraphs, timestamp } from '../../../simulation/plan/index.ts';
+import { timestamp } from '../../../simulation/manifests/index.ts';
+import { summarizeReadGraphs } from '../../../simulation/plan/index.ts';
 import { tidyRow } from '../../../simulation/record/tidy-runs.ts';
+import { readResources } from '../../../simulation/requests/index.ts';
 import {
   guardedField,
   openStorageToWrite,

@@ -21,8 +21,8 @@ import { HOST_PORT, PROGRESS_PORT } from '../../../cluster/kubernetes/operator/n
 import { metricsText } from '../../../cluster/telemetry/metrics.ts';
 import { openTracing } from '../../../cluster/telemetry/tracing.ts';
 import type { Strategies } from '../../../model/strategies/index.ts';
-import { MODULE_FOLDER } from '../../../simulation/plan/deployment.ts';
-import { type Assignment, parseAssignment } from '../../../simulation/plan/index.ts';
+import { type Assignment, parseAssignment } from '../../../simulation/manifests/index.ts';
+import { MODULE_FOLDER } from '../../../simulation/requests/deployment.ts';
 import type { CodeFlags } from '../flags/code-folders.ts';
 import { openCustomCode } from '../flags/named-code.ts';
 import { guardToken, loadCredentials, type TlsFlags } from '../flags/tls-flags.ts';

@@ -1,4 +1,4 @@
-import { planWithoutWindow, planWithRules } from '../../../simulation/plan/earlier-plan.ts';
+import { planWithoutWindow, planWithRules } from '../../../simulation/manifests/earlier-plan.ts';
 import { withoutSharedWork } from '../../../simulation/plan/model/unshared-work.ts';
 import { LATEST_RULES } from '../../../simulation/plan/rules.ts';
 import type { Storage } from '../../../simulation/storage/index.ts';

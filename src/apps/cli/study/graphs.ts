@@ -9,7 +9,7 @@ import {
 import { getFamily } from '../../../graph/generators/index.ts';
 import type { GraphSource } from '../../../graph/index.ts';
 import { readNodeData } from '../../../graph/node-data/index.ts';
-import { readResources, rejectDuplicateNames } from '../../../simulation/plan/index.ts';
+import { readResources, rejectDuplicateNames } from '../../../simulation/requests/index.ts';
 import { createGraphRequests, makeGraphs, validateGraphName } from '../generate/graphs.ts';
 import { type GivenParameters, parameterFlags } from '../generate/parameters.ts';
 import { notice } from '../terminal/print.ts';

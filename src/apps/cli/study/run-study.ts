@@ -5,10 +5,10 @@ import type { MeasureName } from '../../../graph/measures/index.ts';
 import { rejectTooLarge } from '../../../simulation/estimate/threads.ts';
 import type { CompletedSimulation } from '../../../simulation/index.ts';
 import { createMeasurer } from '../../../simulation/index.ts';
+import { timestamp } from '../../../simulation/manifests/index.ts';
 import {
   rejectTimedOnHosts,
   type SimulationPlan,
-  timestamp,
   withRepetitions,
 } from '../../../simulation/plan/index.ts';
 import { openStorageToWrite, type Storage } from '../../../simulation/storage/index.ts';

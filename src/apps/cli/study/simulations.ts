@@ -11,16 +11,16 @@ import type { GraphSource } from '../../../graph/index.ts';
 import { readNodeTables } from '../../../graph/node-data/read-node-table.ts';
 import { namesWhere } from '../../../model/settings.ts';
 import type { Strategies } from '../../../model/strategies/index.ts';
+import { readLatencyTables } from '../../../simulation/networks/latency/read-table.ts';
 import { LISTABLE_SETTINGS, planCombinations } from '../../../simulation/plan/combinations.ts';
 import {
   type Overrides,
   type PlannedSimulation,
   type Planning,
-  plainSimulation,
   summarizeReadGraphs,
 } from '../../../simulation/plan/index.ts';
-import { readLatencyTables } from '../../../simulation/plan/latency/read-table.ts';
 import { parameterNames } from '../../../simulation/plan/model/executions.ts';
+import { plainSimulation } from '../../../simulation/requests/index.ts';
 import { checkAnswerable, checkQuestion, type QuestionFlags } from '../compare/question.ts';
 import type { CodeFlags } from '../flags/code-folders.ts';
 import { listFlag } from '../flags/flags.ts';

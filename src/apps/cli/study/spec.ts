@@ -28,7 +28,7 @@ import {
   unwrapSchema,
 } from '../../../model/settings.ts';
 import { LISTABLE_SETTINGS } from '../../../simulation/plan/combinations.ts';
-import { readDocuments } from '../../../simulation/plan/index.ts';
+import { readDocuments } from '../../../simulation/requests/index.ts';
 import { TABLE_FILE } from '../compare/output-files.ts';
 import { expandRange } from '../flags/flags.ts';
 import { oneOrMore, parseAt, sweepSchema, withKnownFields } from './lists.ts';

@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { parseAssignment } from '../../../simulation/plan/index.ts';
+import { parseAssignment } from '../../../simulation/manifests/index.ts';
 import { GRAPH } from '../api/kinds.ts';
 import { clusterFixture } from './cluster.fixture.ts';
 import { acceptance, over, simulation, world } from './decide/decide.fixture.ts';

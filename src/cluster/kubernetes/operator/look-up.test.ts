@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { simulationSpec } from '../../../simulation/plan/index.ts';
+import { simulationSpec } from '../../../model/settings.ts';
 import { CLUSTER_NODE } from '../api/index.ts';
 import { GRAPH } from '../api/kinds.ts';
 import { clusterFixture } from './cluster.fixture.ts';

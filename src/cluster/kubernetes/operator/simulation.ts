@@ -1,15 +1,15 @@
 import { GossipError } from '../../../base/errors/index.ts';
 import { toRecord } from '../../../base/schema/record.ts';
 import { fieldError } from '../../../graph/formats/index.ts';
-import type { Assignment } from '../../../simulation/plan/assignment.ts';
+import type { SimulationSpec } from '../../../model/settings.ts';
+import type { Assignment } from '../../../simulation/manifests/assignment.ts';
+import { tableFilesSchema } from '../../../simulation/manifests/manifest.ts';
+import { drawMeasurement } from '../../../simulation/plan/index.ts';
 import {
   type DeploymentSpec,
-  drawMeasurement,
-  type SimulationSpec,
   simulationResource,
   splitResourceSpec,
-} from '../../../simulation/plan/index.ts';
-import { tableFilesSchema } from '../../../simulation/plan/manifest.ts';
+} from '../../../simulation/requests/index.ts';
 import { type Kind, type RawGraph, type RawSimulation, SIMULATION } from '../api/index.ts';
 import { ALLOW_RUN_ANNOTATION, kueueLabels, TABLE_FILES_ANNOTATION } from './names.ts';
 import { onHosts } from './objects/blueprint.ts';

@@ -1,6 +1,6 @@
 import * as z from 'zod';
 import { SETTINGS } from '../../../model/settings.ts';
-import { MAXIMUM_SEED } from '../../../simulation/plan/index.ts';
+import { MAXIMUM_SEED } from '../../../simulation/requests/index.ts';
 
 const MAX_NAME_LENGTH = 253;
 const MAX_MESSAGE_LENGTH = 32_768;

@@ -1,16 +1,18 @@
 import { inputError } from '../../../base/errors/index.ts';
-import { generateNodesGraph, withNodes } from '../../../simulation/plan/graphs/nodes-graph.ts';
 import {
   type Assignment,
   alignPart,
   computeBlockSize,
+  resolveHistory,
+} from '../../../simulation/manifests/index.ts';
+import { generateNodesGraph, withNodes } from '../../../simulation/networks/nodes-graph.ts';
+import {
   indexOfRun,
   type Part,
   partOfAllRuns,
   partOfGraph,
   partOfWorker,
   planOn,
-  resolveHistory,
   type SimulationPlan,
   sizeOfPart,
   summarizeReadGraphs,

@@ -4,10 +4,10 @@ import * as assert from 'uvu/assert';
 import { inFolder } from '../../../apps/cli/command.fixture.ts';
 import { parseGraphResource } from '../../../graph/formats/index.ts';
 import { simulationSpec } from '../../../model/settings.ts';
-import type { Assignment } from '../../../simulation/plan/assignment.ts';
-import { readResources } from '../../../simulation/plan/index.ts';
+import type { Assignment } from '../../../simulation/manifests/assignment.ts';
 import { planOn } from '../../../simulation/plan/plan.ts';
 import { openStrategies } from '../../../simulation/plugins/index.ts';
+import { readResources } from '../../../simulation/requests/index.ts';
 import { createDirectoryStorage, type Storage } from '../../../simulation/storage/index.ts';
 import { readAssignedGraphs } from './graphs.ts';
 

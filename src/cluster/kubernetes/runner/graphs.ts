@@ -12,9 +12,10 @@ import {
 import { readChunksFromBytes } from '../../../graph/formats/read-chunks.ts';
 import { type GraphSource, useAttributes } from '../../../graph/index.ts';
 import type { Strategy } from '../../../model/strategies/index.ts';
-import { namedAttributes } from '../../../simulation/plan/graphs/node-attributes.ts';
-import { type Assignment, prepareSimulatedGraph } from '../../../simulation/plan/index.ts';
-import { latencyAttributes } from '../../../simulation/plan/latency/latency.ts';
+import type { Assignment } from '../../../simulation/manifests/index.ts';
+import { prepareSimulatedGraph } from '../../../simulation/networks/index.ts';
+import { latencyAttributes } from '../../../simulation/networks/latency/latency.ts';
+import { namedAttributes } from '../../../simulation/networks/node-attributes.ts';
 import { openStrategies } from '../../../simulation/plugins/index.ts';
 import type { Storage } from '../../../simulation/storage/index.ts';
 

@@ -1,8 +1,5 @@
-import {
-  type Assignment,
-  processesFor,
-  type SimulationPlan,
-} from '../../../simulation/plan/index.ts';
+import type { Assignment } from '../../../simulation/manifests/index.ts';
+import { processesFor, type SimulationPlan } from '../../../simulation/plan/index.ts';
 import type { ProcessSettings } from '../../processes/process-executor.ts';
 import type { Processes } from '../../processes/processes.ts';
 import type { AssignmentDependencies } from './dependencies.ts';

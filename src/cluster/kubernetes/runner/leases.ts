@@ -21,8 +21,8 @@ import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import pMap from 'p-map';
 import { GossipError } from '../../../base/errors/index.ts';
+import { alignPart } from '../../../simulation/manifests/index.ts';
 import {
-  alignPart,
   type Part,
   partOfAllRuns,
   partOfWorker,

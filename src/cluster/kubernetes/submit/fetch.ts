@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { V1PodSpec } from '@kubernetes/client-node';
 import { GossipError, inputError } from '../../../base/errors/index.ts';
-import type { DeploymentSpec } from '../../../simulation/plan/index.ts';
+import type { DeploymentSpec } from '../../../simulation/requests/index.ts';
 import type { Storage } from '../../../simulation/storage/index.ts';
 import {
   type ApiConnection,

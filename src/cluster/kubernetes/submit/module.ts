@@ -2,8 +2,8 @@
 import { basename } from 'node:path';
 import { inputError } from '../../../base/errors/index.ts';
 import { isModuleFile } from '../../../base/plugins/index.ts';
-import { MODULE_FOLDER } from '../../../simulation/plan/deployment.ts';
 import type { PlannedSimulation } from '../../../simulation/plan/index.ts';
+import { MODULE_FOLDER } from '../../../simulation/requests/deployment.ts';
 
 /** Checks whether the pods must take a simulation's protocol from their image. */
 export function usesModule({ simulation, plan }: PlannedSimulation): boolean {

@@ -7,11 +7,8 @@ import { contentHash, sourceHash } from '../../../graph/content-hash.ts';
 import { parseGraphResource } from '../../../graph/formats/index.ts';
 import { adjacencyText } from '../../../graph/index.ts';
 import type { GraphSource } from '../../../graph/source.ts';
-import {
-  simulationResource,
-  simulationSpec,
-  splitResourceSpec,
-} from '../../../simulation/plan/index.ts';
+import { simulationSpec } from '../../../model/settings.ts';
+import { simulationResource, splitResourceSpec } from '../../../simulation/requests/index.ts';
 import {
   buildSimulationResource,
   resolveGraphSelector,

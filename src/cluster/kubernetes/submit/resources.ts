@@ -10,13 +10,13 @@ import {
   toGraphResource,
 } from '../../../graph/formats/index.ts';
 import type { GraphSource } from '../../../graph/index.ts';
+import { simulationSpec } from '../../../model/settings.ts';
+import type { SimulationPlan } from '../../../simulation/plan/index.ts';
 import {
   type DeploymentSpec,
-  type SimulationPlan,
   type SimulationSource,
   simulationResource,
-  simulationSpec,
-} from '../../../simulation/plan/index.ts';
+} from '../../../simulation/requests/index.ts';
 import type { Metadata, RawSimulation } from '../api/index.ts';
 import { TABLE_FILES_ANNOTATION } from '../operator/names.ts';
 

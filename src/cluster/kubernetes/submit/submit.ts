@@ -1,17 +1,16 @@
 import { isDeepStrictEqual } from 'node:util';
 import { inputError } from '../../../base/errors/index.ts';
-import { deploymentFor } from '../../../simulation/plan/deployment.ts';
-import { withNodes } from '../../../simulation/plan/graphs/nodes-graph.ts';
+import type { SimulationSpec } from '../../../model/settings.ts';
+import { withStatedMeaning } from '../../../simulation/networks/latency/edges.ts';
+import { withNodes } from '../../../simulation/networks/nodes-graph.ts';
+import type { PlannedSimulation, SimulationPlan } from '../../../simulation/plan/index.ts';
+import { openStrategies } from '../../../simulation/plugins/index.ts';
+import { deploymentFor } from '../../../simulation/requests/deployment.ts';
 import {
   type DeploymentSpec,
-  type PlannedSimulation,
-  type SimulationPlan,
-  type SimulationSpec,
   simulationResource,
   splitResourceSpec,
-} from '../../../simulation/plan/index.ts';
-import { withStatedMeaning } from '../../../simulation/plan/latency/edges.ts';
-import { openStrategies } from '../../../simulation/plugins/index.ts';
+} from '../../../simulation/requests/index.ts';
 import {
   type Cluster,
   CONFIG_MAP,

@@ -2,8 +2,8 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { GossipError } from '../../../base/errors/index.ts';
 import { openStrategies } from '../../plugins/index.ts';
+import { parseResources } from '../../requests/resources.ts';
 import { planSimulation } from '../plan.ts';
-import { parseResources } from '../resources.ts';
 
 const strategies = openStrategies();
 

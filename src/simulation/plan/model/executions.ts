@@ -2,7 +2,7 @@
  * Lists the executions of a simulation: all combinations of the parameter values of its strategy and its timed
  * protocol.
  */
-import { inputError, type Place } from '../../../base/errors/index.ts';
+import { inputError, type Place, withErrorPlace } from '../../../base/errors/index.ts';
 import type { LoadedProtocol } from '../../../model/protocols/index.ts';
 import { timedExecutions } from '../../../model/protocols/timed-parameters.ts';
 import { isTimedProtocol, type TimedParameter } from '../../../model/protocols/timed-protocol.ts';
@@ -13,7 +13,6 @@ import {
   MAX_EXECUTIONS,
   unknownParameter,
 } from '../../../model/strategies/parameters.ts';
-import { withErrorPlace } from '../error-place.ts';
 
 /** The code that a simulation runs. */
 export interface SimulationCode {

@@ -11,8 +11,8 @@ import type {
   Partition,
   Selection,
 } from '../../../model/index.ts';
-import { namedNode } from '../graphs/named-nodes.ts';
-import { type Selectable, selectNodes } from '../graphs/selection.ts';
+import { namedNode } from '../../networks/named-nodes.ts';
+import { type Selectable, selectNodes } from '../../networks/selection.ts';
 
 const FOREVER: Duration = { kind: 'fixed', rounds: Infinity };
 const MIN_PARETO_SHAPE = 1.1;

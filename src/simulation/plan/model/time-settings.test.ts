@@ -6,7 +6,8 @@ import { settingValues } from '../../../model/setting-values.ts';
 import { appliesIn, isTimed, settingsWhere, simulationSpec } from '../../../model/settings.ts';
 import { createCodeFromPlan, loadSetup, parseSetup, toSetup } from '../../../model/setup.ts';
 import { createStrategies, STRATEGY } from '../../../model/strategies/algorithms.ts';
-import { plannedSetup, planOn, readResources } from '../index.ts';
+import { readResources } from '../../requests/index.ts';
+import { plannedSetup, planOn } from '../index.ts';
 
 const { graphs } = await readResources(['examples/karate.yaml']);
 const PICKER = {

@@ -1,7 +1,7 @@
 import type { Graph } from '../../../graph/index.ts';
 import type { Until } from '../../../model/index.ts';
 import { SETTINGS, type SimulationSpec } from '../../../model/settings.ts';
-import { getComponents } from '../graphs/connected-graph.ts';
+import { getComponents } from '../../networks/connected-graph.ts';
 import { createFieldError } from './faults.ts';
 
 /**

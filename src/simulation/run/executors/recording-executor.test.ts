@@ -3,7 +3,7 @@ import * as assert from 'uvu/assert';
 import { ring } from '../../../graph/generators/index.ts';
 import { shareGraph } from '../../../graph/graph.ts';
 import { graphFromEdges } from '../../../graph/index.ts';
-import type { HistoryKind } from '../../plan/create-manifest.ts';
+import type { HistoryKind } from '../../manifests/create-manifest.ts';
 import { createExecutor } from './executor.ts';
 import { type RecordingSetup, recordRounds } from './recording-executor.ts';
 import { createThreadExecutor } from './thread-executor.ts';

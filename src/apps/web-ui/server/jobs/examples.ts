@@ -3,7 +3,7 @@ import type { MessageInitShape } from '@bufbuild/protobuf';
 import { stringify } from 'yaml';
 import type { ExampleSchema } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { resolveProgramFile } from '../../../../base/runtime/index.ts';
-import type { NamedBytes } from '../../../../simulation/plan/index.ts';
+import type { NamedBytes } from '../../../../simulation/requests/index.ts';
 
 interface Example {
   readonly name: string;

@@ -5,7 +5,7 @@ import type {
   SimulationService,
 } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import type { GraphSource } from '../../../../graph/index.ts';
-import { timestamp } from '../../../../simulation/plan/index.ts';
+import { timestamp } from '../../../../simulation/manifests/index.ts';
 import type { RunInProgress } from '../../../../simulation/record/live-feed.ts';
 import {
   accepted,

@@ -9,19 +9,21 @@ import {
   type Needs,
 } from '../../../../simulation/estimate/index.ts';
 import { announceBetweenness, countRuns } from '../../../../simulation/index.ts';
+import type { SimulatedGraph } from '../../../../simulation/networks/index.ts';
 import {
-  type NamedBytes,
-  openInMemory,
   type PlannedSimulation,
-  parseResources,
-  rejectDuplicateNames,
-  type SimulatedGraph,
   type SimulationPlan,
-  type SimulationSource,
   summarizeReadGraphs,
 } from '../../../../simulation/plan/index.ts';
 import { openProtocols, openStrategies } from '../../../../simulation/plugins/index.ts';
 import { listRunOutcomes } from '../../../../simulation/record/create-record.ts';
+import {
+  type NamedBytes,
+  openInMemory,
+  parseResources,
+  rejectDuplicateNames,
+  type SimulationSource,
+} from '../../../../simulation/requests/index.ts';
 import { exampleFile } from './examples.ts';
 import { type Problem, requestProblem, toProblems } from './problems.ts';
 import { planWithSettings } from './settings.ts';

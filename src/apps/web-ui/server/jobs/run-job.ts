@@ -1,12 +1,10 @@
 import { GossipError } from '../../../../base/errors/index.ts';
 import { createMeasurer, runSimulations } from '../../../../simulation/index.ts';
-import {
-  type HistoryKind,
-  planOn,
-  type SimulatedGraph,
-  type SimulationSource,
-} from '../../../../simulation/plan/index.ts';
+import type { HistoryKind } from '../../../../simulation/manifests/index.ts';
+import type { SimulatedGraph } from '../../../../simulation/networks/index.ts';
+import { planOn } from '../../../../simulation/plan/index.ts';
 import { openProtocols, openStrategies } from '../../../../simulation/plugins/index.ts';
+import type { SimulationSource } from '../../../../simulation/requests/index.ts';
 import { openStorageToWrite, type RunRow } from '../../../../simulation/storage/index.ts';
 import { createRoundSampler, type RoundSamplerEvent } from './round-sampler.ts';
 

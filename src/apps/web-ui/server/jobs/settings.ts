@@ -6,15 +6,16 @@ import type { FileContext } from '../../../../graph/formats/tables/table-file.ts
 import { readNodeTables } from '../../../../graph/node-data/read-node-table.ts';
 import { faultSpec } from '../../../../model/faults/fault-spec.ts';
 import { SETTINGS, simulationSpec } from '../../../../model/settings.ts';
+import { readLatencyTables } from '../../../../simulation/networks/latency/read-table.ts';
+import { nameWithoutGraph } from '../../../../simulation/networks/nodes-graph.ts';
 import {
   type CombinationRequest,
   countCombinations,
   planCombinations,
   splitListable,
 } from '../../../../simulation/plan/combinations.ts';
-import { nameWithoutGraph } from '../../../../simulation/plan/graphs/nodes-graph.ts';
-import { type Planning, plainSimulation } from '../../../../simulation/plan/index.ts';
-import { readLatencyTables } from '../../../../simulation/plan/latency/read-table.ts';
+import type { Planning } from '../../../../simulation/plan/index.ts';
+import { plainSimulation } from '../../../../simulation/requests/index.ts';
 
 /** Stands for the file in a problem with StartSimulationsRequest.settings. */
 const PLACE = 'settings';

@@ -5,7 +5,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { slow } from '../../../../base/slow.fixture.ts';
 import { readGraphFile } from '../../../../graph/formats/graph-file.ts';
-import { readResources } from '../../../../simulation/plan/index.ts';
+import { readResources } from '../../../../simulation/requests/index.ts';
 import { examples } from './index.ts';
 import {
   endless,

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { Code } from '@connectrpc/connect';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import type { HistoryKind } from '../../../../simulation/plan/create-manifest.ts';
+import type { HistoryKind } from '../../../../simulation/manifests/create-manifest.ts';
 import { blockKey, runsCsvKey, type Storage } from '../../../../simulation/storage/index.ts';
 import { inResults, playInto, reader, refused } from './reading.fixture.ts';
 

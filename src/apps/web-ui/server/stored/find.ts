@@ -1,7 +1,7 @@
 import { findSimulations, type StoredSimulation } from '../../../../analysis/results/index.ts';
 import { createCache } from '../../../../base/runtime/cache.ts';
 import { nameProblem } from '../../../../graph/formats/index.ts';
-import { timedKindOf } from '../../../../simulation/plan/index.ts';
+import { timedKindOf } from '../../../../simulation/manifests/index.ts';
 import type { Storage } from '../../../../simulation/storage/index.ts';
 import { failedPrecondition, invalid, missing } from './rpc-errors.ts';
 

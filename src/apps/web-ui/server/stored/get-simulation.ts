@@ -15,7 +15,7 @@ import type {
 import { createCache } from '../../../../base/runtime/cache.ts';
 import { curveTime } from '../../../../engine/events/measurements.ts';
 import { type Column, describeRuns, listLeadingColumns } from '../../../../simulation/index.ts';
-import type { Manifest } from '../../../../simulation/plan/index.ts';
+import type { Manifest } from '../../../../simulation/manifests/index.ts';
 import { absentCell, tidyRow, tidyRuns } from '../../../../simulation/record/tidy-runs.ts';
 import {
   csvRecords,

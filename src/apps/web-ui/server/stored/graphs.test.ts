@@ -10,7 +10,7 @@ import { sourceHash } from '../../../../graph/content-hash.ts';
 import { ring } from '../../../../graph/generators/index.ts';
 import type { GraphSource } from '../../../../graph/index.ts';
 import { betweenness, eigenvector, measureGraph } from '../../../../graph/measures/index.ts';
-import { type Manifest, parseManifest } from '../../../../simulation/plan/index.ts';
+import { type Manifest, parseManifest } from '../../../../simulation/manifests/index.ts';
 import { openStrategies } from '../../../../simulation/plugins/index.ts';
 import { graphKey, manifestKey, type Storage } from '../../../../simulation/storage/index.ts';
 import { MAIN_MEASURES } from '../../web/measures/words.ts';

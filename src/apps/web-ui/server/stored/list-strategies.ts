@@ -12,11 +12,15 @@ import { findRoundsSchema, TIMED_ONLY_FAULTS } from '../../../../model/faults/fa
 import { JOINED_PROTOCOLS } from '../../../../model/protocols/protocols.ts';
 import { writtenValue } from '../../../../model/protocols/timed-parameters.ts';
 import { isMembership, isTimedProtocol } from '../../../../model/protocols/timed-protocol.ts';
-import { appliesIn, resolveDefault, settingsWhere } from '../../../../model/settings.ts';
+import {
+  appliesIn,
+  resolveDefault,
+  settingsWhere,
+  simulationSpec,
+} from '../../../../model/settings.ts';
 import { describeStrategy, type Strategies } from '../../../../model/strategies/index.ts';
 import { SHIPPED_REGIONS } from '../../../../model/time/regions.ts';
 import { LISTABLE_SETTINGS } from '../../../../simulation/plan/combinations.ts';
-import { simulationSpec } from '../../../../simulation/plan/index.ts';
 
 /**
  * Implements SimulationService.listStrategies. Skips invalid custom strategies and protocols.

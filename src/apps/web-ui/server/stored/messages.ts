@@ -12,7 +12,7 @@ import type {
   SummarySchema,
 } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { AGGREGATE_CODES, SCHEDULE_CODES } from '../../../../cluster/host/converters/index.ts';
-import { timedKindOf } from '../../../../simulation/plan/index.ts';
+import { timedKindOf } from '../../../../simulation/manifests/index.ts';
 import { listRunOutcomes } from '../../../../simulation/record/create-record.ts';
 import type { PartialRunRow } from '../../../../simulation/storage/index.ts';
 import { outcomeFields } from '../../run-outcomes.ts';

@@ -3,7 +3,7 @@ import { parseRounds, type StoredSimulation } from '../../../../analysis/results
 import { inputError } from '../../../../base/errors/index.ts';
 import type { RunPlace as AskedPlace } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { readRow } from '../../../../simulation/index.ts';
-import { runsPerBlockOf } from '../../../../simulation/plan/index.ts';
+import { runsPerBlockOf } from '../../../../simulation/manifests/index.ts';
 import {
   changesKey,
   historyKey,

@@ -9,7 +9,7 @@ import {
   findMissingCode,
   listCustomCode,
   planFromManifest,
-} from '../../../../simulation/plan/index.ts';
+} from '../../../../simulation/manifests/index.ts';
 import { manifestKey } from '../../../../simulation/storage/index.ts';
 import type { GraphAnalyzer } from './graph-analyzer.ts';
 import type { StoredGraph } from './stored-graphs.ts';

@@ -12,15 +12,13 @@ import {
 import * as assert from 'uvu/assert';
 import { SimulationService } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import type { GraphSource } from '../../../../graph/index.ts';
+import { simulationSpec } from '../../../../model/settings.ts';
 import type { Strategies } from '../../../../model/strategies/index.ts';
 import { createMeasurer, type FinishedSimulation } from '../../../../simulation/index.ts';
-import type { HistoryKind } from '../../../../simulation/plan/create-manifest.ts';
-import {
-  planSimulation,
-  readResources,
-  simulationSpec,
-} from '../../../../simulation/plan/index.ts';
+import type { HistoryKind } from '../../../../simulation/manifests/create-manifest.ts';
+import { planSimulation } from '../../../../simulation/plan/index.ts';
 import { openStrategies } from '../../../../simulation/plugins/index.ts';
+import { readResources } from '../../../../simulation/requests/index.ts';
 import { runSimulations } from '../../../../simulation/run/run.ts';
 import { createDirectoryStorage, type Storage } from '../../../../simulation/storage/index.ts';
 import { runHandlers } from '../../replay/index.ts';

@@ -6,7 +6,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { parseRounds } from '../../../../analysis/results/index.ts';
 import { memoryStorage, publishedObjects } from '../../../../analysis/results/storage.fixture.ts';
-import type { HistoryKind } from '../../../../simulation/plan/create-manifest.ts';
+import type { HistoryKind } from '../../../../simulation/manifests/create-manifest.ts';
 import { openStrategies } from '../../../../simulation/plugins/index.ts';
 import {
   changesKey,

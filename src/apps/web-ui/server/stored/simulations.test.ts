@@ -8,7 +8,7 @@ import {
   publishedObjects,
 } from '../../../../analysis/results/storage.fixture.ts';
 import { Aggregate, Memory, Schedule } from '../../../../base/gen/gossip/v1/host_pb.ts';
-import { simulationSpec } from '../../../../simulation/plan/index.ts';
+import { simulationSpec } from '../../../../model/settings.ts';
 import { openStrategies } from '../../../../simulation/plugins/index.ts';
 import { manifestKey, runsCsvKey } from '../../../../simulation/storage/index.ts';
 import { inResults, playInto, reader, refused } from './reading.fixture.ts';

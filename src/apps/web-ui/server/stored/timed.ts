@@ -21,7 +21,7 @@ import {
   withMeasuredLatencies,
 } from '../../../../engine/live/trace.ts';
 import { hasFullViews } from '../../../../model/protocols/timed-protocol.ts';
-import { timedKindOf } from '../../../../simulation/plan/index.ts';
+import { timedKindOf } from '../../../../simulation/manifests/index.ts';
 import { listRunOutcomes } from '../../../../simulation/record/create-record.ts';
 import type { FeedReader } from '../../../../simulation/record/live-feed.ts';
 import type { RunOutcome } from '../../../../simulation/record/outcomes.ts';

@@ -1,12 +1,10 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { parseGraphResource, unlistedGraph } from '../../../../graph/formats/index.ts';
-import {
-  type DeploymentSpec,
-  planSimulation,
-  simulationSpec,
-} from '../../../../simulation/plan/index.ts';
+import { simulationSpec } from '../../../../model/settings.ts';
+import { planSimulation } from '../../../../simulation/plan/index.ts';
 import { openStrategies } from '../../../../simulation/plugins/index.ts';
+import type { DeploymentSpec } from '../../../../simulation/requests/index.ts';
 import { accept } from './accept.ts';
 
 const resource = (name: string, spec: object) => ({

@@ -1,25 +1,16 @@
 import { GossipError, inputError } from '../../../../base/errors/index.ts';
 import { MEMBERSHIP_PROTOCOLS, TYPICAL_PROTOCOLS } from '../../../../model/protocols/protocols.ts';
-import { isTimed, namesWhere } from '../../../../model/settings.ts';
+import { isTimed, namesWhere, type SimulationSpec } from '../../../../model/settings.ts';
 import type { Strategies } from '../../../../model/strategies/index.ts';
 import {
   computeSimulationSizes,
   estimateNeeds,
   type Limits,
 } from '../../../../simulation/estimate/index.ts';
-import {
-  listedEdges,
-  nodesName,
-  withNodes,
-} from '../../../../simulation/plan/graphs/nodes-graph.ts';
-import {
-  type DeploymentSpec,
-  planResources,
-  type SimulationPlan,
-  type SimulationSpec,
-  withSeed,
-} from '../../../../simulation/plan/index.ts';
+import { listedEdges, nodesName, withNodes } from '../../../../simulation/networks/nodes-graph.ts';
+import { planResources, type SimulationPlan, withSeed } from '../../../../simulation/plan/index.ts';
 import { openStrategies } from '../../../../simulation/plugins/index.ts';
+import type { DeploymentSpec } from '../../../../simulation/requests/index.ts';
 import {
   type AcceptedGraph,
   countPods,

@@ -4,7 +4,7 @@ import * as assert from 'uvu/assert';
 import { parse } from 'yaml';
 import * as z from 'zod';
 import { VALIDATIONS } from '../../../../base/schema/schema.ts';
-import { simulationResource } from '../../../../simulation/plan/index.ts';
+import { simulationResource } from '../../../../simulation/requests/index.ts';
 import { definitionFiles } from './definitions.ts';
 import { type Structural, structural } from './structural.ts';
 

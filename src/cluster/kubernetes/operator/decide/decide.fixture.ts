@@ -1,4 +1,5 @@
-import { type DeploymentSpec, simulationSpec } from '../../../../simulation/plan/index.ts';
+import { simulationSpec } from '../../../../model/settings.ts';
+import type { DeploymentSpec } from '../../../../simulation/requests/index.ts';
 import type { Job } from '../../api/index.ts';
 import type { Acceptance } from '../accept/accept.ts';
 import {

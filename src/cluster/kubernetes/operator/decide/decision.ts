@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { DeploymentSpec } from '../../../../simulation/plan/index.ts';
+import type { DeploymentSpec } from '../../../../simulation/requests/index.ts';
 import { currentJobs, type GraphJobs } from '../jobs.ts';
 import { countPods, onHosts } from '../objects/blueprint.ts';
 import type { Decision, Lookup, Observation, Removal } from '../observation.ts';

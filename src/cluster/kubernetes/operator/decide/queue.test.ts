@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import type { DeploymentSpec } from '../../../../simulation/plan/index.ts';
+import type { DeploymentSpec } from '../../../../simulation/requests/index.ts';
 import { acceptance, over, simulation, world } from './decide.fixture.ts';
 import { firstQueued } from './queue.ts';
 

@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import type { DeploymentSpec } from '../../../../simulation/plan/index.ts';
+import type { DeploymentSpec } from '../../../../simulation/requests/index.ts';
 import type { Job } from '../../api/index.ts';
 import type { Unscheduled } from '../diagnose/unscheduled.ts';
 import { createObjectNames, REQUESTED_ANNOTATION } from '../names.ts';

@@ -1,7 +1,8 @@
+import type { SimulationSpec } from '../../../../model/settings.ts';
 import type { PodResources } from '../../../../simulation/estimate/index.ts';
-import type { Assignment } from '../../../../simulation/plan/assignment.ts';
-import { resolveNodesPerHost } from '../../../../simulation/plan/deployment.ts';
-import type { DeploymentSpec, SimulationSpec } from '../../../../simulation/plan/index.ts';
+import type { Assignment } from '../../../../simulation/manifests/assignment.ts';
+import { resolveNodesPerHost } from '../../../../simulation/requests/deployment.ts';
+import type { DeploymentSpec } from '../../../../simulation/requests/index.ts';
 import type { Metadata } from '../../api/index.ts';
 import {
   createObjectNames,

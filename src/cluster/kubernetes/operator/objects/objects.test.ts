@@ -1,10 +1,8 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import {
-  type DeploymentSpec,
-  parseAssignment,
-  simulationSpec,
-} from '../../../../simulation/plan/index.ts';
+import { simulationSpec } from '../../../../model/settings.ts';
+import { parseAssignment } from '../../../../simulation/manifests/index.ts';
+import type { DeploymentSpec } from '../../../../simulation/requests/index.ts';
 import { makeCertificates } from '../../../tls/make-certificates.ts';
 import type { Job } from '../../api/index.ts';
 import { LABELS, simulationLabel } from '../names.ts';

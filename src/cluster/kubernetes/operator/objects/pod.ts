@@ -8,8 +8,8 @@ import type {
   V1VolumeMount,
 } from '@kubernetes/client-node';
 import { nodeOptions } from '../../../../simulation/estimate/index.ts';
-import { MODULE_FOLDER } from '../../../../simulation/plan/deployment.ts';
-import type { DeploymentSpec } from '../../../../simulation/plan/index.ts';
+import { MODULE_FOLDER } from '../../../../simulation/requests/deployment.ts';
+import type { DeploymentSpec } from '../../../../simulation/requests/index.ts';
 import type { Job, Json, Metadata } from '../../api/index.ts';
 import { findQueueName } from '../names.ts';
 import { type Blueprint, type Component, jobMetadata, podLabels } from './blueprint.ts';

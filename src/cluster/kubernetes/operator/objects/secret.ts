@@ -1,5 +1,5 @@
 import type { V1KeyToPath } from '@kubernetes/client-node';
-import type { Assignment } from '../../../../simulation/plan/index.ts';
+import type { Assignment } from '../../../../simulation/manifests/index.ts';
 import type { Certificates, Role } from '../../../tls/credentials.ts';
 import type { NetworkPolicy, Secret } from '../../api/index.ts';
 import {

@@ -5,7 +5,7 @@ import type {
   Compared,
   QuestionChoice,
 } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { connectionNote } from '../../../../../../simulation/plan/graphs/connection.ts';
+import { connectionNote } from '../../../../../../simulation/networks/connection.ts';
 import { AnswerLine } from '../../../answer/answer.tsx';
 import { DotChart } from '../../../answer/dot-chart.tsx';
 import { listDotRows } from '../../../answer/dot-rows.ts';

@@ -1,0 +1,182 @@
+/**
+ * Recognizes simulations that an earlier version of Gossip started for the same command, by reconstructing that
+ * version's rules and defaults.
+ */
+
+import { microseconds } from '../../base/schema/units.ts';
+import type { SimulationSpec } from '../../model/settings.ts';
+import { hasWindow } from '../../model/time/settings.ts';
+import type { SimulationPlan } from '../plan/plan.ts';
+import { CORRECTIONS, currentRules, hasUplinks, withStoredParameters } from '../plan/rules.ts';
+import { simulationId } from '../plan/simulation-id.ts';
+import { simulationFolder } from '../storage/layout.ts';
+import { type Manifest, rulesOf, timedKindOf } from './manifest.ts';
+
+/**
+ * The default workload of earlier versions, which did not take faults into account. It published `FORMER_ITEMS` items,
+ * and the run then continued for another `FORMER_TAIL` microseconds.
+ */
+const FORMER_ITEMS = 20;
+const FORMER_TAIL = 10e6;
+/** The former default stream timeout of gossipsub and flood. */
+const FORMER_STREAM_TIMEOUT = '10s';
+
+/** Which settings a command left at their defaults. */
+export interface Defaulted {
+  readonly items: boolean;
+  readonly duration: boolean;
+  readonly streams: boolean;
+  readonly streamTimeout: boolean;
+  /**
+   * Whether the command lists a membership protocol. For such a command, earlier versions applied the membership
+   * protocol's run duration to every listed protocol that publishes items.
+   */
+  readonly hasMembership: boolean;
+}
+
+type DefaultedStreams = Pick<Defaulted, 'streams' | 'streamTimeout'>;
+
+/**
+ * Adjusts a plan to the rules and defaults that a manifest recorded. Returns null if the manifest belongs to a
+ * different simulation.
+ */
+export function findEarlierPlan(
+  plan: SimulationPlan,
+  manifest: Manifest,
+  defaulted: Defaulted,
+): SimulationPlan | null {
+  const rules = rulesOf(manifest);
+  // Versions that did not record a custom file's imports did not include them in the id either.
+  const earlier = {
+    ...plan,
+    rules,
+    executions: withStoredParameters(plan, manifest.executions),
+    algorithm: { ...plan.algorithm, imports: manifest.strategy?.imports && plan.algorithm.imports },
+    protocol: { ...plan.protocol, imports: manifest.protocol?.imports && plan.protocol.imports },
+  };
+  const spec = {
+    ...withFormerStreams(plan.spec, manifest.spec, defaulted),
+    ...formerWorkload(plan, manifest.spec, defaulted),
+  };
+  const id = simulationId(spec, earlier.executions, earlier, plan.graphs);
+  if (id !== manifest.id || rules > plan.rules) return null;
+  return {
+    ...earlier,
+    spec,
+    id,
+    folder: simulationFolder(plan.name, id),
+    timedKind: timedKindOf(manifest),
+  };
+}
+
+/** Returns the plan that a version of Gossip would have made whose latest revision of the rules was `latestRules`. */
+export function planWithRules(plan: SimulationPlan, latestRules: number): SimulationPlan {
+  const rules = currentRules(plan, latestRules);
+  if (rules >= plan.rules) return plan;
+  const { addedOutcomes: _, ...timedKind } = plan.timedKind!;
+  const id = simulationId(plan.spec, plan.executions, { ...plan, rules }, plan.graphs);
+  return { ...plan, rules, timedKind, id, folder: simulationFolder(plan.name, id) };
+}
+
+/**
+ * Returns the plan that a version of Gossip without congestion windows would have made for the same command. Unlike
+ * `findEarlierPlan`, it needs no manifest. When an interrupted command is resumed, the simulations that never started
+ * can therefore match those that did.
+ *
+ * @param given the spec before planning
+ * @param latestRules the latest revision of the simulation rules that the earlier version supported
+ */
+export function planWithoutWindow(
+  current: SimulationPlan,
+  given: SimulationSpec,
+  latestRules: number,
+): SimulationPlan {
+  if (current.timedKind === undefined || hasWindow(given.streams)) return current;
+  // Congestion windows came before revision 3.
+  const plan = planWithRules(current, Math.min(latestRules, CORRECTIONS.tails.revision - 1));
+  const { rules } = plan;
+  const { hasBacklog, hasUpdates, ...kind } = plan.timedKind!;
+  const isBuiltIn = plan.protocol.sha256 === null;
+  const { dropped_frames: _, ...counters } = kind.counters;
+  const spec = withFormerStreams(
+    plan.spec,
+    { streamTimeout: FORMER_STREAM_TIMEOUT },
+    defaultedStreams(plan, given),
+  );
+  const executions = isBuiltIn ? withStoredParameters(plan, []) : plan.executions;
+  const id = simulationId(spec, executions, plan, plan.graphs);
+  const timedKind = {
+    ...kind,
+    ...(isBuiltIn && { counters }),
+    ...(rules > 1 && hasBacklog && hasUplinks(spec) && { hasBacklog }),
+    ...(rules > 1 && hasUpdates && { hasUpdates }),
+  };
+  return {
+    ...plan,
+    spec,
+    executions,
+    timedKind,
+    id,
+    folder: simulationFolder(plan.name, id),
+  };
+}
+
+/**
+ * Returns whether a spec relies on the defaults of `streams` and `streamTimeout`. Both defaults have changed between
+ * versions.
+ */
+export function defaultedStreams(
+  { timedKind }: SimulationPlan,
+  given: SimulationSpec,
+): DefaultedStreams {
+  return {
+    streams: given.streams === undefined,
+    streamTimeout:
+      given.streamTimeout === undefined && timedKind?.isBroadcast === true && !timedKind.views,
+  };
+}
+
+/**
+ * Restores the former defaults of the stream settings, if the spec `stored` was written by a version that did not model
+ * congestion windows. Such a spec is recognized by its `streams` field, which those versions only recorded if its value
+ * was `reliable`.
+ */
+function withFormerStreams(
+  spec: SimulationSpec,
+  stored: Partial<SimulationSpec>,
+  defaulted: DefaultedStreams,
+): SimulationSpec {
+  if (stored.streams !== undefined && stored.streams !== 'reliable') return spec;
+  const former = { ...spec };
+  if (defaulted.streams || spec.streams === 'retransmitted') delete former.streams;
+  if (defaulted.streamTimeout && stored.streamTimeout === FORMER_STREAM_TIMEOUT)
+    former.streamTimeout = FORMER_STREAM_TIMEOUT;
+  return former;
+}
+
+/**
+ * Returns the `items`, `itemInterval` and `duration` to take over from a stored spec. A value is only included if the
+ * command left that setting at its default, and the stored value matches what an earlier version would have used as the
+ * default.
+ */
+function formerWorkload(
+  { spec, protocol }: SimulationPlan,
+  { items, itemInterval, duration }: SimulationSpec,
+  defaulted: Defaulted,
+): Partial<SimulationSpec> {
+  if (!items || itemInterval === undefined || duration === undefined) return {};
+  const [interval, length] = [microseconds(itemInterval), microseconds(duration)];
+  // Earlier versions published items with a custom membership protocol even if that protocol's default number of items
+  // was 0.
+  const hadItems = spec.items !== 0 || protocol.sha256 !== null;
+  const isFormerCount =
+    items === Math.min(FORMER_ITEMS, Math.max(1, Math.floor(length / interval)));
+  const tail = length - items * interval;
+  const isFormerLength = tail === FORMER_TAIL || (defaulted.hasMembership && tail > FORMER_TAIL);
+  return {
+    ...(defaulted.items &&
+      hadItems &&
+      isFormerCount && { items, itemInterval: spec.itemInterval ?? '3s' }),
+    ...(defaulted.duration && isFormerLength && { duration }),
+  };
+}

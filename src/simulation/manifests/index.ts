@@ -1,0 +1,35 @@
+export { type Assignment, parseAssignment } from './assignment.ts';
+export {
+  claim,
+  isSameSimulation,
+  rejectNewerRules,
+  withStoredCutOffRule,
+} from './claim-manifest.ts';
+export {
+  alignPart,
+  computeBlockSize,
+  createManifest,
+  type HistoryKind,
+  type MeasuredGraph,
+  resolveHistory,
+  timestamp,
+} from './create-manifest.ts';
+export {
+  connectionOf,
+  describeOutdated,
+  endsCutOff,
+  MAX_MANIFEST_BYTES,
+  type Manifest,
+  parseManifest,
+  rulesOf,
+  runsPerBlockOf,
+  timedKindOf,
+} from './manifest.ts';
+export {
+  type CustomCode,
+  findBetweennessSample,
+  findMissingCode,
+  listCustomCode,
+  planFromManifest,
+  rejectUnavailableCode,
+} from './plan-from-manifest.ts';

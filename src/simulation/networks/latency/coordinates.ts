@@ -1,0 +1,137 @@
+/** Derives latencies from the geographic distances between nodes. */
+
+import { quoted } from '../../../base/errors/index.ts';
+import { isNumeric } from '../../../graph/formats/numeric-attributes.ts';
+import { MISSING } from '../../../graph/formats/tables/cells.ts';
+import { type Graph, type GraphSource, labelOf } from '../../../graph/index.ts';
+import {
+  attributeTexts,
+  findAttribute,
+  listAttributes,
+} from '../../../graph/node-data/attributes.ts';
+import type { Latency } from '../../../model/time/settings.ts';
+import { graphError } from '../../networks/graph-error.ts';
+import { FIELD } from './form.ts';
+
+/**
+ * The attribute names that real-world files use for coordinates, and each coordinate's limit in degrees. Plain x and y
+ * are not accepted, because they are usually layout positions.
+ */
+export const COORDINATES = [
+  { what: 'latitude', names: /^lat(itude)?$/i, max: 90 },
+  { what: 'longitude', names: /^(lon|long|lng|longitude)$/i, max: 180 },
+] as const;
+
+const RADIANS = Math.PI / 180;
+
+/**
+ * Returns a distance-based latency model with the coordinates of all nodes.
+ *
+ * @param hasRealEdges whether a node's location can be inferred from its neighbors; false for a random graph
+ * @throws GossipError `input` if a coordinate is invalid, or if a node has no coordinates and they cannot be inferred
+ * from its neighbors
+ */
+export function distanceLatency(
+  source: GraphSource,
+  hasRealEdges: boolean,
+  warnings: string[],
+): Latency {
+  const { graph, name } = source;
+  const [latitudes, longitudes] = COORDINATES.map((coordinate) => readDegrees(source, coordinate));
+  const unlocated = [...latitudes.keys()].filter((node) =>
+    Number.isNaN(latitudes[node] + longitudes[node]),
+  );
+  // A node with only one of its two coordinates indicates an error in the data.
+  const partlyLocated = unlocated.find(
+    (node) => !(Number.isNaN(latitudes[node]) && Number.isNaN(longitudes[node])),
+  );
+  if (hasRealEdges && partlyLocated === undefined)
+    placeByNeighbors(graph, latitudes, longitudes, unlocated);
+  const unplaced = partlyLocated ?? unlocated.find((node) => Number.isNaN(latitudes[node]));
+  if (unplaced !== undefined) {
+    const coordinate = COORDINATES[Number.isNaN(latitudes[unplaced]) ? 0 : 1];
+    const why =
+      hasRealEdges && partlyLocated === undefined
+        ? ', and is not connected to a node with coordinates'
+        : '';
+    throw createCoordinateError(source, coordinate, unplaced, `none${why}`);
+  }
+  if (unlocated.length > 0) {
+    const shown = unlocated.slice(0, 3).map((node) => quoted(labelOf(graph, node)));
+    warnings.push(
+      `${name}: ${unlocated.length} of its ${graph.nodeCount} nodes ${unlocated.length === 1 ? 'has' : 'have'} no coordinates, and ${unlocated.length === 1 ? 'is' : 'are'} placed at the geographic center of the neighboring nodes: ${shown.join(', ')}${unlocated.length > 3 ? ' …' : ''}`,
+    );
+  }
+  return { kind: 'distance', latitudes, longitudes };
+}
+
+type Coordinate = (typeof COORDINATES)[number];
+
+function createCoordinateError(
+  source: GraphSource,
+  { what, names, max }: Coordinate,
+  node: number,
+  has: string,
+): Error {
+  return graphError(
+    source.file,
+    `--latency distance needs the ${what} of each node, but node ${quoted(labelOf(source.graph, node))} of the graph ${source.name} has ${has}: set its attribute ${findAttribute(source, names)} to a number of degrees from -${max} to ${max}`,
+    FIELD,
+  );
+}
+
+/** Returns the given coordinate of each node, or NaN where it is missing. */
+function readDegrees(source: GraphSource, coordinate: Coordinate): Float64Array {
+  const name = findAttribute(source, coordinate.names);
+  if (name === undefined) {
+    throw graphError(
+      source.file,
+      `--latency distance needs the ${coordinate.what} of each node, but ${listAttributes(source, true)}: give the nodes the attributes "latitude" and "longitude" in degrees, or use another value for --latency`,
+      FIELD,
+    );
+  }
+  const texts = attributeTexts(source, name) ?? new Array<string>(source.graph.nodeCount).fill('');
+  return Float64Array.from(texts, (text, node) => {
+    if (text === '' || MISSING.includes(text)) return Number.NaN;
+    if (isNumeric(text) && Math.abs(Number(text)) <= coordinate.max) return Number(text);
+    throw createCoordinateError(source, coordinate, node, isNumeric(text) ? text : quoted(text));
+  });
+}
+
+/**
+ * Places each node without coordinates at the spherical center of its already placed neighbors. Nodes are placed in
+ * breadth-first order, starting from the nodes that have coordinates.
+ *
+ * For example, a node whose only neighbors are two cities is placed on the great circle between those cities. The route
+ * via that node is then no longer than the direct route.
+ */
+function placeByNeighbors(
+  { offsets, neighbors }: Graph,
+  latitudes: Float64Array,
+  longitudes: Float64Array,
+  unlocated: readonly number[],
+): void {
+  const neighborsOf = (node: number) => [...neighbors.subarray(offsets[node], offsets[node + 1])];
+  const isPlaced = (node: number) => !Number.isNaN(latitudes[node]);
+
+  function computeCenter(nodes: readonly number[]): number[] {
+    let [x, y, z] = [0, 0, 0];
+    for (const node of nodes) {
+      const [latitude, longitude] = [latitudes[node] * RADIANS, longitudes[node] * RADIANS];
+      x += Math.cos(latitude) * Math.cos(longitude);
+      y += Math.cos(latitude) * Math.sin(longitude);
+      z += Math.sin(latitude);
+    }
+    // Round to about 11 m, because trigonometric functions may differ in the last bit between runtimes.
+    return [Math.atan2(z, Math.hypot(x, y)), Math.atan2(y, x)].map(
+      (angle) => Math.round((angle / RADIANS) * 1e4) / 1e4,
+    );
+  }
+
+  let wave = unlocated.filter((node) => neighborsOf(node).some(isPlaced));
+  while (wave.length > 0) {
+    const centers = wave.map((node) => computeCenter(neighborsOf(node).filter(isPlaced)));
+    for (const [at, node] of wave.entries()) [latitudes[node], longitudes[node]] = centers[at];
+    wave = [...new Set(wave.flatMap(neighborsOf))].filter((node) => !isPlaced(node));
+  }
+}

@@ -1,0 +1,244 @@
+/**
+ * Reads latencies from a numeric edge attribute. The values are stored with the graph exactly as its file has them. The
+ * spec records their unit, and whether they are round-trip times.
+ */
+
+import { inputError, quoted, shellWord } from '../../../base/errors/index.ts';
+import {
+  findLatencyNames,
+  isOtherMeasure,
+  roundTripMentions,
+  unitInName,
+  unitsInText,
+} from '../../../graph/formats/latency-names.ts';
+import type { GraphSource } from '../../../graph/index.ts';
+import { LATENCY_PREFIX, latenciesByEntry } from '../../../graph/listed-edges.ts';
+import type { SimulationSpec } from '../../../model/settings.ts';
+import { MAX_LATENCY_MS } from '../../../model/time/regions.ts';
+import type { Latency } from '../../../model/time/settings.ts';
+import { edgeText } from '../../networks/edge-attributes.ts';
+import { graphError } from '../../networks/graph-error.ts';
+import { FIELD, parseForm } from './form.ts';
+import {
+  delayRange,
+  describeMeaning,
+  findMeaning,
+  type LatencyMeaning,
+  type LatencyReading,
+  oneWayFactor,
+  warnIfLikelyRoundTrip,
+} from './meaning.ts';
+
+/**
+ * The edge attributes that may hold latencies, in order of preference. The other names are only used if a file has no
+ * `weight` attribute. `column3` is included because the third column of an edge list is not always read as the weight.
+ */
+const WEIGHTS = ['weight', 'latency', 'delay', 'ms', 'column3'];
+
+/** Returns the names of a graph's numeric edge attributes, as they appear in its file. */
+function listNumericAttributes({ listedEdges }: GraphSource): string[] {
+  const names = Array.from(listedEdges?.attributes.keys() ?? [], (name) =>
+    name.startsWith(LATENCY_PREFIX) ? name.slice(LATENCY_PREFIX.length) : name,
+  );
+  return [...new Set(names)];
+}
+
+const flagFor = (name: string): string => `--latency ${shellWord(`edges:${name}`)}`;
+
+/**
+ * Returns the name of the edge attribute that holds the latencies.
+ *
+ * @throws GossipError `input` if several attributes are candidates
+ */
+export function findEdgeAttribute(spec: SimulationSpec, source: GraphSource): string {
+  const names = listNumericAttributes(source);
+  const named = parseForm(spec).argument ?? WEIGHTS.find((name) => names.includes(name));
+  const found = named === undefined ? findLatencyNames(names) : [named];
+  if (found.length < 2) return found[0] ?? WEIGHTS[0];
+  throw graphError(
+    source.file,
+    `the edge latencies could be in any of the attributes ${found.map(quoted).join(', ')}: specify which one, as in ${flagFor(found[0])}`,
+    FIELD,
+  );
+}
+
+/**
+ * Returns the name that an edge attribute has in the file. For example, `--weight rtt_ms` copies the attribute `rtt_ms`
+ * to `weight`.
+ */
+function findOriginalName({ listedEdges }: GraphSource, name: string): string {
+  const weights = listedEdges?.attributes.get('weight');
+  if (name !== 'weight' || weights === undefined) return name;
+  const copies = [...listedEdges!.attributes].filter(([, values]) =>
+    values.every((value, edge) => Object.is(value, weights[edge])),
+  );
+  return findLatencyNames(copies.map(([other]) => other))[0] ?? name;
+}
+
+/**
+ * Returns the spec with `roundTrip` and `latencyUnit` set to describe the edge latencies. A field that has its default
+ * (one-way, or milliseconds) is left unset, unless the user specified it explicitly.
+ *
+ * @throws GossipError `input` if the unit or the round-trip setting is ambiguous, or differs between the graphs
+ */
+export function withEdgeMeaning(
+  spec: SimulationSpec,
+  { latencyColumn, ...given }: LatencyReading,
+  graphs: readonly GraphSource[],
+  warnings: string[],
+): SimulationSpec {
+  const named = latencyColumn === undefined ? spec : { ...spec, latency: `edges:${latencyColumn}` };
+  const all = graphs.map((source) => {
+    const { roundTrip, latencyUnit } = findEdgeMeaning(named, source, given, warnings);
+    return {
+      roundTrip: given.roundTrip ?? (roundTrip || undefined),
+      latencyUnit: latencyUnit === 'ms' && given.latencyUnit !== 'ms' ? undefined : latencyUnit,
+    };
+  });
+  const other = all.findIndex((meaning) => JSON.stringify(meaning) !== JSON.stringify(all[0]));
+  if (other < 0) return { ...named, ...(all[0] ?? given) };
+  throw inputError(
+    `the latencies of the graphs ${graphs[0].name} and ${graphs[other].name} differ in their unit or in whether they are round trips: simulate each graph separately`,
+    FIELD,
+  );
+}
+
+/**
+ * Returns the unit of a graph's edge latencies, and whether they are round-trip times. A unit that is written with the
+ * value itself, as in "30 ms", overrides every other setting.
+ */
+function findEdgeMeaning(
+  spec: SimulationSpec,
+  source: GraphSource,
+  given: LatencyMeaning,
+  warnings: string[],
+): LatencyMeaning {
+  const { file, title } = source;
+  const attribute = findEdgeAttribute(spec, source);
+  const name = findOriginalName(source, attribute);
+  const cells = source.cellUnits?.get(attribute);
+  const latencyUnit = cells?.hasPlainNumbers === false ? cells.unit : given.latencyUnit;
+  if (given.latencyUnit !== undefined && given.latencyUnit !== latencyUnit)
+    warnings.push(
+      `${file}: --latency-unit has no effect: every value of ${quoted(name)} is written with its own unit`,
+    );
+  const warn = (text: string) => warnings.push(text);
+  const meaning = findMeaning({ file, name, title }, { ...given, latencyUnit }, warn);
+  if (cells === undefined || cells.unit === (meaning.latencyUnit ?? 'ms')) return meaning;
+  throw graphError(
+    file,
+    `some values of the edge attribute ${quoted(name)} have a unit, while others are plain numbers in ${meaning.latencyUnit ?? 'ms'}: write all values with a unit, or all without`,
+    FIELD,
+  );
+}
+
+/**
+ * Adapts a spec so that it gives the same latencies after its graph has been converted to a Graph resource. The
+ * resource keeps only the numeric edge values. It loses the file's title, the units in the file's cells, and the other
+ * attributes. The planner inferred `latencyUnit` and `roundTrip` from that information, so the spec must now state both
+ * settings.
+ *
+ * @param planned the spec that was planned from the original file
+ */
+export function withStatedMeaning(
+  spec: SimulationSpec,
+  planned: SimulationSpec,
+  source: GraphSource,
+): SimulationSpec {
+  if (parseForm(planned).kind !== 'edges') return spec;
+  const name = findEdgeAttribute(planned, source);
+  const ofResource = findMeaning({ file: source.file, name }, spec, () => {});
+  if (oneWayFactor(ofResource) === oneWayFactor(planned)) return spec;
+  return { ...spec, roundTrip: planned.roundTrip, latencyUnit: planned.latencyUnit };
+}
+
+/**
+ * Returns the latencies of a graph's edges, and a summary of how they were read.
+ *
+ * @throws GossipError `input` if an edge has no valid latency
+ */
+export function edgeLatency(
+  spec: SimulationSpec,
+  source: GraphSource,
+  warnings: string[],
+): { latency: Latency; summary: string } {
+  const { graph, file, listedEdges } = source;
+  const name = findEdgeAttribute(spec, source);
+  const needs = `the latency is read from the edge attribute ${quoted(name)}`;
+  const found = listedEdges && latenciesByEntry(graph, listedEdges, name);
+  if (!found)
+    throw graphError(
+      file,
+      `${needs}, but the edges of the graph ${source.name} have ${suggestOtherAttributes(source)}`,
+      FIELD,
+    );
+  const { values, differing } = found;
+  const factor = oneWayFactor(spec);
+  const invalidIndex = values.findIndex(
+    (value) => !(value >= 0 && value * factor <= MAX_LATENCY_MS),
+  );
+  if (invalidIndex !== -1) {
+    const has = Number.isNaN(values[invalidIndex]) ? 'none' : values[invalidIndex];
+    throw graphError(
+      file,
+      `${needs}, but ${edgeText(source, invalidIndex)} has ${has}: on every line that lists this edge, give it a latency between 0 and one hour. If the values are not in ${spec.latencyUnit ?? 'ms'}, use --latency-unit`,
+      FIELD,
+    );
+  }
+  const delays = values.map((value) => Math.round(value * factor * 1000));
+  if (differing !== -1) {
+    warnings.push(
+      `${edgeText(source, differing)} is listed with different latencies; the smallest, ${delays[differing] / 1000} ms, is used in both directions`,
+    );
+  }
+  const original = findOriginalName(source, name);
+  warnings.push(...warnAboutUnusedAttributes(spec, source, original));
+  // The spec omits the defaults (one-way, milliseconds) even if the file states them. Check the file again, to tell
+  // whether the file stated these values or the planner only assumed them.
+  const { title = '', cellUnits } = source;
+  const isOneWay = [original, title].flatMap(roundTripMentions)[0] === false;
+  const unit = cellUnits?.get(name)?.unit ?? unitInName(original) ?? unitsInText(title)[0];
+  const meaning: LatencyMeaning = {
+    roundTrip: spec.roundTrip ?? (isOneWay ? false : undefined),
+    latencyUnit: spec.latencyUnit ?? (unit === 'ms' ? unit : undefined),
+  };
+  const range = delayRange(delays);
+  // Weights are not necessarily times, so large weights do not suggest that the values are round-trip times.
+  if (original !== 'weight') warnings.push(...warnIfLikelyRoundTrip(file, meaning, range));
+  const summary = `latencies from ${quoted(original)} of each edge, ${describeMeaning(meaning, range)}`;
+  return { latency: { kind: 'edges', delays }, summary };
+}
+
+/**
+ * Returns the end of the error message for a missing latency attribute. It lists the numeric attributes that the edges
+ * do have, and suggests a fix.
+ */
+function suggestOtherAttributes(source: GraphSource): string {
+  const names = listNumericAttributes(source);
+  const [likely] = [...findLatencyNames(names), ...names.filter((name) => !isOtherMeasure(name))];
+  const has =
+    names.length === 0
+      ? 'no numeric attributes'
+      : `only ${names.slice(0, 10).map(quoted).join(', ')}`;
+  return likely === undefined
+    ? `${has}: add latencies to the graph file, or use another latency setting, such as 10ms..150ms`
+    : `${has}: if ${quoted(likely)} is the latency, use ${flagFor(likely)}`;
+}
+
+/** Returns warnings about unused edge attributes that users may expect to have an effect. */
+function warnAboutUnusedAttributes(
+  spec: SimulationSpec,
+  source: GraphSource,
+  used: string,
+): string[] {
+  const isChosen = parseForm(spec).argument !== undefined;
+  const [alternative] =
+    used === 'weight' && !isChosen ? findLatencyNames(listNumericAttributes(source)) : [];
+  const hasLoss = source.listedEdges!.attributes.get('packet_loss')?.some((loss) => loss > 0);
+  return [
+    alternative !== undefined &&
+      `${source.name}: the edge weights are used as latencies, although the edges also have ${quoted(alternative)}; to use that attribute, pass ${flagFor(alternative)}`,
+    hasLoss &&
+      `${source.name}: the edge attribute packet_loss is not used; --loss sets one loss rate for all links`,
+  ].filter((warning) => typeof warning === 'string');
+}

@@ -1,0 +1,18 @@
+export type { DeploymentSpec } from './deployment.ts';
+export { isYaml, unusedReading } from './read-file.ts';
+export {
+  findFiles,
+  type NamedBytes,
+  openInMemory,
+  parseResources,
+  type Resources,
+  readDocuments,
+  readResources,
+  rejectDuplicateNames,
+} from './resources.ts';
+export {
+  MAXIMUM_SEED,
+  plainSimulation,
+  type SimulationSource,
+} from './simulation.ts';
+export { simulationResource, splitResourceSpec } from './simulation-resource.ts';
