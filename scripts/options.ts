@@ -7,7 +7,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import * as z from 'zod';
 import { FIELDS } from '../src/apps/library/check-options.ts';
 import { defaultValues } from '../src/model/setting-values.ts';
-import { formatSettingHelp, SETTINGS, unwrapSchema } from '../src/model/settings.ts';
+import { formatSettingHelp, SETTINGS, settingsWhere, unwrapSchema } from '../src/model/settings.ts';
 import { LISTABLE_SETTINGS } from '../src/simulation/plan/combinations.ts';
 
 type Schema = z.core.JSONSchema.JSONSchema;
@@ -52,6 +52,12 @@ ${LISTABLE_SETTINGS.map((name) => `  | '${name}'`).join('\n')};
   'model/setting-defaults.gen.ts': `/** The defaults of settings as texts, by the names of their columns. */
 export const SETTING_DEFAULTS: Readonly<Record<string, string>> = {
 ${defaults.join('')}};
+
+/** Whether each setting of a Simulation has a flag. */
+export const HAS_FLAG: Readonly<Record<string, boolean>> = {
+${settingsWhere(() => true)
+  .map(([name, { flag }]) => `  ${name}: ${flag !== null},\n`)
+  .join('')}};
 `,
 };
 

@@ -1,6 +1,7 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { type Message, render, spellOption } from '../src/base/errors/index.ts';
 import { onProcesses } from '../src/cluster/processes/on-processes.ts';
 import { startProcesses } from '../src/cluster/processes/processes.ts';
 import { createMeasurer, runSimulations } from '../src/simulation/index.ts';
@@ -19,7 +20,7 @@ export async function playedFiles(
 ): Promise<Record<string, string>> {
   const folder = mkdtempSync(join(tmpdir(), 'gossip-traces-'));
   const { signal } = new AbortController();
-  const notice = (text: string) => console.log(`  ${text}`);
+  const notice = (text: Message) => console.log(`  ${render(text, spellOption)}`);
   try {
     await runSimulations(plans, {
       storage: createDirectoryStorage(folder),

@@ -1,3 +1,4 @@
+import type { Message } from '../base/errors/index.ts';
 import type { LatencyUnit } from './formats/latency-names.ts';
 import type { Reading } from './formats/reading.ts';
 import { type Graph, labelOf } from './graph.ts';
@@ -107,7 +108,7 @@ export interface GraphSource {
   /** The units of the edge attributes that the file writes as durations, such as "30 ms". */
   readonly cellUnits?: ReadonlyMap<string, CellUnit>;
   /** Warnings that the graph may differ from what the user intended, one sentence each. */
-  readonly warnings: readonly string[];
+  readonly warnings: readonly Message[];
 }
 
 /** Describes how the durations in an edge attribute were converted to numbers. */

@@ -1,3 +1,4 @@
+import type { Message } from '../../base/errors/index.ts';
 import { median } from '../../base/statistics/index.ts';
 import { listText } from '../answer/format.ts';
 import { measurementOf } from '../compare/late-runs.ts';
@@ -23,7 +24,7 @@ export function medianLatencies(runs: readonly Pick<LiveRun, 'hosts'>[]): number
  */
 export function latencyTable(
   samples: readonly LiveSample[],
-  notice: (text: string) => void,
+  notice: (text: Message) => void,
 ): string {
   const all = samples.flatMap((sample) => sample.runs.map((run) => ({ ...run, sample })));
   const groups = Map.groupBy(

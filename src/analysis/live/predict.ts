@@ -1,3 +1,4 @@
+import type { Message } from '../../base/errors/index.ts';
 import { type TracedHost, withMeasuredLatencies } from '../../engine/live/trace.ts';
 import {
   createInterruptibleSetup,
@@ -52,7 +53,7 @@ interface PredictOptions {
   /** The number of threads for computing betweenness. */
   readonly jobs: number;
   readonly signal?: AbortSignal;
-  readonly notice: (text: string) => void;
+  readonly notice: (text: Message) => void;
 }
 
 /**

@@ -1,3 +1,4 @@
+import type { Message } from '../../base/errors/index.ts';
 import type { Storage } from '../../simulation/storage/index.ts';
 import { type Comparison, parametersText } from '../compare/index.ts';
 import { readRecords } from '../results/index.ts';
@@ -17,7 +18,7 @@ import { type FoundSimulation, findFolders, measureStored } from './stored-measu
 export async function readFigureData(
   comparison: Comparison,
   storages: readonly Storage[],
-  notice: (text: string) => void,
+  notice: (text: Message) => void,
 ): Promise<FigureData> {
   const found = await findFolders(
     comparison.graphs.flatMap(({ rows }) => rows.map(({ folder }) => folder)),

@@ -1,6 +1,6 @@
 /** Finds the stored simulations of a comparison, and measures their graphs. */
 
-import { GossipError } from '../../base/errors/index.ts';
+import { GossipError, type Message } from '../../base/errors/index.ts';
 import {
   type GraphMeasures,
   MEASURES,
@@ -45,7 +45,7 @@ export async function measureStored(
   { storage, simulation: { folder, manifest } }: FoundSimulation,
   conditions: Sample['conditions'],
   names: readonly MeasureName[],
-  notice: (text: string) => void,
+  notice: (text: Message) => void,
 ): Promise<GraphMeasures['findings'] | null> {
   const index = manifest!.graphs.findIndex(
     (_, at) => readConditions(manifest!, at).sha256 === conditions.sha256,
@@ -77,7 +77,7 @@ export async function computeStoredMeasure(
   samples: readonly Sample[],
   name: string,
   storages: readonly Storage[],
-  notice: (text: string) => void,
+  notice: (text: Message) => void,
 ): Promise<Map<string | null, number | null> | undefined> {
   const measure = findMeasureByName(name);
   if (measure === undefined) return undefined;

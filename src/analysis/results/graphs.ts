@@ -1,6 +1,6 @@
 import { stat } from 'node:fs/promises';
 import { basename } from 'node:path';
-import { GossipError, inputError } from '../../base/errors/index.ts';
+import { GossipError, inputError, type Message } from '../../base/errors/index.ts';
 import { sourceHash } from '../../graph/content-hash.ts';
 import { pickReading, type Reading, readingFlags } from '../../graph/formats/index.ts';
 import { type GraphSource, useAttributes } from '../../graph/index.ts';
@@ -21,7 +21,7 @@ export interface GivenGraphs {
   readonly reading?: Reading;
   /** Receives the graphs that were read from files, as they were before any nodes were dropped or edges added. */
   readonly onRead?: (graphs: readonly GraphSource[]) => void;
-  readonly notice?: (text: string) => void;
+  readonly notice?: (text: Message) => void;
 }
 
 /**
@@ -51,7 +51,7 @@ export async function loadManifestGraphs(
       `${flags} only applies to graph files on the command line, and none was given: add the graph file, or omit the option, so that the graphs are read as recorded in the manifest`,
     );
   }
-  const warnings: string[] = [];
+  const warnings: Message[] = [];
   const search = createSearch(await findFiles(paths, warnings), manifest.spec, reading);
   const matches: (Match | null)[] = [];
   for (const wanted of manifest.graphs) matches.push(await search.find(wanted));

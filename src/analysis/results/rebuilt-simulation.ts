@@ -1,3 +1,4 @@
+import type { Message } from '../../base/errors/index.ts';
 import type { Strategies } from '../../model/strategies/index.ts';
 import { rejectTooLarge } from '../../simulation/estimate/threads.ts';
 import {
@@ -27,7 +28,7 @@ export interface RebuildOptions extends GivenGraphs {
   /** Number of threads for computing betweenness. */
   readonly jobs: number;
   readonly signal: AbortSignal;
-  readonly notice: (text: string) => void;
+  readonly notice: (text: Message) => void;
 }
 
 /** A stored simulation, ready to be run again. */

@@ -1,5 +1,5 @@
 import { setImmediate } from 'node:timers/promises';
-import { GossipError } from '../../base/errors/index.ts';
+import { GossipError, type Message } from '../../base/errors/index.ts';
 import { VERSION } from '../../base/runtime/index.ts';
 import {
   type CompletedRun,
@@ -146,7 +146,7 @@ interface Comparison {
   readonly plan: SimulationPlan;
   readonly manifest: Manifest;
   readonly signal: AbortSignal;
-  readonly notice: (text: string) => void;
+  readonly notice: (text: Message) => void;
 }
 
 /** Creates the comparison function for runs that are each stored in their own objects, not in blocks. */

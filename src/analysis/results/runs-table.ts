@@ -1,4 +1,4 @@
-import { inputError } from '../../base/errors/index.ts';
+import { inputError, type Message } from '../../base/errors/index.ts';
 import { type Measures, measureBy } from '../../graph/measures/index.ts';
 import {
   type Column,
@@ -136,7 +136,7 @@ export function withMeasures(
   storage: Storage,
   simulations: readonly StoredSimulation[],
   measures: Measures,
-  { jobs, notice }: { readonly jobs: number; readonly notice: (text: string) => void },
+  { jobs, notice }: { readonly jobs: number; readonly notice: (text: Message) => void },
 ): RunsTable {
   const names = Object.keys(measures);
   const existing = [...RUN_COLUMNS, ...table.columns.map(({ name }) => name)];

@@ -69,7 +69,10 @@ async function run(args: readonly string[], atTerminal: boolean): Promise<Said> 
   process.stderr.write = keep('stderr', '');
   try {
     const code = await main(args);
-    return { code, stdout: said.stdout.join(''), stderr: said.stderr.join('') };
+    const [stdout, stderr] = [said.stdout.join(''), said.stderr.join('')];
+    if (/\[object Object]|"parts":/.test(stdout + stderr))
+      throw new Error(`a message was printed without being rendered: ${stdout}${stderr}`);
+    return { code, stdout, stderr };
   } finally {
     Object.assign(console, { log, error });
     process.stdout.write = write.stdout;

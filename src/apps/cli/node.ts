@@ -1,10 +1,11 @@
 import { type Command, InvalidArgumentError } from 'commander';
-import { inputError } from '../../base/errors/index.ts';
+import { inputError, render } from '../../base/errors/index.ts';
 import { VERSION } from '../../base/runtime/index.ts';
 import { serveHost } from '../../cluster/host/server/serve-host.ts';
 import { jsonLog } from '../../cluster/http/index.ts';
 import { isLoopback, isOrigin } from '../../cluster/transport/address.ts';
 import type { NodeCode } from '../../model/setup.ts';
+import { spellFlag } from '../../simulation/requests/to-flags.ts';
 import {
   type CodeFlags,
   codeArguments,
@@ -140,7 +141,9 @@ async function host(flags: NodeFlags) {
       `everyone who can reach ${host} could control this host: require authentication with GOSSIP_TOKEN or with TLS (--tls-cert, --tls-key and --tls-ca), or allow open access with --no-token`,
     );
   }
-  guardToken({ token, addresses: [{ host }], credentials }, flags, jsonLog);
+  guardToken({ token, addresses: [{ host }], credentials }, flags, (text) =>
+    jsonLog(render(text, spellFlag)),
+  );
   const served = await serveHost({
     port: port ?? HOST_PORT,
     peerPort: peerPort ?? HOST_PEER_PORT,

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { hostname } from 'node:os';
 import { Command } from 'commander';
-import { inputError } from '../../base/errors/index.ts';
+import { inputError, render } from '../../base/errors/index.ts';
 import { jsonLog } from '../../cluster/http/index.ts';
 import { connectKubernetes, openCluster } from '../../cluster/kubernetes/api/index.ts';
 import { runOperator } from '../../cluster/kubernetes/operator/index.ts';
@@ -10,6 +10,7 @@ import type {
   OperatorSettings,
 } from '../../cluster/kubernetes/operator/settings.ts';
 import { tracingEnvironment } from '../../cluster/telemetry/tracing.ts';
+import { spellFlag } from '../../simulation/requests/to-flags.ts';
 import { parseS3Address } from '../../simulation/storage/index.ts';
 import { integerFlag, listFlag } from './flags/flags.ts';
 import { withInterruption } from './terminal/interruption.ts';
@@ -96,7 +97,7 @@ async function operate(flags: OperatorFlags, signal: AbortSignal): Promise<numbe
       settings: { ...settings, environment: tracingEnvironment() },
       port,
       identity: `${process.env.POD_NAME || hostname()}-${randomUUID().slice(0, 8)}`,
-      notice: jsonLog,
+      notice: (text, fields) => jsonLog(render(text, spellFlag), fields),
       signal,
     });
     // `runOperator` returns when a signal stops it. Pods that are already running keep running, and the next operator

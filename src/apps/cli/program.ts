@@ -1,5 +1,5 @@
 import { type Command, CommanderError } from 'commander';
-import { GossipError, MAX_ERRORS } from '../../base/errors/index.ts';
+import { GossipError, MAX_ERRORS, withPlace } from '../../base/errors/index.ts';
 import { VERSION } from '../../base/runtime/index.ts';
 import { addFlagValidation } from './flags/validate-flags.ts';
 import { DocumentedCommand } from './help/command.ts';
@@ -50,7 +50,7 @@ export async function runProgram(
     if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : BAD_INPUT;
     if (error instanceof GossipError) {
       const errors = [error, ...error.others];
-      for (const { message } of errors.slice(0, MAX_ERRORS)) notice(message);
+      for (const problem of errors.slice(0, MAX_ERRORS)) notice(withPlace(problem));
       if (errors.length > MAX_ERRORS) notice(`only the first ${MAX_ERRORS} problems are shown`);
       return error.code === 'input' ? BAD_INPUT : FAILED;
     }

@@ -1,4 +1,4 @@
-import { GossipError } from '../../base/errors/index.ts';
+import { GossipError, type Message } from '../../base/errors/index.ts';
 import { retry } from '../../base/runtime/index.ts';
 import type { StorageProblem } from '../../cluster/index.ts';
 import { getRetryDelay, openStorage, type Storage } from '../../simulation/storage/index.ts';
@@ -21,7 +21,7 @@ export async function openWithRetries(
     onTrouble = () => {},
     signal,
   }: {
-    readonly notice: (text: string) => void;
+    readonly notice: (text: Message) => void;
     readonly onTrouble?: (problem: StorageProblem | undefined) => void;
     readonly signal: AbortSignal;
   },

@@ -1,6 +1,6 @@
 import { availableParallelism } from 'node:os';
 import type { Command } from 'commander';
-import { inputError } from '../../base/errors/index.ts';
+import { inputError, type Message } from '../../base/errors/index.ts';
 import type { ProcessSettings } from '../../cluster/index.ts';
 import { MAX_LIVE_HOSTS } from '../../model/time/settings.ts';
 import type { SimulationPlan } from '../../simulation/plan/index.ts';
@@ -146,7 +146,7 @@ export function whereOptions(command: Command): Command {
 export function resolveProcessSettings(
   plans: readonly SimulationPlan[],
   flags: WhereFlags & Pick<RunFlags, 'live'>,
-  notice: (text: string) => void,
+  notice: (text: Message) => void,
 ): ProcessSettings | null {
   const { on, nodesPerHost, processes, runsAtOnce, retries } = flags;
   const live = plans.find(({ spec }) => spec.live);

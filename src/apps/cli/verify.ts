@@ -8,7 +8,7 @@ import {
   repeatRuns,
   type StoredRun,
 } from '../../analysis/results/index.ts';
-import { formatCount, inputError, visibleLine } from '../../base/errors/index.ts';
+import { formatCount, inputError, visibleLine, withoutRepeats } from '../../base/errors/index.ts';
 import { deriveKey, seedWords, sequence } from '../../base/random/index.ts';
 import { pickReading, type Reading } from '../../graph/formats/index.ts';
 import type { GraphSource } from '../../graph/index.ts';
@@ -99,16 +99,14 @@ async function verify(
   }
   let [equal, index] = [0, 0];
   // Print each message only once, since many simulations may share a graph.
-  const printed = new Set<string>();
-  const isNew = (line: string) => printed.size < printed.add(line).size;
+  const printLine = withoutRepeats((line) => printRead([line]));
   const options = {
     reading: pickReading(flags),
-    onRead: (graphs: readonly GraphSource[]) =>
-      printRead(summarizeReadGraphs(graphs).filter(isNew)),
+    onRead: (graphs: readonly GraphSource[]) => summarizeReadGraphs(graphs).forEach(printLine),
     paths,
     signal,
     jobs: flags.jobs,
-    notice: (text: string) => void (isNew(text) && notice(text)),
+    notice: withoutRepeats(notice),
     strategies: openCustomCode(flags),
   };
   for await (const difference of repeatRuns(place.storage, sample.items, options)) {

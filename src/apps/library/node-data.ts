@@ -1,4 +1,4 @@
-import { excerpt, inputError } from '../../base/errors/index.ts';
+import { excerpt, inputError, type Message } from '../../base/errors/index.ts';
 import { isObject } from '../../base/schema/record.ts';
 import type { GraphSource } from '../../graph/index.ts';
 import {
@@ -26,7 +26,7 @@ export function withNodeData(
   }: Pick<SimulateOptions, 'communities' | 'values' | 'start'>,
 ) {
   let source = graph;
-  const notices: string[] = [];
+  const notices: Message[] = [];
   const implied: { communities?: 'planted'; start?: 'values' } = {};
 
   function add(option: 'communities' | 'values', found: CompletedGraph | null): void {

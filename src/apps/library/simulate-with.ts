@@ -1,6 +1,12 @@
 import { defaultStatistic } from '../../analysis/compare/statistic.ts';
 import { findObjection } from '../../analysis/compare/support/support.ts';
-import { inputError } from '../../base/errors/index.ts';
+import {
+  distinctMessages,
+  inputError,
+  type Message,
+  render,
+  spellOption,
+} from '../../base/errors/index.ts';
 import { sequence } from '../../base/random/index.ts';
 import { toRecord } from '../../base/schema/record.ts';
 import { createHost } from '../../engine/index.ts';
@@ -138,10 +144,10 @@ export async function runPlanning(
   }
   rejectTooLarge(plans);
   const planWarnings = plans.flatMap((plan) => plan.warnings);
-  const warnings = new Set([...notices, ...planning.warnings, ...planWarnings]);
+  const warnings = [...notices, ...planning.warnings, ...planWarnings];
   const rows: Row[] = [];
   const rounds: (readonly Float64Array[])[] = [];
-  const notice = (text: string) => void warnings.add(text);
+  const notice = (text: Message) => void warnings.push(text);
   const measurer = createMeasurer(options, notice);
   function onRun(row: Row, values: readonly Float64Array[]) {
     rows.push(row);
@@ -171,7 +177,7 @@ export async function runPlanning(
   const simulation = {
     rows: rows.map(omitUnknownDuplicates),
     read: summarizeReadGraphs(graphs, plans).join(''),
-    warnings: [...warnings],
+    warnings: distinctMessages(warnings).map((text) => render(text, spellOption)),
     played: completed,
   };
   if (!keepRounds) return simulation;
@@ -225,7 +231,7 @@ function toOverrides(options: TimedOptions, algorithms: readonly string[]): Over
 interface RunPlanSettings extends Pick<SimulateOptions, 'sample' | 'signal'> {
   readonly measurer: Measurer;
   /** Called with each warning. */
-  readonly notice: (text: string) => void;
+  readonly notice: (text: Message) => void;
   /**
    * Called before the runs of each combination of parameters, with the host configuration and round limit of those
    * runs.
@@ -243,7 +249,7 @@ interface RunPlanSettings extends Pick<SimulateOptions, 'sample' | 'signal'> {
 function warnAboutProblems(
   plan: SimulationPlan,
   rows: readonly Row[],
-  notice: (text: string) => void,
+  notice: (text: Message) => void,
 ): void {
   const settings = settingValues(plan.spec);
   const conditions = { nodes: plan.graphs[0].source.graph.nodeCount };
@@ -306,7 +312,7 @@ async function runPlan(plan: SimulationPlan, settings: RunPlanSettings): Promise
 /** Creates a measurer that computes graph measures on the current thread. It caches each measure by graph and seed. */
 function createMeasurer(
   { sample, signal }: Pick<SimulateOptions, 'sample' | 'signal'>,
-  notice: (text: string) => void,
+  notice: (text: Message) => void,
 ): Measurer {
   const known = new Map<string, unknown>();
   return {

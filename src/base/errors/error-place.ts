@@ -1,4 +1,4 @@
-import { GossipError, type Place } from './errors.ts';
+import { GossipError, type Place, withPlace } from './errors.ts';
 
 /**
  * Calls `make`, and attaches `place` to any GossipError that it throws.
@@ -16,6 +16,6 @@ export async function withErrorPlace<T>(
     if (!(error instanceof GossipError)) throw error;
     const field = fieldIn(error.field) ?? undefined;
     const reason = error.reason ?? undefined;
-    throw new GossipError(error.code, error.message, { place, reason, field, cause: error });
+    throw new GossipError(error.code, withPlace(error), { place, reason, field, cause: error });
   }
 }

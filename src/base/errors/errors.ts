@@ -1,4 +1,6 @@
+import { type Message, msg, partsOf, render, type Spelling } from './message.ts';
 import { visible } from './quote.ts';
+import { spellOption } from './spelling.ts';
 
 /**
  * The kind of an error. `input` means that the input is invalid (exit code 2). `failed` means that a run, or the
@@ -24,7 +26,10 @@ interface GossipErrorOptions extends ErrorOptions {
   readonly others?: readonly GossipError[];
 }
 
-/** An error that is meant to be shown to users. Its message states the problem, its location and how to fix it. */
+/**
+ * An error that is meant to be shown to users. Its message states the problem, its location and how to fix it, and
+ * spells settings as options of the library.
+ */
 export class GossipError extends Error {
   readonly code: ErrorCode;
   /**
@@ -35,36 +40,66 @@ export class GossipError extends Error {
   readonly place: Place | null;
   /** The message without the location prefix. */
   readonly words: string;
+  /** The same text with its settings as data, so that other interfaces can spell them differently. */
+  readonly text: Message;
   readonly field: string | null;
   readonly others: readonly GossipError[];
 
-  constructor(code: ErrorCode, words: string, options: GossipErrorOptions = {}) {
+  constructor(code: ErrorCode, text: Message, options: GossipErrorOptions = {}) {
     const { place: given, reason = null, field, others = [], ...plain } = options;
     const place = typeof given === 'string' ? { file: given } : (given ?? null);
     // Escape the message, because it may quote untrusted input and is shown in terminals, logs and web pages.
-    super(visible(place === null ? words : `${placeText(place)}: ${words}`), plain);
+    super(visible(render(withPlace({ place, text }), spellOption)), plain);
     this.name = 'GossipError';
     this.code = code;
     this.reason = reason;
     this.place = place;
-    this.words = visible(words);
+    this.words = visible(render(text, spellOption));
+    this.text = text;
     this.field = field ?? place?.field ?? null;
     this.others = others;
   }
 }
 
 /** Creates an error for invalid input, such as a file, a field or a flag. */
-export function inputError(words: string, options?: GossipErrorOptions): GossipError {
-  return new GossipError('input', words, options);
+export function inputError(text: Message, options?: GossipErrorOptions): GossipError {
+  return new GossipError('input', text, options);
+}
+
+/** Returns an error's `message` with its settings as data, to show it or to quote it in another message. */
+export function withPlace(error: Pick<GossipError, 'place' | 'text'>): Message {
+  const place = placeText(shownPlace(error) ?? '');
+  return place === '' ? error.text : msg`${place}: ${error.text}`;
+}
+
+/** Leaves out the field if the text starts with it, so that a message does not name it twice. */
+function shownPlace({ place, text }: Pick<GossipError, 'place' | 'text'>): Place | null {
+  const [first] = partsOf(text);
+  const path = place?.field?.replace(/^spec\./, '');
+  return place && typeof first === 'object' && first.setting === path
+    ? { ...place, field: undefined }
+    : place;
+}
+
+/** Returns a copy of an error and its `others` in which the settings are spelled for one interface. */
+export function spellError(error: GossipError, spell: Spelling): GossipError {
+  return copyError(error, {
+    text: render(error.text, spell),
+    place: shownPlace(error),
+    others: error.others.map((other) => spellError(other, spell)),
+  });
 }
 
 /** Maximum number of errors to report for one input. */
 export const MAX_ERRORS = 20;
 
-/** Returns a copy of an error with `others` replaced. */
-function withOthers(error: GossipError, others: readonly GossipError[]): GossipError {
-  const { code, words, place, field, reason } = error;
-  return new GossipError(code, words, {
+/** Returns a copy of an error with some of its fields replaced. */
+export function copyError(
+  error: GossipError,
+  changes: Partial<Pick<GossipError, 'text' | 'place' | 'field' | 'others'>>,
+): GossipError {
+  const { code, text, place, field, reason, others } = { ...error, ...changes };
+  return new GossipError(code, text, {
     place: place ?? undefined,
     field: field ?? undefined,
     reason: reason ?? undefined,
@@ -85,7 +120,7 @@ export async function collectErrors<T>(
     return await make();
   } catch (error) {
     if (!(error instanceof GossipError)) throw error;
-    errors.push(withOthers(error, []), ...error.others);
+    errors.push(copyError(error, { others: [] }), ...error.others);
     return undefined;
   }
 }
@@ -96,7 +131,7 @@ export async function collectErrors<T>(
  */
 export function joinErrors(errors: readonly GossipError[]): GossipError {
   const [first, ...others] = new Map(errors.map((error) => [error.message, error])).values();
-  return withOthers(first, others);
+  return copyError(first, { others });
 }
 
 /** A location in the input. */

@@ -2,6 +2,7 @@ export { formatCount } from './count.ts';
 export { withErrorPlace } from './error-place.ts';
 export {
   collectErrors,
+  copyError,
   type ErrorCode,
   GossipError,
   inputError,
@@ -9,7 +10,22 @@ export {
   MAX_ERRORS,
   type Place,
   placeText,
+  spellError,
+  withPlace,
 } from './errors.ts';
+export {
+  distinctMessages,
+  joinMessages,
+  type Message,
+  messageKey,
+  msg,
+  partsOf,
+  render,
+  type Settings,
+  type Spelling,
+  setting,
+  withoutRepeats,
+} from './message.ts';
 export { nearest } from './nearest.ts';
 export {
   excerpt,
@@ -21,3 +37,4 @@ export {
   visible,
   visibleLine,
 } from './quote.ts';
+export { spellOption, spellResource, spellYaml } from './spelling.ts';

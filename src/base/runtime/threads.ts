@@ -1,12 +1,11 @@
 import { parentPort, Worker } from 'node:worker_threads';
-import { GossipError } from '../errors/index.ts';
+import { GossipError, type Message, msg, setting, withPlace } from '../errors/index.ts';
 import { HEAP_VARIABLE } from './memory.ts';
 import { resolveProgramModule } from './program-files.ts';
 
-const RESOURCE_ERROR_MESSAGES: Readonly<Record<string, string>> = {
-  ERR_WORKER_INIT_FAILED:
-    'a thread could not be started: raise the limit on the number of processes and threads (ulimit -u), or use fewer threads (--jobs)',
-  ERR_WORKER_OUT_OF_MEMORY: `a thread ran out of memory: raise the heap limit (${HEAP_VARIABLE}=--max-old-space-size=…, in MB), or use fewer threads (--jobs) if the machine has no more memory`,
+const RESOURCE_ERROR_MESSAGES: Readonly<Record<string, Message>> = {
+  ERR_WORKER_INIT_FAILED: msg`a thread could not be started: raise the limit on the number of processes and threads (ulimit -u), or lower ${setting('jobs')}`,
+  ERR_WORKER_OUT_OF_MEMORY: msg`a thread ran out of memory: raise the heap limit (${HEAP_VARIABLE}=--max-old-space-size=…, in MB), or lower ${setting('jobs')} if the machine has no more memory`,
 };
 
 /**
@@ -40,10 +39,10 @@ function translateThreadError(error: unknown): unknown {
 }
 
 /**
- * The reply of a worker thread. Errors are sent as strings, because an error object loses its class when it is posted
+ * The reply of a worker thread. Errors are sent as messages, because an error object loses its class when it is posted
  * to another thread.
  */
-type Reply<Done> = { readonly done: Done } | { readonly refused: string };
+type Reply<Done> = { readonly done: Done } | { readonly refused: Message };
 
 /**
  * Runs one task in a new worker thread, and then terminates the thread.
@@ -79,7 +78,8 @@ export async function answerWork(work: () => Promise<unknown>): Promise<void> {
   const reply = await work().then(
     (done): Reply<unknown> => ({ done }),
     (error): Reply<unknown> => {
-      if (error instanceof GossipError && error.code === 'input') return { refused: error.message };
+      if (error instanceof GossipError && error.code === 'input')
+        return { refused: withPlace(error) };
       throw error;
     },
   );

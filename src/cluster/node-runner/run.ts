@@ -1,4 +1,4 @@
-import { inputError } from '../../base/errors/index.ts';
+import { inputError, type Message } from '../../base/errors/index.ts';
 import { adjacencyText, components, type Graph, numberOf } from '../../graph/index.ts';
 import {
   createDrawer,
@@ -34,7 +34,7 @@ export interface NodeRunOptions {
   /** The timestamp for summaries: YYYY-MM-DD-HH-MM-SS. */
   readonly timestamp: string;
   readonly signal: AbortSignal;
-  readonly notice: (text: string) => void;
+  readonly notice: (text: Message) => void;
   readonly onRun: (row: RunRow) => void;
 }
 

@@ -1,4 +1,4 @@
-import { GossipError } from '../../base/errors/index.ts';
+import { GossipError, type Message } from '../../base/errors/index.ts';
 import { histogramQuantile } from '../../base/statistics/index.ts';
 import {
   concurrentRunsFor,
@@ -18,7 +18,7 @@ import type { RemoteRun } from './remote-run.ts';
 export interface ProcessSettings extends Sharing {
   /** How many times a failed run is retried. */
   readonly retries: number;
-  readonly notice: (text: string) => void;
+  readonly notice: (text: Message) => void;
   /** Extra arguments for the hosts that this program starts, such as directories with custom code. */
   readonly hostArguments?: readonly string[];
   /** Starts the processes. By default, spawns copies of this program. */

@@ -1,4 +1,4 @@
-import { excerpt, inputError, quoted } from '../../base/errors/index.ts';
+import { excerpt, inputError, type Message, msg, quoted } from '../../base/errors/index.ts';
 import { createGraphBuilder, type Label } from '../builder.ts';
 import { growArray } from '../edge-list.ts';
 import type { Graph } from '../graph.ts';
@@ -35,7 +35,7 @@ export interface Collector {
    */
   edgeDuration(name: string, text: string): void;
   /** Adds a warning that the graph may differ from what the user intended. */
-  warn(sentence: string): void;
+  readonly warn: (sentence: Message) => void;
   /**
    * Builds the graph.
    *
@@ -80,11 +80,11 @@ export function createCollector(file: string, reading: Reading = {}): Collector 
    * values are omitted.
    */
   const durations = new Map<string, number>();
-  const warnings: string[] = [];
+  const warnings: Message[] = [];
   let arcs: Uint8Array = new Uint8Array(0);
   let count = 0;
 
-  const warn = (sentence: string): void => void warnings.push(`${file}: ${sentence}`);
+  const warn = (sentence: Message): void => void warnings.push(msg`${file}: ${sentence}`);
 
   function edgeAttribute(name: string, value: number): void {
     let column = columns.get(name);

@@ -1,3 +1,4 @@
+import type { Message } from '../../base/errors/index.ts';
 import { buildFromEdges } from '../csr.ts';
 import type { Graph } from '../graph.ts';
 import { filterEdges, findEdgeEntry, type ListedEdges } from '../listed-edges.ts';
@@ -9,7 +10,7 @@ interface Direction extends Pick<Reading, 'direction'> {
   readonly isArc: Uint8Array | null;
   /** True if the file does not specify whether its edges are directed. */
   readonly mayBeArcs?: boolean;
-  warn(sentence: string): void;
+  readonly warn: (sentence: Message) => void;
 }
 
 /**

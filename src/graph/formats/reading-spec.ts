@@ -1,5 +1,12 @@
 import * as z from 'zod';
-import { GossipError, inputError, splitCamelCase } from '../../base/errors/index.ts';
+import {
+  GossipError,
+  inputError,
+  type Message,
+  render,
+  spellOption,
+  splitCamelCase,
+} from '../../base/errors/index.ts';
 import { fieldError } from './field-error.ts';
 import { INPUT_FORMATS, type Reading, SEPARATORS } from './reading.ts';
 
@@ -145,14 +152,17 @@ function withFieldNames(message: string): string {
 }
 
 /** Calls `read`, and applies `withFieldNames` to the error that `read` throws or the warnings that it returns. */
-export async function withFieldNameHints<Read extends { readonly warnings: readonly string[] }>(
+export async function withFieldNameHints<Read extends { readonly warnings: readonly Message[] }>(
   read: () => Promise<Read>,
 ): Promise<Read> {
   try {
     const result = await read();
     return result.warnings.length === 0
       ? result
-      : { ...result, warnings: result.warnings.map(withFieldNames) };
+      : {
+          ...result,
+          warnings: result.warnings.map((text) => withFieldNames(render(text, spellOption))),
+        };
   } catch (error) {
     if (!(error instanceof GossipError) || withFieldNames(error.words) === error.words) throw error;
     throw inputError(withFieldNames(error.words), {

@@ -1,4 +1,4 @@
-import { excerpt, inputError } from '../../base/errors/index.ts';
+import { excerpt, inputError, type Message } from '../../base/errors/index.ts';
 import { labelOf } from '../graph.ts';
 import { createNodeNames } from '../node-names.ts';
 import type { GraphSource } from '../source.ts';
@@ -7,7 +7,7 @@ import type { GraphSource } from '../source.ts';
 export interface CompletedGraph {
   readonly source: GraphSource;
   /** Notices for users about the added data, one sentence each. */
-  readonly notices: readonly string[];
+  readonly notices: readonly Message[];
 }
 
 /** Returns the name of the alphabetically first node attribute that matches a pattern. */

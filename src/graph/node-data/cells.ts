@@ -1,6 +1,6 @@
 /** Matches the rows of a table, such as a table of communities or start values, to the nodes of a graph. */
 
-import { excerpt, formatCount, inputError, quoted } from '../../base/errors/index.ts';
+import { excerpt, formatCount, inputError, type Message, quoted } from '../../base/errors/index.ts';
 import { isNumeric } from '../formats/numeric-attributes.ts';
 import type { Columns } from '../formats/tables/cells.ts';
 import { labelOf } from '../graph.ts';
@@ -27,7 +27,7 @@ export interface NodeCells {
   /** The line number of each cell. */
   readonly lines: readonly number[];
   /** Notices about assumptions that users should check. */
-  readonly notices: readonly string[];
+  readonly notices: readonly Message[];
 }
 
 /**

@@ -4,7 +4,7 @@
  */
 
 import { statSync } from 'node:fs';
-import { inputError } from '../../base/errors/index.ts';
+import { inputError, type Message } from '../../base/errors/index.ts';
 import type { GraphSource } from '../source.ts';
 import {
   type CompletedGraph,
@@ -21,7 +21,7 @@ import { VALUES, withValueAttribute, withValueTable } from './values.ts';
 /** Adds per-node data to a graph. Throws GossipError `input` if the data does not match the graph's nodes. */
 type AddNodeData = (source: GraphSource) => CompletedGraph;
 
-type Warn = (text: string) => void;
+type Warn = (text: Message) => void;
 
 const COMMUNITIES: Quantity = {
   noun: 'community',
@@ -68,7 +68,7 @@ interface NodeDataOptions {
    * message should also mention any other values that the setting accepts.
    */
   missing(kind: keyof typeof KINDS, text: string): string;
-  notice(text: string): void;
+  readonly notice: (text: Message) => void;
 }
 
 /**

@@ -1,5 +1,5 @@
 /** Reads a file with one value for each node: a table, or a JSON object. */
-import { inputError } from '../../base/errors/index.ts';
+import { inputError, type Message } from '../../base/errors/index.ts';
 import { readChunks } from '../formats/read-chunks.ts';
 import { joinBytes } from '../formats/read-text.ts';
 import type { Columns } from '../formats/tables/cells.ts';
@@ -17,7 +17,7 @@ const MAX_JSON_LENGTH = 2 ** 28;
 export async function readNodeColumns(
   file: string,
   quantity: Quantity,
-  warn: (text: string) => void,
+  warn: (text: Message) => void,
 ): Promise<Columns> {
   const json = await readJsonText(file);
   if (json !== null) return parseJsonPairs(file, json);

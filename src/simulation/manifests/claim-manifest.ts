@@ -1,4 +1,4 @@
-import { inputError } from '../../base/errors/index.ts';
+import { inputError, type Message } from '../../base/errors/index.ts';
 import { fingerprint } from '../../base/plugins/hashes.ts';
 import { VERSION } from '../../base/runtime/index.ts';
 import type { SimulationPlan } from '../plan/plan.ts';
@@ -44,7 +44,7 @@ export async function claim(storage: Storage, folder: string, wanted: Manifest):
 export async function withStoredCutOffRule(
   plans: readonly SimulationPlan[],
   storage: Storage,
-  notice: (text: string) => void,
+  notice: (text: Message) => void,
 ): Promise<readonly SimulationPlan[]> {
   const stored = new Map<SimulationPlan, boolean>();
   for (const plan of plans.filter((candidate) => candidate.endsCutOff)) {

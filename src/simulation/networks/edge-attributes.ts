@@ -1,6 +1,6 @@
 /** Loads the numeric edge attributes that a strategy reads, and validates the weights for `edge_weighted`. */
 
-import { quoted, shellWord } from '../../base/errors/index.ts';
+import { type Message, quoted, shellWord } from '../../base/errors/index.ts';
 import { components, type GraphSource, graphFromEdges, labelOf } from '../../graph/index.ts';
 import { ascendingEdges, valuesByEntry } from '../../graph/listed-edges.ts';
 import { firstAbove } from '../../graph/search.ts';
@@ -23,7 +23,7 @@ export function loadEdgeAttributes(
   { source, connection }: SimulatedGraph,
   algorithm: LoadedStrategy,
   spec: SimulationSpec,
-  warnings: string[],
+  warnings: Message[],
 ): Record<string, Float64Array> {
   const { name: graph, file, listedEdges } = source;
   const entries = (algorithm.strategy.edgeAttributes ?? []).map((name) => {

@@ -1,6 +1,6 @@
 /** Resolves the nodes that a Simulation refers to by name: its sources, and the nodes affected by its faults. */
 
-import { excerpt, inputError, type Place } from '../../base/errors/index.ts';
+import { excerpt, inputError, type Message, type Place } from '../../base/errors/index.ts';
 import { type GraphSource, labelOf } from '../../graph/index.ts';
 import type { FaultSpec } from '../../model/faults/fault-spec.ts';
 import { MAX_SELECTION_LENGTH, parseSelection } from '../../model/faults/selection.ts';
@@ -106,7 +106,7 @@ function parseJsonList(text: string): string[] | null {
  * graphs
  */
 export function withNodeLabels({ spec, place }: SimulationSource, graphs: readonly GraphSource[]) {
-  const notices: string[] = [];
+  const notices: Message[] = [];
 
   function resolveLabels(
     field: string,

@@ -1,4 +1,4 @@
-import { excerpt, inputError } from '../../base/errors/index.ts';
+import { excerpt, inputError, type Message } from '../../base/errors/index.ts';
 import type { GraphSource } from '../../graph/index.ts';
 import { type CompletedGraph, listAttributes } from '../../graph/node-data/attributes.ts';
 import { MAX_START_VALUE, withValueAttribute } from '../../graph/node-data/values.ts';
@@ -47,7 +47,7 @@ export function storedValues({ hasAddedValues, valueList }: GraphSource, graphs:
  *
  * @throws GossipError `input` if the spec does not match the graph
  */
-export function resolveStart(source: Selectable, spec: SimulationSpec, warnings: string[]): Start {
+export function resolveStart(source: Selectable, spec: SimulationSpec, warnings: Message[]): Start {
   const { graph, valueList, file, name } = source;
   const random = spec.randomInitialization ?? valueList === null;
   const kind = spec.start ?? (random ? 'random' : valueList === null ? 'numbers' : 'values');

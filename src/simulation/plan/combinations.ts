@@ -1,7 +1,7 @@
 /** Expands lists of setting values into simulations. Flags, studies and the library all use this logic. */
 
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { inputError, toFlag } from '../../base/errors/index.ts';
+import { inputError, type Message, messageKey, toFlag } from '../../base/errors/index.ts';
 import { createSha256 } from '../../base/runtime/sha256.ts';
 import { isObject, isRecord, toRecord } from '../../base/schema/record.ts';
 import { AMOUNTS, faultSpec } from '../../model/faults/fault-spec.ts';
@@ -125,7 +125,7 @@ export async function planCombinations({
   const lists = normalizeLists(all);
   const drawn = { drawnSeed: drawSeed(), drawnMeasurement: drawMeasurement() };
   const planned = new Map<string, PlannedSimulation>();
-  const warnings = new Set<string>();
+  const warnings = new Set<Message>();
   const problems: PlanProblem[] = [];
   const reportedWarnings = new Set<string>();
   const duplicates: PlannedSimulation[] = [];
@@ -404,7 +404,8 @@ function nameWord(field: string, value: unknown): string {
  * warnings in `reported`.
  */
 function withoutRepeated(plan: SimulationPlan, reported: Set<string>): SimulationPlan {
-  const warnings = plan.warnings.filter((warning) => {
+  const warnings = plan.warnings.filter((text) => {
+    const warning = messageKey(text);
     if (!warning.startsWith(`${plan.name}: `)) return true;
     const key = warning.replace(plan.name, plan.algorithm.name);
     return !reported.has(key) && reported.add(key);

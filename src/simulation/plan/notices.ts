@@ -1,4 +1,4 @@
-import { formatCount } from '../../base/errors/index.ts';
+import { formatCount, type Message, messageKey, msg } from '../../base/errors/index.ts';
 import { microseconds, parseAmount } from '../../base/schema/units.ts';
 import type { GraphSource } from '../../graph/index.ts';
 import type { Start } from '../../model/index.ts';
@@ -31,7 +31,7 @@ const MAX_NAMED_GRAPHS = 3;
  * Returns the notices about a plan, one sentence each. For example, they report what determines the order of turns, and
  * which fields have no effect.
  */
-export function collectNotices(plan: Planned): string[] {
+export function collectNotices(plan: Planned): Message[] {
   const specNotices = [
     ...ineffectiveFields(plan),
     ...lateFaults(plan),
@@ -43,7 +43,7 @@ export function collectNotices(plan: Planned): string[] {
     ...orderNotices(plan),
     ...unusedEdges(plan),
     ...unusedAttributes(plan),
-    ...specNotices.map((text) => `${plan.name}: ${text}`),
+    ...specNotices.map((text) => msg`${plan.name}: ${text}`),
   ];
 }
 
@@ -67,16 +67,19 @@ export function runsInFileOrder({ graph }: GraphSource, spec: SimulationSpec): b
  * Removes the notice about node order from a plan. Call it if you also print the output of `summarizeReadGraphs`, which
  * has the same information.
  */
-export function withoutOrderNotice<Plan extends { readonly warnings: readonly string[] }>(
+export function withoutOrderNotice<Plan extends { readonly warnings: readonly Message[] }>(
   plan: Plan,
 ): Plan {
-  return { ...plan, warnings: plan.warnings.filter((text) => !text.endsWith(FILE_ORDER)) };
+  return {
+    ...plan,
+    warnings: plan.warnings.filter((text) => !messageKey(text).endsWith(FILE_ORDER)),
+  };
 }
 
-function orderNotices({ graphs, spec }: Planned): string[] {
+function orderNotices({ graphs, spec }: Planned): Message[] {
   const named = graphs.filter(({ source }) => runsInFileOrder(source, spec));
   const numbered = graphs.filter(({ source }) => source.graph.labels === null);
-  const notices: string[] = [];
+  const notices: Message[] = [];
   if (named.length > 0) notices.push(`${formatGraphNames(named)}: ${FILE_ORDER}`);
   if (numbered.length > 0 && spec.orderNodes !== undefined) {
     notices.push(
@@ -86,7 +89,7 @@ function orderNotices({ graphs, spec }: Planned): string[] {
   return notices;
 }
 
-function unusedEdges({ graphs, protocol }: Planned): string[] {
+function unusedEdges({ graphs, protocol }: Planned): Message[] {
   const listed = graphs.filter(({ source }) => source.graph.edgeCount > 0);
   if (listed.length === 0 || !isMembership(protocol.protocol)) return [];
   return [
@@ -95,7 +98,7 @@ function unusedEdges({ graphs, protocol }: Planned): string[] {
 }
 
 /** Returns notices about node attributes that describe the network but that a timed simulation does not use. */
-function unusedAttributes({ graphs, spec }: Planned): string[] {
+function unusedAttributes({ graphs, spec }: Planned): Message[] {
   if (!isTimed(spec)) return [];
   const { kind } = parseForm(spec);
   const inTable = (pattern: RegExp) =>
@@ -128,13 +131,13 @@ function formatGraphNames(graphs: Planned['graphs']): string {
 }
 
 /** Returns a notice for each field that has no effect, or an unwanted effect, given the other fields of the spec. */
-function ineffectiveFields({ spec, given, graphs, protocol }: Planned): string[] {
+function ineffectiveFields({ spec, given, graphs, protocol }: Planned): Message[] {
   const { aggregate, tolerance, redraw, faults, until } = spec;
   const isDrawn = graphs.some(
     ({ start }) =>
       start.kind === 'random' || (start.kind === 'source' && start.source === 'random'),
   );
-  const notices: string[] = [];
+  const notices: Message[] = [];
   if (aggregate !== 'mean' && tolerance !== simulationSpec.shape.tolerance.parse(undefined)) {
     notices.push(`tolerance has no effect, since the aggregate is "${aggregate}", not "mean"`);
   }
@@ -166,7 +169,7 @@ function ineffectiveFields({ spec, given, graphs, protocol }: Planned): string[]
   return notices;
 }
 
-function oversizedItems({ spec, protocol: { protocol } }: Planned): string[] {
+function oversizedItems({ spec, protocol: { protocol } }: Planned): Message[] {
   const { library, itemBytes = Infinity } =
     (isTimedProtocol(protocol) && protocol.libraryLimits) || {};
   if (!spec.items || parseAmount(spec.itemSize!, 'size')! <= itemBytes) return [];
@@ -176,7 +179,7 @@ function oversizedItems({ spec, protocol: { protocol } }: Planned): string[] {
 }
 
 /** Returns a notice for each fault that would begin after a timed run has ended. */
-function lateFaults({ spec: { faults, duration } }: Planned): string[] {
+function lateFaults({ spec: { faults, duration } }: Planned): Message[] {
   if (duration === undefined) return [];
   const isLate = (time: number | string) => microseconds(time) >= microseconds(duration);
   return faultTimes(faults)
@@ -192,8 +195,8 @@ function lateFaults({ spec: { faults, duration } }: Planned): string[] {
 }
 
 /** Returns notices about values of a sweep that always give the same runs. */
-function repeatedExecutions({ algorithm, executions }: Planned): string[] {
-  const notices: string[] = [];
+function repeatedExecutions({ algorithm, executions }: Planned): Message[] {
+  const notices: Message[] = [];
   const distinct = new Set(executions.map((execution) => JSON.stringify(execution))).size;
   if (distinct < executions.length) {
     notices.push(
@@ -212,7 +215,7 @@ function repeatedExecutions({ algorithm, executions }: Planned): string[] {
   return notices;
 }
 
-function defaultFavorNotice({ spec, algorithm, executions }: Planned): string[] {
+function defaultFavorNotice({ spec, algorithm, executions }: Planned): Message[] {
   const isSided = executions.some(
     ({ factor, weightingParamA }) => factor !== 1 && weightingParamA !== 0,
   );

@@ -1,5 +1,11 @@
 /** Plans a simulation on one graph: the connected component to run on, the start values, the network and the faults. */
-import { formatCount, inputError, type Place, withErrorPlace } from '../../base/errors/index.ts';
+import {
+  formatCount,
+  inputError,
+  type Message,
+  type Place,
+  withErrorPlace,
+} from '../../base/errors/index.ts';
 import { contentHash, sourceHash, wordsOfHash } from '../../graph/content-hash.ts';
 import { type GraphSource, useAttributes } from '../../graph/index.ts';
 import type { UsedAttributes } from '../../graph/source.ts';
@@ -86,7 +92,7 @@ interface GraphContext extends SimulationCode {
   readonly spec: SimulationSpec;
   readonly place: Place | string;
   /** Receives warnings for the user. */
-  readonly warnings: string[];
+  readonly warnings: Message[];
   readonly graphCount: number;
 }
 

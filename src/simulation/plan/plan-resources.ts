@@ -1,4 +1,10 @@
-import { collectErrors, GossipError, inputError, withErrorPlace } from '../../base/errors/index.ts';
+import {
+  collectErrors,
+  GossipError,
+  inputError,
+  type Message,
+  withErrorPlace,
+} from '../../base/errors/index.ts';
 import type { GraphSource } from '../../graph/index.ts';
 import { parseNodeTable } from '../../graph/node-data/node-table.ts';
 import { SETTINGS } from '../../model/settings.ts';
@@ -88,7 +94,7 @@ export interface PlanProblem {
 export interface Planning {
   readonly planned: readonly PlannedSimulation[];
   /** General warnings. Each plan also has its own `warnings`. */
-  readonly warnings: readonly string[];
+  readonly warnings: readonly Message[];
   /** All problems that were found. If there is room to show only one problem, show the first. */
   readonly problems: readonly PlanProblem[];
 }

@@ -1,4 +1,4 @@
-import { inputError, type Place, withErrorPlace } from '../../base/errors/index.ts';
+import { inputError, type Message, type Place, withErrorPlace } from '../../base/errors/index.ts';
 import { byName, UNCOMPILED } from '../../base/schema/index.ts';
 import { type GraphSource, orderNodes } from '../../graph/index.ts';
 import type { Aggregate, BehaviorOrigin, Schedule, Until } from '../../model/index.ts';
@@ -84,7 +84,7 @@ export interface SimulationPlan {
   readonly tableFiles?: { readonly latency?: string; readonly nodeTable?: string };
   readonly executions: readonly Parameters[];
   readonly graphs: readonly PlannedGraph[];
-  readonly warnings: readonly string[];
+  readonly warnings: readonly Message[];
 }
 
 const DEFAULT_MAX_ROUNDS = SETTINGS.maxRounds.assumed;
@@ -125,7 +125,7 @@ export async function planOn(
 ): Promise<SimulationPlan> {
   const { place } = simulation;
   rejectLongName(simulation.name, place);
-  const warnings: string[] = [];
+  const warnings: Message[] = [];
   const algorithm = await withErrorPlace(
     place,
     () => strategies.load(simulation.spec.algorithm),

@@ -1,3 +1,4 @@
+import type { Message } from '../../base/errors/index.ts';
 import { VERSION } from '../../base/runtime/index.ts';
 import { adjacencyText, type GraphSource } from '../../graph/index.ts';
 import { maxPicturedRounds, tooManyRounds } from '../pictures/limits.ts';
@@ -20,7 +21,7 @@ export interface DrawerSettings {
   /** The simulation's timestamp, YYYY-MM-DD-HH-MM-SS. */
   readonly timestamp: string;
   readonly signal: AbortSignal;
-  readonly notice: (text: string) => void;
+  readonly notice: (text: Message) => void;
 }
 
 /**

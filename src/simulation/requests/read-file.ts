@@ -4,6 +4,8 @@ import {
   inputError,
   joinErrors,
   MAX_ERRORS,
+  type Message,
+  msg,
   placeText,
 } from '../../base/errors/index.ts';
 import {
@@ -25,7 +27,7 @@ import { simulationResource, splitResourceSpec } from './simulation-resource.ts'
 export interface FileContents {
   readonly graphs: GraphSource[];
   readonly simulations: SimulationSource[];
-  readonly warnings: string[];
+  readonly warnings: Message[];
 }
 
 const API_VERSION = 'gossip.io/v1';
@@ -63,7 +65,7 @@ export async function readInputFile(
   let documents: AsyncIterable<Uint8Array> = chunks;
   if (isJson(file)) {
     // Detect the encoding, because PowerShell writes redirected output as UTF-16.
-    const warn = (sentence: string) => void warnings.push(`${file}: ${sentence}`);
+    const warn = (sentence: Message) => void warnings.push(msg`${file}: ${sentence}`);
     const text = await wholeText(chunks, { file, warn }, MAX_JSON_LENGTH);
     const isData = /^\s*[[{]/.test(text) && (reading.inputFormat ?? 'json') === 'json';
     const graph =

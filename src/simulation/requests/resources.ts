@@ -7,6 +7,7 @@ import {
   inputError,
   joinErrors,
   MAX_ERRORS,
+  type Message,
   quoted,
 } from '../../base/errors/index.ts';
 import { isGraphFile, type Reading } from '../../graph/formats/index.ts';
@@ -20,7 +21,7 @@ import type { YamlDocument } from './yaml/yaml.ts';
 export interface Resources {
   readonly graphs: readonly GraphSource[];
   readonly simulations: readonly SimulationSource[];
-  readonly warnings: readonly string[];
+  readonly warnings: readonly Message[];
 }
 
 /** A file in memory. */
@@ -158,7 +159,7 @@ const MAX_NAMED_FILES = 5;
  * @param warnings receives a warning for each folder in which graph files were skipped
  * @throws GossipError `input` if a path does not exist, or a folder has no such file
  */
-export async function findFiles(paths: readonly string[], warnings: string[]): Promise<string[]> {
+export async function findFiles(paths: readonly string[], warnings: Message[]): Promise<string[]> {
   const files: string[] = [];
   const given = new Set(paths.map((path) => resolve(path)));
   for (const path of paths) {

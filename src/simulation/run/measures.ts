@@ -1,4 +1,4 @@
-import { inputError } from '../../base/errors/index.ts';
+import { inputError, type Message } from '../../base/errors/index.ts';
 import type { Key } from '../../base/random/index.ts';
 import { withDefaultSignals } from '../../base/runtime/index.ts';
 import type { Graph, GraphSource } from '../../graph/index.ts';
@@ -24,7 +24,7 @@ export interface MeasurerOptions {
   readonly anew?: boolean;
   readonly signal?: AbortSignal;
   /** Called with a sentence about a long computation or about the precision of an estimate. */
-  readonly notice: (text: string) => void;
+  readonly notice: (text: Message) => void;
 }
 
 /** The parts of a planned graph that measuring needs. */

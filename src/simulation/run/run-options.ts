@@ -1,3 +1,4 @@
+import type { Message } from '../../base/errors/index.ts';
 import type { HistoryKind, Manifest } from '../manifests/index.ts';
 import type { Part, SimulationPlan } from '../plan/index.ts';
 import type { RunPlace, RunRow, Storage } from '../storage/index.ts';
@@ -35,7 +36,7 @@ export interface RunOptions {
   /** Manifests of simulations to reproduce byte for byte. Other simulations get new manifests. */
   readonly manifests?: readonly Manifest[];
   readonly signal: AbortSignal;
-  readonly notice: (text: string) => void;
+  readonly notice: (text: Message) => void;
   /** Called for each finished run. `wasExecuted` is false if the run was already in the storage. */
   readonly onRun: (row: RunRow, wasExecuted: boolean) => void;
   /**

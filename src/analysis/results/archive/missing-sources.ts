@@ -1,3 +1,4 @@
+import type { Message } from '../../../base/errors/index.ts';
 import { graphText, readCode } from '../../../simulation/index.ts';
 import { type CustomCode, listCustomCode } from '../../../simulation/manifests/index.ts';
 import { codeKey, codeObjects, graphKey, type Storage } from '../../../simulation/storage/index.ts';
@@ -16,7 +17,7 @@ const IMPORT =
 interface MissingSourcesOptions {
   /** Whether to omit graphs that are not stored with the results. */
   readonly withoutGraphs: boolean;
-  readonly notice: (text: string) => void;
+  readonly notice: (text: Message) => void;
 }
 
 /**

@@ -1,6 +1,7 @@
 import { createWriteStream } from 'node:fs';
 import type { Writable } from 'node:stream';
 import { pMapIterable } from 'p-map';
+import type { Message } from '../../../base/errors/index.ts';
 import {
   logsFolder,
   manifestKey,
@@ -28,7 +29,7 @@ export interface PackOptions {
   /** Additional objects that are not in the storage. */
   readonly more?: AsyncIterable<PackedObject>;
   /** Receives a message for each object that is not packed. */
-  readonly notice: (text: string) => void;
+  readonly notice: (text: Message) => void;
 }
 
 /**

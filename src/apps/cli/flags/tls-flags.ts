@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { inputError } from '../../../base/errors/index.ts';
+import { inputError, type Message } from '../../../base/errors/index.ts';
 import type { Credentials } from '../../../cluster/tls/credentials.ts';
 import { isLoopback } from '../../../cluster/transport/address.ts';
 
@@ -67,7 +67,7 @@ interface TokenPath {
 export function guardToken(
   { token, variable = 'GOSSIP_TOKEN', addresses, credentials }: TokenPath,
   { insecure = false }: TlsFlags,
-  warn: (text: string) => void,
+  warn: (text: Message) => void,
 ): void {
   const remote = addresses.find(({ host }) => !isLoopback(host));
   if (token === '' || credentials !== undefined || remote === undefined) return;

@@ -6,7 +6,7 @@ import {
   createRouterTransport,
   type Interceptor,
 } from '@connectrpc/connect';
-import { GossipError, inputError } from '../../../base/errors/index.ts';
+import { GossipError, inputError, type Message } from '../../../base/errors/index.ts';
 import {
   ComparedSchema,
   type GetServerResponse,
@@ -57,7 +57,7 @@ export async function gatherExportData(
   server: GetServerResponse,
   folders: readonly string[],
   signal: AbortSignal,
-  notice: (text: string) => void,
+  notice: (text: Message) => void,
 ): Promise<Exported> {
   let runCount = 0;
   let weightCount = 0;

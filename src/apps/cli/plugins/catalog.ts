@@ -2,7 +2,7 @@
  * Describes the available strategies and protocols, for the commands `gossip strategies` and `gossip protocols` and for
  * the manual.
  */
-import { GossipError } from '../../../base/errors/index.ts';
+import { GossipError, type Message } from '../../../base/errors/index.ts';
 import { isModuleFile } from '../../../base/plugins/index.ts';
 import { amountText, durationText } from '../../../base/schema/units.ts';
 import type { LoadedProtocol } from '../../../model/protocols/index.ts';
@@ -60,7 +60,7 @@ const FEATURES = {
  */
 export async function listProtocols(
   folders: readonly string[],
-  warn: (text: string) => void = () => {},
+  warn: (text: Message) => void = () => {},
 ): Promise<ProtocolRow[]> {
   const protocols = openProtocols(folders);
   const rows: ProtocolRow[] = [];

@@ -6,6 +6,7 @@ import {
   createTable,
 } from '../../../analysis/answer/answer.ts';
 import { EMPTY_CELL, textCell } from '../../../analysis/answer/format.ts';
+import type { Message } from '../../../base/errors/index.ts';
 import type { GraphSource } from '../../../graph/index.ts';
 import {
   type Finding,
@@ -33,7 +34,7 @@ export interface MeasuredGraphs {
 export async function measureGraphs(
   plans: readonly Pick<SimulationPlan, 'graphs' | 'seed'>[],
   measures: readonly MeasureName[],
-  { jobs, notice }: { readonly jobs: number; readonly notice: (text: string) => void },
+  { jobs, notice }: { readonly jobs: number; readonly notice: (text: Message) => void },
 ): Promise<MeasuredGraphs> {
   const measured = new Map<string, ReadonlyMap<MeasureName, Finding>>();
   const graphs = plans.flatMap(({ graphs, seed }) =>

@@ -1,5 +1,11 @@
 import { findSimulations, readRows } from '../../../analysis/results/index.ts';
-import { GossipError, shellPath } from '../../../base/errors/index.ts';
+import {
+  distinctMessages,
+  GossipError,
+  type Message,
+  render,
+  shellPath,
+} from '../../../base/errors/index.ts';
 import {
   type Cluster,
   connectKubernetes,
@@ -25,6 +31,7 @@ import {
   withMeasurement,
   withSeed,
 } from '../../../simulation/plan/index.ts';
+import { spellFlag } from '../../../simulation/requests/to-flags.ts';
 import {
   openStorageToWrite,
   type RunRow,
@@ -72,8 +79,9 @@ export async function runOnKubernetes(
   // Log in first, because the progress bar would overwrite any login prompts.
   await connection.withAccess(async () => {});
   const progress = await createProgress(countRuns(requested.map(({ plan }) => plan)));
-  const notice = (text: string) => progress.say(`gossip: ${text}`);
-  for (const warning of new Set(requested.flatMap(({ plan }) => plan.warnings))) notice(warning);
+  const notice = (text: Message) => progress.say(`gossip: ${render(text, spellFlag)}`);
+  for (const warning of distinctMessages(requested.flatMap(({ plan }) => plan.warnings)))
+    notice(warning);
   const time = liveTimeText(requested.map(({ plan }) => plan));
   if (time !== null) notice(time);
   const interruption = onSignals();

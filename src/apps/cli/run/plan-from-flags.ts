@@ -1,6 +1,6 @@
 import { statSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
-import { inputError, joinErrors } from '../../../base/errors/index.ts';
+import { inputError, joinErrors, spellError } from '../../../base/errors/index.ts';
 import { nameFromFile, nameFromGraphFile, pickReading } from '../../../graph/formats/index.ts';
 import type { GraphSource } from '../../../graph/index.ts';
 import { readNodeData } from '../../../graph/node-data/index.ts';
@@ -23,11 +23,11 @@ import {
   readResources,
   type SimulationSource,
 } from '../../../simulation/requests/index.ts';
-import { COMMAND_LINE, withFlagNames } from '../flags/flag-names.ts';
 import { listFlag } from '../flags/flags.ts';
 import { openCustomCode } from '../flags/named-code.ts';
 import { flagForField, parseNameFlag, type RunFlags } from '../flags/run-flags.ts';
 import { toSpecFields } from '../flags/setting-flags.ts';
+import { COMMAND_LINE, spellFor } from '../flags/spelling.ts';
 import { fileContext, notice, printRead } from '../terminal/print.ts';
 import { checkExecutables } from './executables.ts';
 import { checkLivePlans } from './live.ts';
@@ -59,7 +59,11 @@ export async function planFromFlags(
     for (const warning of [...resources.warnings, ...(planning?.warnings ?? [])]) notice(warning);
   }
   if (planning.problems.length > 0)
-    throw joinErrors(planning.problems.map((problem) => withFlagNames(problem, flags)));
+    throw joinErrors(
+      planning.problems.map(({ error, simulation }) =>
+        spellError(error, spellFor(simulation, flags)),
+      ),
+    );
   const plans = planning.planned.map(({ plan }) => plan);
   checkExecutables(plans, flags);
   checkLivePlans(plans, flags);

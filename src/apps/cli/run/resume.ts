@@ -1,4 +1,4 @@
-import { inputError } from '../../../base/errors/index.ts';
+import { inputError, type Message } from '../../../base/errors/index.ts';
 import { hasWindow } from '../../../model/time/settings.ts';
 import {
   defaultedStreams,
@@ -53,7 +53,7 @@ export function isNewMeasurement({ plan, simulation }: SimulationRequest): boole
 export async function resumePlans(
   current: readonly SimulationRequest[],
   storage: Storage,
-  notice: (text: string) => void,
+  notice: (text: Message) => void,
 ): Promise<SimulationPlan[]> {
   const { requests, stored } = await findSweep(current, storage);
   if (requests !== current) {

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { inputError, shellWord } from '../../../base/errors/index.ts';
+import { inputError, type Message, shellWord, withoutRepeats } from '../../../base/errors/index.ts';
 import type { ProcessSettings } from '../../../cluster/index.ts';
 import { onProcesses, validatePlansForProcesses } from '../../../cluster/processes/on-processes.ts';
 import { rejectTooLarge } from '../../../simulation/estimate/threads.ts';
@@ -28,7 +28,7 @@ import { describeRepeat, describeRun, type SelectedRun, selectRun } from './sele
 /** Returns the settings for the host processes that run these plans, or null to run them in memory. */
 export type ProcessSettingsResolver = (
   plans: readonly SimulationPlan[],
-  notice: (text: string) => void,
+  notice: (text: Message) => void,
 ) => ProcessSettings | null;
 
 /** The simulations to run, and how. */
@@ -103,11 +103,7 @@ export async function runPlanned(
 
   async function runAll({ signal, step, move, end, ...runs }: WatchedRuns): Promise<void> {
     let skipped = 0;
-    const reported = new Set<string>();
-    const notice = (text: string) => {
-      if (!reported.has(text)) runs.notice(text);
-      reported.add(text);
-    };
+    const notice = withoutRepeats(runs.notice);
     for (const { warnings } of plans) warnings.forEach(notice);
     warnOfSize(plans, flags, notice);
     const processes = resolveProcesses(plans, notice);
@@ -227,7 +223,7 @@ const ROUNDS_PER_RUN = 30;
 function warnOfSize(
   plans: readonly SimulationPlan[],
   flags: RunFlags,
-  notice: (text: string) => void,
+  notice: (text: Message) => void,
 ): void {
   let histories = 0;
   let gexf = 0;

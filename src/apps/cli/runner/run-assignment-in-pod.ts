@@ -1,5 +1,11 @@
 import { readFile } from 'node:fs/promises';
-import { inputError } from '../../../base/errors/index.ts';
+import {
+  inputError,
+  type Message,
+  render,
+  spellResource,
+  withoutRepeats,
+} from '../../../base/errors/index.ts';
 import type { Identity } from '../../../cluster/host/client/index.ts';
 import {
   type Log,
@@ -92,7 +98,7 @@ async function openAndRun(
   const { openGraphs } = await import('../../../cluster/kubernetes/api/graphs.ts');
   const graphs = await openGraphs();
   open.push(() => graphs.close());
-  const notice = noticeOnce(log);
+  const notice = withoutRepeats((text) => log(render(text, spellResource)));
   const storage = await openWithRetries(assignment.results, {
     notice,
     onTrouble: (problem) => progress.update({ trouble: problem }),
@@ -145,7 +151,7 @@ async function openAssignedCode(
 async function loadIdentity(
   { play }: Assignment,
   flags: AssignmentFlags,
-  notice: (text: string) => void,
+  notice: (text: Message) => void,
 ): Promise<Identity> {
   const identity = {
     token: process.env.GOSSIP_TOKEN ?? '',
@@ -162,15 +168,6 @@ async function readAssignmentFile(file: string): Promise<string> {
   } catch (error) {
     throw inputError(`--assignment ${file}: ${(error as Error).message}`, { cause: error });
   }
-}
-
-/** Returns a function that logs each distinct message only once, since many runs may produce the same message. */
-function noticeOnce(log: Log): (text: string) => void {
-  const logged = new Set<string>();
-  return (text) => {
-    if (!logged.has(text)) log(text);
-    logged.add(text);
-  };
 }
 
 function parseWorkerIndex(text = '0'): number {

@@ -6,6 +6,7 @@ import {
   resolveBaseline,
   splitByKind,
 } from '../../../analysis/compare/index.ts';
+import type { Message } from '../../../base/errors/index.ts';
 import {
   ratioInterval,
   ratioProbability,
@@ -25,7 +26,7 @@ interface RepetitionSearchOptions {
   readonly baseline: string | undefined;
   readonly jobs: number;
   readonly measurer: Measurer;
-  readonly notice: (text: string) => void;
+  readonly notice: (text: Message) => void;
 }
 
 /**

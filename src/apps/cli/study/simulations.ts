@@ -5,6 +5,8 @@ import {
   type GossipError,
   inputError,
   joinErrors,
+  spellError,
+  spellYaml,
 } from '../../../base/errors/index.ts';
 import { locateField } from '../../../graph/formats/index.ts';
 import type { GraphSource } from '../../../graph/index.ts';
@@ -108,7 +110,7 @@ export async function planStudy(file: string, flags: CodeFlags): Promise<Planned
 
 /** Adds a position in the study file to a planning error. The position is that of the field that caused the error. */
 function locateError(error: GossipError, { file, fields, locate }: StudyFile): GossipError {
-  const { place, words, message } = error;
+  const { place, words, message } = spellError(error, spellYaml);
   const path = error.field?.replace(/^spec\./, '') ?? '';
   const unprefixed = words.startsWith(`${path}: `) ? words.slice(path.length + 2) : words;
   const text = place === null || place.file === file ? unprefixed : message;

@@ -1,5 +1,7 @@
 import { once } from 'node:events';
+import { type Message, render } from '../../../base/errors/index.ts';
 import type { FileContext } from '../../../graph/formats/tables/table-file.ts';
+import { spellFlag } from '../../../simulation/requests/to-flags.ts';
 
 /** Writes to standard output, respecting backpressure from its reader. */
 export interface Printer {
@@ -78,17 +80,17 @@ export function indented(message: string): string {
   return message.replace(/\n */g, `\n${INDENT}`);
 }
 
-/** Prints a message to standard error. */
-export function notice(message: string): void {
-  console.error(`gossip: ${indented(message)}`);
+/** Prints a message to standard error, with settings spelled as flags. */
+export function notice(message: Message): void {
+  console.error(`gossip: ${indented(render(message, spellFlag))}`);
 }
 
 /**
  * Prints a summary of the input files that were read, to standard error. Unlike warnings, these lines have no "gossip:"
  * prefix.
  */
-export function printRead(lines: readonly string[]): void {
-  for (const line of lines) console.error(line);
+export function printRead(lines: readonly Message[]): void {
+  for (const line of lines) console.error(render(line, spellFlag));
 }
 
 /**

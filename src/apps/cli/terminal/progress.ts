@@ -1,3 +1,5 @@
+import { type Message, render } from '../../../base/errors/index.ts';
+import { spellFlag } from '../../../simulation/requests/to-flags.ts';
 import { exitCodeOf, onSignals } from './interruption.ts';
 import { indented } from './print.ts';
 
@@ -33,7 +35,7 @@ export async function createProgress(total: number): Promise<TerminalProgress> {
 export interface WatchedRuns {
   /** Aborts when the user interrupts the runs. */
   readonly signal: AbortSignal;
-  notice(text: string): void;
+  readonly notice: (text: Message) => void;
   /** Counts one more finished run. */
   step(): void;
   readonly move: TerminalProgress['move'];
@@ -68,7 +70,7 @@ export async function watchRuns(
   try {
     await execute({
       signal,
-      notice: (text) => progress.say(`gossip: ${text}`),
+      notice: (text) => progress.say(`gossip: ${render(text, spellFlag)}`),
       step() {
         finished++;
         progress.step();

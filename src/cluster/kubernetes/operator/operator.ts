@@ -1,3 +1,4 @@
+import type { Message } from '../../../base/errors/index.ts';
 import { openTracing } from '../../telemetry/tracing.ts';
 import type { Cluster } from '../api/index.ts';
 import { createRecorder } from './events.ts';
@@ -29,7 +30,7 @@ export interface OperatorOptions {
   readonly port: number;
   /** A unique name for this process, shown as the holder of the Lease. */
   readonly identity: string;
-  readonly notice: (text: string, fields?: Readonly<Record<string, unknown>>) => void;
+  readonly notice: (text: Message, fields?: Readonly<Record<string, unknown>>) => void;
   /** Stops the operator after its current work. Running Simulations continue without the operator. */
   readonly signal: AbortSignal;
 }

@@ -1,3 +1,4 @@
+import type { Message } from '../../../base/errors/index.ts';
 import type { Strategies } from '../../../model/strategies/index.ts';
 import type { Storage } from '../../../simulation/storage/index.ts';
 import type { Identity } from '../../host/client/index.ts';
@@ -26,5 +27,5 @@ export interface AssignmentDependencies {
   readonly lookup: ClusterHosts['lookup'];
   readonly progress: ProgressTracker;
   readonly signal: AbortSignal;
-  readonly notice: (text: string) => void;
+  readonly notice: (text: Message) => void;
 }

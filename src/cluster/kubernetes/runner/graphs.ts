@@ -1,5 +1,5 @@
 import pMap from 'p-map';
-import { GossipError, inputError } from '../../../base/errors/index.ts';
+import { GossipError, inputError, render, spellOption } from '../../../base/errors/index.ts';
 import { sourceHash } from '../../../graph/content-hash.ts';
 import { readGraphChunks } from '../../../graph/formats/graph-chunks.ts';
 import {
@@ -87,7 +87,7 @@ async function readObject(
     const source = await withFieldNameHints(() =>
       readGraphChunks(name, readChunksFromBytes(name, bytes), reading),
     );
-    return { ...source, warnings: source.warnings.map(named) };
+    return { ...source, warnings: source.warnings.map((text) => named(render(text, spellOption))) };
   } catch (error) {
     if (!(error instanceof GossipError)) throw error;
     throw new GossipError(error.code, `${file}: ${named(error.message)}`, { cause: error });

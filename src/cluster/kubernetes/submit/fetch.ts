@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { V1PodSpec } from '@kubernetes/client-node';
-import { GossipError, inputError } from '../../../base/errors/index.ts';
+import { GossipError, inputError, type Message } from '../../../base/errors/index.ts';
 import type { DeploymentSpec } from '../../../simulation/requests/index.ts';
 import type { Storage } from '../../../simulation/storage/index.ts';
 import {
@@ -40,7 +40,7 @@ export interface FetchOptions {
   readonly cluster: Cluster;
   readonly namespace: string;
   readonly signal: AbortSignal;
-  readonly notice: (text: string) => void;
+  readonly notice: (text: Message) => void;
 }
 
 /** How long to wait for the download pod to start, in milliseconds. */

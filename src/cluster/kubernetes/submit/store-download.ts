@@ -1,5 +1,5 @@
 import { ArchiveConflictError, unpackSimulation } from '../../../analysis/results/archive/index.ts';
-import { inputError } from '../../../base/errors/index.ts';
+import { inputError, type Message } from '../../../base/errors/index.ts';
 import { runsCsvKey, type Storage } from '../../../simulation/storage/index.ts';
 
 /** The results come from the user's own cluster, so their size has no limit. */
@@ -15,7 +15,7 @@ const FIX = "to download the cluster's files, repeat the command with another fo
 export async function storeDownload(
   file: string,
   storage: Storage,
-  { signal, notice }: { readonly signal?: AbortSignal; readonly notice: (text: string) => void },
+  { signal, notice }: { readonly signal?: AbortSignal; readonly notice: (text: Message) => void },
 ): Promise<void> {
   try {
     await unpackSimulation(file, storage, NO_LIMIT, signal);

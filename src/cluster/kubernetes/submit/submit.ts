@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { inputError } from '../../../base/errors/index.ts';
+import { inputError, type Message } from '../../../base/errors/index.ts';
 import type { SimulationSpec } from '../../../model/settings.ts';
 import { withStatedMeaning } from '../../../simulation/networks/latency/edges.ts';
 import { withNodes } from '../../../simulation/networks/nodes-graph.ts';
@@ -54,7 +54,7 @@ export interface SubmitOptions {
   /** Folders with custom protocols. */
   readonly protocols: readonly string[];
   readonly signal: AbortSignal;
-  readonly notice: (text: string) => void;
+  readonly notice: (text: Message) => void;
 }
 
 /** A simulation that has been submitted to the cluster. */

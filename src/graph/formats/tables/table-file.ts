@@ -2,7 +2,7 @@
  * Reads the tables that accompany a graph: latencies, node tables, communities and start values. They are split into
  * rows and cells in the same way as edge lists, so the reader for each kind of table only has to interpret the columns.
  */
-import { formatCount } from '../../../base/errors/index.ts';
+import { formatCount, type Message, msg } from '../../../base/errors/index.ts';
 import { readChunks, readChunksFromBytes } from '../read-chunks.ts';
 import { joinBytes } from '../read-text.ts';
 import { isZip, peek } from '../text.ts';
@@ -25,8 +25,8 @@ export interface FileContext {
   /** Returns the bytes of a file that is not on disk. If it is set, no file is read from disk. */
   open?(file: string): AsyncGenerator<Uint8Array>;
   /** Receives a one-line summary of each file that was read. */
-  onRead(line: string): void;
-  warn(text: string): void;
+  readonly onRead: (line: Message) => void;
+  readonly warn: (text: Message) => void;
 }
 
 /**
@@ -46,7 +46,7 @@ const MAX_COLUMNS = 1000;
 export async function withTableFile<Result>(
   file: string,
   { form, isHeader }: TableKind,
-  warn: (text: string) => void,
+  warn: (text: Message) => void,
   read: (table: Table) => Promise<Result>,
   open = readChunks,
 ): Promise<Result> {
@@ -59,7 +59,7 @@ export async function withTableFile<Result>(
       : stream;
     // Do not treat "#ann" as a comment, because it may be a name.
     const reading = { comments: false, ...(isSheet && { separator: 'comma' }) };
-    const origin = { file, reading, warn: (text: string) => warn(`${file}: ${text}`) };
+    const origin = { file, reading, warn: (text: Message) => warn(msg`${file}: ${text}`) };
     const sample = await openSample(bytes, origin, `the file is empty: ${form}`);
     if (/^\s*[[{]\s*(["[{]|$)/.test(sample.lines[0]))
       throw sample.error(`this is JSON, but a table is needed: ${form}`);

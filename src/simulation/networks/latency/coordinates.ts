@@ -1,6 +1,6 @@
 /** Derives latencies from the geographic distances between nodes. */
 
-import { quoted } from '../../../base/errors/index.ts';
+import { type Message, quoted } from '../../../base/errors/index.ts';
 import { isNumeric } from '../../../graph/formats/numeric-attributes.ts';
 import { MISSING } from '../../../graph/formats/tables/cells.ts';
 import { type Graph, type GraphSource, labelOf } from '../../../graph/index.ts';
@@ -34,7 +34,7 @@ const RADIANS = Math.PI / 180;
 export function distanceLatency(
   source: GraphSource,
   hasRealEdges: boolean,
-  warnings: string[],
+  warnings: Message[],
 ): Latency {
   const { graph, name } = source;
   const [latitudes, longitudes] = COORDINATES.map((coordinate) => readDegrees(source, coordinate));

@@ -3,7 +3,7 @@
  * spec records their unit, and whether they are round-trip times.
  */
 
-import { inputError, quoted, shellWord } from '../../../base/errors/index.ts';
+import { inputError, type Message, quoted, shellWord } from '../../../base/errors/index.ts';
 import {
   findLatencyNames,
   isOtherMeasure,
@@ -85,7 +85,7 @@ export function withEdgeMeaning(
   spec: SimulationSpec,
   { latencyColumn, ...given }: LatencyReading,
   graphs: readonly GraphSource[],
-  warnings: string[],
+  warnings: Message[],
 ): SimulationSpec {
   const named = latencyColumn === undefined ? spec : { ...spec, latency: `edges:${latencyColumn}` };
   const all = graphs.map((source) => {
@@ -111,7 +111,7 @@ function findEdgeMeaning(
   spec: SimulationSpec,
   source: GraphSource,
   given: LatencyMeaning,
-  warnings: string[],
+  warnings: Message[],
 ): LatencyMeaning {
   const { file, title } = source;
   const attribute = findEdgeAttribute(spec, source);
@@ -122,7 +122,7 @@ function findEdgeMeaning(
     warnings.push(
       `${file}: --latency-unit has no effect: every value of ${quoted(name)} is written with its own unit`,
     );
-  const warn = (text: string) => warnings.push(text);
+  const warn = (text: Message) => warnings.push(text);
   const meaning = findMeaning({ file, name, title }, { ...given, latencyUnit }, warn);
   if (cells === undefined || cells.unit === (meaning.latencyUnit ?? 'ms')) return meaning;
   throw graphError(
@@ -160,7 +160,7 @@ export function withStatedMeaning(
 export function edgeLatency(
   spec: SimulationSpec,
   source: GraphSource,
-  warnings: string[],
+  warnings: Message[],
 ): { latency: Latency; summary: string } {
   const { graph, file, listedEdges } = source;
   const name = findEdgeAttribute(spec, source);

@@ -4,7 +4,7 @@
  * results therefore include all data that the latencies depend on.
  */
 
-import { inputError, quoted, toFlag } from '../../../base/errors/index.ts';
+import { inputError, type Message, quoted, toFlag } from '../../../base/errors/index.ts';
 import type { GraphSource } from '../../../graph/index.ts';
 import { LATENCY_PREFIX } from '../../../graph/listed-edges.ts';
 import { findAttribute } from '../../../graph/node-data/attributes.ts';
@@ -30,7 +30,7 @@ import { findPlacement, regionLatency, withRegions } from './regions.ts';
 export function withLatency(
   { spec: given, isStored }: SimulationSource,
   graphs: readonly GraphSource[],
-  warnings: string[],
+  warnings: Message[],
 ): SimulationSpec {
   if (isStored) return given;
   const { roundTrip, latencyUnit, latencyColumn, ...spec } = given;
@@ -74,7 +74,7 @@ export function latencyAttributes(spec: SimulationSpec, source: GraphSource): Us
 export function planLatency(
   spec: SimulationSpec,
   source: GraphSource,
-  warnings: string[],
+  warnings: Message[],
 ): { readonly latency: Latency; readonly summary?: string } {
   const { latency = '', regions } = spec;
   const { kind } = parseForm(spec);

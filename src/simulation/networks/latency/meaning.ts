@@ -1,5 +1,5 @@
 /** Determines how to convert the latencies in a file to one-way milliseconds. */
-import { inputError, quoted } from '../../../base/errors/index.ts';
+import { inputError, type Message, quoted } from '../../../base/errors/index.ts';
 import {
   LATENCY_UNITS,
   roundTripMentions,
@@ -38,7 +38,7 @@ interface Description {
 export function findMeaning(
   { file, name, title = '' }: Description,
   given: LatencyMeaning,
-  warn: (text: string) => void,
+  warn: (text: Message) => void,
 ): LatencyMeaning {
   const refuse = (problem: string) => inputError(problem, { place: file, field: 'spec.latency' });
   const units = unitsInText(title);

@@ -1,7 +1,13 @@
 /** Reads tables of latencies between sites from files that are given on the command line or in a study. */
 
 import { existsSync } from 'node:fs';
-import { formatCount, inputError, nearest, quoted } from '../../../base/errors/index.ts';
+import {
+  formatCount,
+  inputError,
+  type Message,
+  nearest,
+  quoted,
+} from '../../../base/errors/index.ts';
 import { parseDecimal } from '../../../graph/formats/decimal.ts';
 import { LATENCY_UNITS, parseLatency } from '../../../graph/formats/latency-names.ts';
 import { quotedList } from '../../../graph/formats/lists/columns.ts';
@@ -131,7 +137,7 @@ function findTableMeaning(
   table: Table,
   layout: PairLayout | MatrixLayout,
   reading: LatencyReading,
-  warn: (text: string) => void,
+  warn: (text: Message) => void,
 ): LatencyMeaning {
   const header = layout.header ?? [];
   const name = header[layout.kind === 'pairs' ? layout.latency : (layout.from ?? -1)] ?? '';

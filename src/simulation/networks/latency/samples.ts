@@ -1,5 +1,5 @@
 /** Turns the samples of latencies between sites into one delay for each pair. */
-import { quoted } from '../../../base/errors/index.ts';
+import { type Message, quoted } from '../../../base/errors/index.ts';
 import { growArray } from '../../../graph/edge-list.ts';
 import { INTRA_REGION_LATENCY_MS } from '../../../model/time/regions.ts';
 
@@ -81,7 +81,7 @@ export interface CompleteTable {
   readonly leftOut: readonly string[];
   /** The number of zeros that were read as missing. */
   readonly missingZeros: number;
-  readonly warnings: readonly string[];
+  readonly warnings: readonly Message[];
 }
 
 /**

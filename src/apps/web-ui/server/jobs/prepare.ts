@@ -1,5 +1,5 @@
 import { stringify } from 'yaml';
-import { GossipError, inputError } from '../../../../base/errors/index.ts';
+import { GossipError, inputError, type Message, render } from '../../../../base/errors/index.ts';
 import { getMemoryLimits } from '../../../../base/runtime/memory.ts';
 import { type GraphSource, shareGraph } from '../../../../graph/index.ts';
 import { SETTING_DEFAULTS } from '../../../../model/setting-defaults.gen.ts';
@@ -24,6 +24,7 @@ import {
   rejectDuplicateNames,
   type SimulationSource,
 } from '../../../../simulation/requests/index.ts';
+import { spellLabel } from '../../web/labels.ts';
 import { exampleFile } from './examples.ts';
 import { type Problem, requestProblem, toProblems } from './problems.ts';
 import { planWithSettings } from './settings.ts';
@@ -111,7 +112,7 @@ export async function prepare(request: PrepareRequest): Promise<Preparation> {
       {
         pathOf: (name) => name,
         open: openInMemory(tables, MAX_UNPACKED_BYTES),
-        onRead: (line) => readTables.push(line),
+        onRead: (line) => readTables.push(render(line, spellLabel)),
         warn: (text) => notices.add(text),
       },
     );
@@ -139,7 +140,11 @@ export async function prepare(request: PrepareRequest): Promise<Preparation> {
     const uploaded = graphs.filter(({ file }) => request.files.some(({ name }) => name === file));
     const plans = planning.planned.map(({ plan }) => plan);
     const read = [...summarizeReadGraphs(uploaded, plans), ...readTables];
-    return { simulations: prepared, warnings: [...notices], read };
+    return {
+      simulations: prepared,
+      warnings: [...new Set(Array.from(notices, (text) => render(text, spellLabel)))],
+      read,
+    };
   } catch (error) {
     if (!(error instanceof GossipError)) throw error;
     return { problems: toProblems(error) };
@@ -160,7 +165,7 @@ function checkTimed(
 function checkMeasureDuration(
   { algorithm, graphs }: SimulationPlan,
   jobs: number,
-  notice: (text: string) => void,
+  notice: (text: Message) => void,
 ): GossipError | null {
   if (!algorithm.strategy.measures.includes('betweenness')) return null;
   for (const { source } of graphs) {

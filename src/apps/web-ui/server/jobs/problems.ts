@@ -1,5 +1,6 @@
-import type { GossipError, Place } from '../../../../base/errors/index.ts';
+import { type GossipError, type Place, spellError } from '../../../../base/errors/index.ts';
 import type { Problem as ProblemMessage } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { spellLabel } from '../../web/labels.ts';
 
 /** An error in a request. */
 export type Problem = Omit<ProblemMessage, '$typeName' | '$unknown'>;
@@ -13,7 +14,9 @@ export type Problem = Omit<ProblemMessage, '$typeName' | '$unknown'>;
  */
 export function toProblems(error: GossipError, simulation: Place | string = ''): Problem[] {
   const simulationPlace = typeof simulation === 'string' ? { file: simulation } : simulation;
-  return [error, ...error.others].map(({ place, field, words, message }) => {
+  return [error, ...error.others].map((found) => {
+    const { place, field } = found;
+    const { words, message } = spellError(found, spellLabel);
     if (field === null || place?.field !== undefined)
       return problem(place ?? { file: '' }, field, words);
     return problem(simulationPlace, field, place?.file === simulationPlace.file ? words : message);

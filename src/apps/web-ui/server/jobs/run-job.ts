@@ -1,4 +1,4 @@
-import { GossipError } from '../../../../base/errors/index.ts';
+import { GossipError, type Message, render, spellError } from '../../../../base/errors/index.ts';
 import { createMeasurer, runSimulations } from '../../../../simulation/index.ts';
 import type { HistoryKind } from '../../../../simulation/manifests/index.ts';
 import type { SimulatedGraph } from '../../../../simulation/networks/index.ts';
@@ -6,6 +6,7 @@ import { planOn } from '../../../../simulation/plan/index.ts';
 import { openProtocols, openStrategies } from '../../../../simulation/plugins/index.ts';
 import type { SimulationSource } from '../../../../simulation/requests/index.ts';
 import { openStorageToWrite, type RunRow } from '../../../../simulation/storage/index.ts';
+import { spellLabel } from '../../web/labels.ts';
 import { createRoundSampler, type RoundSamplerEvent } from './round-sampler.ts';
 
 /** The input of the worker thread that runs a simulation. */
@@ -70,7 +71,7 @@ async function planAndRun(
 ): Promise<Omit<JobResult, 'cpuSeconds'>> {
   const { simulation, graphs, seed, results, environment, jobs, history, timestamp } = request;
   const rows = createRowBatcher((rows) => post({ kind: 'rows', rows }));
-  const notice = (text: string) => post({ kind: 'notice', text });
+  const notice = (text: Message) => post({ kind: 'notice', text: render(text, spellLabel) });
   try {
     // Plan again in this thread, because a plan contains functions, which cannot be sent between threads.
     const plan = await planOn(
@@ -106,7 +107,8 @@ async function planAndRun(
 /** Converts an error to the result of a failed job. */
 export function toFailure(error: unknown): Omit<JobResult, 'cpuSeconds'> {
   const state = 'failed';
-  if (error instanceof GossipError) return { state, problem: error.message, detail: '' };
+  if (error instanceof GossipError)
+    return { state, problem: spellError(error, spellLabel).message, detail: '' };
   const detail = error instanceof Error ? (error.stack ?? error.message) : String(error);
   return { state, problem: 'internal error: see the log of this server', detail };
 }

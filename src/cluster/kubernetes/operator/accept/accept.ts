@@ -1,4 +1,10 @@
-import { GossipError, inputError } from '../../../../base/errors/index.ts';
+import {
+  GossipError,
+  inputError,
+  render,
+  spellError,
+  spellResource,
+} from '../../../../base/errors/index.ts';
 import { MEMBERSHIP_PROTOCOLS, TYPICAL_PROTOCOLS } from '../../../../model/protocols/protocols.ts';
 import { isTimed, namesWhere, type SimulationSpec } from '../../../../model/settings.ts';
 import type { Strategies } from '../../../../model/strategies/index.ts';
@@ -60,7 +66,11 @@ export async function accept(request: AcceptRequest): Promise<Acceptance> {
 
 /** Converts an error to a rejection. `reason` is the fallback for an error that has no reason. */
 export function toRejection(error: GossipError, reason = 'InvalidSpec'): Acceptance {
-  return { accepted: false, reason: error.reason ?? reason, message: error.message };
+  return {
+    accepted: false,
+    reason: error.reason ?? reason,
+    message: spellError(error, spellResource).message,
+  };
 }
 
 async function validate(request: AcceptRequest): Promise<Acceptance> {
@@ -93,7 +103,9 @@ async function validate(request: AcceptRequest): Promise<Acceptance> {
     graphs: accepted,
     runs,
     folder: isFullyPlanned ? (seed) => withSeed(plan, seed).folder : null,
-    message: [summary, ...throttlingWarnings(request), ...warnings, ...plan.warnings].join('; '),
+    message: [summary, ...throttlingWarnings(request), ...warnings, ...plan.warnings]
+      .map((text) => render(text, spellResource))
+      .join('; '),
   };
 }
 

@@ -1,3 +1,4 @@
+import type { Message } from '../../../../base/errors/index.ts';
 import { drawSeed } from '../../../../simulation/plan/index.ts';
 import type { Cluster, Job } from '../../api/index.ts';
 import { firstQueued } from '../decide/queue.ts';
@@ -26,7 +27,7 @@ export interface LeaderDependencies {
   readonly settings: OperatorSettings;
   readonly recorder: EventRecorder;
   readonly reconciled: (result: 'done' | 'failed', seconds: number) => void;
-  readonly notice: (text: string, fields?: Readonly<Record<string, unknown>>) => void;
+  readonly notice: (text: Message, fields?: Readonly<Record<string, unknown>>) => void;
   /** Records the state changes of Simulations as trace spans. Null or absent if tracing is disabled. */
   readonly trace?: StateTrace | null;
 }

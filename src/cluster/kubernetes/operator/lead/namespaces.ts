@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { Message } from '../../../../base/errors/index.ts';
 import { retry } from '../../../../base/runtime/index.ts';
 import {
   type Cluster,
@@ -16,7 +17,7 @@ import { parseRawSimulation } from '../simulation.ts';
 import { holdsPods } from '../status.ts';
 
 interface WatchSettings {
-  readonly notice: (text: string) => void;
+  readonly notice: (text: Message) => void;
   readonly signal: AbortSignal;
   /**
    * How long to wait, in milliseconds, before retrying a forbidden read, and before ending the watch of an idle

@@ -1,11 +1,11 @@
 import { useId } from 'preact/hooks';
 import type { StrategyChoice } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { sentence } from '../../labels.ts';
 import { humanizeText, nameText } from '../../simulation-titles.ts';
 import { algorithmGroups } from './algorithm-groups.ts';
 import type { Applicable } from './applicable.ts';
 import { SchemaField } from './field.tsx';
 import type { Form } from './form.ts';
-import { sentence } from './labels.ts';
 import { describeSchemaBounds, type FieldSchema } from './schema.ts';
 
 const MEMORIES = [

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useId, useState } from 'preact/hooks';
-import { hintOf, labelOf } from './labels.ts';
+import { hintOf, labelOf } from '../../labels.ts';
 import type { FieldSchema } from './schema.ts';
 
 /** Attributes that connect an input with its label, help and error for screen readers. */

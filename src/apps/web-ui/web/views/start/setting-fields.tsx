@@ -1,12 +1,12 @@
 import type { ComponentChildren } from 'preact';
 import type { ListStrategiesResponse } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { labelOf } from '../../labels.ts';
 import { nameText } from '../../simulation-titles.ts';
 import { Algorithms, ParameterFields } from './algorithms.tsx';
 import type { Applicable } from './applicable.ts';
 import type { RequestFile } from './check.ts';
 import { CollapsibleSection, Pills, SchemaField } from './field.tsx';
 import { CONTROL, type Form, splitList } from './form.ts';
-import { labelOf } from './labels.ts';
 import { Regions, TableButton } from './tables.tsx';
 
 /** The fields that have controls of their own. */
@@ -25,17 +25,17 @@ const MAIN_FIELDS = [
 
 /** The sections for the other fields, each with a pattern for their names. A field is in the first that matches. */
 const SECTIONS = [
-  ['Crashes', /^faults\.crash\./],
-  ['Partition', /^faults\.partition\./],
-  ['Churn', /^faults\.churn\./],
-  ['Pauses', /^faults\.pause\./],
-  ['Restarts', /^faults\.restart\./],
-  ['Slow nodes', /^faults\.slow\./],
-  ['Late joins', /^faults\.join\./],
+  [labelOf('faults.crash'), /^faults\.crash\./],
+  [labelOf('faults.partition'), /^faults\.partition\./],
+  [labelOf('faults.churn'), /^faults\.churn\./],
+  [labelOf('faults.pause'), /^faults\.pause\./],
+  [labelOf('faults.restart'), /^faults\.restart\./],
+  [labelOf('faults.slow'), /^faults\.slow\./],
+  [labelOf('faults.join'), /^faults\.join\./],
   ['Network', /^(peers|jitter|upload|uplink|stream)/],
   ['Items and duration', /^(item|warmUp|duration|deadline|period)/],
-  ['Loss of interest in a rumor', /^interest\./],
-  ['End of a run', /^(until\.|maxRounds)/],
+  [labelOf('interest'), /^interest\./],
+  [labelOf('until'), /^(until\.|maxRounds)/],
   ['More settings', /./],
 ] as const;
 

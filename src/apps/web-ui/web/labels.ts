@@ -3,9 +3,13 @@
  * for authors of YAML files.
  */
 
-import { capitalized } from '../../../../../analysis/answer/format.ts';
-import { fieldName } from '../../simulation-titles.ts';
-import type { FieldSchema } from './schema.ts';
+import { capitalized } from '../../../analysis/answer/format.ts';
+import type { Spelling } from '../../../base/errors/index.ts';
+import { HAS_FLAG } from '../../../model/setting-defaults.gen.ts';
+import { flattenPaths } from '../../../simulation/requests/lists.ts';
+import { spellFlag } from '../../../simulation/requests/to-flags.ts';
+import { fieldName } from './simulation-titles.ts';
+import type { FieldSchema } from './views/start/schema.ts';
 
 /** A field's label and optional hint. If the hint is omitted, the form shows the description from the schema. */
 type FieldText = readonly [label: string, hint?: string];
@@ -49,6 +53,7 @@ const FIELD_TEXTS = new Map(
       'Name',
       "The name under which the results are stored. Listed values and the strategy's name are appended to it.",
     ],
+    algorithm: ['Strategies'],
     repetitions: ['Repetitions', 'Number of runs for each combination of settings.'],
     seed: ['Seed', 'The same seed gives the same runs. All simulations of this form share it.'],
     priorPartnerFactor: ['Memory factor'],
@@ -76,6 +81,7 @@ const FIELD_TEXTS = new Map(
       'The nodes that know the rumor at the start. Enter node names, such as "ann,bob". You can also enter "random" for a random choice, or "max-degree" for the node with the most neighbors.',
     ],
     sources: ['Number of informed nodes', 'The nodes are chosen at random, unless you name them.'],
+    clock: ['Turns per round'],
     'clock.rate': ['Turns per round'],
     redraw: ['Draw start values for each'],
     communities: ['Communities'],
@@ -100,6 +106,7 @@ const FIELD_TEXTS = new Map(
       'Deadline',
       'Adds the share of the deliveries that happen within this time after an item is published.',
     ],
+    interest: ['Loss of interest in a rumor'],
     'interest.after': ['Exchanges that count'],
     'interest.by': ['How a node gives up'],
     'interest.k': [
@@ -110,6 +117,7 @@ const FIELD_TEXTS = new Map(
       'Share of lost messages',
       'For example, 0.05 or 5 %. Streams, which flood and gossipsub use, send lost packets again: that adds time, but is not counted as bytes.',
     ],
+    'faults.crash': ['Crashes'],
     ...selection('crash', 'crash'),
     'faults.crash.at': ['Time of the crash', 'The nodes are down from then on.'],
     'faults.crash.rate': [
@@ -118,10 +126,12 @@ const FIELD_TEXTS = new Map(
     ],
     'faults.crash.recover': ['Mean time until recovery'],
     'faults.crash.amnesia': ['Lose state in a crash'],
+    'faults.churn': ['Churn'],
     ...selection('churn', 'come and go'),
     ...lengths('session', 'up'),
     ...lengths('pause', 'down'),
     'faults.churn.amnesia': ['Lose state while away'],
+    'faults.partition': ['Partition'],
     ...selection('partition', 'are cut off'),
     'faults.partition.community': ['Community that is cut off'],
     'faults.partition.from': ['Time of the split'],
@@ -130,22 +140,27 @@ const FIELD_TEXTS = new Map(
     'faults.partition.inbound': ['Cut only incoming messages'],
     'faults.partition.datagrams': ['Cut only datagrams'],
     'faults.partition.peers': ['Nodes on the other side'],
+    'faults.restart': ['Restarts'],
     ...selection('restart', 'restart'),
     'faults.restart.from': ['Time at which nodes go down'],
     'faults.restart.until': ['Time at which nodes start again'],
+    'faults.slow': ['Slow nodes'],
     ...selection('slow', 'are slow'),
     'faults.slow.delay': ['Delay at a slow node'],
     'faults.slow.from': ['Time at which nodes slow down'],
     'faults.slow.until': ['Time at which nodes recover'],
+    'faults.join': ['Late joins'],
     ...selection('join', 'join late'),
     'faults.join.at': ['Time of the first join'],
     'faults.join.over': ['Period of the joins'],
     'faults.join.contact': ['Node to contact'],
+    'faults.pause': ['Pauses'],
     'faults.pause.length': ['Length of repeated pauses'],
     'faults.pause.every': ['Mean time between pauses'],
     ...selection('pause', 'pause'),
     'faults.pause.from': ['Time at which nodes stop'],
     'faults.pause.until': ['Time at which nodes resume'],
+    until: ['End of a run'],
     'until.among': ['Nodes that must agree'],
     'until.rounds': ['Rounds of agreement'],
     'until.coverage': ['Share of nodes to reach'],
@@ -162,6 +177,25 @@ const UNITS = {
 /** Returns the label of a field. If no label is defined, derives one from the name: "Skip lines" for "skipLines". */
 export function labelOf(name: string): string {
   return FIELD_TEXTS.get(name)?.[0] ?? capitalized(fieldName(name.replaceAll('.', ' ')));
+}
+
+/**
+ * Spells settings as the labels of their controls: `"Round limit"`, `"Start values: source"`. A setting that has no
+ * control is spelled as a flag of the command.
+ */
+export const spellLabel: Spelling = (setting) => {
+  const given = typeof setting === 'string' ? { [setting]: undefined } : flattenPaths(setting);
+  if (!Object.keys(given).every(hasControl)) return `the command's flag ${spellFlag(setting)}`;
+  return Object.entries(given)
+    .map(([path, value]) => {
+      const label = labelOf(path.replace(/^parameters\./, ''));
+      return value === undefined ? `"${label}"` : `"${label}: ${value}"`;
+    })
+    .join(' and ');
+};
+
+function hasControl(path: string): boolean {
+  return FIELD_TEXTS.has(path) || (path !== 'live' && HAS_FLAG[path.split('.')[0]] === true);
 }
 
 /** Returns the hint for a field of the spec, falling back to the schema's description, and says which unit it takes. */

@@ -1,0 +1,114 @@
+/** Writes settings as flags of `gossip run`. The web UI's first chunk has this file, so it must not import zod. */
+import {
+  type Settings,
+  type Spelling,
+  shellWord,
+  splitCamelCase,
+} from '../../base/errors/index.ts';
+import { isRecord, toRecord } from '../../base/schema/record.ts';
+import { HAS_FLAG } from '../../model/setting-defaults.gen.ts';
+import { listAlternatives, nestPaths } from './lists.ts';
+
+/** A request as arguments of `gossip run`. */
+export interface FlagsAndRest {
+  /** Each flag and each value is one item. They are not quoted for a shell. */
+  readonly flags: readonly string[];
+  /** The settings that flags cannot express, which need a Simulation file. */
+  readonly rest: Settings;
+}
+
+/** Returns the flag for a setting's path: `--fan-out` for `fanOut`, `--crash` for `faults.crash.at`. */
+export function toFlag(path: string): string {
+  const [name] = path.replace(/^faults\./, '').split('.');
+  return `--${name === 'parameters' ? 'parameter' : splitCamelCase(name, '-')}`;
+}
+
+/** Converts settings, which may have lists, to the flags from which `gossip run` parses the same request. */
+export function toFlags(settings: Settings): FlagsAndRest {
+  const flags: string[] = [];
+  const rest: Record<string, unknown> = {};
+  for (const [path, value] of splitByFlag(settings)) {
+    const words = formatFlag(path, value);
+    if (words === null) rest[path] = value;
+    else flags.push(...words);
+  }
+  return { flags, rest: nestPaths(rest) };
+}
+
+/** The fields of faults that only a Simulation file can set. */
+const ONLY_IN_FILES =
+  /^faults\..*\.(rate|recover|amnesia|shape|distribution|community|nodes|contact)$/;
+
+/** Spells settings as flags: `--max-rounds`, `--start source`. */
+export const spellFlag: Spelling = (setting) => {
+  if (typeof setting !== 'string') {
+    const { flags, rest } = toFlags(setting);
+    const inFile =
+      Object.keys(rest).length > 0 ? [`${JSON.stringify(rest)} in a Simulation file`] : [];
+    return [...flags.map(shellWord), ...inFile].join(' ');
+  }
+  if (HAS_FLAG[setting] === false || ONLY_IN_FILES.test(setting))
+    return `spec.${setting} of a Simulation file`;
+  const [, parameter] = /^parameters\.(.+)/s.exec(setting) ?? [];
+  return parameter === undefined ? toFlag(setting) : `${toFlag(setting)} ${shellWord(parameter)}`;
+};
+
+/** Lists the given settings by path. Each fault and each parameter has its own flag. */
+function splitByFlag(settings: Settings): [path: string, value: unknown][] {
+  return Object.entries(settings)
+    .flatMap(([name, value]): [string, unknown][] =>
+      (name === 'faults' || name === 'parameters') && isRecord(value)
+        ? Object.entries(value).map(([inner, field]) => [`${name}.${inner}`, field])
+        : [[name, value]],
+    )
+    .filter(([, value]) => value !== undefined);
+}
+
+/** Returns a flag with its value, or null if the flag cannot express the value. */
+function formatFlag(path: string, value: unknown): string[] | null {
+  const flag = toFlag(path);
+  if (HAS_FLAG[path] === false || path === 'faults') return null;
+  if (value === true && !path.includes('.')) return [flag];
+  // Switches that are not settings of a Simulation, such as `header`, take no value.
+  if (value === false && !path.includes('.') && !HAS_FLAG[path]) return [`--no-${flag.slice(2)}`];
+  const texts = listAlternatives(value).map((item) =>
+    isRecord(item) ? formatNested(path, item) : String(item),
+  );
+  // A comma would split the value, unless the flag's syntax has commas of its own.
+  const mayHaveComma = path === 'latency' || (texts.length === 1 && !path.includes('.'));
+  const isWritable = (text: string | null) =>
+    text !== null && !text.includes('\n') && (mayHaveComma || !text.includes(','));
+  if (!texts.every(isWritable)) return null;
+  // Several sources mean the nodes of one simulation, unless they are selections such as class=home.
+  if (path === 'source' && texts.length > 1 && !texts.every((text) => text!.includes('=')))
+    return null;
+  const parameter = path.startsWith('parameters.') ? `${path.slice('parameters.'.length)}=` : '';
+  return [flag, parameter + texts.join()];
+}
+
+const SPAN = '{nodes}@{from}-{until}';
+
+/** The forms of the flags for nested settings. `nodes` stands for a share, a count or a selection. */
+const FORMS: Readonly<Record<string, readonly string[]>> = {
+  'faults.crash': ['{nodes}@{at}'],
+  'faults.partition': [SPAN],
+  'faults.pause': [SPAN, '{nodes}:{length}/{every}'],
+  'faults.restart': [SPAN],
+  'faults.slow': ['{nodes}:{delay}', '{nodes}:{delay}@{from}-{until}'],
+  'faults.join': ['{nodes}@{at}'],
+  interest: ['{after},{by},{k}'],
+  until: ['{among}', 'rounds={rounds}', 'coverage={coverage}', 'fixed={fixed}'],
+  clock: ['{rate}'],
+};
+
+function formatNested(path: string, { share, count, where, ...others }: Settings): string | null {
+  // Without a decimal point, the flag would read a share as a count.
+  const selections = [share === 1 ? '1.0' : share, count, where].filter(
+    (nodes) => nodes !== undefined,
+  );
+  if (selections.length > 1 || 'nodes' in others) return null;
+  const fields = toRecord(selections.length > 0 ? { ...others, nodes: selections[0] } : others);
+  const names = `${Object.keys(fields).sort()}`;
+  const form = FORMS[path]?.find((text) => `${text.match(/(?<={)\w+/g)!.sort()}` === names);
+  return form?.replaceAll(/{(\w+)}/g, (_, name) => `${fields[name]}`) ?? null;
+}
