@@ -41,6 +41,9 @@ const fields = FIELDS.map((name): [string, Schema] => {
 const defaults = Object.entries(defaultValues())
   .filter(([, value]) => value !== 'false' && value !== 'unlimited')
   .map(([name, value]) => `  ${name}: '${value}',\n`);
+const parameterFields = settingsWhere(({ role }) => role === 'parameter')
+  .filter(([name]) => name !== 'algorithm' && name !== 'parameters')
+  .map(([name]) => `  '${name}',\n`);
 const FILES = {
   'apps/library/settings.gen.ts': `/** The options of \`simulate\` that are settings of a Simulation. */
 export interface SettingOptions ${typeOf({ type: 'object', properties: Object.fromEntries(fields) }, '')}
@@ -58,6 +61,10 @@ export const HAS_FLAG: Readonly<Record<string, boolean>> = {
 ${settingsWhere(() => true)
   .map(([name, { flag }]) => `  ${name}: ${flag !== null},\n`)
   .join('')}};
+
+/** The strategy parameters that every Simulation has as fields, outside of \`parameters\`. */
+export const PARAMETER_FIELDS: readonly string[] = [
+${parameterFields.join('')}];
 `,
 };
 

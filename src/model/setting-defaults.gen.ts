@@ -86,3 +86,11 @@ export const HAS_FLAG: Readonly<Record<string, boolean>> = {
   measurement: false,
   simulationProperties: false,
 };
+
+/** The strategy parameters that every Simulation has as fields, outside of `parameters`. */
+export const PARAMETER_FIELDS: readonly string[] = [
+  'factor',
+  'priorPartnerFactor',
+  'weightingParamA',
+  'favor',
+];

@@ -1,3 +1,4 @@
+import { SWEEPS } from '../../model/settings.ts';
 import { describeRuns } from '../../simulation/index.ts';
 import { CONNECTION_COLUMNS } from '../../simulation/record/describe-runs.ts';
 import type { Cell } from '../../simulation/storage/index.ts';
@@ -25,7 +26,7 @@ export function collectFields({ manifest }: Pick<StoredSimulation, 'manifest'>):
     if (!values.includes(value)) values.push(value);
   };
   for (const [index, parameters] of manifest.executions.slice(0, MAX_EXECUTIONS).entries()) {
-    for (const name of ['factor', 'priorPartnerFactor', 'weightingParamA']) {
+    for (const name of SWEEPS) {
       const value = parameters[name];
       // Skip non-numeric values here, because they are collected from a separate column below.
       add(name, typeof value === 'number' ? value : null);

@@ -3,6 +3,7 @@
 import * as z from 'zod';
 import { toRecord } from '../../base/schema/record.ts';
 import { faultSpec } from '../faults/fault-spec.ts';
+import { PARAMETER_FIELDS } from '../setting-defaults.gen.ts';
 import { MAX_TIME_MICROS } from '../time/settings.ts';
 import flood from './builtin/flood.ts';
 import gossipsub from './builtin/gossipsub.ts';
@@ -27,8 +28,6 @@ export const TIMED_PROTOCOLS = {
 
 /** The maximum number of entries in each of a protocol's `parameters`, `presets`, `kinds` and `counters`. */
 const MAX_ENTRIES = 64;
-/** The strategy parameters that every Simulation has as fields. A protocol's parameters cannot use these names. */
-const STRATEGY_PARAMETERS = ['factor', 'favor', 'priorPartnerFactor', 'weightingParamA'];
 
 const line = z
   .string('it must be a single-line string of 1 to 1000 characters')
@@ -83,7 +82,7 @@ const parameter = z.discriminatedUnion(
   "it must be an object whose 'type' field is 'boolean', 'integer', 'number' or 'duration'",
 );
 const parameterName = name(/^[a-z][a-zA-Z0-9_]{0,39}$/, 'letters, digits and _').refine(
-  (text) => !STRATEGY_PARAMETERS.includes(text),
+  (text) => !PARAMETER_FIELDS.includes(text),
   'it must have another name, because this name is reserved for a strategy parameter',
 );
 const warmUp = `it must be from 0 to ${MAX_TIME_MICROS / 1000} milliseconds`;
@@ -162,7 +161,7 @@ export function createTimedProtocolSchema(code: unknown): z.ZodType {
           : 'it must be the name of a parameter that the protocol declares';
         if (message !== null) context.addIssue({ code: 'custom', path, message });
       };
-      const names = new Set([...STRATEGY_PARAMETERS, ...Object.keys(parameters)]);
+      const names = new Set([...PARAMETER_FIELDS, ...Object.keys(parameters)]);
       for (const [key, declaration] of Object.entries(parameters)) {
         check(key, declaration.default, ['parameters', key, 'default']);
         for (const alias of declaration.aliases ?? []) {

@@ -1,6 +1,7 @@
 import * as z from 'zod';
 import { inputError, nearest } from '../../base/errors/index.ts';
 import { isObject } from '../../base/schema/record.ts';
+import { PARAMETER_FIELDS } from '../setting-defaults.gen.ts';
 import { quoted } from './name.ts';
 import type { ParameterSchema, Parameters } from './strategy.ts';
 
@@ -8,13 +9,7 @@ import type { ParameterSchema, Parameters } from './strategy.ts';
  * The parameters that come first in a sweep, in this order, if the algorithm has them. As in nested loops, the first
  * parameter changes slowest from one execution to the next.
  */
-const SWEPT = ['factor', 'priorPartnerFactor', 'weightingParamA'];
-
-/**
- * The parameters that every Simulation has as fields. They can be passed to any algorithm, even one that does not use
- * them.
- */
-const KNOWN = [...SWEPT, 'favor'];
+const SWEPT = PARAMETER_FIELDS.filter((name) => name !== 'favor');
 
 /** The maximum number of executions, so that a mistake in the parameter lists cannot exhaust memory. */
 export const MAX_EXECUTIONS = 100_000;
@@ -149,7 +144,8 @@ function resolveValues(
 
 function rejectUnknown(algorithm: Parameterized, given: string[]): void {
   const declared = Object.keys(algorithm.parameters);
-  const wrong = given.find((name) => !declared.includes(name) && !KNOWN.includes(name));
+  // The fields of a Simulation can be passed to any algorithm, even one that does not use them.
+  const wrong = given.find((name) => !declared.includes(name) && !PARAMETER_FIELDS.includes(name));
   if (wrong !== undefined) throw inputError(unknownParameter(wrong, algorithm), { field: wrong });
 }
 

@@ -1,4 +1,5 @@
 import { splitCamelCase } from '../../base/errors/index.ts';
+import { PARAMETER_FIELDS } from '../../model/setting-defaults.gen.ts';
 import {
   isInteger,
   SETTINGS,
@@ -70,8 +71,6 @@ export const LIVE_COLUMNS: readonly string[] = ['live', 'measurement'];
 
 /** Number of digits of a graph's hash in a table: enough to distinguish graphs. */
 const SHORT_HASH_LENGTH = 12;
-/** Parameters that have columns in every table. The columns are numeric, except for `favor`. */
-const BUILT_IN = ['factor', 'priorPartnerFactor', 'weightingParamA', 'favor'];
 
 /** Matches the prefixes of columns whose full names depend on the simulation. */
 const PREFIXES =
@@ -128,7 +127,7 @@ type Described = (OutcomesOrigin & { readonly executions: readonly object[] }) |
 function applies(column: string, simulation: Described): boolean {
   const kind = simulation?.timedKind;
   if (simulation === null || kind === undefined) return true;
-  const parameter = BUILT_IN.find((name) => splitCamelCase(name, '_') === column);
+  const parameter = PARAMETER_FIELDS.find((name) => splitCamelCase(name, '_') === column);
   if (parameter !== undefined) return simulation.executions.some((values) => parameter in values);
   if (Object.hasOwn(OUTCOME, column) || column === 'max_rounds') return false;
   if (column === 'source') return !kind.isWithoutItems;
@@ -167,7 +166,7 @@ export function resolveRowForm(simulation: Described): RowForm {
 export function describeRuns(manifest: Manifest): RunsDescription {
   const { executions, spec } = manifest;
   const customParameters = Object.entries(executions[0] ?? {})
-    .filter(([name, value]) => !BUILT_IN.includes(name) || isWord(name, value))
+    .filter(([name, value]) => !PARAMETER_FIELDS.includes(name) || isWord(name, value))
     .map(([name]) => name);
   const outcomes = listRunOutcomes(manifest);
   const counted = outcomes

@@ -6,6 +6,7 @@ import { inputError, type Place, withErrorPlace } from '../../../base/errors/ind
 import type { LoadedProtocol } from '../../../model/protocols/index.ts';
 import { timedExecutions } from '../../../model/protocols/timed-parameters.ts';
 import { isTimedProtocol, type TimedParameter } from '../../../model/protocols/timed-protocol.ts';
+import { PARAMETER_FIELDS } from '../../../model/setting-defaults.gen.ts';
 import { type SimulationSpec, SWEEPS } from '../../../model/settings.ts';
 import type { LoadedStrategy, Parameters } from '../../../model/strategies/index.ts';
 import {
@@ -146,8 +147,7 @@ export async function listExecutions(
 /** Returns the path of a parameter in a spec. */
 function parameterField(name: string | null): string | null {
   if (name === null) return null;
-  const isField = name === 'favor' || SWEEPS.some((sweep) => sweep === name);
-  return isField ? `spec.${name}` : `spec.parameters.${name}`;
+  return PARAMETER_FIELDS.includes(name) ? `spec.${name}` : `spec.parameters.${name}`;
 }
 
 /** Returns the list of values for each parameter. Each combination of these values is one execution. */

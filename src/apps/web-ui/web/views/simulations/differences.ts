@@ -1,17 +1,11 @@
 import type { Simulation } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { SETTING_DEFAULTS } from '../../../../../model/setting-defaults.gen.ts';
+import { PARAMETER_FIELDS, SETTING_DEFAULTS } from '../../../../../model/setting-defaults.gen.ts';
 import { createTitles } from '../../simulation-titles.ts';
 
 type WithFields = Pick<Simulation, 'fields'>;
 
 /** The fields that hold strategy parameters. */
-export const STRATEGY_FIELDS = [
-  'factor',
-  'priorPartnerFactor',
-  'weightingParamA',
-  'favor',
-  'parameters',
-];
+export const STRATEGY_FIELDS = [...PARAMETER_FIELDS, 'parameters'];
 
 /**
  * Default values for settings that may be missing from a simulation's `fields`. These settings are stored only if they
