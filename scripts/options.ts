@@ -5,10 +5,10 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import * as z from 'zod';
-import { FIELDS } from '../src/apps/library/check-options.ts';
+import { LIBRARY_SETTINGS } from '../src/apps/library/check-options.ts';
 import { defaultValues } from '../src/model/setting-values.ts';
 import { formatSettingHelp, SETTINGS, settingsWhere, unwrapSchema } from '../src/model/settings.ts';
-import { LISTABLE_SETTINGS } from '../src/simulation/plan/combinations.ts';
+import { LISTABLE_SETTINGS } from '../src/simulation/requests/parse-request.ts';
 
 type Schema = z.core.JSONSchema.JSONSchema;
 
@@ -32,7 +32,9 @@ function typeOf(schema: Schema, indent: string): string {
   return `{\n${fields.join('')}${indent}}`;
 }
 
-const fields = FIELDS.map((name): [string, Schema] => {
+// options.ts declares these two, because their types are wider than those of a spec.
+const generated = LIBRARY_SETTINGS.filter((name) => name !== 'algorithm' && name !== 'parameters');
+const fields = generated.map((name): [string, Schema] => {
   const schema = z.toJSONSchema(unwrapSchema(SETTINGS[name]), { io: 'input' });
   const values = name === 'source' ? { type: 'array' as const, items: schema } : schema;
   return [name, { ...values, description: formatSettingHelp(SETTINGS[name]) }];

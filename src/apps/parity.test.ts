@@ -84,11 +84,9 @@ const DIFFERENCES = [
     matches: ({ source }) => Array.isArray(source),
   },
   {
-    why: 'a resource is one simulation, so it has no lists, and no fault of size 0 as a control',
+    why: 'a resource is one simulation, so it has no lists',
     of: ['resource'],
-    matches: some(
-      ([path, value]) => isList(value) || (value === 0 && /^faults\.(?!loss)/.test(path)),
-    ),
+    matches: some(([, value]) => isList(value)),
   },
   {
     why: 'a resource may have unused parameter fields, as files of the original Python implementation do',
@@ -101,9 +99,9 @@ const DIFFERENCES = [
     matches: ({ redraw }) => redraw === 'graph',
   },
   {
-    why: 'the fields of the form take lists, but neither ranges nor a whole fault',
+    why: 'the fields of the form take lists of words and numbers, which cannot be empty',
     of: ['form'],
-    matches: some(([, value]) => /\d\.\.\d|object/.test(value) || `${value}` === ''),
+    matches: some(([, value]) => /object|^$/.test(value)),
   },
 ];
 

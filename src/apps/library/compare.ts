@@ -6,40 +6,17 @@ import { compare as compareSamples, withoutFlags } from '../../analysis/compare/
 import { resolveBaseline } from '../../analysis/compare/groups.ts';
 import { buildCompletedSamples } from '../../analysis/compare/samples.ts';
 import { parseStatistic } from '../../analysis/compare/statistic.ts';
-import { planCombinations, splitListable } from '../../simulation/plan/combinations.ts';
-import { checkOptions } from './check-options.ts';
-import type { Sweep, TimedOptions } from './options.ts';
+import type { Sweep, SweepOptions } from './options.ts';
 import type { GraphInput } from './read-graph.ts';
-import type { ListedSetting } from './settings.gen.ts';
-import {
-  createPlanRequest,
-  loadInputGraphs,
-  runPlanning,
-  splitArguments,
-} from './simulate-with.ts';
+import { runPlans } from './run-plans.ts';
+import { planCall, splitArguments } from './simulate-with.ts';
 import type { Row, Simulation, TimedRow } from './simulation.ts';
-
-/**
- * Options whose array values are not lists of alternatives to compare. As in `simulate`, the whole array is one value,
- * such as several source nodes or the rows of a table.
- */
-const UNSWEPT_OPTIONS = ['source', 'nodeTable', 'communities'] as const;
-
-type Listed = Exclude<
-  ListedSetting & keyof TimedOptions,
-  (typeof UNSWEPT_OPTIONS)[number] | 'faults'
->;
-type Lists<Fields> = { readonly [Name in keyof Fields]?: Sweep<NonNullable<Fields[Name]>> };
 
 /**
  * The simulations that `compare` runs, and the question that it answers. Each option has the same meaning as the
  * corresponding flag of `gossip compare`.
  */
-export interface CompareOptions
-  extends Omit<TimedOptions, Listed | 'faults'>,
-    Lists<Pick<TimedOptions, Listed>> {
-  /** The faults to simulate. Each fault may have a list of values to compare, as in `{ loss: [0, 0.1] }`. */
-  readonly faults?: Lists<NonNullable<TimedOptions['faults']>>;
+export interface CompareOptions extends SweepOptions {
   /**
    * Limits on outcomes, such as `delivery_p99_ms<=0.5s`. If they are given, `compare` finds the cheapest combination of settings
    * that meets them with 95 % confidence.
@@ -88,9 +65,6 @@ const QUESTION = {
   by: name,
   baseline: name,
   details: z.boolean('it must be true or false').optional(),
-  faults: z
-    .record(z.string(), z.unknown(), 'it must be an object such as { loss: [0, 0.1] }')
-    .optional(),
   rounds: z.never('only simulate has this option').optional(),
 };
 
@@ -109,27 +83,7 @@ export async function compare(
   second?: CompareOptions,
 ): Promise<ComparisonResult> {
   const [graph, options] = splitArguments(first, second);
-  checkOptions(options, QUESTION);
-  // At this point `nodes` is used only to name the simulation, so its first value is enough. `planCombinations`
-  // validates the full lists below.
-  const single = { ...options, nodes: [options.nodes].flat()[0] } as TimedOptions;
-  const graphs = await loadInputGraphs(graph, single);
-  const { overrides, ...request } = createPlanRequest(graphs, single);
-  const { faults = {}, ...given } = { ...overrides.fields, nodes: options.nodes } as Record<
-    string,
-    unknown
-  >;
-  const faultFields = Object.entries(faults!).map(([fault, value]) => [`faults.${fault}`, value]);
-  const { values, fields } = splitListable(
-    { ...given, ...Object.fromEntries(faultFields) },
-    UNSWEPT_OPTIONS,
-  );
-  const planning = await planCombinations({
-    ...request,
-    values,
-    groups: [{ ...overrides, fields }],
-  });
-
+  const planned = await planCall(graph, options, QUESTION);
   const { outcome, by, minimize, baseline, details } = options;
   const question = {
     outcome,
@@ -139,15 +93,15 @@ export async function compare(
     details,
     require: [options.require ?? []].flat(),
   };
-  const plans = planning.planned.map(({ plan }) => plan);
-  if (planning.problems.length > 0) throw planning.problems[0].error;
+  const { plans } = planned;
   // Validate the question before simulating, so that the caller does not have to wait for all runs to learn of a typo.
   withoutFlags(() => {
     parseCriteria(question, plans);
     resolveBaseline(plans, baseline);
     if (outcome !== undefined) parseStatistic(outcome, '--outcome', plans);
   });
-  const { played, rows, warnings } = await runPlanning(planning, graphs, options);
+  const { played, simulation } = await runPlans(planned, options);
+  const { rows, warnings } = simulation;
   const comparison = withoutFlags(() =>
     compareSamples(played.flatMap(buildCompletedSamples), question),
   );

@@ -8,7 +8,8 @@ import {
 } from '../../graph/node-data/attributes.ts';
 import { formatNodeTable } from '../../graph/node-data/node-table.ts';
 import { withValueAttribute, withValueTable } from '../../graph/node-data/values.ts';
-import type { SimulateOptions } from './options.ts';
+import { startWithValues } from '../../simulation/requests/parse-request.ts';
+import type { SimulateOptions, SweepOptions } from './options.ts';
 
 /**
  * Adds the communities and start values from the options to a graph.
@@ -19,15 +20,11 @@ import type { SimulateOptions } from './options.ts';
  */
 export function withNodeData(
   graph: GraphSource,
-  {
-    communities,
-    values,
-    start = 'values',
-  }: Pick<SimulateOptions, 'communities' | 'values' | 'start'>,
+  { communities, values, start }: Pick<SweepOptions, 'communities' | 'values' | 'start'>,
 ) {
   let source = graph;
   const notices: Message[] = [];
-  const implied: { communities?: 'planted'; start?: 'values' } = {};
+  const implied: { communities?: 'planted'; start?: SweepOptions['start'] } = {};
 
   function add(option: 'communities' | 'values', found: CompletedGraph | null): void {
     if (found === null) {
@@ -46,17 +43,13 @@ export function withNodeData(
     implied.communities = 'planted';
   }
   if (values !== undefined) {
-    if (start !== 'values')
-      throw inputError(
-        `the option "values" cannot be combined with "start: ${start}": remove one of the two options`,
-      );
+    implied.start = startWithValues(start);
     add(
       'values',
       typeof values === 'string'
         ? withValueAttribute(source, values)
         : withValueTable(source, toValueTable(values)),
     );
-    implied.start = start;
   }
   return { source, notices, implied };
 }

@@ -4,7 +4,7 @@ import type {
   TimedProtocol,
 } from '../../model/protocols/protocol.ts';
 import type { Strategy } from '../../model/strategies/strategy.ts';
-import type { SettingOptions } from './settings.gen.ts';
+import type { ListedSetting, SettingOptions } from './settings.gen.ts';
 
 /** A parameter of an algorithm: one value, or a list of values that are all simulated. */
 export type Sweep<T> = T | readonly T[];
@@ -70,6 +70,23 @@ export interface TimedOptions extends Omit<SimulateOptions, 'protocols' | 'round
   /** Custom exchange protocols and timed protocols by name. The option `protocol` may use these names. */
   readonly protocols?: Readonly<Record<string, Protocol | AnyTimed>>;
 }
+
+/** A value or a list of values. Each field of an object may also be a list. */
+type Listed<Value> = Sweep<
+  [Value] extends [object]
+    ? { readonly [Name in keyof Value]: Listed<NonNullable<Value[Name]>> }
+    : Value
+>;
+/** In these options, an array is one value: several source nodes, or the rows of a table. */
+type Whole = 'source' | 'nodeTable';
+type ListedOption = Exclude<(ListedSetting | 'favor') & keyof TimedOptions, Whole>;
+type ListedOptions = { readonly [Name in ListedOption]?: Listed<NonNullable<TimedOptions[Name]>> };
+
+/**
+ * Options in which settings may have lists of values, as in `{ faults: { loss: [0, 0.1] } }`. Every combination is
+ * simulated.
+ */
+export interface SweepOptions extends Omit<TimedOptions, ListedOption>, ListedOptions {}
 
 // biome-ignore lint/suspicious/noExplicitAny: each protocol has its own state, messages, timers and parameters
 type AnyTimed = TimedProtocol<any, any, any, any> | MembershipProtocol<any, any, any, any>;

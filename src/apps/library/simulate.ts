@@ -1,4 +1,4 @@
-import type { SimulateOptions, TimedOptions } from './options.ts';
+import type { SimulateOptions, Sweep, SweepOptions, TimedOptions } from './options.ts';
 import type { GraphInput } from './read-graph.ts';
 import { simulateWith, splitArguments } from './simulate-with.ts';
 import type { Simulation, SimulationWithRounds, TimedSimulation } from './simulation.ts';
@@ -6,7 +6,7 @@ import type { Simulation, SimulationWithRounds, TimedSimulation } from './simula
 /** Either a graph and options, or only options that include `nodes` or `nodeTable`. */
 type Arguments<Options> =
   | [graph: GraphInput, options: Options]
-  | [options: Options & ({ readonly nodes: number } | { readonly nodeTable: unknown })];
+  | [options: Options & ({ readonly nodes: Sweep<number> } | { readonly nodeTable: unknown })];
 
 /**
  * The options whose presence makes a simulation timed. The name of a built-in timed protocol counts only if the option
@@ -40,9 +40,11 @@ export function simulate(...given: Arguments<SimulateOptions>): Promise<Simulati
 /** The overload for a custom timed protocol. Options that contain such a protocol match none of the overloads above. */
 export function simulate(...given: Arguments<TimedOptions>): Promise<TimedSimulation>;
 export function simulate(graph: GraphInput, options?: SimulateOptions): Promise<Simulation>;
+/** The overload for lists of values, whose rows may be of both kinds. */
+export function simulate(...given: Arguments<SweepOptions>): Promise<Simulation | TimedSimulation>;
 export function simulate(
-  first: GraphInput | TimedOptions,
-  options?: TimedOptions,
+  first: GraphInput | SweepOptions,
+  options?: SweepOptions,
 ): Promise<Simulation | TimedSimulation> {
-  return simulateWith(...splitArguments(first, options), () => {});
+  return simulateWith(...splitArguments(first, options));
 }

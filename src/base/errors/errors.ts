@@ -75,10 +75,10 @@ export function withPlace(error: Pick<GossipError, 'place' | 'text'>): Message {
 /** Leaves out the field if the text starts with it, so that a message does not name it twice. */
 function shownPlace({ place, text }: Pick<GossipError, 'place' | 'text'>): Place | null {
   const [first] = partsOf(text);
-  const path = place?.field?.replace(/^spec\./, '');
-  return place && typeof first === 'object' && first.setting === path
-    ? { ...place, field: undefined }
-    : place;
+  if (place?.field === undefined || typeof first !== 'object') return place;
+  const [named] = typeof first.setting === 'string' ? [first.setting] : Object.keys(first.setting);
+  const path = place.field.replace(/^spec\.|\[\d+]/g, '');
+  return named === path ? { ...place, field: undefined } : place;
 }
 
 /** Returns a copy of an error and its `others` in which the settings are spelled for one interface. */

@@ -252,9 +252,6 @@ export const TIMED_ONLY_FAULTS = [
   ['partition', 'peers'],
 ] as const;
 
-/** The fields that give the magnitude of a fault. Setting any of them to 0 disables the fault. */
-export const AMOUNTS = ['share', 'count', 'rate'];
-
 /** The parsed `faults` field. */
 export type FaultSpec = z.infer<typeof faultSpec>;
 /** The fields that select nodes. */

@@ -12,6 +12,7 @@ import { isMembership } from '../../model/protocols/timed-protocol.ts';
 import { SETTINGS, type SimulationSpec } from '../../model/settings.ts';
 import type { Strategies } from '../../model/strategies/index.ts';
 import { canStartAtSource, inferModeWith } from '../plan/model/time-settings.ts';
+import type { Lists } from '../requests/lists.ts';
 import type { SimulationSource } from '../requests/simulation.ts';
 
 /** The inputs, other than the seed, from which the graph of a Simulation with `nodes` is generated. */
@@ -41,7 +42,8 @@ export function nodesName(nodes: number): string {
  * Returns the default name of a simulation without a graph, from its values of `nodes` or else of `nodeTable`. With
  * several values, the name is generic, and each simulation later gets a suffix for its value.
  */
-export function nameWithoutGraph([value, ...more]: readonly unknown[]): string {
+export function nameWithoutGraph({ nodes, nodeTable = [] }: Lists): string {
+  const [value, ...more] = nodes ?? nodeTable;
   if (value === undefined || more.length > 0) return 'gossip';
   return typeof value === 'number'
     ? nodesName(value)

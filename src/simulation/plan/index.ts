@@ -1,6 +1,5 @@
 export { drawSeed } from './draw-seed.ts';
 export { drawMeasurement, isDrawnMeasurement } from './measurement.ts';
-export type { Overrides } from './overrides.ts';
 export {
   executionAt,
   indexOfRun,
@@ -23,6 +22,7 @@ export {
   withSeed,
 } from './plan.ts';
 export {
+  type PlanInput,
   type PlannedSimulation,
   type Planning,
   planResources,

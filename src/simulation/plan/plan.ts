@@ -24,7 +24,7 @@ import { selectGraphs } from '../networks/select-graphs.ts';
 import { withNodeTable } from '../networks/with-node-table.ts';
 import { describeSkippedPictures } from '../pictures/limits.ts';
 import type { TimedKind } from '../record/timed-outcomes.ts';
-import type { SimulationSource } from '../requests/simulation.ts';
+import { MAX_SIMULATION_NAME_LENGTH, type SimulationSource } from '../requests/simulation.ts';
 import { simulationFolder } from '../storage/layout.ts';
 import { drawMeasurement } from './measurement.ts';
 import { resolveBehavior } from './model/behavior.ts';
@@ -88,11 +88,6 @@ export interface SimulationPlan {
 }
 
 const DEFAULT_MAX_ROUNDS = SETTINGS.maxRounds.assumed;
-/**
- * Maximum length of a simulation's name. File systems allow 255 bytes per file name, and the suffixes that are appended
- * to the name take up to 24 bytes.
- */
-export const MAX_SIMULATION_NAME_LENGTH = 230;
 /**
  * Maximum length of a graph's name if `visualize` is set. The picture files are named after the graph, with suffixes
  * such as -round-1000.gexf.

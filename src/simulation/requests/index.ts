@@ -1,5 +1,7 @@
 export type { DeploymentSpec } from './deployment.ts';
+export { parseRequest, type Request, startWithValues } from './parse-request.ts';
 export { isYaml, unusedReading } from './read-file.ts';
+export { readTables } from './read-tables.ts';
 export {
   findFiles,
   type NamedBytes,

@@ -6,6 +6,12 @@ import type { DeploymentSpec } from './deployment.ts';
 /** The largest seed. JavaScript numbers represent all integers up to it exactly. */
 export const MAXIMUM_SEED = Number.MAX_SAFE_INTEGER;
 
+/**
+ * Maximum length of a simulation's name. File systems allow 255 bytes per file name, and the suffixes that are appended
+ * to the name take up to 24 bytes.
+ */
+export const MAX_SIMULATION_NAME_LENGTH = 230;
+
 /** A Simulation that was read from a file, or made from flags. */
 export interface SimulationSource {
   readonly name: string;
@@ -19,6 +25,8 @@ export interface SimulationSource {
    * to the default for live runs.
    */
   readonly hasDefaultRepetitions?: true;
+  /** Set if no file defines it. Its name then always gets the algorithm's, even the default's. */
+  readonly isPlain?: true;
   /** Set if the spec comes from a manifest. Its region table is then used unchanged. */
   readonly isStored?: true;
   /** The origin of the spec, for messages: a location in a file, or a phrase such as "the command line". */
@@ -33,5 +41,5 @@ export function plainSimulation(name: string, place: string): SimulationSource {
     { graphSelector: { matchLabels: {} }, repetitions: DEFAULT_REPETITIONS },
     UNCOMPILED,
   );
-  return { name, place, spec, hasDefaultRepetitions: true };
+  return { name, place, spec, hasDefaultRepetitions: true, isPlain: true };
 }

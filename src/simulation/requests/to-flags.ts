@@ -6,6 +6,7 @@ import {
   splitCamelCase,
 } from '../../base/errors/index.ts';
 import { isRecord, toRecord } from '../../base/schema/record.ts';
+import { isControl } from '../../model/faults/amounts.ts';
 import { HAS_FLAG } from '../../model/setting-defaults.gen.ts';
 import { listAlternatives, nestPaths } from './lists.ts';
 
@@ -47,6 +48,7 @@ export const spellFlag: Spelling = (setting) => {
       Object.keys(rest).length > 0 ? [`${JSON.stringify(rest)} in a Simulation file`] : [];
     return [...flags.map(shellWord), ...inFile].join(' ');
   }
+  if (setting === 'faults') return 'the fault flags';
   if (HAS_FLAG[setting] === false || ONLY_IN_FILES.test(setting))
     return `spec.${setting} of a Simulation file`;
   const [, parameter] = /^parameters\.(.+)/s.exec(setting) ?? [];
@@ -64,6 +66,9 @@ function splitByFlag(settings: Settings): [path: string, value: unknown][] {
     .filter(([, value]) => value !== undefined);
 }
 
+/** The settings whose flags do not split a single value at commas. */
+const WHOLE = ['source', 'communities', 'clock', 'interest'];
+
 /** Returns a flag with its value, or null if the flag cannot express the value. */
 function formatFlag(path: string, value: unknown): string[] | null {
   const flag = toFlag(path);
@@ -71,11 +76,12 @@ function formatFlag(path: string, value: unknown): string[] | null {
   if (value === true && !path.includes('.')) return [flag];
   // Switches that are not settings of a Simulation, such as `header`, take no value.
   if (value === false && !path.includes('.') && !HAS_FLAG[path]) return [`--no-${flag.slice(2)}`];
-  const texts = listAlternatives(value).map((item) =>
-    isRecord(item) ? formatNested(path, item) : String(item),
-  );
+  const texts = (
+    path.startsWith('faults.') || path in FORMS ? listAlternatives(value) : [value].flat()
+  ).map((item) => (isRecord(item) ? formatNested(path, item) : String(item)));
   // A comma would split the value, unless the flag's syntax has commas of its own.
-  const mayHaveComma = path === 'latency' || (texts.length === 1 && !path.includes('.'));
+  const isWhole = WHOLE.includes(path) || !(path.split('.')[0] in HAS_FLAG);
+  const mayHaveComma = path === 'latency' || (texts.length === 1 && isWhole);
   const isWritable = (text: string | null) =>
     text !== null && !text.includes('\n') && (mayHaveComma || !text.includes(','));
   if (!texts.every(isWritable)) return null;
@@ -101,7 +107,11 @@ const FORMS: Readonly<Record<string, readonly string[]>> = {
   clock: ['{rate}'],
 };
 
-function formatNested(path: string, { share, count, where, ...others }: Settings): string | null {
+function formatNested(path: string, value: Settings): string | null {
+  if (path.startsWith('faults.') && isControl(value)) return '0';
+  // A switch that is off is the same as one that is left out.
+  const given = Object.entries(value).filter(([, field]) => field !== false);
+  const { share, count, where, ...others } = Object.fromEntries(given);
   // Without a decimal point, the flag would read a share as a count.
   const selections = [share === 1 ? '1.0' : share, count, where].filter(
     (nodes) => nodes !== undefined,

@@ -1,5 +1,7 @@
 import { stringify } from 'yaml';
 import type { Settings } from '../../base/errors/index.ts';
+import { toRecord } from '../../base/schema/record.ts';
+import { isControl } from '../../model/faults/amounts.ts';
 
 /** The name and the spec of a Simulation resource. */
 export interface NamedSpec {
@@ -17,7 +19,11 @@ export interface NamedSpec {
 export function toYaml(simulations: readonly NamedSpec[], others: readonly object[] = []): string {
   const resources = simulations.map(({ name, spec, graph }) => {
     const graphSelector = graph === undefined ? undefined : { matchLabels: { name: graph } };
-    const fields = Object.entries({ ...spec, graphSelector });
+    // A resource has no fault of size 0. A loss of 0 is kept, because it is part of the id.
+    const faults = Object.entries(toRecord(spec.faults)).filter(
+      ([kind, fault]) => kind === 'loss' || !isControl(fault),
+    );
+    const fields = Object.entries({ ...spec, faults: Object.fromEntries(faults), graphSelector });
     return {
       apiVersion: 'gossip.io/v1',
       kind: 'Simulation',

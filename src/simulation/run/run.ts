@@ -25,12 +25,10 @@ import {
   type SimulationPlan,
   sizeOfPart,
 } from '../plan/index.ts';
-import { createRunRecord } from '../record/create-record.ts';
 import { type CompletedRun, listRecordedBuffers } from '../record/history.ts';
 import { createLiveFeed } from '../record/live-feed.ts';
-import { recordedExecution } from '../record/recorded-execution.ts';
 import { createTimings } from '../record/timings.ts';
-import { type RunRow, rowOfRecord } from '../storage/index.ts';
+import type { RunRow } from '../storage/index.ts';
 import { createBackground } from './background.ts';
 import { createExecutor } from './executors/executor.ts';
 import { type RecordingExecutor, recordRounds } from './executors/recording-executor.ts';
@@ -38,6 +36,7 @@ import { createThreadExecutor } from './executors/thread-executor.ts';
 import { createInterruptibleSetup } from './interruptible-setup.ts';
 import { storeTrace } from './live.ts';
 import type { RunOptions } from './run-options.ts';
+import { createUnstoredManifest, simulatePlan } from './simulate-plan.ts';
 import { generateTasks, type Task } from './tasks.ts';
 
 /**
@@ -327,46 +326,16 @@ export async function simulateRows(
   try {
     const completed: CompletedSimulation[] = [];
     for (const plan of plans) {
-      completed.push(await simulatePlan(plan, repetitions, executors, options, useThreads));
+      const manifest = createUnstoredManifest(plan, null);
+      const rows = await simulatePlan(plan, manifest, repetitions, {
+        executors,
+        createSetup: (graph, execution) =>
+          createInterruptibleSetup(plan, manifest, graph, execution, options, useThreads),
+      });
+      completed.push({ plan, manifest, rows });
     }
     return completed;
   } finally {
     await Promise.all(executors.map((executor) => executor.close()));
   }
-}
-
-async function simulatePlan(
-  plan: SimulationPlan,
-  { first, end }: Part,
-  executors: readonly RecordingExecutor[],
-  options: Pick<RunOptions, 'measurer' | 'notice'>,
-  share: boolean,
-): Promise<CompletedSimulation> {
-  const measured = plan.graphs.map(() => ({ communities: null, betweennessSample: null }));
-  const manifest = createManifest(plan, measured, 'none', '');
-  const rows: RunRow[] = [];
-  for (const graph of plan.graphs.keys()) {
-    for (const execution of plan.executions.keys()) {
-      const setup = await createInterruptibleSetup(
-        plan,
-        manifest,
-        graph,
-        execution,
-        options,
-        share,
-      );
-      const recorded = recordedExecution(plan, manifest, graph, execution + 1);
-      const from = rows.length;
-      await Promise.all(
-        executors.map(async (executor, index) => {
-          const runs: number[] = [];
-          for (let run = first + index; run < end; run += executors.length) runs.push(run);
-          await executor.executeAll(setup, runs, async (run, result) => {
-            rows[from + run - first] = rowOfRecord(createRunRecord(recorded, run, result));
-          });
-        }),
-      );
-    }
-  }
-  return { plan, manifest, rows };
 }

@@ -1,6 +1,7 @@
 /** The single place that determines how rows differ, based on their typed settings, parameters and graphs. */
 
-import { AMOUNTS, faultSpec } from '../../../model/faults/fault-spec.ts';
+import { AMOUNTS } from '../../../model/faults/amounts.ts';
+import { faultSpec } from '../../../model/faults/fault-spec.ts';
 import { appliesIn, settingsWhere } from '../../../model/settings.ts';
 import { nameTables } from '../../../model/table-names.ts';
 import { type Conditions, conditionsKey, inferCutOffRule } from '../conditions.ts';

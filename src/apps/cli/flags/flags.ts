@@ -45,44 +45,11 @@ export function listFlag(text: string, before: readonly string[] = []): string[]
   return [...before, ...text.split(',').map((item) => item.trim())];
 }
 
-/** Parses a flag whose value is a comma-separated list of numbers. A repeated flag adds to the list. */
-export function numbersFlag(text: string, before: readonly number[] = []): number[] {
-  const values = text.split(',').map((item) => {
-    const value = Number(item);
-    if (item.trim() !== '' && Number.isFinite(value)) return value;
-    throw new InvalidArgumentError('It must be a comma-separated list of numbers.');
-  });
-  return [...before, ...values];
-}
-
 /** Parses a flag whose value is one number. */
 export function numberFlag(text: string): number {
-  const [value, ...more] = numbersFlag(text);
-  if (more.length === 0) return value;
+  const value = Number(text);
+  if (text.trim() !== '' && Number.isFinite(value)) return value;
   throw new InvalidArgumentError('It must be one number.');
-}
-
-/** Matches a range such as 1..10. Captures both ends, and a trailing "?" that requests a random value. */
-export const RANGE = /^([^.?]+(?:\.\d+)?)\.\.([^?]+)(\?)?$/;
-
-/** Maximum number of values of one setting. */
-export const MAX_VALUES = 1000;
-
-/**
- * Expands a range such as 1..3 into its integers. Returns an error message if the range is invalid, or null if the
- * value is not a range.
- */
-export function expandRange(value: unknown): number[] | string | null {
-  const [, first, last, drawn] = (typeof value === 'string' && RANGE.exec(value.trim())) || [];
-  const [from, to] = [Number(first), Number(last)];
-  if (Number.isNaN(from + to)) return null;
-  if (drawn !== undefined)
-    return 'a trailing "?" draws a random value from a range, which only works for graph parameters: remove the "?"';
-  if (!Number.isSafeInteger(from) || !Number.isSafeInteger(to))
-    return 'both ends of a range must be integers: for fractional values, use a comma-separated list';
-  const length = Math.abs(to - from) + 1;
-  if (length > MAX_VALUES) return `a setting can have at most ${MAX_VALUES} values`;
-  return Array.from({ length }, (_, index) => from + index * Math.sign(to - from));
 }
 
 /** The default results folder. */

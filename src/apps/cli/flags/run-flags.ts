@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
-import { inputError, toFlag } from '../../../base/errors/index.ts';
-import { nameProblem, type Reading } from '../../../graph/formats/index.ts';
+import type { Reading } from '../../../graph/formats/index.ts';
 import type { HistoryKind } from '../../../simulation/manifests/index.ts';
+import { toFlag } from '../../../simulation/requests/to-flags.ts';
 import { TOPICS } from '../help/topics.ts';
 import { PROTOCOLS_FLAG, STRATEGIES_FLAG } from './code-folders.ts';
 import { createChoiceOption, integerFlag, listFlag, RESULTS_FLAG } from './flags.ts';
@@ -114,17 +114,5 @@ export function preparingOptions(command: Command): Command {
  */
 export function simulationFlags(flags: RunFlags): string[] {
   const names = [...SETTING_FLAGS, 'values', 'name', 'sample', 'history'] as (keyof RunFlags)[];
-  return names.filter((name) => flags[name] !== undefined).map(flagForField);
-}
-
-/** Returns the flag for a field of a spec, as written on the command line. */
-export function flagForField(field: string): string {
-  return field === 'parameters' ? '--parameter' : toFlag(field.replace('faults.', ''));
-}
-
-/** Returns the value of --name. Throws GossipError `input` if it is invalid. */
-export function parseNameFlag({ name }: RunFlags): string | undefined {
-  const problem = name === undefined ? null : nameProblem(name);
-  if (problem !== null) throw inputError(`--name: ${JSON.stringify(name)} ${problem}`);
-  return name;
+  return names.filter((name) => flags[name] !== undefined).map(toFlag);
 }

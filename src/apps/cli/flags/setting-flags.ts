@@ -2,7 +2,7 @@
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import * as z from 'zod';
-import { toFlag } from '../../../base/errors/index.ts';
+import type { Settings } from '../../../base/errors/index.ts';
 import { isList } from '../../../base/schema/index.ts';
 import { toRecord } from '../../../base/schema/record.ts';
 import {
@@ -10,50 +10,35 @@ import {
   SETTINGS,
   type Setting,
   type SettingName,
-  type SimulationSpec,
   settingsWhere,
   unwrapSchema,
 } from '../../../model/settings.ts';
 import { parseParameterValue } from '../../../model/strategies/parameters.ts';
 import { splitLatencies } from '../../../model/time/latency-list.ts';
-import type { LatencyReading } from '../../../simulation/networks/latency/meaning.ts';
+import { expandRange, nestPaths } from '../../../simulation/requests/lists.ts';
+import { toFlag } from '../../../simulation/requests/to-flags.ts';
 import { TOPICS, type Topic } from '../help/topics.ts';
 import { FAULT_FLAGS } from './fault-flags.ts';
-import {
-  expandRange,
-  integerFlag,
-  listFlag,
-  MAX_VALUES,
-  numberFlag,
-  numbersFlag,
-  wordFlag,
-} from './flags.ts';
+import { listFlag, numberFlag } from './flags.ts';
 
 /**
- * The flags for Simulation settings, as commander parses them. A flag that was given several values is parsed as an
- * array. The values are validated later, by the schema of the Simulation spec.
+ * The flags for Simulation settings, as commander parses them. A flag that was given several values is an array. Only
+ * their syntax has been checked: `parseRequest` validates the values.
  */
 export interface SettingFlags
-  extends OneOrMore<
-      Omit<SimulationSpec, 'algorithm' | 'communities' | 'clock' | keyof LatencyReading>
-    >,
-    LatencyReading {
+  extends Readonly<Partial<Record<Exclude<SettingName, 'algorithm' | 'communities'>, unknown>>> {
   readonly algorithm?: readonly string[];
   readonly parameter?: Record<string, (number | string)[]>;
-  /**
-   * The values of `communities` and `clock` are split at commas later, not here, because they may be the name of a file
-   * or attribute that contains a comma.
-   */
+  /** It is split at commas later, because it may be the name of a file or attribute that contains a comma. */
   readonly communities?: string;
-  readonly clock?: SimulationSpec['clock'];
 }
-
-type OneOrMore<Fields> = {
-  readonly [Name in keyof Fields]?: Fields[Name] | readonly NonNullable<Fields[Name]>[];
-};
 
 /** The syntax, help text and parser of a flag. */
 type Flag = readonly [flag: string, help: string, parse: (text: string, before: never) => unknown];
+
+/** Other text, such as a range or a mistake, is left to `parseRequest`. */
+const toNumber = (text: string) => (Number.isFinite(Number(text)) ? Number(text) : text);
+const toBoolean = (text: string) => (/^(true|false)$/.test(text) ? text === 'true' : text);
 
 /** The flags that need a special syntax, because the value of their setting is not a single word or number. */
 const SYNTAX: Readonly<Partial<Record<SettingName, readonly Flag[]>>> = {
@@ -76,16 +61,12 @@ const SYNTAX: Readonly<Partial<Record<SettingName, readonly Flag[]>>> = {
     [
       '--clock <rate>',
       'with --schedule asynchronous, the rate at which each node takes turns: 1 gives every node one turn per round on average; "degree" uses the degree of each node as its rate; any other name, such as "speed", takes the rate from the node attribute of that name (default: 1)',
-      (text) => ({ rate: text === '1' ? 1 : text }),
+      String,
     ],
   ],
   // These flags cover only some of the faults that a Simulation resource can describe.
   faults: [
-    [
-      '--loss <p>',
-      'lose each message with this probability (default: 0)',
-      numberListParser(numberFlag),
-    ],
+    ['--loss <p>', 'lose each message with this probability (default: 0)', listParser(toNumber)],
     ...FAULT_FLAGS.map(([flag, help, parse]): Flag => [flag, help, listParser(parse)]),
   ],
   until: [
@@ -168,17 +149,14 @@ export function settingOptions(command: Command, topic: Topic): Command {
   return command;
 }
 
-/**
- * Converts the flags to fields of a Simulation spec, leaving out --algorithm and --parameter. Each fault becomes a
- * separate field, such as faults.loss.
- */
-export function toSpecFields(flags: object): Record<string, unknown> {
+/** Converts the flags to the settings of a request. It is the inverse of `toFlags`. */
+export function toSettings(flags: SettingFlags): Settings {
   const faults = listAttributeNames('faults');
-  return Object.fromEntries(
-    SETTING_FLAGS.filter((name) => name !== 'algorithm' && name !== 'parameter')
-      .map((name) => [faults.includes(name) ? `faults.${name}` : name, toRecord(flags)[name]])
-      .filter(([, value]) => value !== undefined),
-  );
+  const given = SETTING_FLAGS.map((name) => [
+    name === 'parameter' ? 'parameters' : faults.includes(name) ? `faults.${name}` : name,
+    toRecord(flags)[name],
+  ]);
+  return nestPaths(Object.fromEntries(given.filter(([, value]) => value !== undefined)));
 }
 
 function listAttributeNames(setting: SettingName): string[] {
@@ -192,76 +170,43 @@ function flagHelp(setting: Setting): string {
 /** Derives a flag from the schema of a setting. */
 function plainFlag(name: string, setting: Setting): Flag {
   const values = unwrapSchema(setting);
-  const named = toFlag(name);
-  const { singleValueReason } = setting;
-  const flag = (value: string) => `${named} <${setting.flag ?? value}>`;
+  const flag = (value: string) => `${toFlag(name)} <${setting.flag ?? value}>`;
   const help = flagHelp(setting);
-  const each = (parse: Parse, list = listParser) =>
-    singleValueReason ? singleValueParser(parse, singleValueReason) : list(parse);
   if (values instanceof z.ZodEnum) {
     const words = values.options.map(String);
     return [
       flag(name[0]),
       help.replace(/\(default: /, `(${words.join(', ')}; default: `),
-      Object.assign(each(wordFlag(words)), { words }),
+      Object.assign(listParser(String), { words }),
     ];
   }
-  if (values instanceof z.ZodBoolean) {
-    const parse = (text: string) => wordFlag(['true', 'false'])(text) === 'true';
-    return [`${named} [boolean]`, help, each(parse)];
-  }
-  if (setting.dimension) return [flag(setting.dimension), help, each(String)];
+  if (values instanceof z.ZodBoolean)
+    return [`${toFlag(name)} [boolean]`, help, listParser(toBoolean)];
   if (isList(values)) return [flag('x,…'), help, sweepFlag];
-  if (!(values instanceof z.ZodNumber)) return [flag('name'), help, each(String)];
-  if (!values.isInt) return [flag('x'), help, each(numberFlag, numberListParser)];
-  return [flag('n'), help, each(integerFlag(values.minValue!, values.maxValue!), numberListParser)];
+  if (values instanceof z.ZodNumber)
+    return [flag(values.isInt ? 'n' : 'x'), help, listParser(toNumber)];
+  return [flag(setting.dimension ?? 'name'), help, listParser(String)];
 }
-
-/** Parses one value of a flag. */
-type Parse = (text: string) => unknown;
 
 /**
  * Returns a parser for a comma-separated list. For a single item, the parser returns the value itself instead of an
  * array.
  */
-function listParser(parse: Parse, split: (text: string) => string[] = listFlag) {
+function listParser(
+  parse: (text: string) => unknown,
+  split: (text: string) => string[] = listFlag,
+) {
   return (text: string): unknown => {
     const items = split(text);
     if (items.includes(''))
       throw new InvalidArgumentError('It has an empty item: remove the extra comma.');
-    const values = items.map((item) => parse(item));
-    if (values.length > MAX_VALUES)
-      throw new InvalidArgumentError(`A setting can have at most ${MAX_VALUES} values.`);
-    if (new Set(values.map((value) => JSON.stringify(value))).size < values.length)
-      throw new InvalidArgumentError('A value is given twice: list each value once.');
-    return values.length === 1 ? values[0] : values;
+    return items.length === 1 ? parse(items[0]) : items.map((item) => parse(item));
   };
 }
 
-/** Returns a parser like `listParser` that also accepts integer ranges, such as 1..3, as list items. */
-function numberListParser(parse: Parse) {
-  return listParser(parse, withRanges);
-}
-
-function singleValueParser(parse: Parse, why: string): Parse {
-  return (text) => {
-    if (!/,|\.\./.test(text)) return parse(text);
-    throw new InvalidArgumentError(`It takes one value: ${why}.`);
-  };
-}
-
-/** Splits a list, and replaces each range with its integers. */
-function withRanges(text: string): string[] {
-  return listFlag(text).flatMap((item) => {
-    const range = expandRange(item) ?? [item];
-    if (typeof range !== 'string') return range.map(String);
-    throw new InvalidArgumentError(`${range[0].toUpperCase()}${range.slice(1)}.`);
-  });
-}
-
-/** Parses the values of a strategy parameter. The result is always an array, even for a single value. */
-function sweepFlag(text: string, before?: readonly number[]): number[] {
-  return numbersFlag(withRanges(text).join(), before);
+/** Parses the values of a strategy parameter. Repeating the flag appends to the list. */
+function sweepFlag(text: string, before: readonly unknown[] = []): unknown[] {
+  return [...before, ...listFlag(text).map(toNumber)];
 }
 
 /** Parses name=value[,value…] into a record of lists. Repeating the flag appends to the lists. */
@@ -273,7 +218,7 @@ function parameterFlag(
   if (!name || !values || others.length > 0) {
     throw new InvalidArgumentError('It must be name=value or name=value,value.');
   }
-  const more = withRanges(values).map(parseParameterValue);
+  const more = listFlag(values).map(parseParameterValue);
   return { ...before, [name]: [...(Object.hasOwn(before, name) ? before[name] : []), ...more] };
 }
 

@@ -8,7 +8,7 @@ import {
   getParameterTraits,
   type ParameterType,
 } from '../../../graph/generators/index.ts';
-import { RANGE } from '../flags/flags.ts';
+import { RANGE } from '../../../simulation/requests/lists.ts';
 
 /** A parameter of a graph family, with its command-line option. */
 export interface ParameterFlag {

@@ -1,32 +1,32 @@
 import { statSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
-import { inputError, joinErrors, spellError } from '../../../base/errors/index.ts';
+import { inputError, joinErrors, render, spellError } from '../../../base/errors/index.ts';
 import { nameFromFile, nameFromGraphFile, pickReading } from '../../../graph/formats/index.ts';
 import type { GraphSource } from '../../../graph/index.ts';
 import { readNodeData } from '../../../graph/node-data/index.ts';
-import { readNodeTables } from '../../../graph/node-data/read-node-table.ts';
 import { createNodeNames } from '../../../graph/node-names.ts';
 import { parseSelection } from '../../../model/faults/selection.ts';
-import type { Strategies } from '../../../model/strategies/index.ts';
-import { readLatencyTables } from '../../../simulation/networks/latency/read-table.ts';
 import { nameWithoutGraph } from '../../../simulation/networks/nodes-graph.ts';
-import { planCombinations, splitListable } from '../../../simulation/plan/combinations.ts';
 import {
   type PlannedSimulation,
   type Planning,
   summarizeReadGraphs,
 } from '../../../simulation/plan/index.ts';
+import { planResources } from '../../../simulation/plan/plan-resources.ts';
 import {
   isYaml,
+  parseRequest,
   plainSimulation,
+  type Request,
   type Resources,
   readResources,
-  type SimulationSource,
+  readTables,
+  startWithValues,
 } from '../../../simulation/requests/index.ts';
 import { listFlag } from '../flags/flags.ts';
 import { openCustomCode } from '../flags/named-code.ts';
-import { flagForField, parseNameFlag, type RunFlags } from '../flags/run-flags.ts';
-import { toSpecFields } from '../flags/setting-flags.ts';
+import type { RunFlags } from '../flags/run-flags.ts';
+import { toSettings } from '../flags/setting-flags.ts';
 import { COMMAND_LINE, spellFor } from '../flags/spelling.ts';
 import { fileContext, notice, printRead } from '../terminal/print.ts';
 import { checkExecutables } from './executables.ts';
@@ -43,6 +43,17 @@ export async function planFromFlags(
   paths: readonly string[],
   flags: RunFlags,
 ): Promise<readonly PlannedSimulation[]> {
+  const { complete, implied } = await loadNodeData(flags);
+  const parse = (graphs: readonly GraphSource[]) =>
+    parseRequest({
+      ...toSettings(flags),
+      ...implied,
+      name: flags.name,
+      clock: parseClocks(flags, graphs),
+      source: parseSources(flags, graphs),
+    });
+  // Report invalid values before reading the graphs, which may be large.
+  parse([]);
   if (paths.length === 0 && (flags.nodes ?? flags.nodeTable) === undefined) {
     throw inputError(
       'no graphs were given: pass files or folders, such as examples/karate.yaml, or a number of nodes, such as --nodes 200',
@@ -52,80 +63,68 @@ export async function planFromFlags(
   const resources = await readResources(paths, pickReading(flags));
   let planning: Planning | undefined;
   try {
-    planning = await planAll(resources, strategies, paths, flags);
+    const request = parse(resources.graphs);
+    planning = await planResources({
+      resources: withSimulation(resources, request, paths),
+      request,
+      ...(await readTables(
+        request,
+        fileContext((path) => path),
+      )),
+      strategies,
+      complete,
+    });
   } finally {
     const plans = planning?.planned.map(({ plan }) => plan);
     printRead(summarizeReadGraphs(resources.graphs, plans));
     for (const warning of [...resources.warnings, ...(planning?.warnings ?? [])]) notice(warning);
   }
-  if (planning.problems.length > 0)
+  const { planned, problems } = planning;
+  if (problems.length > 0)
     throw joinErrors(
-      planning.problems.map(({ error, simulation }) =>
-        spellError(error, spellFor(simulation, flags)),
-      ),
+      problems.map(({ error, simulation }) => spellError(error, spellFor(simulation, flags))),
     );
-  const plans = planning.planned.map(({ plan }) => plan);
+  const plans = planned.map(({ plan }) => plan);
   checkExecutables(plans, flags);
   checkLivePlans(plans, flags);
-  return planning.planned;
+  return planned.map((row) => {
+    const warnings = row.plan.warnings.map((text) => render(text, spellFor(row.simulation, flags)));
+    return { ...row, plan: { ...row.plan, warnings } };
+  });
 }
 
-async function planAll(
-  { graphs, simulations }: Resources,
-  strategies: Strategies,
+/** If the files have no Simulation, adds one that runs on all graphs. */
+function withSimulation(
+  resources: Resources,
+  request: Request,
   paths: readonly string[],
-  flags: RunFlags,
-): Promise<Planning> {
-  if (flags.name !== undefined && simulations.length > 1) {
+): Resources {
+  const { graphs, simulations } = resources;
+  if (request.name !== undefined && simulations.length > 1) {
     throw inputError(
       `--name can only name a single simulation, but the files define ${simulations.length} Simulations with their own names`,
     );
   }
-  if (paths.length > 0 && simulations.length + graphs.length === 0) {
+  if (simulations.length > 0) return resources;
+  if (paths.length > 0 && graphs.length === 0) {
     throw inputError(
       `there is no graph in ${paths.join(', ').slice(0, 200)}: pass a graph file, such as examples/karate.yaml`,
     );
   }
-  const { complete, implied } = await loadNodeData(flags);
-  const name = parseNameFlag(flags);
-  const { values, fields } = splitListable(
-    toSpecFields({
-      ...flags,
-      ...implied,
-      clock: parseClocks(flags, graphs),
-      source: parseSources(flags, graphs),
-    }),
-  );
-  const isDefinedByFlags = simulations.length === 0;
-  const files = fileContext((path) => path);
-  return planCombinations({
-    strategies,
-    complete,
-    tables: await readLatencyTables(flags.latency, flags, files),
-    nodeTables: await readNodeTables(flags.nodeTable, files),
-    resources: {
-      graphs,
-      simulations: isDefinedByFlags ? [createDefaultSimulation(paths, flags)] : simulations,
-    },
-    values,
-    groups: [
-      {
-        name,
-        algorithms: flags.algorithm ?? (isDefinedByFlags ? ['default'] : undefined),
-        fields,
-        parameters: flags.parameter ?? {},
-        written: flagForField,
-      },
-    ],
-  });
+  const name = paths.length > 0 ? nameFromPath(paths[0]) : nameWithoutGraph(request.lists);
+  return { ...resources, simulations: [plainSimulation(name, COMMAND_LINE)] };
+}
+
+function nameFromPath(path: string): string {
+  const nameFrom = isYaml(path) || statSync(path).isDirectory() ? nameFromFile : nameFromGraphFile;
+  return nameFrom(basename(resolve(path)));
 }
 
 /** Parses the values of --clock. Commas separate values, unless the whole string is the name of a node attribute. */
 function parseClocks({ clock }: RunFlags, graphs: readonly GraphSource[]) {
-  const text = `${clock?.rate}`;
-  if (!text.includes(',') || graphs.some((graph) => graph.numericAttributes?.has(text)))
-    return clock;
-  return listFlag(text).map((rate) => ({ rate: rate === '1' ? 1 : rate }));
+  if (typeof clock !== 'string') return clock;
+  const isName = graphs.some((graph) => graph.numericAttributes?.has(clock));
+  return (isName ? [clock] : listFlag(clock)).map((rate) => ({ rate: rate === '1' ? 1 : rate }));
 }
 
 /**
@@ -138,18 +137,6 @@ function parseSources({ source }: RunFlags, graphs: readonly GraphSource[]) {
   const isName = (name: string) =>
     graphs.some((graph) => createNodeNames(graph).find(name).length > 0);
   return [`${source}`, ...items].some(isName) ? source : items;
-}
-
-/** Creates a default Simulation that runs on all graphs. The flags later override its fields. */
-function createDefaultSimulation(
-  [first]: readonly string[],
-  { name, nodes, nodeTable }: RunFlags,
-): SimulationSource {
-  if (first === undefined)
-    return plainSimulation(name ?? nameWithoutGraph([nodes ?? nodeTable].flat()), COMMAND_LINE);
-  const nameFrom =
-    isYaml(first) || statSync(first).isDirectory() ? nameFromFile : nameFromGraphFile;
-  return plainSimulation(name ?? nameFrom(basename(resolve(first))), COMMAND_LINE);
 }
 
 /** The keywords of --communities. Any other value names a file or an attribute. */
@@ -168,11 +155,13 @@ const CHOICES = {
  * `implied` holds the values of --communities and --start that make the simulation use this data.
  * @throws GossipError `input` if a file is invalid, or if --start would not use the values
  */
-async function loadNodeData({ communities: which, values, start = 'values' }: RunFlags) {
+async function loadNodeData({ communities: which, values, start }: RunFlags) {
   const words = which === undefined ? undefined : listFlag(which);
   const communities = words?.every((word) => COMMUNITY_KEYWORDS.includes(word)) ? undefined : which;
-  if (values !== undefined && ![start].flat().includes('values'))
-    throw inputError(`--values cannot be combined with --start ${start}: remove one of them`);
+  const implied = {
+    communities: communities === undefined ? words : 'planted',
+    ...(values !== undefined && { start: startWithValues(start) }),
+  };
   const complete = await readNodeData(
     { communities, values },
     {
@@ -181,9 +170,5 @@ async function loadNodeData({ communities: which, values, start = 'values' }: Ru
       notice,
     },
   );
-  const implied = {
-    communities: communities === undefined ? words : 'planted',
-    ...(values !== undefined && { start }),
-  };
   return { complete, implied };
 }

@@ -24,7 +24,7 @@ import { DEFAULT_REPETITIONS } from '../../../model/settings.ts';
 import { timestamp } from '../../../simulation/manifests/index.ts';
 import { summarizeReadGraphs } from '../../../simulation/plan/index.ts';
 import { tidyRow } from '../../../simulation/record/tidy-runs.ts';
-import { readResources } from '../../../simulation/requests/index.ts';
+import { parseRequest, readResources } from '../../../simulation/requests/index.ts';
 import {
   guardedField,
   openStorageToWrite,
@@ -32,7 +32,7 @@ import {
   runsCsv,
 } from '../../../simulation/storage/index.ts';
 import { DEFAULT_RESULTS } from '../flags/flags.ts';
-import { parseNameFlag, simulationFlags } from '../flags/run-flags.ts';
+import { simulationFlags } from '../flags/run-flags.ts';
 import { guardToken } from '../flags/tls-flags.ts';
 import { forReader, notice, printRead } from '../terminal/print.ts';
 import { watchRuns } from '../terminal/progress.ts';
@@ -94,7 +94,7 @@ export async function runOnNodeServices(
     }
     const source = await readOneGraph(paths, flags);
     const request = {
-      name: parseNameFlag(flags) ?? source.name,
+      name: parseRequest({ name }).name ?? source.name,
       source,
       repetitions: readSingle(flags, 'repetitions') ?? DEFAULT_REPETITIONS,
       seed: readSingle(flags, 'seed'),
@@ -152,8 +152,9 @@ function readSingle(
   flags: RunnerFlags,
   name: 'repetitions' | 'seed' | 'maxRounds',
 ): number | undefined {
-  const value = flags[name];
-  if (value === undefined || typeof value === 'number') return value;
+  const { lists, fields } = parseRequest({ [name]: flags[name] });
+  const [value, ...more] = lists[name] ?? [fields[name]];
+  if (more.length === 0) return value as number | undefined;
   throw inputError(
     `${toFlag(name)} must be one number, because node services run a single simulation`,
   );

@@ -21,7 +21,7 @@ import type { GeneratedGraphs, Study, StudyGraphs } from './spec.ts';
  * @param errors receives an error for each graph that cannot be loaded; such graphs are omitted from the result
  */
 export async function loadStudyGraphs(
-  { file, spec }: Study,
+  { file, spec }: Omit<Study, 'name'>,
   locate: Locate,
   errors: GossipError[],
 ): Promise<readonly GraphSource[]> {

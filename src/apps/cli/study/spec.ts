@@ -1,39 +1,23 @@
 import { basename } from 'node:path';
 import * as z from 'zod';
-import {
-  type GossipError,
-  inputError,
-  joinErrors,
-  nearest,
-  type Place,
-} from '../../../base/errors/index.ts';
-import { isObject } from '../../../base/schema/record.ts';
+import { inputError, nearest, type Settings } from '../../../base/errors/index.ts';
+import { orOne } from '../../../base/schema/index.ts';
+import { isRecord } from '../../../base/schema/record.ts';
 import {
   fieldError,
   type Locate,
   locateField,
   nameFromFile,
-  nameProblem,
   pickReading,
   readingSpec,
 } from '../../../graph/formats/index.ts';
 import { CONNECT, generateSpec } from '../../../graph/generators/index.ts';
 import { MEASURES, type MeasureName } from '../../../graph/measures/index.ts';
-import { faultSpec, untilSpec } from '../../../model/faults/fault-spec.ts';
-import {
-  type NamesWith,
-  SETTINGS,
-  type SettingValue,
-  simulationSpec,
-  unwrapSchema,
-} from '../../../model/settings.ts';
-import { LISTABLE_SETTINGS } from '../../../simulation/plan/combinations.ts';
-import { readDocuments } from '../../../simulation/requests/index.ts';
+import { untilSpec } from '../../../model/faults/fault-spec.ts';
+import { namesWhere } from '../../../model/settings.ts';
+import { parseRequest, type Request, readDocuments } from '../../../simulation/requests/index.ts';
 import { TABLE_FILE } from '../compare/output-files.ts';
-import { expandRange } from '../flags/flags.ts';
-import { oneOrMore, parseAt, sweepSchema, withKnownFields } from './lists.ts';
 
-const { shape } = simulationSpec;
 /** The names of all measures of graphs. */
 export const MEASURE_NAMES = Object.keys(MEASURES) as [MeasureName, ...MeasureName[]];
 const text = z.string().min(1).max(1000);
@@ -108,35 +92,6 @@ const graphs = z
   });
 export type StudyGraphs = z.output<typeof graphs>;
 
-/**
- * Returns the schema of a numeric setting whose values are all tried within one simulation, instead of creating one
- * simulation per value.
- */
-const numbers = ({ schema }: Pick<(typeof SETTINGS)['factor'], 'schema'>) =>
-  sweepSchema(schema.out.element).optional();
-
-/** Fields of a Simulation that are parameters of algorithms. */
-const parameterFields = {
-  factor: numbers(SETTINGS.factor),
-  favor: sweepSchema(shape.favor).optional(),
-  priorPartnerFactor: numbers(SETTINGS.priorPartnerFactor),
-  weightingParamA: numbers(SETTINGS.weightingParamA),
-  parameters: shape.parameters.transform((given, context) => {
-    const expanded = Object.entries(given).map(([name, value]) => {
-      const values = [value].flat().flatMap((item): (number | string)[] => {
-        const range = expandRange(item) ?? [item];
-        if (typeof range !== 'string') return range;
-        context.addIssue({ code: 'custom', path: [name], message: range });
-        return [];
-      });
-      return [name, values[0] === value ? value : values];
-    });
-    return Object.fromEntries(expanded) as typeof given;
-  }),
-};
-
-const algorithm = z.strictObject({ algorithm: oneOrMore(text), ...parameterFields });
-
 /** Returns the schema of a percentage. Its output is a fraction: "2 %" becomes 0.02. */
 const percent = (example: string) =>
   z
@@ -167,130 +122,64 @@ const accuracy = z
   });
 export type Accuracy = z.output<typeof accuracy>;
 
-const ends = sweepSchema(untilSpec);
-/**
- * The schema of a study's `until` field, which has two purposes. It can set the accuracy at which the study has enough
- * repetitions. It can also set the rule for when each run ends, as it does in a Simulation.
- */
-const until = withKnownFields(
-  z.object({ ...accuracy.shape, ...untilSpec.shape }),
-  z.unknown().transform((value, context) => {
-    if (Array.isArray(value)) return { ends: parseAt(ends, value, [], context) };
-    if (!isObject(value)) {
-      context.addIssue('it must be a map such as {ratioCI: 2 %} or {coverage: 0.99}');
-      return {};
-    }
-    const hasEnds = Object.keys(value).some((field) => Object.hasOwn(untilSpec.shape, field));
-    const { end, enough } = hasEnds
-      ? Object.groupBy(Object.entries(value), ([field]) =>
-          Object.hasOwn(accuracy.shape, field) ? 'enough' : 'end',
-        )
-      : { enough: Object.entries(value) };
-    return {
-      ends: end && parseAt(ends, Object.fromEntries(end), [], context),
-      accuracy: enough && parseAt(accuracy, Object.fromEntries(enough), [], context),
-    };
-  }),
+const oneOrMore = <T extends z.ZodType>(item: T) =>
+  orOne(z.array(item).min(1, 'the list is empty: add at least one item').max(1000));
+/** A path is shorthand for an entry with only a file. */
+const graphEntry = z.preprocess(
+  (entry) => (typeof entry === 'string' ? { file: entry } : entry),
+  graphs,
 );
 
-const lists = Object.fromEntries(
-  LISTABLE_SETTINGS.map((name) => [name, sweepSchema(unwrapSchema(SETTINGS[name])).optional()]),
-) as {
-  [Name in (typeof LISTABLE_SETTINGS)[number]]: z.ZodOptional<
-    z.ZodType<readonly SettingValue<Name>[]>
-  >;
-};
+/** The schema of the fields that only a study has. Its other fields are the settings of a request. */
+const studySpec = z.object({
+  graphs: oneOrMore(graphEntry).default([]),
+  baseline: text.optional(),
+  until: accuracy.optional(),
+  measures: oneOrMore(
+    z.enum(
+      MEASURE_NAMES,
+      'it must be one of the measures that the command "gossip measure" computes',
+    ),
+  ).optional(),
+  outcome: text.optional().describe('the outcome to compare, such as "messages" or "rounds:p90"'),
+  by: text.optional().describe('the setting or graph measure to plot the outcome against'),
+  panels: oneOrMore(text).optional(),
+  details: z.boolean().optional(),
+  require: oneOrMore(text).optional().describe('limits such as rounds<=20'),
+  minimize: text
+    .optional()
+    .describe('the outcome to minimize when choosing a parameter combination, such as "messages"'),
+  report: text.optional().describe('file for an HTML report with figures, tables and methods'),
+  figures: text
+    .optional()
+    .describe('folder for the main figures, as SVG and PDF, with their captions'),
+  allFigures: z
+    .boolean()
+    .optional()
+    .describe(
+      'whether to write all figures to the folder given by "figures", in both one-column and two-column widths',
+    ),
+  table: text
+    .regex(TABLE_FILE, 'it must end in .tex, .md or .csv')
+    .optional()
+    .describe('file for the tables, as .tex, .md or .csv'),
+  history: z.enum(['rounds', 'changes', 'summaries', 'none']).default('none'),
+});
 
-/** Returns the schema of a setting that has the same value in all simulations. */
-function single<Name extends NamesWith<{ singleValueReason: string }>>(name: Name) {
-  const { singleValueReason } = SETTINGS[name];
-  const isOne = (value: unknown) => !Array.isArray(value) && expandRange(value) === null;
-  const values = unwrapSchema(SETTINGS[name]) as z.ZodType<SettingValue<Name>>;
-  return z
-    .unknown()
-    .refine(isOne, `it takes one value: ${singleValueReason}`)
-    .pipe(values)
-    .optional();
-}
+/** The parsed fields that only a study has. `until` is the requested accuracy. */
+export type StudySpec = z.output<typeof studySpec>;
 
-/**
- * The schema of a study file, with its algorithms, graphs and conditions. Fields that also exist in a Simulation have
- * the same names here.
- */
-const studySpec = z
-  .strictObject({
-    name: text.optional(),
-    graphs: oneOrMore(graphs, 'file').default([]),
-    algorithm: oneOrMore(algorithm, 'algorithm').prefault('default'),
-    ...parameterFields,
-    baseline: text.optional(),
-    ...lists,
-    until: until.optional(),
-    seed: sweepSchema(seed).optional(),
-    repetitions: single('repetitions'),
-    regions: single('regions'),
-    roundTrip: single('roundTrip'),
-    latencyUnit: single('latencyUnit'),
-    latencyColumn: single('latencyColumn'),
-    simulationProperties: single('simulationProperties'),
-    measures: oneOrMore(
-      z.enum(
-        MEASURE_NAMES,
-        'it must be one of the measures that the command "gossip measure" computes',
-      ),
-    ).optional(),
-    outcome: text.optional().describe('the outcome to compare, such as "messages" or "rounds:p90"'),
-    by: text.optional().describe('the setting or graph measure to plot the outcome against'),
-    panels: oneOrMore(text).optional(),
-    details: z.boolean().optional(),
-    require: oneOrMore(text).optional().describe('limits such as rounds<=20'),
-    minimize: text
-      .optional()
-      .describe(
-        'the outcome to minimize when choosing a parameter combination, such as "messages"',
-      ),
-    report: text.optional().describe('file for an HTML report with figures, tables and methods'),
-    figures: text
-      .optional()
-      .describe('folder for the main figures, as SVG and PDF, with their captions'),
-    allFigures: z
-      .boolean()
-      .optional()
-      .describe(
-        'whether to write all figures to the folder given by "figures", in both one-column and two-column widths',
-      ),
-    table: text
-      .regex(TABLE_FILE, 'it must end in .tex, .md or .csv')
-      .optional()
-      .describe('file for the tables, as .tex, .md or .csv'),
-    history: z.enum(['rounds', 'changes', 'summaries', 'none']).default('none'),
-  })
-  .refine(
-    ({ graphs, nodes, nodeTable }) => graphs.length > 0 || (nodes ?? nodeTable) !== undefined,
-    {
-      path: ['graphs'],
-      error: 'it is missing: specify graphs, or a number of nodes, as in "nodes: 200"',
-    },
-  )
-  .refine(({ repetitions, until }) => repetitions === undefined || until?.accuracy === undefined, {
-    path: ['repetitions'],
-    error:
-      'the field "until" already determines the number of repetitions: remove one of the two fields',
-  })
-  .refine(({ interest, until }) => interest === undefined || until?.accuracy === undefined, {
-    path: ['until'],
-    error:
-      'an accuracy can only be requested for speed-ups, and a study with the setting "interest" has no speed-ups: set "repetitions" instead',
-  });
-type Parsed = z.output<typeof studySpec>;
-/**
- * The parsed fields of a study. The file's `until` is split into `until`, the requested accuracy, and `ends`, the rules
- * for when a run ends.
- */
-export type StudySpec = Omit<Parsed, 'until'> & {
-  readonly until?: Accuracy;
-  readonly ends?: readonly SettingValue<'until'>[];
-};
+/** The names of all fields of a study. */
+export const STUDY_FIELDS = [
+  'name',
+  ...new Set([
+    ...namesWhere(({ isInStudy }) => isInStudy !== false),
+    ...Object.keys(studySpec.shape),
+  ]),
+];
+
+/** A fixed seed, so that a study file alone determines the results. */
+const DEFAULT_SEED = 1;
 
 /** A study as read from its file. */
 export interface Study {
@@ -323,74 +212,89 @@ export async function readStudy(file: string): Promise<StudyFile> {
   return { file, fields: { ...value }, locate };
 }
 
-/** Returns the study field that the user probably meant by a field name. */
-export function guessIntendedField(written: string): string {
-  if (Object.hasOwn(faultSpec.shape, written)) return 'faults';
-  return nearest(written, Object.keys(studySpec.shape)) ?? written;
+/** Validates the fields that only a study has. Throws GossipError `input` with the line and field of each problem. */
+export function parseStudySpec({ file, fields, locate }: StudyFile): StudySpec {
+  const given = { ...fields, until: splitUntil(fields.until).accuracy };
+  const { data, error } = studySpec.safeParse(given);
+  if (error !== undefined) throw fieldError(studySpec, error, given, file, locate);
+  const [field, problem] = findConflict(fields, data) ?? [];
+  if (field === undefined) return data;
+  throw inputError(problem!, { place: locateField(file, [field], locate) });
 }
 
-/** Validates a study. Throws GossipError `input` with the file, line and field of each problem. */
-export function parseStudy({ file, fields, locate }: StudyFile): Study {
-  const parsed = studySpec.safeParse(fields);
-  if (!parsed.success) {
-    const error = fieldError(studySpec, parsed.error, fields, file, locate);
-    throw joinErrors([error, ...error.others].map(withHint));
-  }
-  const { until, ...others } = parsed.data;
-  const data = { ...others, until: until?.accuracy, ends: until?.ends };
-  const { name = nameFromFile(basename(file)) } = data;
-  const problem = nameProblem(name);
-  if (problem === null) {
-    const field = locateField(file, ['communities'], locate);
-    const spec = withValues(withPlanted(data, field), locateField(file, ['start'], locate));
-    return { name, file, spec };
-  }
-  throw inputError(`${JSON.stringify(name)} ${problem}`, {
-    place: locateField(file, ['name'], locate),
+function findConflict(
+  fields: Settings,
+  { graphs, until }: StudySpec,
+): [field: string, problem: string] | null {
+  if (graphs.length === 0 && (fields.nodes ?? fields.nodeTable) === undefined)
+    return [
+      'graphs',
+      'this field is missing: specify graphs, or a number of nodes, as in "nodes: 200"',
+    ];
+  if (until !== undefined && fields.repetitions !== undefined)
+    return [
+      'repetitions',
+      'the field "until" already determines the number of repetitions: remove one of the two fields',
+    ];
+  if (until !== undefined && fields.interest !== undefined)
+    return [
+      'until',
+      'an accuracy can only be requested for speed-ups, and a study with the setting "interest" has no speed-ups: set "repetitions" instead',
+    ];
+  const unused = NODE_DATA.find(
+    ({ data, field, value }) =>
+      graphs.some((entry) => entry[data] !== undefined) &&
+      ![fields[field] ?? value].flat().includes(value),
+  );
+  if (unused === undefined) return null;
+  const { data, field, value } = unused;
+  return [
+    field,
+    `an entry of "graphs" has "${data}", which is used only with "${field}: ${value}": use that setting, or remove "${data}" from the entry`,
+  ];
+}
+
+/** The data that an entry of `graphs` can add to its nodes, and the setting that makes a simulation use it. */
+const NODE_DATA = [
+  { data: 'communities', field: 'communities', value: 'planted' },
+  { data: 'values', field: 'start', value: 'values' },
+] as const;
+
+/**
+ * Validates the settings of a study, and fills in the study's defaults.
+ *
+ * @param spec the other fields, if they are valid
+ * @throws GossipError `input` with the line and field of each problem
+ */
+export function parseStudyRequest({ file, fields, locate }: StudyFile, spec?: StudySpec): Request {
+  const implied = NODE_DATA.filter(({ data }) =>
+    spec?.graphs.some((entry) => entry[data] !== undefined),
+  );
+  const settings = {
+    name: nameFromFile(basename(file)),
+    seed: DEFAULT_SEED,
+    repetitions: spec?.until?.atMost,
+    ...Object.fromEntries(implied.map(({ field, value }) => [field, value])),
+    ...fields,
+    until: splitUntil(fields.until).ends,
+  };
+  return parseRequest(settings, {
+    known: STUDY_FIELDS,
+    // The messages already name their settings.
+    locate: (path) => ({ file, line: locateField(file, path, locate).line }),
   });
 }
 
 /**
- * Adds a hint to an unknown-field error if the field is named after a command-line flag. For example, the flag --loss
- * corresponds to `faults.loss` in a file, not to `loss`.
+ * A study's `until` has two purposes. It can set the accuracy at which the study has enough repetitions. It can also
+ * set the rule for when each run ends, as it does in a Simulation.
  */
-function withHint(error: GossipError): GossipError {
-  const { field, place } = error;
-  if (field === 'live') {
-    return inputError(
-      'studies do not support live runs, because such runs cannot be reproduced from a seed: remove this field, or use gossip run --live --on processes, which also accepts lists of values in its flags',
-      { place: place! },
-    );
-  }
-  if (!Object.hasOwn(faultSpec.shape, field ?? '')) return error;
-  return inputError(`this setting belongs under "faults": write "faults: {${field}: …}"`, {
-    place: place!,
-  });
-}
-
-/**
- * Defaults `communities` to `planted` if any graph entry specifies its own communities, as `gossip run --communities
- * FILE` does.
- */
-function withPlanted(spec: StudySpec, place: Place): StudySpec {
-  const { graphs, communities = ['planted'] } = spec;
-  if (graphs.every((entry) => entry.communities === undefined)) return spec;
-  if (communities.includes('planted')) return { ...spec, communities };
-  throw inputError(
-    'an entry of "graphs" specifies its own communities, but they are used only if the study has "communities: planted"; use that setting, or remove "communities" from the entry',
-    { place },
+function splitUntil(until: unknown): { accuracy?: Settings; ends?: unknown } {
+  if (!isRecord(until)) return { ends: until };
+  const names = Object.keys({ ...accuracy.shape, ...untilSpec.shape });
+  const isAccuracy = (name: string) => Object.hasOwn(accuracy.shape, nearest(name, names) ?? name);
+  const { enough, ends } = Object.groupBy(Object.entries(until), ([name]) =>
+    isAccuracy(name) ? 'enough' : 'ends',
   );
-}
-
-/** Defaults `start` to `values` if a graph specifies start values, as gossip run --values does. */
-function withValues(spec: StudySpec, place: Place): StudySpec {
-  const { graphs, start = ['values'] } = spec;
-  if (graphs.every((entry) => entry.values === undefined)) return spec;
-  if (start.includes('values')) return { ...spec, start };
-  throw inputError(
-    'an entry of "graphs" specifies start values, but they are used only if the study has "start: values"; use that setting, or remove "values" from the entry',
-    {
-      place,
-    },
-  );
+  return { accuracy: enough && Object.fromEntries(enough), ends: ends && Object.fromEntries(ends) };
 }

@@ -1,5 +1,10 @@
-import { stringify } from 'yaml';
-import { GossipError, inputError, type Message, render } from '../../../../base/errors/index.ts';
+import {
+  GossipError,
+  inputError,
+  type Message,
+  render,
+  spellResource,
+} from '../../../../base/errors/index.ts';
 import { getMemoryLimits } from '../../../../base/runtime/memory.ts';
 import { type GraphSource, shareGraph } from '../../../../graph/index.ts';
 import { SETTING_DEFAULTS } from '../../../../model/setting-defaults.gen.ts';
@@ -24,10 +29,11 @@ import {
   rejectDuplicateNames,
   type SimulationSource,
 } from '../../../../simulation/requests/index.ts';
+import { toYaml } from '../../../../simulation/requests/to-yaml.ts';
 import { spellLabel } from '../../web/labels.ts';
 import { exampleFile } from './examples.ts';
 import { type Problem, requestProblem, toProblems } from './problems.ts';
-import { planWithSettings } from './settings.ts';
+import { planWithSettings, SETTINGS_PLACE } from './settings.ts';
 
 /** The input for preparing simulations. */
 export interface PrepareRequest {
@@ -116,10 +122,12 @@ export async function prepare(request: PrepareRequest): Promise<Preparation> {
         warn: (text) => notices.add(text),
       },
     );
+    // Only the form sends settings. Without them, the user wrote the Simulations.
+    const spell = settings === '' ? spellResource : spellLabel;
     const problems = planning.problems.flatMap(({ error, simulation }) =>
-      toProblems(error, simulation?.place),
+      toProblems(error, simulation?.place ?? SETTINGS_PLACE, spell),
     );
-    for (const warning of planning.warnings) notices.add(warning);
+    for (const warning of planning.warnings) notices.add(render(warning, spell));
     const prepared = planning.planned.map((planned) => {
       const { simulation, plan } = planned;
       const sizes = computeSimulationSizes(plan);
@@ -127,8 +135,8 @@ export async function prepare(request: PrepareRequest): Promise<Preparation> {
       const error =
         checkTimed(plan, needs) ??
         checkMeasureDuration(plan, request.jobs, (text) => notices.add(text));
-      if (error !== null) problems.push(...toProblems(error, simulation.place));
-      for (const warning of plan.warnings) notices.add(warning);
+      if (error !== null) problems.push(...toProblems(error, simulation.place, spell));
+      for (const warning of plan.warnings) notices.add(render(warning, spell));
       return toPreparedSimulation(planned, needs);
     });
     if (problems.length > 0)
@@ -207,16 +215,13 @@ function toPreparedSimulation(
 
 /** Writes prepared simulations as a YAML file of Simulation resources. Each must have one graph. */
 export function formatResources(simulations: readonly PreparedSimulation[]): string {
-  const documents = simulations.map(({ simulation: { name, spec }, graphs }) => {
-    const graphSelector = spec.nodes ? undefined : { matchLabels: { name: graphs[0].source.name } };
-    const isEmpty = (value: unknown) => JSON.stringify(value) === '{}';
-    const fields = Object.entries({ ...spec, graphSelector }).filter(
-      ([, value]) => !isEmpty(value),
-    );
-    const resource = { apiVersion: 'gossip.io/v1', kind: 'Simulation', metadata: { name } };
-    return stringify({ ...resource, spec: Object.fromEntries(fields) }, { lineWidth: 0 });
-  });
-  return documents.join('---\n');
+  return toYaml(
+    simulations.map(({ simulation: { name, spec }, graphs }) => ({
+      name,
+      spec,
+      graph: spec.nodes ? undefined : graphs[0].source.name,
+    })),
+  );
 }
 
 function toSharedSource(source: GraphSource): GraphSource {

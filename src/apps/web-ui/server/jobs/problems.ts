@@ -1,4 +1,9 @@
-import { type GossipError, type Place, spellError } from '../../../../base/errors/index.ts';
+import {
+  type GossipError,
+  type Place,
+  type Spelling,
+  spellError,
+} from '../../../../base/errors/index.ts';
 import type { Problem as ProblemMessage } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { spellLabel } from '../../web/labels.ts';
 
@@ -12,11 +17,15 @@ export type Problem = Omit<ProblemMessage, '$typeName' | '$unknown'>;
  * @param simulation the location of the Simulation resource. It is reported for any error that names a field but has no
  * location of its own.
  */
-export function toProblems(error: GossipError, simulation: Place | string = ''): Problem[] {
+export function toProblems(
+  error: GossipError,
+  simulation: Place | string = error.place ?? '',
+  spell: Spelling = spellLabel,
+): Problem[] {
   const simulationPlace = typeof simulation === 'string' ? { file: simulation } : simulation;
   return [error, ...error.others].map((found) => {
     const { place, field } = found;
-    const { words, message } = spellError(found, spellLabel);
+    const { words, message } = spellError(found, spell);
     if (field === null || place?.field !== undefined)
       return problem(place ?? { file: '' }, field, words);
     return problem(simulationPlace, field, place?.file === simulationPlace.file ? words : message);

@@ -1,41 +1,20 @@
 /** Plans the simulations of a request with its `settings`, as `gossip run` plans files with its flags. */
-import * as z from 'zod';
-import { inputError, quoted } from '../../../../base/errors/index.ts';
-import { nameProblem } from '../../../../graph/formats/index.ts';
+import { inputError, type Settings } from '../../../../base/errors/index.ts';
+import { isRecord } from '../../../../base/schema/record.ts';
 import type { FileContext } from '../../../../graph/formats/tables/table-file.ts';
-import { readNodeTables } from '../../../../graph/node-data/read-node-table.ts';
-import { faultSpec } from '../../../../model/faults/fault-spec.ts';
-import { SETTINGS, simulationSpec } from '../../../../model/settings.ts';
-import { readLatencyTables } from '../../../../simulation/networks/latency/read-table.ts';
 import { nameWithoutGraph } from '../../../../simulation/networks/nodes-graph.ts';
+import { type PlanInput, type Planning, planResources } from '../../../../simulation/plan/index.ts';
 import {
-  type CombinationRequest,
-  countCombinations,
-  planCombinations,
-  splitListable,
-} from '../../../../simulation/plan/combinations.ts';
-import type { Planning } from '../../../../simulation/plan/index.ts';
-import { plainSimulation } from '../../../../simulation/requests/index.ts';
+  parseRequest,
+  plainSimulation,
+  readTables,
+} from '../../../../simulation/requests/index.ts';
+import { countCombinations, nestPaths } from '../../../../simulation/requests/lists.ts';
 
 /** Stands for the file in a problem with StartSimulationsRequest.settings. */
-const PLACE = 'settings';
+export const SETTINGS_PLACE = 'settings';
 /** The maximum number of combinations of listed values. Each can generate a graph before any limit is checked. */
 const MAX_COMBINATIONS = 256;
-
-const FIELDS = [
-  ...Object.keys(SETTINGS),
-  ...Object.keys(faultSpec.shape).map((kind) => `faults.${kind}`),
-];
-const { roundTrip, latencyUnit, latencyColumn, parameters } = simulationSpec.shape;
-/** The settings that are used before the planner validates them. */
-const settingsSpec = z.looseObject({
-  name: z.string().optional(),
-  algorithm: z.array(z.string()).min(1).max(MAX_COMBINATIONS).optional(),
-  parameters,
-  roundTrip,
-  latencyUnit,
-  latencyColumn,
-});
 
 /**
  * Plans resources with the settings of a request. Without a Simulation, the settings define one on all graphs.
@@ -46,64 +25,50 @@ const settingsSpec = z.looseObject({
  */
 export async function planWithSettings(
   text: string,
-  request: Pick<CombinationRequest, 'resources' | 'strategies' | 'maxBytes'>,
+  input: Pick<PlanInput, 'resources' | 'strategies' | 'maxBytes'>,
   files: FileContext,
 ): Promise<Planning> {
-  const { name, algorithm, parameters, ...given } = parseSettings(text);
-  const { graphs, simulations } = request.resources;
-  const { values, fields } = splitListable(given);
-  if (countCombinations(values) > MAX_COMBINATIONS) {
+  const request = parseRequest(parseSettings(text), {
+    locate: () => ({ file: SETTINGS_PLACE }),
+  });
+  const algorithms = request.groups.flatMap((group) => group.algorithms ?? []).length;
+  const count = Math.max(countCombinations(request.lists), algorithms);
+  if (count > MAX_COMBINATIONS) {
     throw inputError(
-      `the listed values have ${countCombinations(values)} combinations: at most ${MAX_COMBINATIONS} are accepted at once; for more, use the command gossip run`,
+      `the listed values have ${count} combinations: at most ${MAX_COMBINATIONS} are accepted at once; for more, use the command gossip run`,
     );
   }
-  const isDefined = simulations.length > 0;
-  const defaultName =
-    graphs[0]?.name ?? nameWithoutGraph([values.nodes ?? values.nodeTable ?? []].flat());
-  if (!isDefined && text === '')
+  const { graphs, simulations } = input.resources;
+  if (simulations.length === 0 && text === '')
     throw inputError('these files contain no Simulation resource, so there is nothing to run');
-  return planCombinations({
-    ...request,
-    resources: {
-      graphs,
-      simulations: isDefined ? simulations : [plainSimulation(defaultName, PLACE)],
-    },
-    tables: await readLatencyTables(given.latency, given, files),
-    nodeTables: await readNodeTables(given.nodeTable, files),
-    values,
-    groups: [
-      {
-        name,
-        algorithms: algorithm ?? (isDefined ? undefined : ['default']),
-        fields,
-        parameters,
-        written: (field) => `spec.${field}`,
-        place: PLACE,
-      },
-    ],
+  const plain = plainSimulation(graphs[0]?.name ?? nameWithoutGraph(request.lists), SETTINGS_PLACE);
+  return planResources({
+    ...input,
+    ...(await readTables(request, files)),
+    resources: { graphs, simulations: simulations.length > 0 ? simulations : [plain] },
+    request,
   });
 }
 
-function parseSettings(text: string): z.infer<typeof settingsSpec> {
+/** Parses the JSON, in which each fault may have its own field, such as "faults.loss". */
+function parseSettings(text: string): Settings {
+  const place = SETTINGS_PLACE;
+  const expected = 'it must be a JSON object, such as {"protocol": "flood"}';
   let parsed: unknown;
   try {
     parsed = JSON.parse(text || '{}');
   } catch (cause) {
-    throw inputError('it must be a JSON object, such as {"protocol": "flood"}', {
-      place: PLACE,
-      cause,
-    });
+    throw inputError(expected, { place, cause });
   }
-  const { data, error } = settingsSpec.safeParse(parsed);
-  if (data === undefined) {
-    const [{ path, message }] = error.issues;
-    throw inputError(message, { place: PLACE, field: ['spec', ...path].join('.') });
+  if (!isRecord(parsed)) throw inputError(expected, { place, field: 'spec' });
+  const { faults = [], others = [] } = Object.groupBy(Object.entries(parsed), ([path]) =>
+    /^faults\.\w+$/.test(path) ? 'faults' : 'others',
+  );
+  if (faults.length > 0 && 'faults' in parsed) {
+    throw inputError(
+      `faults and ${faults[0][0]} are both given: put all faults into "faults", or give each fault its own field`,
+      { field: 'spec.faults' },
+    );
   }
-  const unknown = Object.keys(data).find((field) => field !== 'name' && !FIELDS.includes(field));
-  if (unknown !== undefined)
-    throw inputError(`${quoted(unknown)} is not a setting of a Simulation`, { place: PLACE });
-  const problem = data.name === undefined ? null : nameProblem(data.name);
-  if (problem === null) return data;
-  const field = 'metadata.name';
-  throw inputError(`the name ${problem}`, { place: { file: PLACE, field }, field });
+  return { ...Object.fromEntries(others), ...nestPaths(Object.fromEntries(faults)) };
 }

@@ -20,7 +20,7 @@ import {
 } from '../../../../model/settings.ts';
 import { describeStrategy, type Strategies } from '../../../../model/strategies/index.ts';
 import { SHIPPED_REGIONS } from '../../../../model/time/regions.ts';
-import { LISTABLE_SETTINGS } from '../../../../simulation/plan/combinations.ts';
+import { LISTABLE_SETTINGS } from '../../../../simulation/requests/parse-request.ts';
 
 /**
  * Implements SimulationService.listStrategies. Skips invalid custom strategies and protocols.

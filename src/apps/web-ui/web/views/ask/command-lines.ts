@@ -1,5 +1,7 @@
-import { toFlag } from '../../../../../base/errors/index.ts';
+import type { Settings } from '../../../../../base/errors/index.ts';
 import { SETTING_DEFAULTS } from '../../../../../model/setting-defaults.gen.ts';
+import { flattenPaths } from '../../../../../simulation/requests/lists.ts';
+import { toFlags } from '../../../../../simulation/requests/to-flags.ts';
 import type { TimedOptions } from '../../../../library/options.ts';
 import { placeLink } from '../../place.ts';
 import { formatRunCommand } from '../start/command.ts';
@@ -7,20 +9,17 @@ import type { Trial } from './questions.ts';
 
 /** Returns the shell commands that reproduce a trial's results. */
 export function formatTrialCommands(trial: Trial): string[] {
-  return listCommandOptions(trial).map(formatCommand);
+  return listCommandOptions(trial).map((options) => formatRunCommand([], toFlags(options).flags));
 }
 
 /** Returns a link to the form New simulation for each of those commands. */
 export function listFormLinks(trial: Trial): string[] {
-  return listCommandOptions(trial).map(({ faults, parameters = {}, ...options }) => {
-    const named = Object.entries(parameters).map(([name, value]) => [`parameter.${name}`, value]);
-    return placeLink('start', {
-      ...options,
-      ...Object.fromEntries(named),
-      'faults.loss': faults?.loss,
-      'faults.crash.count': faults?.crash?.count,
-      'faults.crash.at': faults?.crash?.at,
-    });
+  return listCommandOptions(trial).map(({ parameters, ...options }) => {
+    const fields = Object.entries(flattenPaths({ ...options, parameter: parameters }));
+    return placeLink(
+      'start',
+      Object.fromEntries(fields.map(([path, value]) => [path, `${value}`])),
+    );
   });
 }
 
@@ -31,8 +30,8 @@ export function listFormLinks(trial: Trial): string[] {
  * would run both simulations with the warm-up and duration that the slower simulation needs. The command's runs would
  * then differ from the runs that the web UI shows.
  */
-function listCommandOptions({ sides, change }: Trial): TimedOptions[] {
-  const all = sides.map(({ options }) => options);
+function listCommandOptions({ sides, change }: Trial): Settings[] {
+  const all = sides.map(({ options }) => ({ ...options }));
   if (change !== undefined || all.length === 1) return all;
   // Use one command with a list of protocols. Given such a list, `gossip run` passes each protocol only the options
   // that the protocol uses. The command also configures push-pull to spread a rumor, so the options `start` and
@@ -41,24 +40,5 @@ function listCommandOptions({ sides, change }: Trial): TimedOptions[] {
   const protocols = all.map(({ protocol }) => protocol);
   // Beside push-pull, the command would otherwise give the other protocols a single item.
   const items = protocols.includes('push-pull') ? Number(SETTING_DEFAULTS.items) : undefined;
-  return [{ items, ...shared, protocol: protocols.join() }];
-}
-
-function formatCommand({
-  faults,
-  parameters,
-  repetitions,
-  seed,
-  ...options
-}: TimedOptions): string {
-  const { loss, crash } = faults ?? {};
-  const flags = [
-    ...Object.entries({ ...options, loss, crash: crash && `${crash.count}@${crash.at}` }),
-    ...Object.entries(parameters ?? {}).map(([name, value]) => ['parameter', `${name}=${value}`]),
-    ...Object.entries({ repetitions, seed }),
-  ].filter(([, value]) => value !== undefined);
-  return formatRunCommand(
-    [],
-    flags.flatMap(([name, value]) => [toFlag(name), `${value}`]),
-  );
+  return [{ items, ...shared, protocol: protocols }];
 }

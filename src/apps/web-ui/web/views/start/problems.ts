@@ -1,8 +1,9 @@
 import { ConnectError } from '@connectrpc/connect';
 import { type Problem, ProblemSchema } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { PARAMETER_FIELDS } from '../../../../../model/setting-defaults.gen.ts';
 import { errorText } from '../../calls/use-request.ts';
 import { splitList } from './form.ts';
-import { type FieldProblem, FORM_FILE, SPEC_PARAMETERS } from './settings.ts';
+import { type FieldProblem, FORM_FILE } from './settings.ts';
 
 /** A problem that the server found. */
 export type ServerProblem = Omit<Problem, '$typeName' | '$unknown'>;
@@ -31,7 +32,7 @@ export function findFormField({
   const [, specField, parameter] = /^spec\.(\w+)(?:\.(.+))?$/s.exec(path) ?? [];
   if (specField === undefined) return null;
   if (specField === 'parameters') return parameter === undefined ? null : `parameter.${parameter}`;
-  if (SPEC_PARAMETERS.includes(specField)) return `parameter.${specField}`;
+  if (PARAMETER_FIELDS.includes(specField)) return `parameter.${specField}`;
   return parameter === undefined ? specField : `${specField}.${parameter}`;
 }
 

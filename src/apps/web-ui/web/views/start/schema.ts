@@ -1,3 +1,6 @@
+import { AMOUNTS } from '../../../../../model/faults/amounts.ts';
+import { expandRange } from '../../../../../simulation/requests/lists.ts';
+
 /** The parts of a JSON schema that form fields are generated from. */
 export interface FieldSchema {
   readonly type?: string;
@@ -47,12 +50,19 @@ const NOT_IN_FORM = ['algorithm', 'favor', 'regions', 'live', 'measurement'];
 export function formFields(schemas: Schemas, parent: FieldSchema = {}): Schemas {
   const all = Object.entries(schemas).flatMap(([name, own]): [string, FieldSchema][] => {
     if (own.type === 'array' || NOT_IN_FORM.includes(name)) return [];
-    const schema = { ...parent, ...own };
+    // In a list of faults, the size 0 is the control.
+    const isAmount = parent['x-list'] && AMOUNTS.includes(name);
+    const schema = {
+      ...parent,
+      ...own,
+      ...(isAmount && { minimum: 0, exclusiveMinimum: undefined }),
+    };
     if (schema.type !== 'object') return [[name, schema]];
     const nested = formFields(schema.properties ?? {}, {
       'x-modes': schema['x-modes'],
       'x-in-time': schema['x-in-time'],
-      'x-list': name === 'faults' || parent['x-list'],
+      // A clock's rate may be the name of an attribute that contains a comma.
+      'x-list': name !== 'clock' && schema['x-list'],
     });
     return Object.entries(nested).map(([inner, innerSchema]) => [`${name}.${inner}`, innerSchema]);
   });
@@ -99,7 +109,7 @@ export function parseValue(schema: FieldSchema, text: string): Parsed<Value> {
   }
 }
 
-/** Parses a list of values, such as "0.25, 0.5". A single value yields a list with one element. */
+/** Parses a list of values, such as "0.25, 0.5" or "1..3". A single value yields a list with one element. */
 export function parseList(schema: FieldSchema, text: string): Parsed<Value[]> {
   // Other values can contain spaces, as in "50 ms".
   const hasWords =
@@ -107,7 +117,11 @@ export function parseList(schema: FieldSchema, text: string): Parsed<Value[]> {
   const items = text
     .replaceAll(/\s+%/g, '%')
     .split(hasWords ? /[,;\s]+/ : ',')
-    .filter((item) => item.trim() !== '');
+    .filter((item) => item.trim() !== '')
+    .flatMap((item) => {
+      const range = hasWords && expandRange(item);
+      return Array.isArray(range) ? range.map(String) : item;
+    });
   if (items.length > MAX_LIST_LENGTH)
     return { problem: `Too many values (${items.length}). Enter at most ${MAX_LIST_LENGTH}.` };
   const values: Value[] = [];

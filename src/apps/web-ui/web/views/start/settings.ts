@@ -1,13 +1,20 @@
 /**
- * Turns a form into the settings of a request, and into the command with the same effect. Both are built from the same
- * values in one pass. What no flag can express goes into a YAML file that both use.
+ * Turns a form into the settings of a request, and into the command with the same effect. What
+ * no flag can express goes into a YAML file that both use.
  */
-import { stringify } from 'yaml';
-import { toFlag } from '../../../../../base/errors/index.ts';
+import type { Settings } from '../../../../../base/errors/index.ts';
 import { nameProblem } from '../../../../../graph/formats/name.ts';
+import { PARAMETER_FIELDS } from '../../../../../model/setting-defaults.gen.ts';
 import { splitLatencies } from '../../../../../model/time/latency-list.ts';
+import {
+  countCombinations,
+  flattenPaths,
+  listAlternatives,
+  nestPaths,
+} from '../../../../../simulation/requests/lists.ts';
+import { toFlags } from '../../../../../simulation/requests/to-flags.ts';
+import { toYaml } from '../../../../../simulation/requests/to-yaml.ts';
 import type { Applicable } from './applicable.ts';
-import { type Fields, formatFlagValue } from './command.ts';
 import { CONTROL, type Form, splitList } from './form.ts';
 import { generatedResource } from './graph/generated.ts';
 import { type FieldSchema, parseList, parseValue, type Value } from './schema.ts';
@@ -22,7 +29,7 @@ export interface FieldProblem {
 /** What a form starts. */
 export interface FormSettings {
   /** The object for StartSimulationsRequest.settings. */
-  readonly settings: Readonly<Record<string, unknown>>;
+  readonly settings: Settings;
   /** The same settings as arguments of `gossip run`. */
   readonly flags: readonly string[];
   /** The content of `FORM_FILE`, or an empty string if no file is needed. */
@@ -32,8 +39,6 @@ export interface FormSettings {
 
 /** The name of the form's YAML file. */
 export const FORM_FILE = 'form.yaml';
-/** The strategy parameters that are top-level fields of the spec. All other parameters go under `spec.parameters`. */
-export const SPEC_PARAMETERS = ['factor', 'priorPartnerFactor', 'weightingParamA', 'favor'];
 /** The server's limit on the combinations of listed values. */
 const MAX_COMBINATIONS = 256;
 
@@ -56,55 +61,49 @@ export function createFormSettings(
   const given = Object.entries(applicable.fields)
     .map(([field, schema]) => [field, parse(field, schema, form.fields[field])] as const)
     .filter(([, values]) => values.length > 0);
-  const count = given.reduce((product, [, { length }]) => product * length, 1);
+  const count = countCombinations(Object.fromEntries(given));
   if (count > MAX_COMBINATIONS) {
     const [field] = given.findLast(([, { length }]) => length > 1)!;
     const text = `The lists have ${count} combinations. Enter at most ${MAX_COMBINATIONS}, or use the command gossip run.`;
     return { settings: {}, flags: [], yaml: '', problems: [...problems, { field, text }] };
   }
-
-  const settings: Record<string, unknown> = {};
-  const flags: string[] = [];
-  const add = (path: string, value: unknown, texts: readonly unknown[] = [value].flat()) => {
-    settings[path] = value;
-    flags.push(toFlag(path.replace('faults.', '')), texts.join());
+  const toSettings = (entries: typeof given = []) =>
+    nestPaths(
+      Object.fromEntries(
+        entries.map(([path, values]) => [path, values.length > 1 ? values : values[0]]),
+      ),
+    );
+  const withoutFlag = flattenPaths(toFlags(toSettings(given)).rest);
+  // A flag would add its fault to the control too.
+  const { inFile, inFlags } = Object.groupBy(given, ([path]) =>
+    path in withoutFlag || (form.fields[CONTROL] && path.startsWith('faults.'))
+      ? 'inFile'
+      : 'inFlags',
+  );
+  const { fields = [], named = [] } = Object.groupBy(
+    Array.from(
+      applicable.parameters,
+      ([name, { schema }]) =>
+        [name, parse(`parameter.${name}`, schema, form.parameters[name])] as const,
+    ).filter(([, values]) => values.length > 0),
+    ([name]) => (PARAMETER_FIELDS.includes(name) ? 'fields' : 'named'),
+  );
+  const needsFile = inFile !== undefined || graphsInFile > 1 || form.graph?.kind === 'generated';
+  const settings: Settings = {
+    ...toSettings(inFlags),
+    ...(applicable.usesAlgorithm && { algorithm: form.algorithms }),
+    ...Object.fromEntries(fields),
+    parameters: Object.fromEntries(named),
+    ...(!needsFile && form.name.trim() !== '' && { name: form.name.trim() }),
   };
-  const inFile: [path: string, values: unknown[]][] = [];
-  for (const [path, group] of Map.groupBy(given, ([field]) => /^(faults\.)?\w+/.exec(field)![0])) {
-    const isNested = group[0][0] !== path;
-    const combinations = isNested
-      ? combine(group.map(([field, list]) => [field.slice(path.length + 1), list]))
-      : [];
-    const values = isNested ? combinations.map(nest) : group[0][1];
-    const texts: readonly unknown[] = isNested
-      ? combinations.map((fields) => formatFlagValue(path, fields))
-      : values;
-    // A flag would add its fault to the control too.
-    const isControlled = form.fields[CONTROL] && path.startsWith('faults.');
-    if (isControlled || texts.includes(null)) inFile.push([path, values]);
-    else add(path, values.length === 1 ? values[0] : values, texts);
-  }
-  if (applicable.usesAlgorithm) add('algorithm', form.algorithms);
-  const parameters: Record<string, Value[]> = {};
-  for (const [name, { schema }] of applicable.parameters) {
-    const values = parse(`parameter.${name}`, schema, form.parameters[name]);
-    if (values.length === 0) continue;
-    if (SPEC_PARAMETERS.includes(name)) add(name, schema['x-list'] ? values : values[0]);
-    else parameters[name] = values;
-  }
-  for (const [name, values] of Object.entries(parameters))
-    flags.push('--parameter', `${name}=${values}`);
-
-  const needsFile = inFile.length > 0 || graphsInFile > 1 || form.graph?.kind === 'generated';
-  if (!needsFile && form.name.trim() !== '') add('name', form.name.trim());
   const [nodes] = [settings.nodes].flat();
   if (needsFile && 'nodes' in applicable.fields && nodes === undefined)
     problems.push({
       field: 'nodes',
       text: "With these faults, also enter the table's number of nodes.",
     });
-  const yaml = needsFile ? formatFile(form, combine(inFile), nodes) : '';
-  return { settings: { ...settings, parameters }, flags, yaml, problems };
+  const yaml = needsFile ? formatFile(form, toSettings(inFile), nodes) : '';
+  return { settings, flags: toFlags(settings).flags, yaml, problems };
 }
 
 function checkChoices(
@@ -141,51 +140,22 @@ function parseField(
   return { value: [parsed.value].flat().map(toValue) };
 }
 
-/** Returns all combinations of one value from each list. */
-function combine(
-  lists: readonly (readonly [name: string, values: readonly unknown[]])[],
-): Fields[] {
-  return lists.reduce<Fields[]>(
-    (all, [name, values]) =>
-      all.flatMap((some) => values.map((value) => ({ ...some, [name]: value }))),
-    [{}],
-  );
-}
-
-/** Converts dotted names to nested objects. */
-function nest(fields: Fields): Fields {
-  const nested: Record<string, unknown> = {};
-  for (const [path, value] of Object.entries(fields)) {
-    const [name, inner] = path.split('.');
-    nested[name] = inner === undefined ? value : { ...(nested[name] as object), [inner]: value };
-  }
-  return nested;
-}
-
 /** Returns a YAML file with a generated graph, the control, and one Simulation for each combination. */
 function formatFile(
   { graph, name: typed, fields }: Form,
-  combinations: readonly Fields[],
+  settings: Settings,
   nodes: unknown,
 ): string {
   const name = typed.trim() || graph?.name || 'gossip';
-  const subject = graph?.name
-    ? { graphSelector: { matchLabels: { name: graph.name } } }
-    : { nodes };
-  const specs = combinations.map(nest);
-  const named = specs.map(
-    (spec, at) => [specs.length > 1 ? `${name}-${at + 1}` : name, spec] as const,
-  );
-  if (fields[CONTROL] && specs[0].faults)
-    named.unshift([`${name}-no-faults`, { ...specs[0], faults: undefined }]);
-  const resources = named.map(([name, spec]) => ({
-    apiVersion: 'gossip.io/v1',
-    kind: 'Simulation',
-    metadata: { name },
-    spec: { ...subject, ...spec },
+  const specs = listAlternatives(graph?.name ? settings : { nodes, ...settings }) as Settings[];
+  const simulations = specs.map((spec, at) => ({
+    name: specs.length > 1 ? `${name}-${at + 1}` : name,
+    spec,
   }));
-  const graphs = graph?.kind === 'generated' ? [generatedResource(graph)] : [];
-  return [...graphs, ...resources]
-    .map((resource) => stringify(resource, { lineWidth: 0 }))
-    .join('---\n');
+  if (fields[CONTROL] && settings.faults)
+    simulations.unshift({ name: `${name}-no-faults`, spec: { ...specs[0], faults: undefined } });
+  return toYaml(
+    simulations.map((simulation) => ({ ...simulation, graph: graph?.name || undefined })),
+    graph?.kind === 'generated' ? [generatedResource(graph)] : [],
+  );
 }

@@ -3,10 +3,10 @@ import { join } from 'node:path';
 import { Command } from 'commander';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { inFolder, KARATE } from '../../../apps/cli/command.fixture.ts';
-import { runOptions } from '../../../apps/cli/flags/run-flags.ts';
-import { planFromFlags } from '../../../apps/cli/run/plan-from-flags.ts';
-import { planStudy } from '../../../apps/cli/study/simulations.ts';
+import { inFolder, KARATE } from '../../apps/cli/command.fixture.ts';
+import { runOptions } from '../../apps/cli/flags/run-flags.ts';
+import { planFromFlags } from '../../apps/cli/run/plan-from-flags.ts';
+import { planStudy } from '../../apps/cli/study/simulations.ts';
 
 async function plans(flags: string, path = KARATE) {
   const command = runOptions(new Command()).exitOverride();

@@ -3,17 +3,15 @@
  * simulations. Each protocol receives only the settings, presets, algorithms and parameters that it uses. An option
  * that no protocol uses is passed to every protocol, so that planning reports it as an error.
  */
-import { collectErrors, type GossipError } from '../../../base/errors/index.ts';
-import type { LoadedProtocol } from '../../../model/protocols/index.ts';
-import { isMembership, isTimedProtocol } from '../../../model/protocols/timed-protocol.ts';
-import { appliesIn, SETTINGS, type Setting, type SimulationSpec } from '../../../model/settings.ts';
-import type { LoadedStrategy, Strategies } from '../../../model/strategies/index.ts';
-import { type Overrides, overrideError } from '../overrides.ts';
-import { describeUnknownParameter, hasParameter, type SimulationCode } from './executions.ts';
-import { canStartAtSource, DEFAULT_LATENCY } from './time-settings.ts';
-
-type Fields = Readonly<Record<string, unknown>>;
-type Lists = Readonly<Record<string, readonly unknown[]>>;
+import { collectErrors, type GossipError, type Settings } from '../../base/errors/index.ts';
+import type { LoadedProtocol } from '../../model/protocols/index.ts';
+import { isMembership, isTimedProtocol } from '../../model/protocols/timed-protocol.ts';
+import { appliesIn, SETTINGS, type Setting, type SimulationSpec } from '../../model/settings.ts';
+import type { LoadedStrategy, Strategies } from '../../model/strategies/index.ts';
+import { hasParameter, type SimulationCode } from '../plan/model/executions.ts';
+import { canStartAtSource, DEFAULT_LATENCY } from '../plan/model/time-settings.ts';
+import type { Lists } from './lists.ts';
+import type { Overrides } from './overrides.ts';
 
 /**
  * The simulations to run for one or more protocols. Each set of overrides in `groups` is run with every combination of
@@ -26,7 +24,7 @@ export interface ProtocolShare {
    * Adapts a Simulation's spec to the protocols of this `ProtocolShare`. `overriding` holds the fields that the caller
    * will later set on the returned spec.
    */
-  specFor(spec: SimulationSpec, overriding: Fields): SimulationSpec;
+  specFor(spec: SimulationSpec, overriding: Settings): SimulationSpec;
 }
 
 /** The listed protocols, and the algorithms that are requested with them. */
@@ -43,7 +41,6 @@ interface Listed {
  *
  * @param lists the values of each setting, by name
  * @param specs the specs of the Simulations that `lists` and `groups` override
- * @throws GossipError `input` if a parameter belongs to no protocol and no algorithm
  */
 export async function divideAmongProtocols(
   lists: Lists,
@@ -66,14 +63,6 @@ export async function divideAmongProtocols(
     return whole;
   const starts = lists.start ?? specs.map(({ start = 'source' }) => start);
   const listed = { protocols, algorithms, hasSource: starts.includes('source') };
-  const all = listCodeCombinations(listed, protocols, names);
-  for (const group of groups) {
-    const unknownName = Object.keys(group.parameters).find(
-      (name) => !all.some((code) => hasParameter(code, name)),
-    );
-    if (unknownName === undefined) continue;
-    throw overrideError(group, 'parameters', describeUnknownParameter(unknownName, all));
-  }
   return protocols.map((protocol) => createShare(protocol, listed, lists, groups, specs));
 }
 
@@ -138,7 +127,7 @@ function createShare(
  * Applies defaults to the spec of an exchange protocol that is listed together with broadcast protocols. The defaults
  * give it the same workload as those protocols.
  */
-function withBroadcastDefaults(spec: SimulationSpec, overriding: Fields): SimulationSpec {
+function withBroadcastDefaults(spec: SimulationSpec, overriding: Settings): SimulationSpec {
   const given = { ...spec, ...overriding };
   const isRandom = (given.source ?? 'random') === 'random';
   return {

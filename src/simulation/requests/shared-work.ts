@@ -2,13 +2,13 @@
  * Gives all rows of a sweep the same work. Left to itself, each row would derive the number and the size of its items
  * from its protocol and its faults.
  */
-import { amountText } from '../../../base/schema/units.ts';
-import type { LoadedProtocol } from '../../../model/protocols/index.ts';
-import { isTimedProtocol } from '../../../model/protocols/timed-protocol.ts';
-import type { SimulationSpec } from '../../../model/settings.ts';
-import { DEFAULT_ITEM_BYTES } from '../../../model/time/settings.ts';
-import { checkFaultUnits, inferModeWith } from './time-settings.ts';
-import { resolveItemCount, resolveProtocolDefaults } from './workload.ts';
+import { amountText } from '../../base/schema/units.ts';
+import type { LoadedProtocol } from '../../model/protocols/index.ts';
+import { isTimedProtocol } from '../../model/protocols/timed-protocol.ts';
+import type { SimulationSpec } from '../../model/settings.ts';
+import { DEFAULT_ITEM_BYTES } from '../../model/time/settings.ts';
+import { checkFaultUnits, inferModeWith } from '../plan/model/time-settings.ts';
+import { resolveItemCount, resolveProtocolDefaults } from '../plan/model/workload.ts';
 
 /** The settings that a row gets only so that it does the same work as the other rows of its sweep. */
 export type SharedWork = Pick<Partial<SimulationSpec>, 'items' | 'itemSize'>;

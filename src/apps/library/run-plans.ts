@@ -1,0 +1,203 @@
+/** Runs planned simulations on the current thread, and collects their rows and warnings. */
+import { defaultStatistic } from '../../analysis/compare/statistic.ts';
+import { findObjection } from '../../analysis/compare/support/support.ts';
+import {
+  distinctMessages,
+  inputError,
+  type Message,
+  render,
+  spellOption,
+} from '../../base/errors/index.ts';
+import { sequence } from '../../base/random/index.ts';
+import { createHost } from '../../engine/index.ts';
+import { labelOf } from '../../graph/index.ts';
+import { betweenness } from '../../graph/measures/betweenness/betweenness.ts';
+import { eigenvector } from '../../graph/measures/eigenvector.ts';
+import { hubScore } from '../../graph/measures/hub-score.ts';
+import { communities } from '../../graph/measures/louvain.ts';
+import type { HostConfiguration } from '../../model/index.ts';
+import { settingValues } from '../../model/setting-values.ts';
+import { rejectTooLarge } from '../../simulation/estimate/threads.ts';
+import type { Measurer } from '../../simulation/index.ts';
+import type { Manifest } from '../../simulation/manifests/index.ts';
+import type { SimulationPlan } from '../../simulation/plan/index.ts';
+import { describeRuns } from '../../simulation/record/describe-runs.ts';
+import { type CommonOutcomeCells, cutOffText, OUTCOME } from '../../simulation/record/outcomes.ts';
+import { executeRun, executeTimedRun } from '../../simulation/run/executors/execute-run.ts';
+import { definedScores, estimateNotice, measureNodes } from '../../simulation/run/node-measures.ts';
+import { createRunSetup } from '../../simulation/run/run-setup.ts';
+import {
+  createUnstoredManifest,
+  type SimulatePlanOptions,
+  simulatePlan,
+} from '../../simulation/run/simulate-plan.ts';
+import type { SimulateOptions } from './options.ts';
+import type { Row, Simulation, SimulationWithRounds } from './simulation.ts';
+
+/** The plans of a call, and what is known before they run. */
+export interface PlannedCall {
+  readonly plans: readonly SimulationPlan[];
+  readonly read: string;
+  readonly warnings: readonly Message[];
+}
+
+/** A plan with its manifest and the rows of its finished runs. */
+export interface Played {
+  readonly plan: SimulationPlan;
+  readonly manifest: Manifest;
+  readonly rows: readonly Row[];
+}
+
+/** How to run the plans, and whom to tell about the progress. */
+export interface RunOptions extends Pick<SimulateOptions, 'rounds' | 'sample' | 'signal'> {
+  /** Called before the runs of each execution, with what is needed to replay them. */
+  readonly onSetup?: (host: HostConfiguration, maxRounds: number) => void;
+  /** Called after each run, with the rows of its plan so far. */
+  readonly onRows?: (played: Played) => void;
+}
+
+/** Runs the plans of a call. `played` lists each plan with its rows. */
+export async function runPlans(
+  { plans, read, warnings: before }: PlannedCall,
+  options: RunOptions,
+): Promise<{ simulation: Simulation | SimulationWithRounds; played: Played[] }> {
+  if (options.rounds) checkRounds(plans);
+  rejectTooLarge(plans);
+  const warnings = [...before];
+  const notice = (text: Message) => void warnings.push(text);
+  const context = { measurer: createMeasurer(options, notice), notice };
+  const rounds: Float64Array[][] = [];
+  const executors = [createExecutor(options, rounds)];
+  const played: Played[] = [];
+  for (const plan of plans) {
+    const manifest = createUnstoredManifest(plan, options.sample ?? null);
+    const { cellsOf } = describeRuns(manifest);
+    // An id is derived in part from the hashes of custom code files. Code that is passed to the library has no file.
+    const isCustom = (plan.algorithm.sha256 ?? plan.protocol.sha256) !== null;
+    const rows: Row[] = [];
+    await simulatePlan(
+      plan,
+      manifest,
+      { first: 1, end: plan.spec.repetitions + 1 },
+      {
+        executors,
+        createSetup: (graph, execution) =>
+          createRunSetup(plan, manifest, graph, execution, context, false, (work) => work()),
+        onRow(row) {
+          const cells = {
+            ...row,
+            ...cellsOf(row.graph, row.execution),
+            ...(isCustom && { id: null }),
+          };
+          rows.push(cells as Row satisfies CommonOutcomeCells);
+          options.onRows?.({ plan, manifest, rows });
+        },
+      },
+    );
+    played.push({ plan, manifest, rows });
+    if (plan.timedKind !== undefined) warnAboutProblems(plan, rows, notice);
+  }
+  const rows = played.flatMap((one) => one.rows);
+  const cutOff = rows.filter((row) => row.cut_off).length;
+  if (cutOff > 0)
+    notice(
+      `${cutOffText(cutOff, rows.length)}; in the rows of these runs, the column cut_off is above 0`,
+    );
+  const simulation = {
+    rows: rows.map(omitUnknownDuplicates),
+    read,
+    warnings: distinctMessages(warnings).map((text) => render(text, spellOption)),
+  };
+  if (!options.rounds) return { simulation, played };
+  const { graph } = plans[0].graphs[0].source;
+  const nodes = Array.from({ length: graph.nodeCount }, (_, node) => labelOf(graph, node));
+  return { simulation: { ...simulation, nodes, rounds }, played };
+}
+
+function checkRounds(plans: readonly SimulationPlan[]): void {
+  if (plans.some(({ timedKind }) => timedKind !== undefined))
+    throw inputError('rounds: a timed simulation has no rounds: remove this option');
+  // The result has one list of labels.
+  if (new Set(plans.map(({ graphs }) => graphs[0].sha256)).size > 1)
+    throw inputError('rounds: these simulations have different graphs: simulate one at a time');
+}
+
+/** Executes one run after the other. With the option `rounds`, it appends each run's values by round to `kept`. */
+function createExecutor(
+  { rounds, signal, onSetup }: RunOptions,
+  kept: Float64Array[][],
+): SimulatePlanOptions['executors'][number] {
+  const host = createHost();
+  return {
+    async executeAll(setup, repetitions, done) {
+      if (setup.host.time === undefined) await host.configure(setup.host);
+      onSetup?.(setup.host, setup.run.maxRounds);
+      const keep = (_round: number, values: Float64Array) => void kept.at(-1)!.push(values.slice());
+      for (const run of repetitions) {
+        // A short run finishes without ever checking the signal.
+        signal?.throwIfAborted();
+        if (rounds) kept.push([]);
+        const outcome = await (setup.host.time === undefined
+          ? executeRun(host, setup.run, run, signal, rounds ? keep : undefined)
+          : executeTimedRun(setup.host, run, { signal }));
+        await done(run, outcome);
+      }
+    },
+  };
+}
+
+/** Keeps a row within the type `TimedRow`, whose field `duplicates` may be absent but not null. */
+function omitUnknownDuplicates(row: Row): Row {
+  const { duplicates, ...others } = row;
+  return duplicates === null ? (others as Row) : row;
+}
+
+/**
+ * Warns about each execution whose runs ended too early or missed a simulated fault. The command `gossip run` prints
+ * the same warnings.
+ */
+function warnAboutProblems(
+  plan: SimulationPlan,
+  rows: readonly Row[],
+  notice: (text: Message) => void,
+): void {
+  const settings = settingValues(plan.spec);
+  const conditions = { nodes: plan.graphs[0].source.graph.nodeCount };
+  for (const runs of Map.groupBy(rows, ({ execution }) => execution).values()) {
+    const experiment = { settings, conditions, timedKind: plan.timedKind, runs };
+    const finding = findObjection([experiment], defaultStatistic(OUTCOME.bytes_per_item));
+    if (finding !== null) notice(`${plan.name}: ${finding.problem}`);
+  }
+}
+
+/** Creates a measurer that computes graph measures on the current thread. It caches each measure by graph and seed. */
+function createMeasurer(
+  { sample, signal }: Pick<SimulateOptions, 'sample' | 'signal'>,
+  notice: (text: Message) => void,
+): Measurer {
+  const known = new Map<string, unknown>();
+  return {
+    measure(planned, measures, seed) {
+      const { graph, name } = planned.source;
+      function once<T>(measure: string, compute: () => T): T {
+        const key = `${planned.words} ${seed} ${measure}`;
+        if (!known.has(key)) known.set(key, compute());
+        return known.get(key) as T;
+      }
+      const leading = () => once('eigenvector', () => eigenvector(graph));
+      return measureNodes(planned, measures, seed, {
+        communities: (key) => once('communities', () => communities(graph, sequence(key))),
+        betweenness: async (key) => {
+          const pivots = sample === undefined ? sample : { count: sample, draw: sequence(key) };
+          const options = { signal, sample: pivots };
+          const found = await once('betweenness', () => betweenness(graph, options));
+          if (sample !== undefined)
+            notice(estimateNotice(planned.source, sample, found.errorBound));
+          return found.scores;
+        },
+        eigenvector: () => definedScores(name, 'eigenvector centrality', leading()),
+        hubScore: () => definedScores(name, 'the hub score', hubScore(graph, leading())),
+      });
+    },
+  };
+}

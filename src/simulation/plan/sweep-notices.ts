@@ -1,0 +1,101 @@
+/** The warnings about a sweep as a whole. */
+import {
+  distinctMessages,
+  joinMessages,
+  type Message,
+  messageKey,
+  msg,
+  type Settings,
+  setting,
+} from '../../base/errors/index.ts';
+import { toRecord } from '../../base/schema/record.ts';
+import { countCombinations } from '../requests/lists.ts';
+import type { Request } from '../requests/parse-request.ts';
+import type { SharedWork } from '../requests/shared-work.ts';
+import type { SimulationSource } from '../requests/simulation.ts';
+import type { SimulationPlan } from './plan.ts';
+
+interface PlannedRow {
+  readonly plan: SimulationPlan;
+  readonly shared?: SharedWork;
+}
+
+/** Returns the warnings about settings that rows got to match the others, and about rows that still do not. */
+export function describeSweep(
+  rows: readonly PlannedRow[],
+  request: Request,
+  simulations: readonly SimulationSource[],
+): Message[] {
+  const plans = rows.map(({ plan }) => plan);
+  const exchange = plans.find(({ timedKind }) => timedKind?.isBroadcast === false);
+  const isMixed = exchange !== undefined && plans.some(({ timedKind }) => timedKind?.isBroadcast);
+  const isUnset = (field: string) =>
+    isMixed &&
+    request.lists.protocol !== undefined &&
+    [request.lists, request.fields, ...simulations.map(({ spec }) => toRecord(spec))].every(
+      (settings) => settings[field] === undefined,
+    );
+  const changed = rows
+    .map((row) => ({ name: nameRow(row, request), added: findAdded(row, isUnset) }))
+    .filter(({ added }) => Object.keys(added).length > 0);
+  const clauses = Array.from(
+    Map.groupBy(changed, ({ added }) => JSON.stringify(added)).values(),
+    (same) => {
+      const names = distinctMessages(same.map(({ name }) => name));
+      const subject =
+        names.length > 1
+          ? msg`${joinMessages(names.slice(0, -1), ', ')}${names.length > 2 ? ',' : ''} and ${names.at(-1)!} run`
+          : msg`${names[0]} runs`;
+      return msg`${subject} with ${setting(same[0].added)}`;
+    },
+  );
+  const warnings =
+    clauses.length > 0 ? [msg`to match the other rows, ${joinMessages(clauses, '; ')}`] : [];
+  if (isMixed && !plans.some(({ spec }) => spec.items === 1)) {
+    warnings.push(
+      msg`${exchange.protocol.name} spreads one item, so it is not ranked against protocols with another number of items: to rank it, use ${setting({ items: 1 })}`,
+    );
+  }
+  return warnings;
+}
+
+/** Returns the settings that a row would need in order to run alone as it does in its sweep. */
+function findAdded(
+  { plan: { spec, timedKind }, shared }: PlannedRow,
+  isUnset: (field: string) => boolean,
+): Settings {
+  const ofExchanges = timedKind?.isBroadcast === false && {
+    ...(isUnset('latency') && isUnset('regions') && !spec.live && { latency: spec.latency }),
+    ...(isUnset('start') &&
+      spec.nodes === undefined &&
+      spec.start && { start: spec.start, redraw: spec.redraw }),
+  };
+  return { ...ofExchanges, ...shared };
+}
+
+/** Names the protocol, with its duration and interval if those are swept, because they have separate item counts. */
+function nameRow({ plan: { spec, protocol }, shared }: PlannedRow, { lists }: Request): Message {
+  const timing = (['duration', 'itemInterval'] as const)
+    .filter((field) => shared?.items !== undefined && lists[field]?.length > 1)
+    .map((field) => [field, spec[field]]);
+  return timing.length === 0
+    ? protocol.name
+    : msg`${protocol.name} (${setting(Object.fromEntries(timing))})`;
+}
+
+/** Removes from each row of a sweep the warnings that an earlier row of the same algorithm has. */
+export function withoutRepeatedWarnings<Row extends PlannedRow>(
+  rows: readonly Row[],
+  { lists }: Request,
+): readonly Row[] {
+  if (countCombinations(lists) === 1) return rows;
+  const reported = new Set<string>();
+  return rows.map((row) => {
+    const { plan } = row;
+    const warnings = plan.warnings.filter((warning) => {
+      const key = messageKey(warning).replace(`${plan.name}: `, `${plan.algorithm.name}: `);
+      return reported.size < reported.add(key).size;
+    });
+    return { ...row, plan: { ...plan, warnings } };
+  });
+}

@@ -1,0 +1,176 @@
+/** Validates what a request gives for one setting, and lists the values that it stands for. */
+import * as z from 'zod';
+import {
+  type GossipError,
+  inputError,
+  MAX_ERRORS,
+  type Message,
+  msg,
+  nearest,
+  type Place,
+  quoted,
+  setting,
+} from '../../base/errors/index.ts';
+import { isList, UNCOMPILED } from '../../base/schema/index.ts';
+import { isObject, isRecord } from '../../base/schema/record.ts';
+import { AMOUNTS, isControl } from '../../model/faults/amounts.ts';
+import { faultSpec, findRoundsSchema } from '../../model/faults/fault-spec.ts';
+import { cartesianProduct, countCombinations, expandRange, MAX_VALUES } from './lists.ts';
+
+/** A position in a request. */
+export interface Position {
+  /** The names of fields, and the indices in lists. */
+  readonly path: readonly (string | number)[];
+  /** The setting at this position, such as `faults.crash.at`. Empty at the top of a request. */
+  readonly name: string;
+  /** Returns where the interface's input has a path. */
+  readonly locate: (path: Position['path']) => Place | undefined;
+}
+
+/** Returns the position of a field, or of an item of a list. */
+export function inside(at: Position, key: string | number): Position {
+  const name = typeof key === 'number' ? at.name : [at.name, key].filter(Boolean).join('.');
+  return { ...at, name, path: [...at.path, key] };
+}
+
+/** Creates the error for the setting at a position. */
+export function settingError({ path, name, locate }: Position, problem: Message): GossipError {
+  return inputError(msg`${setting(name)}: ${problem}`, {
+    place: locate(path),
+    field: name === 'name' ? 'metadata.name' : `spec.${name}`,
+  });
+}
+
+/** Returns an error for each field of a map that is not known. */
+export function findUnknownFields(
+  given: object,
+  known: readonly string[],
+  at: Position,
+): GossipError[] {
+  const unknown = Object.keys(given).filter((key) => !known.includes(key));
+  return unknown.slice(0, MAX_ERRORS).map((key) => {
+    const options = {
+      place: at.locate([...at.path, key]),
+      field: at.name ? `spec.${at.name}` : undefined,
+    };
+    if (at.name === '' && Object.hasOwn(faultSpec.shape, key))
+      return inputError(msg`${key} is a fault: move it into "faults"`, options);
+    const near = nearest(key, known);
+    const fix = near === null ? `choose from ${known.join(', ')}` : `did you mean ${near}?`;
+    const problem = at.name ? msg`${setting(at.name)} has no field` : 'there is no setting';
+    return inputError(msg`${problem} ${quoted(key)}: ${fix}`, options);
+  });
+}
+
+/**
+ * Returns the values of a setting in their canonical form. It may be given as one value or a list, and a number also as
+ * a range such as 1..3. So may each field of a map, which then stands for every combination. A fault whose size is 0
+ * becomes the number 0.
+ *
+ * @throws GossipError `input` for the first invalid value
+ */
+export function listValues(schema: z.ZodType, given: unknown, at: Position): unknown[] {
+  // If one value is itself a list, only a list of lists is several values.
+  if (!Array.isArray(given) || (isList(schema) && !given.some(Array.isArray)))
+    return expandItem(schema, given, at);
+  if (given.length === 0) throw settingError(at, 'the list is empty: give at least one value');
+  const values: unknown[] = [];
+  for (const [index, item] of given.entries()) {
+    values.push(...expandItem(schema, item, inside(at, index)));
+    rejectTooMany(values.length, at);
+  }
+  return values;
+}
+
+function expandItem(schema: z.ZodType, given: unknown, at: Position): unknown[] {
+  if (schema instanceof z.ZodObject)
+    return given === 0 && isFault(at) ? [0] : listMaps(schema.shape, given, at);
+  const isNumber = (findRoundsSchema(schema) ?? schema) instanceof z.ZodNumber;
+  const isAmount = at.name.startsWith('faults.') && AMOUNTS.includes(at.name.split('.')[2]);
+  return (isNumber ? listRange(given, at) : [given]).map((value) =>
+    isAmount && value === 0 ? 0 : parseValue(schema, value, at),
+  );
+}
+
+/** Returns the integers of a range such as 1..3. Any other value is returned as a list of one. */
+export function listRange(given: unknown, at: Position): unknown[] {
+  const range = expandRange(given) ?? [given];
+  if (typeof range === 'string') throw settingError(at, range);
+  return range;
+}
+
+function listMaps(
+  shape: Readonly<Record<string, z.ZodType>>,
+  given: unknown,
+  at: Position,
+): unknown[] {
+  const names = Object.keys(shape);
+  if (!isRecord(given))
+    throw invalidValueError(at, given, `it must be an object with the fields ${names.join(', ')}`);
+  const [unknown] = findUnknownFields(given, names, at);
+  if (unknown !== undefined) throw unknown;
+  const lists = Object.fromEntries(
+    names
+      .filter((name) => given[name] !== undefined)
+      .map((name) => [name, listValues(unwrap(shape[name]), given[name], inside(at, name))]),
+  );
+  rejectTooMany(countCombinations(lists), at);
+  return cartesianProduct(lists).map((fields) => {
+    if (isFault(at) && isControl(fields)) return 0;
+    const filled = names.map((name) => [
+      name,
+      fields[name] ?? parseValue(shape[name], undefined, inside(at, name)),
+    ]);
+    return Object.fromEntries(filled.filter(([, value]) => value !== undefined));
+  });
+}
+
+function isFault({ name }: Position): boolean {
+  return /^faults\.\w+$/.test(name);
+}
+
+function unwrap(schema: z.ZodType): z.ZodType {
+  const isWrapped = schema instanceof z.ZodOptional || schema instanceof z.ZodDefault;
+  return isWrapped ? (schema.unwrap() as z.ZodType) : schema;
+}
+
+function rejectTooMany(count: number, at: Position): void {
+  if (count > MAX_VALUES)
+    throw settingError(at, `it has more than ${MAX_VALUES} values: use fewer`);
+}
+
+/** Validates one value, and returns its canonical form. Throws GossipError `input` if it is invalid. */
+export function parseValue<T>(schema: z.ZodType<T>, given: unknown, at: Position): T {
+  const { data, error } = schema.safeParse(given, UNCOMPILED);
+  if (error === undefined) return data;
+  if (given === undefined || given === null) throw settingError(at, 'a value is missing: add one');
+  const [{ path, message }] = error.issues;
+  if (path.length === 0)
+    throw invalidValueError(at, given, describeValues(schema, given) ?? message);
+  const fields = path.every((key) => typeof key === 'string') ? path : [];
+  throw settingError(fields.reduce(inside, at), message);
+}
+
+function invalidValueError(at: Position, given: unknown, expected: string): GossipError {
+  const shown =
+    typeof given === 'string' ? quoted(given) : isObject(given) ? 'this' : String(given);
+  const isJoined = typeof given === 'string' && /^[^,]{1,40}(,[^,]{1,40}){1,9}$/.test(given);
+  const asList = isJoined ? `; write a list as [${given.split(/ *, */).join(', ')}]` : '';
+  return settingError(at, `${shown} is not valid: ${expected}${asList}`);
+}
+
+/** Describes the values that a schema accepts. Returns null if the schema's own message is better. */
+function describeValues(schema: z.ZodType, given: unknown): string | null {
+  if (schema instanceof z.ZodEnum) return `it must be one of ${schema.options.join(', ')}`;
+  if (schema instanceof z.ZodBoolean) return 'it must be true or false';
+  if (schema instanceof z.ZodString && typeof given !== 'string') return 'it must be a name';
+  // The message for round 0 explains how to refer to the start of a run.
+  const rounds = typeof given === 'number' && given !== 0 ? findRoundsSchema(schema) : undefined;
+  const numbers = rounds ?? schema;
+  if (!(numbers instanceof z.ZodNumber)) return null;
+  const { minValue: min, maxValue: max, isInt } = numbers;
+  const [hasMin, hasMax] = [min, max].map((bound) => numbers.safeParse(bound).success);
+  const lower = `${isInt ? 'an integer' : 'a number'} ${hasMin ? 'of at least' : 'above'} ${min}`;
+  const upper = max! < Number.MAX_SAFE_INTEGER ? ` and ${hasMax ? 'at most' : 'below'} ${max}` : '';
+  return `it must be ${lower}${upper}`;
+}
