@@ -48,7 +48,7 @@ const CASES: [name: string, fields: Record<string, unknown>][] = [
 
 /** Returns the shares of trials in which the interval contains the truth, and in which a false limit is not met. */
 function measure(population: Sample, outcome: string, count: number): [number, number] {
-  const statistic = parseStatistic(outcome, '--outcome', [population]);
+  const statistic = parseStatistic(outcome, 'outcome', [population]);
   const truth = estimate([population], statistic).value!;
   const limit = statistic.lessIsBetter ? `<${truth}` : `>=${Math.min(truth + 1e-6, 1 - 1e-9)}`;
   const requirement = parseRequirement(`${outcome}${limit}`, [population]);

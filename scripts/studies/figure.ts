@@ -6,6 +6,7 @@ import { svgText } from '../../src/analysis/report/charts/canvas.ts';
 import { PAPER } from '../../src/analysis/report/charts/palette.ts';
 import { drawOverGraphs, drawSpeedUps } from '../../src/analysis/report/charts/speed-ups.ts';
 import { answerFigures } from '../../src/analysis/report/figures.ts';
+import { spellFlag } from '../../src/simulation/requests/to-flags.ts';
 
 /** A comparison as `gossip study --format json` prints it. */
 export type Answered = Comparison & { readonly answer: Answer };
@@ -24,7 +25,10 @@ export function studyFigure(comparison: Comparison): string {
   const canvas = { document, palette: PAPER, isNarrow: false };
   const { series, graphs, baseline } = comparison;
   const names = createNames(comparison);
-  const answers = answerFigures(comparison).map(({ draw }) => ({ title: '', drawn: draw(canvas) }));
+  const answers = answerFigures(comparison, spellFlag).map(({ draw }) => ({
+    title: '',
+    drawn: draw(canvas),
+  }));
   const figures =
     answers.length > 0
       ? answers

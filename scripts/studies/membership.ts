@@ -2,6 +2,7 @@
  * The answers on the page of questions about membership. Their numbers come from the runs, and each statement without a
  * number is asserted, so that a change of the model stops the script instead of leaving a stale sentence.
  */
+
 import assert from 'node:assert/strict';
 import { formatValue, percentText, rateDigits } from '../../src/analysis/answer/format.ts';
 import { markdownTable } from '../../src/analysis/answer/markdown.ts';
@@ -9,6 +10,7 @@ import type { Candidate } from '../../src/analysis/compare/choice/choice.ts';
 import type { Levels } from '../../src/analysis/compare/distinguish/variables.ts';
 import type { Estimate } from '../../src/analysis/compare/estimate.ts';
 import { answerFigures } from '../../src/analysis/report/figures.ts';
+import { spellFlag } from '../../src/simulation/requests/to-flags.ts';
 import type { Answered } from './figure.ts';
 
 /** The page. What stands between the comments NAME and /NAME is written by `withAnswer`. */
@@ -45,7 +47,7 @@ export function withAnswer(
   const parts = [
     marks[0],
     sentences.join('\n'),
-    `![${answerFigures(comparison)[0].title}, with 95 % intervals](studies/${name}.svg)`,
+    `![${answerFigures(comparison, spellFlag)[0].title}, with 95 % intervals](studies/${name}.svg)`,
     ...[comparison, ...further].map((one) => markdownTable(one.answer.tables[0])),
   ];
   return `${page.slice(0, from)}${parts.join('\n\n')}\n\n${page.slice(to)}`;

@@ -1,6 +1,7 @@
 import { buildCaption, listNoteTexts } from '../../src/analysis/answer/answer.ts';
 import { markdownTable, markdownText } from '../../src/analysis/answer/markdown.ts';
 import { answerFigures } from '../../src/analysis/report/figures.ts';
+import { spellFlag } from '../../src/simulation/requests/to-flags.ts';
 import { type Claim, testClaims } from './claims.ts';
 import type { Answered } from './figure.ts';
 
@@ -22,7 +23,7 @@ export function pageOf({ name, yaml, comparison, claims }: RenderedStudy): strin
   const whole = comparison.answer;
   const tables = whole.tables.slice(0, series.length || undefined);
   const tested = testClaims(claims, comparison);
-  const [answer] = answerFigures(comparison);
+  const [answer] = answerFigures(comparison, spellFlag);
   const shown = answer?.title ?? `Speed-ups over ${comparison.baseline}`;
   const file = `examples/studies/${name}.yaml`;
   return `${[

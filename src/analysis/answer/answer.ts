@@ -2,6 +2,7 @@
  * Defines `Answer`, the common result format of all analyses: a headline, tables and notes, as plain JSON. The
  * terminal, Markdown, LaTeX, reports and the web UI render it, and the library returns it.
  */
+import { type Message, render, type Spelling } from '../../base/errors/index.ts';
 import type { Interval } from '../../base/statistics/summary.ts';
 import type { Priority } from '../../simulation/record/outcome-declaration.ts';
 
@@ -75,12 +76,19 @@ export interface Note {
   readonly text: string;
 }
 
-/** A sentence, or a falsy value if the sentence does not apply. */
-type Text = string | false | null | undefined;
+/** A note that may refer to settings, which `createAnswer` spells. */
+export interface DraftNote<Text extends Message = Message> extends Omit<Note, 'text'> {
+  readonly text: Text;
+}
+
+/** Stands for a sentence that does not apply. */
+type Omitted = false | null | undefined;
 
 function createNoteFactory(level: Note['level']) {
-  return (id: string, ...texts: readonly Text[]): Note[] =>
-    texts.flatMap((text) => (text ? [{ id, level, text }] : []));
+  return <Text extends Message>(
+    id: string,
+    ...texts: readonly (Text | Omitted)[]
+  ): DraftNote<Text>[] => texts.flatMap((text) => (text ? [{ id, level, text }] : []));
 }
 
 /** Note factories, one per level. Each returns a note for every text that is not falsy. */
@@ -92,21 +100,25 @@ export const explanations = createNoteFactory('explanation');
 const MAX_HEADLINE_SENTENCES = 2;
 
 /**
- * Creates an answer.
+ * Creates an answer whose sentences name settings as `spell` does.
  *
  * @param conclusions one sentence each, the most important first. Conclusions that do not fit in the headline become
  * notes.
  */
 export function createAnswer(
-  conclusions: readonly Note[],
+  conclusions: readonly DraftNote[],
   tables: readonly Table[],
-  notes: readonly Note[],
+  notes: readonly DraftNote[],
+  spell: Spelling,
 ): Answer {
   const headline = conclusions
     .filter(({ level }) => level !== 'explanation')
     .slice(0, MAX_HEADLINE_SENTENCES)
-    .map(({ text }) => text);
-  const rest = [...conclusions, ...notes];
+    .map(({ text }) => render(text, spell));
+  const rest = [...conclusions, ...notes].map((note) => ({
+    ...note,
+    text: render(note.text, spell),
+  }));
   // If the same sentence is both a warning and an explanation, keep the warning, because explanations can be hidden.
   const distinct = [...Map.groupBy(rest, ({ text }) => text).values()].map(
     (duplicates) => duplicates.find(({ level }) => level !== 'explanation') ?? duplicates[0],
@@ -115,10 +127,10 @@ export function createAnswer(
 }
 
 /** Returns the texts of the notes with the given levels, grouped in the order of `levels`. */
-export function listNoteTexts(
-  { notes }: Pick<Answer, 'notes'>,
+export function listNoteTexts<Text extends Message>(
+  { notes }: { readonly notes: readonly DraftNote<Text>[] },
   ...levels: Note['level'][]
-): string[] {
+): Text[] {
   return levels.flatMap((wanted) =>
     notes.filter(({ level }) => level === wanted).map(({ text }) => text),
   );

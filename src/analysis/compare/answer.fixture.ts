@@ -1,4 +1,5 @@
 /** For tests: the parts of the answers of a comparison, as plain texts. */
+import { spellFlag } from '../../simulation/requests/to-flags.ts';
 import { buildCaption as captionOfAnswer, headText, listNoteTexts } from '../answer/answer.ts';
 import { renderLatex } from '../answer/latex.ts';
 import { renderMarkdown } from '../answer/markdown.ts';
@@ -6,38 +7,37 @@ import { timedAnswer } from './answers/summary.ts';
 import { createComparisonAnswers } from './index.ts';
 import { timedRows } from './timed-rows.ts';
 
+const answersOf = (comparison) => createComparisonAnswers(comparison, spellFlag);
+
 /** The headline, followed by the further findings. */
 export const conclusionsOf = (comparison) =>
-  createComparisonAnswers(comparison).flatMap((answer) => [
+  answersOf(comparison).flatMap((answer) => [
     ...answer.headline,
     ...listNoteTexts(answer, 'finding'),
   ]);
 
-export const headlineOf = (comparison) =>
-  createComparisonAnswers(comparison).flatMap(({ headline }) => headline);
+export const headlineOf = (comparison) => answersOf(comparison).flatMap(({ headline }) => headline);
 
 export const warningsOf = (comparison) =>
-  createComparisonAnswers(comparison).flatMap((answer) => listNoteTexts(answer, 'warning'));
+  answersOf(comparison).flatMap((answer) => listNoteTexts(answer, 'warning'));
 
 /** All that is said besides the explanations, as one text. */
 export const saidOf = (comparison) =>
   [...conclusionsOf(comparison), ...warningsOf(comparison)].join(' ');
 
 export const captionOf = (comparison) =>
-  createComparisonAnswers(comparison).flatMap((answer) => captionOfAnswer(answer));
+  answersOf(comparison).flatMap((answer) => captionOfAnswer(answer));
 
 export const tablesOf = (comparison) =>
-  createComparisonAnswers(comparison).flatMap(({ tables }) => tables.map(textTable));
+  answersOf(comparison).flatMap(({ tables }) => tables.map(textTable));
 
-export const latexOf = (comparison) =>
-  createComparisonAnswers(comparison).map(renderLatex).join('\n');
+export const latexOf = (comparison) => answersOf(comparison).map(renderLatex).join('\n');
 
-export const markdownOf = (comparison) =>
-  createComparisonAnswers(comparison).map(renderMarkdown).join('\n');
+export const markdownOf = (comparison) => answersOf(comparison).map(renderMarkdown).join('\n');
 
 /** The table of `gossip run` for timed samples, and all that it says. */
 export function summaryOf(samples) {
-  const { headline, tables, notes } = timedAnswer(timedRows(samples), false);
+  const { headline, tables, notes } = timedAnswer(timedRows(samples), false, spellFlag);
   const text = [
     ...headline,
     ...notes.map((note) => note.text),

@@ -154,7 +154,7 @@ test('rejects missing runs, an unknown baseline and too many samples', () => {
   assert.throws(() => compare([]), /no finished runs/);
   assert.throws(
     () => compare(THREE, { baseline: 'none' }),
-    /--baseline none: .* choose one of default, fast/,
+    /\{ baseline: 'none' \}: .* choose one of default, fast/,
   );
   const many = Array.from({ length: 12_000 }, () => THREE[0]);
   assert.throws(() => compare(many), /ring: too many results to compare/);

@@ -1,4 +1,4 @@
-import { GossipError, inputError } from '../../base/errors/index.ts';
+import { GossipError, inputError, type Message, msg, withPlace } from '../../base/errors/index.ts';
 import { type Choice, type ChoiceRequest, computeChoice } from './choice/choice.ts';
 import { PLAIN_TEXTS } from './combination.ts';
 import { type ComparedGraph, compareOnGraph } from './compared-graph.ts';
@@ -53,7 +53,7 @@ export interface Comparison {
    * A sentence that says why the round-based runs or the timed runs were excluded. Set only if the samples have both
    * kinds of run and only one kind could be compared.
    */
-  readonly leftOut?: string;
+  readonly leftOut?: Message;
   /** A sentence that says how many live runs were excluded because they were late. Absent if none were. */
   readonly late?: string;
   /** The combinations that appear in no table because all their runs were late. Absent if there are none. */
@@ -94,34 +94,17 @@ export function compare(samples: readonly Sample[], by: ComparisonRequest = {}):
       throw error;
     }
   });
-  const without = ([sample]: readonly Sample[], { message }: GossipError) =>
-    `The ${kindOf(sample).label} are left out: ${message}.`;
+  const without = ([sample]: readonly Sample[], error: GossipError) =>
+    msg`The ${kindOf(sample).label} are left out: ${withPlace(error)}.`;
   if (inRounds instanceof GossipError) {
     if (!(inTime instanceof GossipError)) return { ...inTime, leftOut: without(rounds, inRounds) };
     if (inRounds.message === inTime.message) throw inRounds;
-    throw inputError(`in rounds: ${inRounds.message}\ntimed: ${inTime.message}`);
+    throw inputError(msg`in rounds: ${withPlace(inRounds)}\ntimed: ${withPlace(inTime)}`);
   }
   return {
     ...inRounds,
     ...(inTime instanceof GossipError ? { leftOut: without(time, inTime) } : { inTime }),
   };
-}
-
-/**
- * Runs `work`. If it throws, rewrites the error message to name request fields or library options instead of
- * command-line flags.
- */
-export function withoutFlags<T>(work: () => T): T {
-  try {
-    return work();
-  } catch (error) {
-    if (!(error instanceof GossipError)) throw error;
-    throw inputError(
-      error.message
-        .replace(/(?<=^| )--(outcome|by|panels|require|minimize|baseline)\b/g, '$1')
-        .replace(/ with --\w+ or --simulation$/, ' by their simulations'),
-    );
-  }
 }
 
 /** Splits a comparison into its independent round-based and timed comparisons. Returns an empty list for null. */
@@ -229,6 +212,6 @@ function checkComparisonSize(group: readonly Sample[]): void {
   const runs = Math.max(...group.map((sample) => sample.runs.length));
   if (group.length ** 2 * runs <= MAX_COMPARISON_WORK) return;
   throw inputError(
-    `${group[0].conditions.graph}: too many results to compare: ${group.length} combinations of algorithm and parameters, with up to ${runs} runs each. Select fewer with --algorithm or --simulation`,
+    `${group[0].conditions.graph}: too many results to compare: ${group.length} combinations of algorithm and parameters, with up to ${runs} runs each. Compare fewer at a time; gossip compare selects stored results with --algorithm or --simulation`,
   );
 }

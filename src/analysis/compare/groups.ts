@@ -7,7 +7,7 @@ import { type Contrast, computeContrast } from './contrast.ts';
 import { kindOf } from './kinds/index.ts';
 import type { MainOutcomes } from './kinds/main-outcomes.ts';
 import type { Sample } from './samples.ts';
-import { defaultStatistic, type Kinds, outcomeIn } from './statistic.ts';
+import { defaultStatistic, type Kinds, outcomeIn, questionError } from './statistic.ts';
 import { hasRumors, type RunsSummary, summarizeSamples } from './summarize.ts';
 import type { Objection } from './support/claim.ts';
 import { findObjections } from './support/support.ts';
@@ -188,7 +188,9 @@ export function resolveBaseline(
       .map(({ spec }) => spec?.protocol ?? PLAIN_TEXTS.protocol),
   );
   if (names.includes(named) || protocols.has(named)) return named;
-  throw inputError(
-    `--baseline ${named}: the comparison does not include this ${protocols.size > 0 ? 'protocol or ' : ''}algorithm; choose one of ${[...protocols, ...names].join(', ')}`,
+  throw questionError(
+    'baseline',
+    named,
+    `the comparison does not include this ${protocols.size > 0 ? 'protocol or ' : ''}algorithm; choose one of ${[...protocols, ...names].join(', ')}`,
   );
 }

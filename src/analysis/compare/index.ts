@@ -29,7 +29,7 @@ export {
   parametersText,
   type Sample,
 } from './samples.ts';
-export { explainMissingOutcome, hasFaultsFor, parseStatistic } from './statistic.ts';
+export { explainMissingOutcome, hasFaultsFor, parseStatistic, questionError } from './statistic.ts';
 export {
   type RunsSummary,
   roundsOf,

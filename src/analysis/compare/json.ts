@@ -1,4 +1,5 @@
 /** Formats results as the JSON that commands print. */
+import { isMessage, render, type Spelling } from '../../base/errors/index.ts';
 import { isObject } from '../../base/schema/record.ts';
 
 /**
@@ -8,8 +9,10 @@ import { isObject } from '../../base/schema/record.ts';
 const INTERNAL = new Set(['estimates', 'inputs', 'sample', 'summary']);
 
 /** Formats a comparison, or the rows of `gossip run`, as indented JSON with only the public fields. */
-export function formatResultJson(result: object): string {
-  return JSON.stringify(result, omitInternalFields, 2);
+export function formatResultJson(result: object, spell: Spelling): string {
+  const replace = (field: string, value: unknown) =>
+    isMessage(value) ? render(value, spell) : omitInternalFields(field, value);
+  return JSON.stringify(result, replace, 2);
 }
 
 function omitInternalFields(field: string, value: unknown): unknown {

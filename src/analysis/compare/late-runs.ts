@@ -1,5 +1,5 @@
 /** Excludes late runs from all comparisons. A live run is late if a host was too busy to keep up with real time. */
-import { GossipError, inputError } from '../../base/errors/index.ts';
+import { GossipError, inputError, msg, withPlace } from '../../base/errors/index.ts';
 import type { Sample } from './samples.ts';
 import type { Experiment } from './support/claim.ts';
 
@@ -53,6 +53,6 @@ export function leavingOutLate<Result>(
     return { ...compare(onTime), late };
   } catch (error) {
     if (!(error instanceof GossipError)) throw error;
-    throw inputError(`${error.message}\n${late}`, { cause: error });
+    throw inputError(msg`${withPlace(error)}\n${late}`, { cause: error });
   }
 }

@@ -1,5 +1,5 @@
 import type { MessageInitShape } from '@bufbuild/protobuf';
-import { inputError } from '../../base/errors/index.ts';
+import { inputError, type Spelling } from '../../base/errors/index.ts';
 import type {
   GetAnswerRequest,
   Question as QuestionMessage,
@@ -17,7 +17,7 @@ import { shareText } from '../answer/format.ts';
 import { createComparisonAnswer, createComparisonAnswers } from './answers/comparison.ts';
 import { subjectOf } from './combination.ts';
 import type { ComparedRow } from './compared-graph.ts';
-import { compare, compareByRounds, withoutFlags } from './comparison.ts';
+import { compare, compareByRounds } from './comparison.ts';
 import { type Conditions, conditionsKey } from './conditions.ts';
 import type { Contrast } from './contrast.ts';
 import { distinguish, withoutContained } from './distinguish/distinguish.ts';
@@ -40,7 +40,11 @@ export type { Sample };
  * `default`, or the first sample if there is none.
  * @returns the fields of the response that depend on the comparison, and the comparison itself
  */
-export function comparisonMessage(given: readonly Sample[], requestedBaseline: number) {
+export function comparisonMessage(
+  given: readonly Sample[],
+  requestedBaseline: number,
+  spell: Spelling,
+) {
   const samples = withDifferingInputs(given);
   const baseline =
     requestedBaseline === 0
@@ -86,7 +90,7 @@ export function comparisonMessage(given: readonly Sample[], requestedBaseline: n
             : wellFormed(differenceText(chosen, sample)),
     };
   });
-  const answer = createComparisonAnswer(comparison);
+  const answer = createComparisonAnswer(comparison, spell);
   // The response has neither the tables that summarize several graphs nor the detail columns (priority 4).
   const tables = answer.tables
     .slice(comparison.series.length)
@@ -118,6 +122,7 @@ export function hasDetails({ details, detailsUpTo }: GetAnswerRequest, samples: 
 export function answerMessage(
   samples: readonly Sample[],
   request: GetAnswerRequest,
+  spell: Spelling,
   chosen?: Sample,
   measured?: Question['measured'],
 ) {
@@ -128,21 +133,19 @@ export function answerMessage(
     );
   // Of several samples with the baseline's algorithm or protocol, the first becomes the baseline.
   const ordered = samples.toSorted((a, b) => Number(b === chosen) - Number(a === chosen));
-  const comparison = withoutFlags(() =>
-    compare(ordered, {
-      ...toQuestion(question, measured),
-      require: require.length > 0 ? require : undefined,
-      minimize: minimize || undefined,
-      details: hasDetails(request, samples.length),
-      baseline: chosen && subjectOf(chosen, kindOf(chosen).rowSubject),
-      preferred: chosen,
-    }),
-  );
+  const comparison = compare(ordered, {
+    ...toQuestion(question, measured),
+    require: require.length > 0 ? require : undefined,
+    minimize: minimize || undefined,
+    details: hasDetails(request, samples.length),
+    baseline: chosen && subjectOf(chosen, kindOf(chosen).rowSubject),
+    preferred: chosen,
+  });
   const { trend, graphs } = comparison;
   const ofKind = samples.filter((sample) => kindOf(sample) === kindOfRows({ graphs }));
   return {
     comparison,
-    answers: createComparisonAnswers(comparison).map((answer) => JSON.stringify(answer)),
+    answers: createComparisonAnswers(comparison, spell).map((answer) => JSON.stringify(answer)),
     question: trend ? questionMessage(trend) : { outcome: kindOf(ofKind[0]).speedOf(ofKind) },
     ...choicesMessage(samples),
   };
@@ -203,16 +206,15 @@ function choicesMessage(samples: readonly Sample[]) {
 export function trendMessage(
   samples: readonly Sample[],
   request: Pick<QuestionMessage, 'outcome' | 'by' | 'panels'> | undefined,
+  spell: Spelling,
   measured?: Question['measured'],
 ) {
-  const comparison = withoutFlags(() =>
-    compare(samples, {
-      ...toQuestion(request, measured),
-      // Naming an outcome guarantees that the comparison has a trend.
-      outcome: request?.outcome || statisticFor(samples).name,
-    }),
-  );
-  const answer = createComparisonAnswer(comparison);
+  const comparison = compare(samples, {
+    ...toQuestion(request, measured),
+    // Naming an outcome guarantees that the comparison has a trend.
+    outcome: request?.outcome || statisticFor(samples).name,
+  });
+  const answer = createComparisonAnswer(comparison, spell);
   const [table] = answer.tables;
   return {
     comparison,

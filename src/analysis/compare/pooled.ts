@@ -1,5 +1,5 @@
 /** Reads the delivery times of runs from their histograms, for the statistics that pool the deliveries of all runs. */
-import { inputError } from '../../base/errors/index.ts';
+import { inputError, msg, setting } from '../../base/errors/index.ts';
 import {
   countDelays,
   countIn,
@@ -175,7 +175,7 @@ export function withDeadline(samples: readonly Sample[], deadline: number): Samp
     if (edges[0] !== edges[1]) {
       const [below, above] = edges.map((edge) => settingAmount(edge, 'ms'));
       throw inputError(
-        `--deadline ${settingAmount(deadline, 'ms')}: stored delivery times are accurate to 1 %: use ${below} or ${above}, or simulate again with this deadline`,
+        msg`${setting({ deadline: settingAmount(deadline, 'ms') })}: stored delivery times are accurate to 1 %: use ${below} or ${above}, or simulate again with this deadline`,
       );
     }
     const { addedOutcomes = [] } = timedKind;

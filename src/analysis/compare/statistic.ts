@@ -1,9 +1,21 @@
 /**
- * Statistics, as named by `--outcome`: a run outcome plus the way to summarize it over several runs. This module also
+ * Statistics, as named by `outcome`: a run outcome plus the way to summarize it over several runs. This module also
  * runs in browsers.
  */
 
-import { inputError, nearest, quoted, splitCamelCase } from '../../base/errors/index.ts';
+import {
+  excerpt,
+  type GossipError,
+  inputError,
+  joinMessages,
+  type Message,
+  msg,
+  nearest,
+  setting,
+  splitCamelCase,
+  visibleLine,
+} from '../../base/errors/index.ts';
+import { HAS_FLAG } from '../../model/setting-defaults.gen.ts';
 import type {
   MissingValues,
   OutcomeDeclaration,
@@ -23,7 +35,7 @@ import {
   UNRESERVED,
 } from '../../simulation/record/outcomes.ts';
 import { outcomesOfProtocol } from '../../simulation/record/timed-outcomes.ts';
-import { hasEndingFault, hasFault } from '../results/faults.ts';
+import { EXAMPLE_FAULTS, hasEndingFault, hasFault } from '../results/faults.ts';
 import { type DescribedRow, explainInapplicable, outcomeCaveats } from './protocol-descriptions.ts';
 import type { ComparedRun, Sample } from './samples.ts';
 import type { Experiment, StatisticKind } from './support/claim.ts';
@@ -260,18 +272,18 @@ function createMean(name: string, source: Omit<Source, 'read'>): Statistic {
 /**
  * Parses an outcome name, optionally followed by `:mean`, `:median` or a percentile such as `:p90`.
  *
- * @param field the flag or field that the text came from, for error messages
+ * @param field the option that the text came from, for error messages
  * @param kinds the samples or plans that the statistic applies to, since timed protocols can declare custom outcomes
  * @throws GossipError `input` if the text does not have this form
  */
-export function parseStatistic(text: string, field = '--outcome', kinds: Kinds = []): Statistic {
+export function parseStatistic(text: string, field = 'outcome', kinds: Kinds = []): Statistic {
   const [written, summary, ...more] = text.trim().split(':');
   const sources = listSources(kinds);
   const outcome = (sources.has(written) ? written : columnName(written))
     .replace(/^num_rounds$/, 'rounds')
     .replace(/^time$/, 'time100');
   const source = sources.get(outcome) ?? SOURCES.get(outcome);
-  const reject = (why: string) => inputError(`${field} ${quoted(text)}: ${why}`);
+  const reject = (why: string) => questionError(field, text, why);
   if (source === undefined) {
     const names = [...sources.keys()];
     const near = names.find((name) => name === `${outcome}_ms`) ?? nearest(outcome, names);
@@ -298,6 +310,11 @@ export function parseStatistic(text: string, field = '--outcome', kinds: Kinds =
     probability: percent / 100,
     label: percent === 50 ? `median ${label}` : `${percent} % quantile of ${label}`,
   };
+}
+
+/** Creates the error for an option of a question, such as `outcome` or `by`, that has the value `given`. */
+export function questionError(field: string, given: string, why: Message): GossipError {
+  return inputError(msg`${setting({ [field]: visibleLine(excerpt(given)) })}: ${why}`);
 }
 
 /** Converts a flag or field name to its column name: "fan_out" for "fan-out" and "fanOut". */
@@ -383,20 +400,24 @@ export function outcomeBounds(statistic: Statistic): { min: number; max: number 
 /**
  * Checks that at least one run of the samples has the outcome.
  *
- * @throws GossipError `input`, naming the flag, if no run has the outcome
+ * @throws GossipError `input`, naming the option `field`, if no run has the outcome
  */
-export function checkOutcome(samples: readonly Sample[], statistic: Statistic, flag: string): void {
+export function checkOutcome(
+  samples: readonly Sample[],
+  statistic: Statistic,
+  field: string,
+): void {
   if (!valuesIn(samples, statistic).every(Number.isNaN)) return;
   const inapplicable = samples
     .map((sample) => explainInapplicable(sample, statistic.outcome))
     .find(Boolean);
   if (inapplicable)
-    throw inputError(`${flag} ${statistic.name}: ${inapplicable.problem}: ${inapplicable.fix}`);
+    throw questionError(field, statistic.name, `${inapplicable.problem}: ${inapplicable.fix}`);
   const isUnseen = statistic.outcome === 'reached_all' && listSources(samples).has('reached_all');
   const why = isUnseen
     ? `${explainUnknownReach()}; use reached`
     : explainMissingOutcome(statistic, samples);
-  throw inputError(`${flag} ${statistic.name}: ${why}`);
+  throw questionError(field, statistic.name, why);
 }
 
 /**
@@ -410,34 +431,46 @@ export function hasFaultsFor({ subject }: Statistic, samples: () => readonly Sam
 }
 
 /** How to get an outcome that stored runs lack. */
-export const RUN_AGAIN = 'repeat the original command without --resume or --from';
+export const RUN_AGAIN = msg`repeat the original command without ${setting('resume')} or ${setting('from')}`;
 
 /** Explains why the runs lack a statistic's outcome, and how to obtain it. */
-export function explainMissingOutcome(statistic: Statistic, kinds: Kinds): string {
+export function explainMissingOutcome(statistic: Statistic, kinds: Kinds): Message {
   const { outcome } = statistic;
   const hasItems = kinds.some(({ timedKind }) => !timedKind?.isWithoutItems);
   if (!listSources(kinds).has(outcome)) {
     return TIMED_SOURCES.has(outcome)
-      ? 'these runs are round-based, but this outcome needs a timed simulation: run them with --latency, or use an outcome such as "rounds"'
+      ? msg`these runs are round-based, but this outcome needs a timed simulation: run them with ${setting({ latency: '50ms' })}, or use an outcome such as "rounds"`
       : `these runs are timed, but this outcome exists only in round-based runs: use an outcome such as ${hasItems ? '"mean_ms", "delivered" or "bytes_per_item"' : '"false_deaths" or "bytes_per_s"'}`;
   }
   const { exists, isAdded } = TIMED_OUTCOME_LIST.find(({ name }) => name === outcome) ?? {};
   const applicable = kinds.filter(({ timedKind }) => timedKind && (exists?.(timedKind) ?? isAdded));
   if (applicable.length > 0) {
     if (!applicable.some((kind) => hasOutcome(kind, outcome)))
-      return `these runs were stored before Gossip recorded this outcome: ${RUN_AGAIN}`;
+      return msg`these runs were stored before Gossip recorded this outcome: ${RUN_AGAIN}`;
     if (isPooled(OUTCOME[outcome as OutcomeName]))
-      return 'no item was published in these runs, because its source was down: choose another --source';
+      return msg`no item was published in these runs, because its source was down: choose another ${setting('source')}`;
     if (outcome === 'load_bytes_per_s')
-      return 'these runs publish all their items at once, or end at once: raise --item-interval, or use bytes_per_item';
+      return msg`these runs publish all their items at once, or end at once: raise ${setting('itemInterval')}, or use bytes_per_item`;
     if (statistic.dimension === 'hops')
       return 'hop counts are undefined in these runs, since nodes received items from relays that did not have those items themselves';
     return statistic.subject === 'detection'
-      ? 'no node crashes in these runs: add a crash, such as --crash 1@10s'
-      : 'no fault ends during these runs: add a fault that ends, such as --partition 0.5@10s-40s, or use a longer --duration';
+      ? msg`no node crashes in these runs: add a crash, such as ${EXAMPLE_FAULTS.crash}`
+      : msg`no fault ends during these runs: add a fault that ends, such as ${EXAMPLE_FAULTS.partition}, or use a longer ${setting('duration')}`;
   }
   if (outcome === 'delivered_in_time' && hasItems)
-    return 'these runs have no deadline: add one, such as --deadline 4s';
-  const needed = OUTCOME[outcome as OutcomeName]?.existsWith?.replaceAll('`', '"');
-  return `these runs do not have this outcome${needed ? `, which needs ${needed}` : ''}`;
+    return msg`these runs have no deadline: add one, such as ${setting({ deadline: '4s' })}`;
+  const needed = OUTCOME[outcome as OutcomeName]?.existsWith;
+  return msg`these runs do not have this outcome${needed ? msg`, which needs ${withSettings(needed)}` : ''}`;
+}
+
+/** Converts Markdown from the table of outcomes, in which settings are code: "`items` above 0". */
+function withSettings(markdown: string): Message {
+  const pieces = markdown.split('`').map((piece, index) => {
+    const [name, value] = piece.split(': ');
+    if (index % 2 === 0) return piece;
+    // Each fault has its own flag and its own controls.
+    if (!HAS_FLAG[name] || name === 'faults') return `"${piece}"`;
+    return setting(value === undefined ? name : { [name]: value });
+  });
+  return joinMessages(pieces, '');
 }

@@ -134,7 +134,7 @@ test('the baseline is the given algorithm, or else default, or else the first', 
   ]);
   assert.throws(
     () => resolveBaseline([memory.plan, default_.plan], 'weighted'),
-    /--baseline weighted: .* choose one of default_memory, default$/,
+    /\{ baseline: 'weighted' \}: .* choose one of default_memory, default$/,
   );
 });
 

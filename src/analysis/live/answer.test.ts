@@ -1,5 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { spellFlag } from '../../simulation/requests/to-flags.ts';
 import { timed } from '../compare/sample.fixture.ts';
 import { liveAnswer } from './answer.ts';
 import { liveSummary } from './summary.ts';
@@ -15,7 +16,7 @@ function linesOf(addedOutcomes, measured = (_run) => ({}), predicted = {}) {
     predicted: { ...run, ...predicted },
   }));
   const sample = { ...BASE, timedKind: { ...BASE.timedKind, addedOutcomes }, runs };
-  const [{ rows }] = liveAnswer(liveSummary([sample])).tables;
+  const [{ rows }] = liveAnswer(liveSummary([sample]), spellFlag).tables;
   return Object.fromEntries(rows.map((cells) => [cells[0].value, cells.map(({ text }) => text)]));
 }
 

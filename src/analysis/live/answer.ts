@@ -1,6 +1,6 @@
 /** Presents live measurements next to their predictions, as an `Answer` and as CSV. */
 
-import { formatCount } from '../../base/errors/index.ts';
+import { formatCount, type Spelling } from '../../base/errors/index.ts';
 import { MAX_LATENESS } from '../../engine/events/measurements.ts';
 import { OUTCOME, type OutcomeName, preferredOutcome } from '../../simulation/record/outcomes.ts';
 import type { Cell as CsvCell } from '../../simulation/storage/index.ts';
@@ -60,7 +60,7 @@ export function isPredicted({ sample }: LivePart): boolean {
 }
 
 /** Returns the answer for a set of live runs: one table per `LiveRow`, with a line for each main outcome. */
-export function liveAnswer(summary: LiveSummary): Answer {
+export function liveAnswer(summary: LiveSummary, spell: Spelling): Answer {
   const { parts } = summary;
   const [late, ...advice] = lateSentences(summary);
   const names = [...new Set(parts.flatMap(({ shown }) => shown))];
@@ -93,6 +93,7 @@ export function liveAnswer(summary: LiveSummary): Answer {
         ...names.map((name) => `${OUTCOME[name].heading}: ${OUTCOME[name].definition}.`),
       ),
     ],
+    spell,
   );
 }
 

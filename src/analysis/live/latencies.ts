@@ -1,4 +1,4 @@
-import type { Message } from '../../base/errors/index.ts';
+import { type Message, msg, setting } from '../../base/errors/index.ts';
 import { median } from '../../base/statistics/index.ts';
 import { listText } from '../answer/format.ts';
 import { measurementOf } from '../compare/late-runs.ts';
@@ -16,7 +16,7 @@ export function medianLatencies(runs: readonly Pick<LiveRun, 'hosts'>[]): number
 }
 
 /**
- * Returns the latencies between the hosts of live runs as a region table for `--latency`. If the runs come from several
+ * Returns the latencies between the hosts of live runs as a region table for the setting `latency`. If the runs come from several
  * measurements, uses the measurement with the most hosts. In a tie, uses the most recent measurement. Late runs are
  * used only if all runs of the selected measurement were late.
  *
@@ -40,12 +40,12 @@ export function latencyTable(
   if (groups.size > 1) {
     const folders = listText([...new Set(selected.map(({ sample }) => sample.folder))]);
     notice(
-      `--save-latency: the runs may have had different hosts, so the table has only the latencies from ${folders}; for other folders, run gossip compare FOLDER --save-latency FILE`,
+      msg`${setting('saveLatency')}: the runs may have had different hosts, so the table has only the latencies from ${folders}; for other folders, run gossip compare FOLDER --save-latency FILE`,
     );
   }
   if (onTime.length === 0)
     notice(
-      '--save-latency: all runs were late because their hosts were too busy, so the latencies may be too high',
+      msg`${setting('saveLatency')}: all runs were late because their hosts were too busy, so the latencies may be too high`,
     );
   const lines = medianLatencies(onTime.length > 0 ? onTime : selected).flatMap((row, from) =>
     row.map((ms, to) => `host-${from + 1},host-${to + 1},${ms.toFixed(3)}\n`),

@@ -1,14 +1,19 @@
 import { parseHTML } from 'linkedom';
+import { spellFlag } from '../../simulation/requests/to-flags.ts';
 import { svgText } from './charts/canvas.ts';
 import { PAPER } from './charts/palette.ts';
 import { createFigures } from './figures.ts';
 
 /** For tests: the data of a report without curves and measures. */
-export const NOTHING = { spreads: [], measures: [], command: 'gossip compare' };
+export const NOTHING = { spreads: [], measures: [], command: 'gossip compare', spell: spellFlag };
 
 /** For tests: draws the figure whose name ends with `name`, and reads it by its ticks. */
 export function read(comparison, name, { isNarrow = false, ...data } = {}) {
-  const { answers, overviews, rankings } = createFigures(comparison, { ...NOTHING, ...data });
+  const { answers, overviews, rankings } = createFigures(
+    comparison,
+    { ...NOTHING, ...data },
+    spellFlag,
+  );
   const figure = [...answers, ...overviews, ...rankings.flat()].find((one) =>
     one.name.endsWith(name),
   );

@@ -5,6 +5,7 @@ import { parseHTML } from 'linkedom';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { settingValues } from '../../model/setting-values.ts';
+import { spellFlag } from '../../simulation/requests/to-flags.ts';
 import { latexOf } from '../compare/answer.fixture.ts';
 import { behaviorTexts } from '../compare/combination.ts';
 import { compare } from '../compare/index.ts';
@@ -126,7 +127,7 @@ test('a trend has a line with a band for each protocol, and a caption that stand
   assert.equal(texts('.x-ticks text'), ['0', '0.1', '0.2']);
   assert.is(all('.band').length, 2);
   assert.match(figure.caption, /ring \(9 nodes, 9 edges\).*protocol pull, push; loss 0, 0.1, 0.2/);
-  assert.is(pageFigures(compare(LOSS), NOTHING)[0].title, 'Mean rounds by loss');
+  assert.is(pageFigures(compare(LOSS), NOTHING, spellFlag)[0].title, 'Mean rounds by loss');
   assert.match(
     read(compare(LOSS), 'load').figure.caption,
     'ring (9 nodes, 9 edges). Varied: protocol',
@@ -200,8 +201,8 @@ test('writes at most 12 files, with captions', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'gossip-figures-'));
   try {
     const many = compare([...'abcdefgh'].map((graph) => sample({}, 5, { graph })));
-    assert.is((await writeFigures(many, NOTHING, folder)).length, 12);
-    assert.equal(await writeFigures(compare(LOSS), NOTHING, folder), [
+    assert.is((await writeFigures(many, NOTHING, spellFlag, folder)).length, 12);
+    assert.equal(await writeFigures(compare(LOSS), NOTHING, spellFlag, folder), [
       'rounds-by-loss-2-columns.svg',
       'rounds-by-loss-2-columns.pdf',
       'captions.tex',
@@ -242,7 +243,7 @@ test('a report shows one figure and one table, and folds the rest within a limit
   assert.is(tables.filter(isShown).length, 1);
   assert.is(document.querySelectorAll('.ranking table').length, 40);
   assert.ok(figures.length < 90);
-  assert.match(document.body.textContent, '--all-figures to the command');
+  assert.match(document.body.textContent, 'add --figures figures --all-figures');
 });
 
 test('the methods of a trend name the tests and intervals that it used', async () => {

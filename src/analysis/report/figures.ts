@@ -1,5 +1,5 @@
 import { parseHTML } from 'linkedom';
-import { visibleLine } from '../../base/errors/index.ts';
+import { render, type Spelling, visibleLine } from '../../base/errors/index.ts';
 import { percentText, rangeText } from '../answer/format.ts';
 import { rankedStatistic, rankingObjections } from '../compare/answers/ranking.ts';
 import { isPlain } from '../compare/combination.ts';
@@ -80,11 +80,16 @@ const MAX_MAIN = 5;
 const MAX_PANELS = 9;
 
 /** Returns the round-based and timed parts of a comparison, each with its figures. */
-export function partsWithFigures(comparison: Comparison | null, figureData: FigureData) {
+export function partsWithFigures(
+  comparison: Comparison | null,
+  figureData: FigureData,
+  spell: Spelling,
+) {
   return splitByKind(comparison).map((part, index) => {
     const { answers, overviews, rankings, main } = createFigures(
       part,
       index === 0 ? figureData : (figureData.inTime ?? { ...figureData, measures: [] }),
+      spell,
     );
     // Prefix the names of the timed figures, because the round-based figures can have the same names.
     const named = (subset: readonly Figure[]) =>
@@ -110,32 +115,37 @@ export function hasOverviews(comparison: Comparison): boolean {
  * Returns the figures that answer the user's question: which combination to choose (`choice`), and how an outcome
  * depends on a variable (`trend`).
  */
-export function answerFigures({ choice, trend }: Comparison): Figure[] {
-  return [choice && choiceFigure(choice), trend && trendFigure(trend)].flatMap(
+export function answerFigures({ choice, trend }: Comparison, spell: Spelling): Figure[] {
+  return [choice && choiceFigure(choice, spell), trend && trendFigure(trend, spell)].flatMap(
     (figure) => figure ?? [],
   );
 }
 
 /** Returns the figures of a comparison. Figures without data are omitted. */
-export function createFigures(compared: Comparison, { spreads, measures }: FigureData): Figures {
+export function createFigures(
+  compared: Comparison,
+  { spreads, measures }: FigureData,
+  spell: Spelling,
+): Figures {
   // SVG files must not contain control characters.
   const comparison = { ...compared, baseline: visibleLine(compared.baseline) };
   const { isRanked } = comparison;
   const given = createNames(comparison);
   const names = { ...given, rowName: (row: Named) => visibleLine(given.rowName(row)) };
-  const answers = answerFigures(comparison);
+  const answers = answerFigures(comparison, spell);
   const series = comparison.series.map((_, index) =>
-    createSeriesFigures(comparison, index, measures, names),
+    createSeriesFigures(comparison, index, measures, names, spell),
   );
   const isTimed = hasOverviews(comparison);
   const all = [...comparison.graphs.keys()];
   const combinations = new Set(comparison.graphs.flatMap(({ rows }) => rows.map(names.rowName)));
   const isShared =
     all.length === 1 || (all.length <= MAX_PANELS && combinations.size <= MAX_CURVES);
-  const overviews = isTimed && isShared ? createTimedFigures(comparison, all, spreads, names) : [];
+  const overviews =
+    isTimed && isShared ? createTimedFigures(comparison, all, spreads, names, spell) : [];
   const graphs = all.map((index) => [
-    ...(isTimed && !isShared ? createTimedFigures(comparison, [index], spreads, names) : []),
-    ...createGraphFigures(comparison, index, spreads, names),
+    ...(isTimed && !isShared ? createTimedFigures(comparison, [index], spreads, names, spell) : []),
+    ...createGraphFigures(comparison, index, spreads, names, spell),
   ]);
   // Interleave the lists: take the first figure of each table, then the second figure of each table, and so on.
   const ranked = (series.length > 0 ? series : graphs)
@@ -160,11 +170,13 @@ export function describeSetting(graphs: readonly ComparedGraph[]): string[] {
  */
 function captioned(
   graphs: readonly ComparedGraph[],
+  spell: Spelling,
   figures: readonly (Figure | false)[],
 ): Figure[] {
   const runs = rangeText(graphs.flatMap(({ rows }) => rows.map((row) => row.runs)));
   const each = `Each combination has ${runs} run${runs === '1' ? '' : 's'}${graphs.length > 1 ? ' in each table' : ''}.`;
-  const setting = [...rankingObjections({ graphs }), each, ...describeSetting(graphs)].join(' ');
+  const objections = rankingObjections({ graphs }).map((text) => render(text, spell));
+  const setting = [...objections, each, ...describeSetting(graphs)].join(' ');
   return figures
     .filter((figure) => figure !== false)
     .map((figure) => ({ ...figure, caption: visibleLine(`${figure.caption} ${setting}`) }));
@@ -225,6 +237,7 @@ function createTimedFigures(
   indices: readonly number[],
   spreads: readonly Spread[],
   { graphName, fileName: tableFile }: Names,
+  spell: Spelling,
 ): Figure[] {
   const place = visibleLine(graphName(indices[0]));
   const tables = indices.map((index) => graphs[index]);
@@ -245,6 +258,7 @@ function createTimedFigures(
       : { ...membershipDrawings, ...itemDrawings };
   return captioned(
     tables,
+    spell,
     Object.entries(drawings).map(([what, drawing]) => {
       const file = fileName(what.toLowerCase());
       const name =
@@ -267,6 +281,7 @@ function createSeriesFigures(
   index: number,
   measures: readonly ComparedMeasure[],
   names: Names,
+  spell: Spelling,
 ): Figure[] {
   const { series } = comparison;
   const graphSeries = series[index];
@@ -281,7 +296,7 @@ function createSeriesFigures(
   if (!hasSpeedUps(tables[0])) return [];
   const named = { ...names, rowName: withShare(tables, names) };
   const outcome = isTimed ? 'time' : 'rounds';
-  return captioned(tables, [
+  return captioned(tables, spell, [
     {
       name,
       title: `Speed-up over ${place}`,
@@ -311,6 +326,7 @@ function createGraphFigures(
   index: number,
   spreads: readonly Spread[],
   names: Names,
+  spell: Spelling,
 ): Figure[] {
   const { graphName, rowName } = names;
   const graph = comparison.graphs[index];
@@ -321,44 +337,41 @@ function createGraphFigures(
   const panels = listCurvePanels(graph, spreads);
   const isReach = hasRumors(graph);
   const costs = computeCostPoints(graph, isReach, rowName);
-  return captioned(
-    [graph],
-    [
-      rows.some(({ rounds }) => rounds.some((count) => count !== null)) && {
-        name: file('rounds'),
-        title: `Rounds on ${place}`,
-        caption:
-          'Disc area: number of runs with about this round count. Box: quartiles and median. Thin line: minimum to maximum. Dot: mean with its 95 % confidence interval.',
-        draw: (canvas) => drawDistribution(canvas, graph, rowName),
+  return captioned([graph], spell, [
+    rows.some(({ rounds }) => rounds.some((count) => count !== null)) && {
+      name: file('rounds'),
+      title: `Rounds on ${place}`,
+      caption:
+        'Disc area: number of runs with about this round count. Box: quartiles and median. Thin line: minimum to maximum. Dot: mean with its 95 % confidence interval.',
+      draw: (canvas) => drawDistribution(canvas, graph, rowName),
+    },
+    hasSpeedUps(graph) &&
+      rows.some(({ contrast }) => contrast !== null) && {
+        name: file('speed-up'),
+        title: `Speed-up over ${baseline} on ${place}`,
+        caption: `${ratioText([graph], baseline)} Lines: simultaneous 95 % confidence intervals. If a line crosses 1, the difference is not significant.`,
+        draw: (canvas) => drawSpeedUps(canvas, graph, baseline, withShare([graph], names)),
       },
-      hasSpeedUps(graph) &&
-        rows.some(({ contrast }) => contrast !== null) && {
-          name: file('speed-up'),
-          title: `Speed-up over ${baseline} on ${place}`,
-          caption: `${ratioText([graph], baseline)} Lines: simultaneous 95 % confidence intervals. If a line crosses 1, the difference is not significant.`,
-          draw: (canvas) => drawSpeedUps(canvas, graph, baseline, withShare([graph], names)),
-        },
-      panels.length > 0 && {
-        name: file('curves'),
-        title: `How the value spreads on ${place}`,
-        caption: `Solid line: median of the runs. Band: 10th to 90th percentile. After a run has ended, its curve stays at its last value.${panels[0].spread.kind === 'spread' ? ' The axis is logarithmic and cannot show 0, so a range of 0 is drawn as the smallest positive range in the data.' : ''}`,
-        draw: (canvas) => drawCurves(canvas, panels, conditions.nodes, rowName),
+    panels.length > 0 && {
+      name: file('curves'),
+      title: `How the value spreads on ${place}`,
+      caption: `Solid line: median of the runs. Band: 10th to 90th percentile. After a run has ended, its curve stays at its last value.${panels[0].spread.kind === 'spread' ? ' The axis is logarithmic and cannot show 0, so a range of 0 is drawn as the smallest positive range in the data.' : ''}`,
+      draw: (canvas) => drawCurves(canvas, panels, conditions.nodes, rowName),
+    },
+    costs.length > 1 &&
+      !rows.every(({ behavior }) => isPlain(behavior)) && {
+        name: file('messages'),
+        title: `${isReach ? 'Nodes reached' : 'Rounds'} against messages on ${place}`,
+        caption: `Means of the runs. Vertical lines: 95 % confidence intervals. ${isReach ? 'Higher' : 'Lower'} is better, and further left is cheaper.${costs.length < rows.length ? ` ${rows.length - costs.length} of ${rows.length} combinations have no dot, because the mean for one of the two axes is unknown.` : ''}`,
+        draw: (canvas) => drawCosts(canvas, costs, isReach),
       },
-      costs.length > 1 &&
-        !rows.every(({ behavior }) => isPlain(behavior)) && {
-          name: file('messages'),
-          title: `${isReach ? 'Nodes reached' : 'Rounds'} against messages on ${place}`,
-          caption: `Means of the runs. Vertical lines: 95 % confidence intervals. ${isReach ? 'Higher' : 'Lower'} is better, and further left is cheaper.${costs.length < rows.length ? ` ${rows.length - costs.length} of ${rows.length} combinations have no dot, because the mean for one of the two axes is unknown.` : ''}`,
-          draw: (canvas) => drawCosts(canvas, costs, isReach),
-        },
-      rows.some(({ maxLoad }) => maxLoad !== null) && {
-        name: file('load'),
-        title: `Load of the busiest node on ${place}`,
-        caption: `Mean over the runs. Algorithms are ordered ${isReach ? 'by the number of nodes that they reach' : 'from fastest to slowest'}.`,
-        draw: (canvas) => drawLoad(canvas, graph, rowName),
-      },
-    ],
-  );
+    rows.some(({ maxLoad }) => maxLoad !== null) && {
+      name: file('load'),
+      title: `Load of the busiest node on ${place}`,
+      caption: `Mean over the runs. Algorithms are ordered ${isReach ? 'by the number of nodes that they reach' : 'from fastest to slowest'}.`,
+      draw: (canvas) => drawLoad(canvas, graph, rowName),
+    },
+  ]);
 }
 
 /** A figure for embedding in the web UI. Its colors follow the page's color scheme. */
@@ -375,8 +388,12 @@ export interface PageFigure {
  * Draws the figures for the web UI: the choice, the trend, the progress curves of the runs, time against bytes, and the
  * results by graph measure.
  */
-export function pageFigures(comparison: Comparison, figureData: FigureData): PageFigure[] {
-  const figures = partsWithFigures(comparison, figureData).flatMap(
+export function pageFigures(
+  comparison: Comparison,
+  figureData: FigureData,
+  spell: Spelling,
+): PageFigure[] {
+  const figures = partsWithFigures(comparison, figureData, spell).flatMap(
     ({ figures: { answers, overviews, rankings } }) => [
       ...answers,
       ...overviews,

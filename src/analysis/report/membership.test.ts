@@ -2,6 +2,7 @@ import { parseHTML } from 'linkedom';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { findBuiltIn } from '../../model/protocols/protocols.ts';
+import { spellFlag } from '../../simulation/requests/to-flags.ts';
 import { compare } from '../compare/index.ts';
 import { timed } from '../compare/sample.fixture.ts';
 import { NOTHING, read } from './figures.fixture.ts';
@@ -45,7 +46,7 @@ function swim(protocol, { deaths = 0, dead = null, ...settings } = {}) {
 /** The upper end of the interval of no events in 12 node-hours: 3.69 / 12. */
 const BOUND = 0.31;
 const namesOf = (comparison) => {
-  const { answers, overviews, rankings } = createFigures(comparison, NOTHING);
+  const { answers, overviews, rankings } = createFigures(comparison, NOTHING, spellFlag);
   return [...answers, ...overviews, ...rankings.flat()].map(({ name }) => name);
 };
 

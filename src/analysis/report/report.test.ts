@@ -5,11 +5,12 @@ import { parseHTML } from 'linkedom';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { slow } from '../../base/slow.fixture.ts';
+import { spellFlag } from '../../simulation/requests/to-flags.ts';
 import { type Comparison, compare } from '../compare/index.ts';
 import { sampleOf } from '../compare/sample.fixture.ts';
 import { writeFigures, writeReport } from './index.ts';
 
-const NOTHING = { spreads: [], measures: [], command: 'gossip compare' };
+const NOTHING = { spreads: [], measures: [], command: 'gossip compare', spell: spellFlag };
 const SLOW = [9, 8, 9, 10, 9, 8];
 const FAST = [5, 4, 5, 6, 4, 5];
 
@@ -107,7 +108,7 @@ test('the methods mention only the tests that were used', async () => {
 test('writes all figures as SVG and PDF in two widths with their font', () =>
   inFolder(async (folder) => {
     const comparison = compare([sampleOf('default', SLOW), sampleOf('quick', FAST)]);
-    const files = await writeFigures(comparison, NOTHING, join(folder, 'new'), true);
+    const files = await writeFigures(comparison, NOTHING, spellFlag, join(folder, 'new'), true);
     assert.equal((await readdir(join(folder, 'new'))).sort(), files.toSorted());
     assert.equal(files.splice(-2), ['captions.tex', 'captions.md']);
     assert.is(files.length, 12);

@@ -1,6 +1,6 @@
 /** Finds the stored simulations of a comparison, and measures their graphs. */
 
-import { GossipError, type Message } from '../../base/errors/index.ts';
+import { GossipError, type Message, msg, withPlace } from '../../base/errors/index.ts';
 import {
   type GraphMeasures,
   MEASURES,
@@ -58,12 +58,12 @@ export async function measureStored(
     return findings;
   } catch (error) {
     if (!(error instanceof GossipError)) throw error;
-    notice(`${conditions.graph} cannot be measured: ${error.message}`);
+    notice(msg`${conditions.graph} cannot be measured: ${withPlace(error)}`);
     return null;
   }
 }
 
-/** Returns the measure that a flag value names, in any accepted spelling, or undefined if there is none. */
+/** Returns the measure that a text names, in any accepted spelling, or undefined if there is none. */
 export function findMeasureByName(name: string): MeasureName | undefined {
   // Run tables use different column names for these two measures.
   if (name === 'nodes' || name === 'edges') return name === 'nodes' ? 'nodeCount' : 'numEdges';

@@ -2,6 +2,7 @@
  * A timed simulation with its settings, keyed by column name. The functions in this file use the settings to determine
  * which faults it has.
  */
+import { setting } from '../../base/errors/index.ts';
 import type { TimedKind } from '../../simulation/record/timed-outcomes.ts';
 
 interface WithSettings {
@@ -80,3 +81,11 @@ export function isSteady({ settings }: WithSettings): boolean {
     (name === 'crash_at_ms' && 'crash_recover_ms' in settings);
   return !Object.keys(settings).some((name) => isMoment(name) && settings[name]);
 }
+
+/** The faults that messages suggest for timed runs. */
+export const EXAMPLE_FAULTS = {
+  crash: setting({ faults: { crash: { count: 1, at: '10s' } } }),
+  loss: setting({ faults: { loss: 0.2 } }),
+  slow: setting({ faults: { slow: { count: 4, delay: '2s' } } }),
+  partition: setting({ faults: { partition: { share: 0.5, from: '10s', until: '40s' } } }),
+};

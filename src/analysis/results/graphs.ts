@@ -1,8 +1,8 @@
 import { stat } from 'node:fs/promises';
 import { basename } from 'node:path';
-import { GossipError, inputError, type Message } from '../../base/errors/index.ts';
+import { GossipError, inputError, type Message, msg, setting } from '../../base/errors/index.ts';
 import { sourceHash } from '../../graph/content-hash.ts';
-import { pickReading, type Reading, readingFlags } from '../../graph/formats/index.ts';
+import { pickReading, type Reading } from '../../graph/formats/index.ts';
 import { type GraphSource, useAttributes } from '../../graph/index.ts';
 import { connectionOf, type Manifest } from '../../simulation/manifests/index.ts';
 import { prepareSimulatedGraph } from '../../simulation/networks/index.ts';
@@ -45,10 +45,9 @@ export async function loadManifestGraphs(
   manifest: Manifest,
   { paths, reading = {}, onRead, notice }: GivenGraphs,
 ): Promise<GraphSource[]> {
-  const flags = readingFlags(reading);
-  if (flags !== '' && paths.length === 0) {
+  if (hasOptions(reading) && paths.length === 0) {
     throw inputError(
-      `${flags} only applies to graph files on the command line, and none was given: add the graph file, or omit the option, so that the graphs are read as recorded in the manifest`,
+      msg`${setting({ ...reading })} only applies to graph files on the command line, and none was given: add the graph file, or omit the option, so that the graphs are read as recorded in the manifest`,
     );
   }
   const warnings: Message[] = [];
@@ -126,9 +125,9 @@ function createSearch(files: readonly string[], spec: Spec, requested: Reading =
   return {
     async find(wanted: WantedGraph): Promise<Match | null> {
       const recorded = ('reading' in wanted && wanted.reading) || {};
-      const reading = readingFlags(requested) === '' ? recorded : requested;
+      const reading = hasOptions(requested) ? requested : recorded;
       const match = findMatchingGraph(await read(reading), wanted, spec);
-      if (match !== null || readingFlags(requested) !== '') return match;
+      if (match !== null || hasOptions(requested)) return match;
       // Try again without the recorded parsing options, because the given file may have a different format than the
       // original file.
       return 'reading' in wanted
@@ -257,4 +256,8 @@ async function matchOfFile(wanted: WantedGraph, spec: Spec): Promise<Match | nul
   // missing, if the results were moved without their input files.
   const found = await stat(wanted.file).catch(() => null);
   return found?.isFile() ? createSearch([wanted.file], spec).find(wanted) : null;
+}
+
+function hasOptions(reading: Reading): boolean {
+  return Object.values(reading).some((value) => value !== undefined);
 }

@@ -127,7 +127,7 @@ test('takes requirements as flags and from a study, and checks them before any r
     ]) {
       const { code, stderr } = await gossip(...words, '--results', results);
       assert.is(code, 2);
-      assert.match(stderr, '"rounds=12": write an outcome');
+      assert.match(stderr, /rounds=12"?: write an outcome/);
     }
     assert.not.ok(readdirSync(folder).includes('results'));
     const answer = 'With 95 % confidence, push-pull meets rounds<=12 and reached_all>=0.9, with';

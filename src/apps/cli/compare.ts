@@ -6,6 +6,7 @@ import { inputError, shellWord } from '../../base/errors/index.ts';
 import { microseconds } from '../../base/schema/units.ts';
 import { SETTINGS } from '../../model/settings.ts';
 import type { SimulationPlan } from '../../simulation/plan/index.ts';
+import { spellFlag } from '../../simulation/requests/to-flags.ts';
 import { openStorage } from '../../simulation/storage/index.ts';
 import {
   addOutputFileOptions,
@@ -120,8 +121,8 @@ export function compareCommand(done: (code: number) => void): Command {
         const isAllLate = live !== undefined && samples.flatMap(withoutLate).length === 0;
         const storages = results.map(({ storage }) => storage);
         const comparison = isAllLate ? null : await answerQuestion(samples, flags, storages);
-        printComparison(comparison, flags, live);
-        await writeOutputFiles(comparison, flags, storages, [], live);
+        printComparison(comparison, flags, spellFlag, live);
+        await writeOutputFiles(comparison, flags, storages, spellFlag, [], live);
         await writeLatency(flags.saveLatency, liveSamples);
         return failed === 0 ? 0 : 1;
       }),
@@ -164,8 +165,14 @@ function runAndCompare(
       const storage = await openStorage(flags.results ?? DEFAULT_RESULTS, process.env, { notice });
       const samples = simulations.flatMap(buildCompletedSamples);
       const comparison = await answerQuestion(samples, { ...flags, baseline }, [storage]);
-      printComparison(comparison, flags);
-      await writeOutputFiles(comparison, flags, [storage], seedArguments(simulations, flags));
+      printComparison(comparison, flags, spellFlag);
+      await writeOutputFiles(
+        comparison,
+        flags,
+        [storage],
+        spellFlag,
+        seedArguments(simulations, flags),
+      );
     },
     (plans) => checkAnswerable(plans, flags),
   );

@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { inputError, splitCamelCase } from '../../base/errors/index.ts';
+import { GossipError, inputError, spellError, splitCamelCase } from '../../base/errors/index.ts';
 import { addOutputFileOptions, OUTPUT_FILE_FLAGS } from './compare/output-files.ts';
 import { COMPARISON_FORMATS } from './compare/print.ts';
 import { QUESTION_FLAGS, questionOptions } from './compare/question.ts';
@@ -16,6 +16,7 @@ import { initStudy, studyCommandLine } from './study/init.ts';
 import { isStudyManifest } from './study/manifest.ts';
 import { repeatStudy, runStudy, type StudyFlags } from './study/run-study.ts';
 import { planStudy } from './study/simulations.ts';
+import { spellStudyWith } from './study/spelling.ts';
 import { notice } from './terminal/print.ts';
 
 interface DryRun {
@@ -75,7 +76,8 @@ export function studyCommand(done: (code: number) => void): Command {
       }
       checkKubernetesFlags(flags, (flag) => command.getOptionValueSource(flag) === 'cli');
       if (flags.dryRun) checkDryRunFlags(flags);
-      if (isStudyManifest(file)) {
+      const isRepeated = isStudyManifest(file);
+      if (isRepeated) {
         if (flags.dryRun) throw inputError('--dry-run requires the YAML file of a study');
         if (flags.sample !== undefined)
           throw inputError(
@@ -83,10 +85,18 @@ export function studyCommand(done: (code: number) => void): Command {
           );
         if (flags.on === 'kubernetes')
           throw inputError('--on kubernetes requires the YAML file of a study, not its manifest');
-        return done(await repeatStudy(file, flags));
       }
-      const planned = await planStudy(file, flags);
-      done(await (flags.dryRun ? estimateStudy : runStudy)(planned, flags));
+      // A manifest has no question and no output files, so only flags can give them.
+      const spell = spellStudyWith(
+        isRepeated ? [...QUESTION_FLAGS, ...OUTPUT_FILE_FLAGS] : Object.keys(flags),
+      );
+      try {
+        if (isRepeated) return done(await repeatStudy(file, flags, spell));
+        const planned = await planStudy(file, flags);
+        done(await (flags.dryRun ? estimateStudy : runStudy)(planned, flags, spell));
+      } catch (error) {
+        throw error instanceof GossipError ? spellError(error, spell) : error;
+      }
     },
   );
 }

@@ -99,10 +99,10 @@ test('draws an outcome against a list of sizes or seeds, each with the measures 
 
 test('an error names the option, before anything runs', async () => {
   for (const [options, message] of [
-    [{ require: 'rounds' }, /^require "rounds": write an outcome/],
+    [{ require: 'rounds' }, /^\{ require: 'rounds' \}: write an outcome/],
     [{ require: 5 }, /^require: it must be a limit/],
-    [{ minimize: 'mesages' }, /^minimize "mesages": there is no such outcome; use messages/],
-    [{ baseline: 'none' }, /^baseline none: /],
+    [{ minimize: 'mesages' }, /^\{ minimize: 'mesages' \}: there is no such outcome; use messages/],
+    [{ baseline: 'none' }, /^\{ baseline: 'none' \}: /],
     [{ minimise: 'rounds' }, /did you mean minimize/],
     [{ rounds: true }, /^rounds: only simulate has this option/],
     [{ fanOut: [1, 0] }, /fanOut/],

@@ -2,10 +2,11 @@ import * as z from 'zod';
 import type { Answer } from '../../analysis/answer/answer.ts';
 import { createComparisonAnswer } from '../../analysis/compare/answers/comparison.ts';
 import { parseCriteria } from '../../analysis/compare/choice/choice.ts';
-import { compare as compareSamples, withoutFlags } from '../../analysis/compare/comparison.ts';
+import { compare as compareSamples } from '../../analysis/compare/comparison.ts';
 import { resolveBaseline } from '../../analysis/compare/groups.ts';
 import { buildCompletedSamples } from '../../analysis/compare/samples.ts';
 import { parseStatistic } from '../../analysis/compare/statistic.ts';
+import { spellOption } from '../../base/errors/index.ts';
 import type { Sweep, SweepOptions } from './options.ts';
 import type { GraphInput } from './read-graph.ts';
 import { runPlans } from './run-plans.ts';
@@ -95,15 +96,11 @@ export async function compare(
   };
   const { plans } = planned;
   // Validate the question before simulating, so that the caller does not have to wait for all runs to learn of a typo.
-  withoutFlags(() => {
-    parseCriteria(question, plans);
-    resolveBaseline(plans, baseline);
-    if (outcome !== undefined) parseStatistic(outcome, '--outcome', plans);
-  });
+  parseCriteria(question, plans);
+  resolveBaseline(plans, baseline);
+  if (outcome !== undefined) parseStatistic(outcome, 'outcome', plans);
   const { played, simulation } = await runPlans(planned, options);
   const { rows, warnings } = simulation;
-  const comparison = withoutFlags(() =>
-    compareSamples(played.flatMap(buildCompletedSamples), question),
-  );
-  return { ...createComparisonAnswer(comparison), rows, warnings };
+  const comparison = compareSamples(played.flatMap(buildCompletedSamples), question);
+  return { ...createComparisonAnswer(comparison, spellOption), rows, warnings };
 }

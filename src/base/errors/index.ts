@@ -15,6 +15,7 @@ export {
 } from './errors.ts';
 export {
   distinctMessages,
+  isMessage,
   joinMessages,
   type Message,
   messageKey,

@@ -8,6 +8,8 @@
  * render(fix, spellOption); // add { start: 'source' }, or remove "source"
  */
 
+import { toRecord } from '../schema/record.ts';
+
 /** Values of settings by name, nested as in a Simulation: `{ faults: { loss: 0.1 } }`. */
 export type Settings = Readonly<Record<string, unknown>>;
 
@@ -33,6 +35,12 @@ const fromParts = (parts: Parts['parts']) => ({ parts }) as Message;
 /** Returns the pieces of text and the settings of a message, in order. */
 export function partsOf(message: Message): Parts['parts'] {
   return typeof message === 'string' ? [message] : message.parts;
+}
+
+/** Checks whether a value is a message, so that the messages in a result can be rendered when it becomes JSON. */
+export function isMessage(value: unknown): value is Message {
+  const { parts } = toRecord(value);
+  return typeof value === 'string' || (Array.isArray(parts) && parts.some((part) => part?.setting));
 }
 
 /** Refers to a setting by its path, or to settings with their values. */

@@ -2,7 +2,7 @@
  * Caveats that a reader needs in order to interpret the outcomes of timed runs. Unlike an `Objection`, a caveat does
  * not prevent a conclusion from being drawn.
  */
-import { formatCount } from '../../../base/errors/index.ts';
+import { formatCount, type Message, msg, setting } from '../../../base/errors/index.ts';
 import { SEGMENT_BYTES } from '../../../model/time/congestion.ts';
 import { hasWindow } from '../../../model/time/settings.ts';
 import type { OutcomeName } from '../../../simulation/record/outcomes.ts';
@@ -15,7 +15,7 @@ type Row = Pick<RunsSummary, 'outcomes' | 'runs' | 'unpublished'> &
   Pick<Sample, 'name' | 'timedKind' | 'settings' | 'parameterValues'>;
 
 /** Returns the caveats of these rows, one sentence each. */
-export function caveatSentences(rows: readonly Row[]): string[] {
+export function caveatSentences(rows: readonly Row[]): Message[] {
   return [
     ...unpublishedSentences(rows),
     ...supersededSentences(rows),
@@ -107,7 +107,7 @@ function stalledSentences(rows: readonly Row[]): string[] {
  * Warns if protocols use different stream timeouts during an outage. The timeout can affect the results more than the
  * design of the protocol does.
  */
-function timeoutSentences(rows: readonly Row[]): string[] {
+function timeoutSentences(rows: readonly Row[]): Message[] {
   const exposed = rows.filter(hasOutage);
   const timeoutOf = ({ settings }: Row) => Number(settings.stream_timeout_ms);
   const timeouts = new Map(exposed.map((row) => [row.settings.protocol, timeoutOf(row)]));
@@ -115,6 +115,6 @@ function timeoutSentences(rows: readonly Row[]): string[] {
   if (isVaried || new Set(timeouts.values()).size < 2) return [];
   const each = [...timeouts].map(([protocol, ms]) => `${protocol} ${settingAmount(ms, 'ms')}`);
   return [
-    `The stream timeouts differ (${each.join(', ')}), and the timeout alone can decide how a protocol copes with an outage; to use the same timeout everywhere, add --stream-timeout ${settingAmount(Math.max(...timeouts.values()), 'ms')}.`,
+    msg`The stream timeouts differ (${each.join(', ')}), and the timeout alone can decide how a protocol copes with an outage; to use the same timeout everywhere, add ${setting({ streamTimeout: settingAmount(Math.max(...timeouts.values()), 'ms') })}.`,
   ];
 }

@@ -3,14 +3,15 @@
  * conclusions.
  */
 
+import { type Message, messageKey, msg, setting } from '../../../base/errors/index.ts';
 import {
   type ColumnSpec,
   context,
   createTable,
+  type DraftNote,
   explanations,
   findings,
   listNoteTexts,
-  type Note,
   type Table,
   warnings,
 } from '../../answer/answer.ts';
@@ -56,7 +57,7 @@ function listStatistics({ cost, outcome, requirements }: Choice): Statistic[] {
   return [cost, outcome, ...requirements.map(({ statistic }) => statistic)];
 }
 
-function choiceObjections({ cases, ofCandidates, ofCases }: Choice): string[] {
+function choiceObjections({ cases, ofCandidates, ofCases }: Choice): Message[] {
   const named = (wanted: Verdict) =>
     cases.flatMap(({ levels, candidates }) =>
       candidates
@@ -72,30 +73,31 @@ function choiceObjections({ cases, ofCandidates, ofCases }: Choice): string[] {
   ];
 }
 
-function provisoTexts(choice: Choice): string[] {
+function provisoTexts(choice: Choice): Message[] {
   const provisos = choice.cases
     .flatMap(({ candidates }) => candidates.filter(({ verdict }) => verdict === 'meets'))
     .flatMap((candidate) =>
       candidate.checks.flatMap((check) =>
         (check.provisos ?? []).map((text) => ({
           text,
+          key: messageKey(text),
           name: formatCandidateName(choice, candidate),
         })),
       ),
     );
   // Provisos that differ only in their numbers are reported once.
-  return [...Map.groupBy(provisos, ({ text }) => text.replace(/\d+/g, '')).values()].map(
+  return [...Map.groupBy(provisos, ({ key }) => key.replace(/\d+/g, '')).values()].map(
     (similar) => {
-      const [{ text }] = similar;
+      const [{ text, key }] = similar;
       const names = new Set(
-        similar.filter((proviso) => proviso.text === text).map(({ name }) => name),
+        similar.filter((proviso) => proviso.key === key).map(({ name }) => name),
       );
-      return `However, for ${listText([...names])}${choice.cases.length > 1 ? ' in at least one case' : ''}, ${text}.`;
+      return msg`However, for ${listText([...names])}${choice.cases.length > 1 ? ' in at least one case' : ''}, ${text}.`;
     },
   );
 }
 
-function decisions(choice: Choice): Note[] {
+function decisions(choice: Choice): DraftNote[] {
   const { cases, overall, ofCases } = choice;
   if (cases.length === 1) return decide(choice, cases[0].candidates, '');
   const kinds = `${ofCases.length > 1 ? 'cases' : 'values'} of ${listText(ofCases.map(({ label }) => label))}`;
@@ -159,7 +161,11 @@ function meetsText(choice: Choice, meeting: readonly Alternative[], where: strin
     : `In these runs, ${subject} ${held}`;
 }
 
-function decide(choice: Choice, all: readonly (Alternative | Candidate)[], where: string): Note[] {
+function decide(
+  choice: Choice,
+  all: readonly (Alternative | Candidate)[],
+  where: string,
+): DraftNote[] {
   const { requirements, cost } = choice;
   const chosen = all.find(({ isChosen }) => isChosen);
   if (chosen === undefined) return describeNoChoice(choice, all, where);
@@ -196,7 +202,7 @@ function decide(choice: Choice, all: readonly (Alternative | Candidate)[], where
     ),
     ...warnings(
       'undecided',
-      open.length > 0 && `${lead}: ${listText(open.map(name))}; ${effortText(open)}.`,
+      open.length > 0 && msg`${lead}: ${listText(open.map(name))}; ${effortText(open)}.`,
     ),
     ...warnings(
       'rivals',
@@ -217,7 +223,11 @@ function decide(choice: Choice, all: readonly (Alternative | Candidate)[], where
  * States that no combination qualifies. Also names a combination that may qualify with more runs or, if there is none,
  * the combination that comes closest to the limits.
  */
-function describeNoChoice(choice: Choice, given: readonly Alternative[], where: string): Note[] {
+function describeNoChoice(
+  choice: Choice,
+  given: readonly Alternative[],
+  where: string,
+): DraftNote[] {
   if (choice.requirements.length === 0) return findings('choice', `Nothing is chosen${where}.`);
   const meeting = given.filter(({ verdict }) => verdict === 'meets');
   if (meeting.length > 0) {
@@ -239,28 +249,28 @@ function describeNoChoice(choice: Choice, given: readonly Alternative[], where: 
   ];
 }
 
-function nearestText(choice: Choice, all: readonly Alternative[], isAlone: boolean): string {
+function nearestText(choice: Choice, all: readonly Alternative[], isAlone: boolean): Message {
   const promising = listUndecided(all).find(({ shortfall }) => shortfall === 0);
   if (promising !== undefined) {
     const which = isAlone
       ? 'the'
       : `${formatCandidateName(choice, promising)} is the cheapest combination whose`;
-    return `So far, ${which} estimates meet the limits; ${effortText([promising])}.`;
+    return msg`So far, ${which} estimates meet the limits; ${effortText([promising])}.`;
   }
   const nearest = findClosest(all);
   if (nearest === undefined) return 'The table shows which values are unknown.';
   const which = isAlone
     ? 'The runs have'
     : `The closest is ${formatCandidateName(choice, nearest)}, with`;
-  const effort = nearest.verdict === 'undecided' ? `; ${effortText([nearest])}` : '';
-  return `${which} ${missedText(choice, nearest)}${effort}.`;
+  const effort = nearest.verdict === 'undecided' ? msg`; ${effortText([nearest])}` : '';
+  return msg`${which} ${missedText(choice, nearest)}${effort}.`;
 }
 
 /**
  * Warns if a combination may be cheap or fast only because its runs did not reach all nodes. There is no warning if a
  * requirement already specifies how many nodes must be reached.
  */
-function incompleteText({ cases, requirements }: Choice, { name }: Alternative): string {
+function incompleteText({ cases, requirements }: Choice, { name }: Alternative): Message {
   if (requirements.some(({ statistic }) => statistic.subject === 'reach')) return '';
   const matching = cases.flatMap(({ candidates }) =>
     candidates.filter((candidate) => candidate.name === name),
@@ -268,14 +278,14 @@ function incompleteText({ cases, requirements }: Choice, { name }: Alternative):
   const incomplete = matching.reduce((sum, candidate) => sum + candidate.incomplete, 0);
   return incomplete === 0
     ? ''
-    : `${incomplete} of the chosen combination's runs ended before all nodes held the final value; to set a minimum reach, add --require 'reached>=0.9'.`;
+    : msg`${incomplete} of the chosen combination's runs ended before all nodes held the final value; to set a minimum reach, add ${setting({ require: 'reached>=0.9' })}.`;
 }
 
 /**
  * Warns if a combination with timed runs did not deliver everything, or if its bytes per item omit the traffic that is
  * sent after the nodes agree.
  */
-function timedTexts({ cases, requirements, cost }: Choice, { name }: Alternative): string[] {
+function timedTexts({ cases, requirements, cost }: Choice, { name }: Alternative): Message[] {
   const matching = cases.flatMap(({ candidates }) =>
     candidates.filter((candidate) => candidate.name === name),
   );
@@ -286,10 +296,10 @@ function timedTexts({ cases, requirements, cost }: Choice, { name }: Alternative
     minDelivered < 1 &&
       (isLimited
         ? `The chosen combination delivered ${share}.`
-        : `But the chosen combination delivered only ${share}; to set a minimum, add --require 'delivered>=${minDelivered < 0.999 ? 0.999 : 0.99999}'.`),
+        : msg`But the chosen combination delivered only ${share}; to set a minimum, add ${setting({ require: `delivered>=${minDelivered < 0.999 ? 0.999 : 0.99999}` })}.`),
     matching[0].isExchange === true &&
       cost.outcome === 'bytes_per_item' &&
-      'The bytes per item of the chosen combination are counted only until the nodes agree, but real nodes keep sending: consider --minimize load_bytes_per_s.',
+      msg`The bytes per item of the chosen combination are counted only until the nodes agree, but real nodes keep sending: consider ${setting({ minimize: 'load_bytes_per_s' })}.`,
   ].filter((text) => text !== false);
 }
 
@@ -297,7 +307,7 @@ function timedTexts({ cases, requirements, cost }: Choice, { name }: Alternative
  * Warns if a combination failed to detect some crashes. Also warns if it declared running nodes dead, unless the cost
  * or a requirement already covers such false deaths.
  */
-function membershipTexts({ cases, requirements, cost }: Choice, { name }: Alternative): string[] {
+function membershipTexts({ cases, requirements, cost }: Choice, { name }: Alternative): Message[] {
   const matching = cases.flatMap(({ candidates }) =>
     candidates.filter((candidate) => candidate.name === name),
   );
@@ -312,7 +322,7 @@ function membershipTexts({ cases, requirements, cost }: Choice, { name }: Altern
       `${limited.includes('detected') ? 'The chosen combination detected' : 'But the chosen combination detected only'} ${percentText(minDetected)} of the crashes${where}.`,
     deaths !== undefined &&
       ![cost.outcome, ...limited].some((outcome) => outcome.includes('deaths')) &&
-      `But the chosen combination declared running nodes dead, at a rate of ${bareText(deaths, parseStatistic('false_deaths'))} per node and hour${where}; to set a limit, add --require 'false_deaths<${10 ** Math.floor(Math.log10(deaths.value!) - 1)}'.`,
+      msg`But the chosen combination declared running nodes dead, at a rate of ${bareText(deaths, parseStatistic('false_deaths'))} per node and hour${where}; to set a limit, add ${setting({ require: `false_deaths<${10 ** Math.floor(Math.log10(deaths.value!) - 1)}` })}.`,
   ].filter((text) => text !== false);
 }
 
@@ -322,7 +332,7 @@ function bareText(estimate: Estimate, statistic: Statistic): string {
 }
 
 /** States how many runs are needed to reach a verdict on the undecided combinations. */
-function effortText(open: readonly Alternative[]): string {
+function effortText(open: readonly Alternative[]): Message {
   const counts = open.flatMap(({ runsToDecide }) => runsToDecide ?? []);
   if (counts.length === 0)
     return 'the estimates are unknown or too close to a limit, so more runs may not give a verdict';
@@ -334,12 +344,12 @@ function effortText(open: readonly Alternative[]): string {
   const { nodeHours, nodeHoursToDecide, duration } = exposure;
   const longer =
     duration !== null && open.every((alternative) => alternative.exposure)
-      ? `; alternatively, keep the current repetitions and use --duration ${roundDuration(duration)}`
+      ? msg`; alternatively, keep the current repetitions and use ${setting({ duration: roundDuration(duration) })}`
       : '';
   const observedHours = Number(nodeHours.toPrecision(3)).toLocaleString('en-US', {
     maximumFractionDigits: 9,
   });
-  return `${observedHours} ${observedHours === '1' ? 'node-hour was' : 'node-hours were'} observed, but ${formatApproximateCount(nodeHoursToDecide)} are needed: ${effort}${longer}`;
+  return msg`${observedHours} ${observedHours === '1' ? 'node-hour was' : 'node-hours were'} observed, but ${formatApproximateCount(nodeHoursToDecide)} are needed: ${effort}${longer}`;
 }
 
 /** Rounds a duration in milliseconds up to whole minutes, or to whole hours if it exceeds two hours. */
@@ -367,7 +377,7 @@ function missedText({ cases, requirements, ofCases }: Choice, nearest: Alternati
 }
 
 /** States which combination is chosen in each case. */
-function describeEachCase(choice: Choice): Note[] {
+function describeEachCase(choice: Choice): DraftNote[] {
   const { cases, overall, ofCases } = choice;
   if (cases.every(({ candidates }) => candidates.every(({ objection }) => objection))) return [];
   const nameIn = (all: readonly Alternative[]) => {
@@ -479,7 +489,7 @@ const VERDICT: ColumnSpec<Candidate> = {
 };
 
 /** Returns notes that explain the numbers and verdicts of a choice, and the assumptions behind them. */
-function choiceNotes(choice: Choice): Note[] {
+function choiceNotes(choice: Choice): DraftNote[] {
   const { requirements, cases } = choice;
   const candidates = cases.flatMap((choiceCase) => choiceCase.candidates);
   const counts = candidates.map(({ cost }) => cost.runs);
@@ -521,13 +531,13 @@ function choiceNotes(choice: Choice): Note[] {
     ...context(
       'shortened',
       isShortened(choice) &&
-        'For each case, the table shows the chosen combination (if there is none, the one closest to the limits) and the cheapest undecided combinations; add --details to see all combinations.',
+        msg`For each case, the table shows the chosen combination (if there is none, the one closest to the limits) and the cheapest undecided combinations; add ${setting({ details: true })} to see all combinations.`,
     ),
   ];
 }
 
 /** Explains the numbers and verdicts of a choice, for the caption of its figure. */
-export function choiceCaption(choice: Choice): string[] {
+export function choiceCaption(choice: Choice): Message[] {
   const notes = choiceNotes(choice);
   return [...choiceObjections(choice), ...listNoteTexts({ notes }, 'explanation', 'warning')];
 }

@@ -3,6 +3,7 @@
  * these: a choice, a trend and a ranking.
  */
 
+import { msg, type Spelling } from '../../../base/errors/index.ts';
 import { type Answer, type Note, warnings } from '../../answer/answer.ts';
 import { listText } from '../../answer/format.ts';
 import type { ComparedGraph } from '../compared-graph.ts';
@@ -34,12 +35,12 @@ import {
 import { trendParts } from './trend.ts';
 
 /** Returns up to two answers for a comparison: one if it has round-based runs, and one if it has timed runs. */
-export function createComparisonAnswers(comparison: Comparison | null): Answer[] {
-  return splitByKind(comparison).map(createComparisonAnswer);
+export function createComparisonAnswers(comparison: Comparison | null, spell: Spelling): Answer[] {
+  return splitByKind(comparison).map((part) => createComparisonAnswer(part, spell));
 }
 
 /** Returns the answer of a comparison whose runs are either all round-based or all timed. */
-export function createComparisonAnswer(comparison: Comparison): Answer {
+export function createComparisonAnswer(comparison: Comparison, spell: Spelling): Answer {
   const { graphs, choice, trend, isRanked, excluded = [] } = comparison;
   const names = createNames(comparison);
   const questions = [
@@ -50,7 +51,7 @@ export function createComparisonAnswer(comparison: Comparison): Answer {
       : trend?.isAsked === false && !choice && alarmParts(graphs),
   ].filter((parts) => typeof parts === 'object');
   const overloaded = namedRows(comparison, names, (row) => row.exceedsUplink && !row.objection);
-  return assembleAnswer(graphs.flatMap(rowsIn), distinguish(samplesInTables(graphs)), {
+  const all: AnswerParts = {
     objections: [
       ...objectionSentences('No conclusion', excluded),
       ...questions.flatMap((parts) => parts.objections),
@@ -63,7 +64,7 @@ export function createComparisonAnswer(comparison: Comparison): Answer {
         'excess-load',
         !choice &&
           overloaded.length > 0 &&
-          `For ${listText(overloaded.map(({ name }) => name))}, ${EXCESS_LOAD}.`,
+          msg`For ${listText(overloaded.map(({ name }) => name))}, ${EXCESS_LOAD}.`,
       ),
     ],
     tables: questions.flatMap((parts) => parts.tables),
@@ -75,7 +76,8 @@ export function createComparisonAnswer(comparison: Comparison): Answer {
       ...questions.flatMap((parts) => parts.notes),
       ...sourceNotes(graphs, names),
     ],
-  });
+  };
+  return assembleAnswer(graphs.flatMap(rowsIn), distinguish(samplesInTables(graphs)), all, spell);
 }
 
 /**

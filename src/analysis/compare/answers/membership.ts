@@ -1,5 +1,11 @@
 /** Describes the results of membership protocols in terms that are familiar to cluster operators. */
-import { formatCount, splitCamelCase } from '../../../base/errors/index.ts';
+import {
+  formatCount,
+  type Message,
+  msg,
+  setting,
+  splitCamelCase,
+} from '../../../base/errors/index.ts';
 import {
   OUTCOME,
   type OutcomeName,
@@ -83,7 +89,7 @@ function detectionText(row: OutcomeRow, isFull: boolean): string | null {
  * @param undetected the rows in which some runs ended before all nodes knew of a crash
  * @param unagreed the rows in which some runs ended before the nodes' views agreed
  */
-export function explainMissingTimes(undetected: OutcomeRow[], unagreed: OutcomeRow[]): string[] {
+export function explainMissingTimes(undetected: OutcomeRow[], unagreed: OutcomeRow[]): Message[] {
   const isRestarted = (row: OutcomeRow) =>
     hasFault(row, 'restart', 'churn') && !hasFault(row, 'crash');
   const isExplained = (outcome: OutcomeName) => (row: OutcomeRow) =>
@@ -93,7 +99,7 @@ export function explainMissingTimes(undetected: OutcomeRow[], unagreed: OutcomeR
     !unagreed.every(isExplained('agreed_ms'));
   const texts = [
     needsTime &&
-      `A longer --duration gives these runs more time${unagreed.some(hasLastingFault) ? ', but views may never agree while loss or another fault persists' : ''}.`,
+      msg`A longer ${setting('duration')} gives these runs more time${unagreed.some(hasLastingFault) ? ', but views may never agree while loss or another fault persists' : ''}.`,
     undetected.some(isRestarted) && 'A node that restarts soon enough is never marked failed.',
     unagreed.some(endsAtRandom) &&
       'The time until views agree is undefined for a run in which no fault has ended yet.',

@@ -2,6 +2,7 @@
  * Presents a ranking as tables and conclusions: one table for each set of conditions, and one for each series of
  * graphs.
  */
+import type { Message } from '../../../base/errors/index.ts';
 import { MIN_VALUES_FOR_INTERVAL } from '../../../base/statistics/index.ts';
 import { OUTCOME } from '../../../simulation/record/outcomes.ts';
 import {
@@ -174,7 +175,7 @@ export function rankingTables(comparison: Comparison, names = createNames(compar
 export function rankingObjections(
   comparison: Pick<Comparison, 'graphs'>,
   names = createNames(comparison),
-): string[] {
+): Message[] {
   return objectionSentences(
     'No conclusion',
     namedRows(comparison, names, ({ objection }) => objection),

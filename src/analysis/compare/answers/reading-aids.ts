@@ -1,8 +1,8 @@
 /** Notes that say what the timed columns of a table count, where a heading alone could be misread. */
-import { formatCount } from '../../../base/errors/index.ts';
+import { formatCount, type Message, msg, setting } from '../../../base/errors/index.ts';
 import { MIN_VALUES_FOR_INTERVAL, minRunsForQuantile } from '../../../base/statistics/index.ts';
 import type { OutcomeName } from '../../../simulation/record/outcomes.ts';
-import { context, type Note, warnings } from '../../answer/answer.ts';
+import { context, type DraftNote, warnings } from '../../answer/answer.ts';
 import { capitalized, listText, NOT_REACHED } from '../../answer/format.ts';
 import { hasFault } from '../../results/faults.ts';
 import { outlierShare, poolsRuns } from '../pooled.ts';
@@ -26,7 +26,7 @@ export function hasSuperseded({ timedKind, estimates }: OutcomeRow): boolean {
 }
 
 /** Returns the notes for rows that show these statistics. */
-export function readingAids(rows: Rows, statistics: readonly Statistic[]): Note[] {
+export function readingAids(rows: Rows, statistics: readonly Statistic[]): DraftNote[] {
   return [
     ...warnings('lower-bound', ...lowerBounds(rows, statistics)),
     ...warnings(
@@ -45,7 +45,7 @@ export function readingAids(rows: Rows, statistics: readonly Statistic[]): Note[
   ];
 }
 
-function lowerBounds(rows: Rows, statistics: readonly Statistic[]): string[] {
+function lowerBounds(rows: Rows, statistics: readonly Statistic[]): Message[] {
   const bounded = statistics.filter(({ outcome }) =>
     rows.some((row) => estimateIn(row, outcome as OutcomeName)?.isLowerBound),
   );
@@ -55,7 +55,7 @@ function lowerBounds(rows: Rows, statistics: readonly Statistic[]): string[] {
     !rows.some(({ estimates }) => estimates.bytes_per_s?.isLowerBound);
   return [
     isOnlyLoad
-      ? '≥: a lower bound, since much of the traffic came after publishing had ended; to measure the load, raise --items.'
+      ? msg`≥: a lower bound, since much of the traffic came after publishing had ended; to measure the load, raise ${setting('items')}.`
       : '≥: a lower bound, since runs ended too early.',
   ];
 }

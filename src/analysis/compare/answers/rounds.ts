@@ -1,4 +1,5 @@
 /** The table columns and sentences for round-based runs. */
+import { msg, setting } from '../../../base/errors/index.ts';
 import { shareInterval } from '../../../base/statistics/index.ts';
 import { findsMean } from '../../../model/protocols/builtin-protocols.ts';
 import { OUTCOME, OUTCOMES } from '../../../simulation/record/outcomes.ts';
@@ -226,7 +227,7 @@ export const ROUNDS_WORDING: Wording = {
       ...warnings(
         'not-converged',
         rows.some((row) => countStoppedAtLimit(row) > 0) &&
-          '≥: a lower bound, since runs stopped at the round limit; raise --max-rounds.',
+          msg`≥: a lower bound, since runs stopped at the round limit; raise ${setting('maxRounds')}.`,
       ),
       ...warnings(
         'reach',

@@ -1,4 +1,5 @@
 /** The notes and tables that all answers have in common, regardless of the question. */
+import type { Message, Spelling } from '../../../base/errors/index.ts';
 import { MIN_VALUES_FOR_INTERVAL } from '../../../base/statistics/index.ts';
 import {
   type Answer,
@@ -6,6 +7,7 @@ import {
   context,
   createAnswer,
   createTable,
+  type DraftNote,
   explanations,
   findings,
   type Note,
@@ -37,13 +39,13 @@ export function wordingOf(row: Parameters<typeof kindOf>[0]): Wording {
 /** The content that one question (choice, trend, ranking or summary) contributes to an answer. */
 export interface AnswerParts {
   /** The reasons why some runs do not support a conclusion, one sentence each. */
-  readonly objections: readonly string[];
+  readonly objections: readonly Message[];
   /** One sentence each. The first sentence answers the question. */
-  readonly conclusions: readonly Note[];
+  readonly conclusions: readonly DraftNote[];
   readonly tables: readonly Table[];
   /** The statistics shown in the tables. */
   readonly statistics: readonly Statistic[];
-  readonly notes: readonly Note[];
+  readonly notes: readonly DraftNote[];
 }
 
 /**
@@ -56,18 +58,19 @@ export function assembleAnswer(
   rows: readonly OutcomeRow[],
   design: Design,
   parts: AnswerParts,
+  spell: Spelling,
 ): Answer {
   const wording = wordingOf(rows[0]);
   const objections = warnings('objection', ...parts.objections);
   const further = [...parts.conclusions.slice(1), ...objections.slice(1), ...wording.caveats(rows)];
-  const isWarning = ({ level }: Note) => level === 'warning';
+  const isWarning = ({ level }: DraftNote) => level === 'warning';
   const conclusions = [
     ...objections.slice(0, 1),
     ...parts.conclusions.slice(0, 1),
     ...further.filter(isWarning),
     ...further.filter((note) => !isWarning(note)),
   ];
-  return createAnswer(conclusions, parts.tables, [
+  const notes = [
     ...context(
       'settings',
       settingsLine(
@@ -79,10 +82,11 @@ export function assembleAnswer(
     ...parts.notes,
     ...wording.notes(rows, parts.statistics),
     ...intervalNotes(rows, parts.tables),
-  ]);
+  ];
+  return createAnswer(conclusions, parts.tables, notes, spell);
 }
 
-function intervalNotes(rows: readonly OutcomeRow[], tables: readonly Table[]): Note[] {
+function intervalNotes(rows: readonly OutcomeRow[], tables: readonly Table[]): DraftNote[] {
   const hasIntervals = tables.some((table) => table.rows.flat().some(({ interval }) => interval));
   const populations = new Set(rows.map(({ conditions }) => conditions.furtherRuns));
   const hasRates = rows.some(({ estimates }) => estimates.false_deaths?.events !== undefined);

@@ -1,4 +1,5 @@
 /** Builds the answer of `gossip run`: the outcomes of each row. Unlike a ranking, it needs no pairwise tests. */
+import type { Spelling } from '../../../base/errors/index.ts';
 import type { Interval } from '../../../base/statistics/index.ts';
 import { connectionSentences } from '../../../simulation/networks/connection.ts';
 import { hasOutcome, OUTCOME } from '../../../simulation/record/outcomes.ts';
@@ -34,6 +35,7 @@ import { columnNotes } from './columns.ts';
 import { BASELINE_CELL } from './ranking.ts';
 import { MEDIAN_COLUMN } from './rounds.ts';
 import {
+  type AnswerParts,
   assembleAnswer,
   describeRange,
   type PlacedRow,
@@ -63,6 +65,7 @@ function summarize<Row extends Line>(
   lines: readonly Row[],
   design: Design,
   extras: Extras<Row>,
+  spell: Spelling,
 ): Answer {
   const { hasSpeedUps, sampleRows: rows = lines, columns: further = [], notes = [] } = extras;
   const samples = design.placed.map(({ sample }) => sample);
@@ -89,7 +92,7 @@ function summarize<Row extends Line>(
   const [first] = rows;
   const hasDeadline = rows.every((row) => hasOutcome(row, 'delivered_in_time'));
   const asked = hasDeadline ? defaultStatistic(OUTCOME.delivered_in_time) : speed;
-  return assembleAnswer(rows, design, {
+  const parts: AnswerParts = {
     objections,
     conclusions:
       rows.length === 1
@@ -116,7 +119,8 @@ function summarize<Row extends Line>(
           'A dash instead of a speed-up means that the baseline has no runs under the same conditions, or that the runs of the row and the baseline are not comparable.',
       ),
     ],
-  });
+  };
+  return assembleAnswer(rows, design, parts, spell);
 }
 
 /** Returns a name that distinguishes a baseline from the rows that are compared with it. */
@@ -148,7 +152,11 @@ const withoutRuns = ({ runs: _, ...sample }: Sample) => sample;
  * @param hasSpeedUps whether the user requested a baseline. Without a baseline, the table shows each row's results but
  * does not compare the rows.
  */
-export function timedAnswer(rows: readonly TimedRow[], hasSpeedUps: boolean): Answer {
+export function timedAnswer(
+  rows: readonly TimedRow[],
+  hasSpeedUps: boolean,
+  spell: Spelling,
+): Answer {
   const lines = rows.map(({ sample, summary, levels, isBaseline, speedUp, objection }) => ({
     ...withoutRuns(sample),
     ...summary,
@@ -157,13 +165,14 @@ export function timedAnswer(rows: readonly TimedRow[], hasSpeedUps: boolean): An
     speedUp,
     objection: hasSpeedUps || objection?.reason !== 'incomplete' ? objection : undefined,
   }));
-  return summarize(lines, distinguishRows(rows.map(({ sample }) => sample)), { hasSpeedUps });
+  const design = distinguishRows(rows.map(({ sample }) => sample));
+  return summarize(lines, design, { hasSpeedUps }, spell);
 }
 
 type RoundsLine = Line & Pick<SummaryRow, 'population' | 'connection' | 'size'>;
 
 /** Returns the answer for round-based runs. */
-export function roundsAnswer(rows: readonly SummaryRow[]): Answer {
+export function roundsAnswer(rows: readonly SummaryRow[], spell: Spelling): Answer {
   const onGraphs = rows.filter(({ population }) => population === 'runs');
   const design = distinguishRows(onGraphs.map(({ sample }) => sample));
   const levelsBySample = new Map(design.placed.map(({ sample, levels }) => [sample, levels]));
@@ -180,7 +189,7 @@ export function roundsAnswer(rows: readonly SummaryRow[]): Answer {
       }),
     };
   });
-  return summarize(lines, design, {
+  const extras: Extras<RoundsLine> = {
     hasSpeedUps: true,
     sampleRows: lines.filter(({ population }) => population === 'runs'),
     columns: [
@@ -200,7 +209,8 @@ export function roundsAnswer(rows: readonly SummaryRow[]): Answer {
           'Runs with a different seed from their baseline are not paired: they are compared as independent samples.',
       ),
     ],
-  });
+  };
+  return summarize(lines, design, extras, spell);
 }
 
 const SIZE_COLUMN: ColumnSpec<RoundsLine> = {

@@ -1,4 +1,5 @@
 /** The table columns and sentences for timed runs. */
+import { joinMessages, msg, setting } from '../../../base/errors/index.ts';
 import {
   OUTCOME,
   type OutcomeName,
@@ -16,7 +17,7 @@ import {
   settingAmount,
   textCell,
 } from '../../answer/format.ts';
-import { FAULTS, hasFault, isSteady } from '../../results/faults.ts';
+import { EXAMPLE_FAULTS, FAULTS, hasFault, isSteady } from '../../results/faults.ts';
 import type { ComparedGraph, ComparedRow } from '../compared-graph.ts';
 import type { Names } from '../distinguish/names.ts';
 import { estimateText } from '../estimate.ts';
@@ -191,7 +192,7 @@ export const TIMED_WORDING: Wording = {
       ...warnings(
         'idle',
         rows.every(isIdle) &&
-          'These runs have no faults and no items: add --crash 1@10s, --loss 0.2, --slow 4:2s, --partition 0.5@10s-40s or --items 20.',
+          msg`These runs have no faults and no items: add ${joinMessages(Object.values(EXAMPLE_FAULTS), ', ')} or ${setting({ items: 20 })}.`,
       ),
     ];
   },

@@ -1,5 +1,5 @@
 /** The interface through which each kind of simulation supplies its columns and sentences to answers. */
-import type { ColumnSpec, Note } from '../../answer/answer.ts';
+import type { ColumnSpec, DraftNote, Note } from '../../answer/answer.ts';
 import type { ComparedGraph, ComparedRow } from '../compared-graph.ts';
 import type { Names } from '../distinguish/names.ts';
 import type { Statistic } from '../statistic.ts';
@@ -27,9 +27,9 @@ export interface Wording {
   /** Returns conclusions about the drawbacks of a table's best rows, and about rows that are best by other criteria. */
   tradeOffs(table: ComparedGraph, leaders: readonly ComparedRow[], names: Names): Note[];
   /** Returns the warnings about these rows that belong in the headline if there is room. */
-  caveats(rows: readonly OutcomeRow[]): Note[];
+  caveats(rows: readonly OutcomeRow[]): DraftNote[];
   /** Returns the notes needed by any table that shows these statistics for these rows. */
-  notes(rows: readonly OutcomeRow[], statistics: readonly Statistic[]): Note[];
+  notes(rows: readonly OutcomeRow[], statistics: readonly Statistic[]): DraftNote[];
   /** Returns the notes that are specific to a table with these outcome columns. */
-  tableNotes(rows: readonly OutcomeRow[], columns: readonly OutcomeColumn[]): Note[];
+  tableNotes(rows: readonly OutcomeRow[], columns: readonly OutcomeColumn[]): DraftNote[];
 }

@@ -174,9 +174,9 @@ test('on a large graph, a rounded residue of 0 does not count as reaching all no
 });
 
 for (const [request, message] of [
-  [{ require: ['reached_all'] }, /and quote the whole requirement for the shell/],
+  [{ require: ['reached_all'] }, /then a limit, as in \{ require: 'rounds<=20' \}/],
   [{ require: ['rounds=20'] }, /<= or >=/],
-  [{ require: ['round<=20'] }, /--require "round": .*use rounds/],
+  [{ require: ['round<=20'] }, /\{ require: 'round' \}: .*use rounds/],
   [{ require: ['rounds<=many'] }, /must be a number/],
   [{ require: ['reached_all>=99'] }, /from 0 to 1/],
   [{ require: ['reached_all>=1'] }, /no number of runs can prove/],
@@ -184,7 +184,7 @@ for (const [request, message] of [
   [{ require: ['rounds>=0'] }, /every possible run meets this/],
   [{ require: Array(11).fill('rounds<=9') }, /at most 10/],
   [{ minimize: 'reached_all' }, /higher values of this outcome are better/],
-  [{ minimize: 'traffic' }, /--minimize traffic: these runs do not have/],
+  [{ minimize: 'traffic' }, /\{ minimize: 'traffic' \}: these runs do not have/],
 ]) {
   test(`refuses ${JSON.stringify(request)}`, () => {
     assert.throws(() => compare([sample(1, around(9))], request), message);

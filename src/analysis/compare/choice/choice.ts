@@ -1,6 +1,6 @@
 /** Finds the cheapest combination of settings that is statistically shown to meet the user's requirements. */
 
-import { inputError, quoted } from '../../../base/errors/index.ts';
+import { inputError, msg, setting } from '../../../base/errors/index.ts';
 import { mean } from '../../../base/statistics/index.ts';
 import { bonferroniLevel } from '../contrast.ts';
 import { distinguish, withoutContained } from '../distinguish/distinguish.ts';
@@ -25,6 +25,7 @@ import {
   isDetection,
   type Kinds,
   parseStatistic,
+  questionError,
   type Statistic,
   valuesIn,
 } from '../statistic.ts';
@@ -60,7 +61,7 @@ export interface Choice {
   readonly requirements: readonly Requirement[];
   readonly cost: Statistic;
   /**
-   * The outcome that is plotted against the cost to form the Pareto frontier. It comes from `--outcome`, or else from
+   * The outcome that is plotted against the cost to form the Pareto frontier. It comes from the request's `outcome`, or else from
    * the first requirement.
    */
   readonly outcome: Statistic;
@@ -156,16 +157,18 @@ export function parseCriteria(
 ): Pick<Choice, 'requirements' | 'cost'> | null {
   if (require.length === 0 && minimize === undefined) return null;
   if (require.length > MAX_REQUIREMENTS)
-    throw inputError(`--require: give at most ${MAX_REQUIREMENTS} requirements`);
+    throw inputError(msg`${setting('require')}: give at most ${MAX_REQUIREMENTS} requirements`);
   const requirements = require.map((text) => parseRequirement(text, kinds));
   const [, traffic] = kindOf(kinds[0]).typicalOutcomes(kinds);
   const limitsTraffic = requirements.every(({ statistic }) =>
     ['messages', 'bytes', 'byte rate'].includes(statistic.dimension),
   );
-  const cost = parseStatistic(minimize ?? (limitsTraffic ? speed : traffic), '--minimize', kinds);
+  const cost = parseStatistic(minimize ?? (limitsTraffic ? speed : traffic), 'minimize', kinds);
   if (cost.lessIsBetter !== false) return { requirements, cost };
-  throw inputError(
-    `--minimize ${quoted(minimize!)}: higher values of this outcome are better, so it is not a cost; instead, minimize the outcome ${speed === 'rounds' ? 'residue, ' : ''}${[...new Set([traffic, speed])].join(' or ')}, or use --require '${cost.name}>=0.99'`,
+  throw questionError(
+    'minimize',
+    minimize!,
+    msg`higher values of this outcome are better, so it is not a cost; instead, minimize the outcome ${speed === 'rounds' ? 'residue, ' : ''}${[...new Set([traffic, speed])].join(' or ')}, or use ${setting({ require: `${cost.name}>=0.99` })}`,
   );
 }
 
@@ -184,22 +187,20 @@ export function computeChoice(
   if (criteria === null) return null;
   const { requirements, cost } = criteria;
   const required = requirements.map(({ statistic }) => statistic);
-  for (const statistic of required) checkOutcome(samples, statistic, '--require');
-  checkOutcome(samples, cost, '--minimize');
+  for (const statistic of required) checkOutcome(samples, statistic, 'require');
+  checkOutcome(samples, cost, 'minimize');
   const [, traffic] = kind.typicalOutcomes(samples);
   const defaultOutcome = samples.some(({ settings }) => 'interest_k' in settings)
     ? 'residue'
     : speed;
   const outcome = [
-    ...(request.outcome === undefined
-      ? []
-      : [parseStatistic(request.outcome, '--outcome', samples)]),
+    ...(request.outcome === undefined ? [] : [parseStatistic(request.outcome, 'outcome', samples)]),
     ...required,
     // The outcome must differ from the cost. Idle clusters are ranked by traffic, so `defaultOutcome` and `traffic` can
     // both equal the cost. `datagrams_per_s` is the fallback for that case.
     ...[defaultOutcome, traffic, 'datagrams_per_s'].map((name) => parseStatistic(name)),
   ].find(({ name }) => name !== cost.name)!;
-  if (request.outcome !== undefined) checkOutcome(samples, outcome, '--outcome');
+  if (request.outcome !== undefined) checkOutcome(samples, outcome, 'outcome');
   const design = distinguish(withoutContained(samples));
   const ofCandidates = design.variables.filter(({ role }) => role === 'compared');
   const ofCases = design.variables.filter(({ role }) => role !== 'compared');

@@ -1,6 +1,6 @@
-/** Parses `--require` expressions, and tests whether a set of runs meets them. */
+/** Parses requirements, and tests whether a set of runs meets them. */
 
-import { inputError, quoted } from '../../../base/errors/index.ts';
+import { distinctMessages, type Message, msg, setting } from '../../../base/errors/index.ts';
 import { parseAmount } from '../../../base/schema/units.ts';
 import {
   binomialTail,
@@ -20,6 +20,7 @@ import {
   type Kinds,
   outcomeBounds,
   parseStatistic,
+  questionError,
   RUN_AGAIN,
   SHARE_ROUNDING_NODE_COUNT,
   type Statistic,
@@ -67,7 +68,7 @@ export interface Evidence {
    * Caveats for a requirement that is met. Each is a clause that names a property of the workload on which the verdict
    * depends. Absent if there are none.
    */
-  readonly provisos?: readonly string[];
+  readonly provisos?: readonly Message[];
 }
 
 /** The node-hours over which a rate was observed, and the node-hours needed for a verdict on its limit. */
@@ -95,14 +96,14 @@ const MAX_RUNS = 1_000_000;
  * requirement is met
  */
 export function parseRequirement(given: string, kinds: Kinds = []): Requirement {
-  const reject = (why: string) => inputError(`--require ${quoted(given)}: ${why}`);
+  const reject = (why: Message) => questionError('require', given, why);
   const [, name, sign, number] = /^([^<>=]+)([<>]=?)([^<>=]+)$/.exec(given.trim()) ?? [];
   if (name === undefined) {
     throw reject(
-      "write an outcome, then <= or >=, then a limit, and quote the whole requirement for the shell: 'rounds<=20' or 'reached_all>=0.99'",
+      msg`write an outcome, then <= or >=, then a limit, as in ${setting({ require: 'rounds<=20' })} or ${setting({ require: 'reached_all>=0.99' })}`,
     );
   }
-  const statistic = parseStatistic(name.trim(), '--require', kinds);
+  const statistic = parseStatistic(name.trim(), 'require', kinds);
   const [relation, limit] = [sign as Requirement['relation'], parseLimit(number, statistic)];
   const { min, max } = outcomeBounds(statistic);
   if (!Number.isFinite(limit) || limit < min || limit > max) {
@@ -209,7 +210,7 @@ export function evaluateRequirement(
     evidence.verdict === 'meets'
       ? samples.flatMap((sample) => findProvisos(sample, statistic, isMean))
       : [];
-  return provisos.length === 0 ? evidence : { ...evidence, provisos: [...new Set(provisos)] };
+  return provisos.length === 0 ? evidence : { ...evidence, provisos: distinctMessages(provisos) };
 }
 
 const MEANS_ONLY: readonly Objection['reason'][] = ['incomplete', 'diluted'];
@@ -239,7 +240,7 @@ function checkCounterpart(
   const orMean = `or limit the mean with ${mean.name}:mean`;
   if (!samples.every((sample) => hasOutcome(sample, counterpart))) {
     const problem = `${lead}, and these runs did not record ${counterpart}`;
-    return { reason: 'averaged', problem, fix: `${RUN_AGAIN}, ${orMean}` };
+    return { reason: 'averaged', problem, fix: msg`${RUN_AGAIN}, ${orMean}` };
   }
   const statistic = defaultStatistic(OUTCOME[counterpart as OutcomeName]);
   const evidence = evaluateRequirement(samples, { ...limit, statistic }, level, true);

@@ -19,7 +19,7 @@ export interface Kind {
   readonly rowNoun: string;
   /** The variable that a row's name starts with. */
   readonly rowSubject: 'algorithm' | 'protocol';
-  /** The variables whose levels can be passed to `--baseline` to identify a row. */
+  /** The variables whose levels can be given as `baseline` to identify a row. */
   readonly baselineVariables: readonly Kind['rowSubject'][];
 
   /** Returns the outcomes to include in summaries of these samples, provided that their runs have them. */

@@ -3,6 +3,7 @@
  * claim).
  */
 
+import type { Message } from '../../../base/errors/index.ts';
 import type { OutcomeDimension, Subject } from '../../../simulation/record/outcome-declaration.ts';
 import type { TimedKind } from '../../../simulation/record/timed-outcomes.ts';
 import type { ComparedRun, Sample } from '../samples.ts';
@@ -65,8 +66,8 @@ export interface Objection {
     | 'diluted';
   /** A clause that says what went wrong in the runs. */
   readonly problem: string;
-  /** A clause that says which flags to change in order to fix the problem. */
-  readonly fix: string;
+  /** A clause that says which settings to change in order to fix the problem. */
+  readonly fix: Message;
 }
 
 /** An objection before its reason is attached. */

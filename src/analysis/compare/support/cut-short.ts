@@ -3,11 +3,12 @@
  * bound.
  */
 
+import { type Message, msg, setting } from '../../../base/errors/index.ts';
 import { mean } from '../../../base/statistics/index.ts';
 import { DEFAULT_TAIL_MS, hasWindow } from '../../../model/time/settings.ts';
 import type { OutcomeName } from '../../../simulation/record/outcomes.ts';
 import { formatValue, percentText } from '../../answer/format.ts';
-import { endsAtRandom, hasFault, hasRecoveries } from '../../results/faults.ts';
+import { EXAMPLE_FAULTS, endsAtRandom, hasFault, hasRecoveries } from '../../results/faults.ts';
 import { countMissedDeadline, type LateDeliveries, poolsRuns, readDeliveries } from '../pooled.ts';
 import type { ComparedRun } from '../samples.ts';
 import {
@@ -17,7 +18,7 @@ import {
   type Objection,
   type Problem,
 } from './claim.ts';
-import { durationFlag, faultName, faultWindows, readWorkload, timeText } from './timeline.ts';
+import { faultName, faultWindows, minutesText, readWorkload, timeText } from './timeline.ts';
 
 /**
  * The load counts only what nodes send while items are published. It is too low if a typical delivery takes more than
@@ -50,7 +51,7 @@ function findUnsettledItems(experiment: Experiment, claim: Claim): Problem | nul
   if (claim.above !== undefined || !(isTraffic || subject.startsWith('delivery'))) return null;
   if (poolsRuns(claim)) return findUnwatched(experiment, claim);
   if (claim.outcome === 'published') return null;
-  const { runs, timedKind } = experiment;
+  const { runs } = experiment;
   const incomplete = runs.filter((run) => missingShare(experiment, run) > 0);
   if ((isTraffic ? runs : incomplete).some((run) => isOverloaded(experiment, run)))
     return describeOverload(experiment, subject === 'traffic rate');
@@ -58,7 +59,7 @@ function findUnsettledItems(experiment: Experiment, claim: Claim): Problem | nul
   const isNegligible = claim.below === undefined && missing <= MISS_TOLERANCE;
   if (subject === 'traffic rate') return findBurst(experiment, claim);
   if (isNegligible) return null;
-  const { items, lastItem, duration } = readWorkload(experiment);
+  const { lastItem, duration } = readWorkload(experiment);
   const stopped = incomplete.filter((run) => run.duration_ms! >= duration);
   // Checks whether nodes that were down would have received the rumor after coming back. If nothing was delivered, the
   // rumor was lost and they would not have received it, unless the source was only paused.
@@ -86,8 +87,17 @@ function findUnsettledItems(experiment: Experiment, claim: Claim): Problem | nul
   const settling = unsettled.reduce((max, run) => Math.max(max, settlingTime(experiment, run)), 0);
   return {
     problem: `runs ended at ${timeText(duration)} with ${percentText(1 - missing)} ${deliveredWord(experiment)}, while more items may still have been in transit`,
-    fix: `use ${durationFlag(release + 3 * settling)}${timedKind?.isBroadcast ? ` --items ${items}` : ''}`,
+    fix: msg`use ${longerRuns(experiment, release + 3 * settling)}`,
   };
+}
+
+/** Returns the settings for runs of at least `ms` with the same items. By default, longer runs publish more items. */
+function longerRuns(experiment: Experiment, ms: number): Message {
+  const { items } = readWorkload(experiment);
+  return setting({
+    duration: minutesText(ms),
+    ...(experiment.timedKind?.isBroadcast && { items }),
+  });
 }
 
 /**
@@ -109,7 +119,7 @@ export function describeUnwatched(
   counts: readonly LateDeliveries[],
   deadline: number,
 ): Problem {
-  const { items, lastItem, duration } = readWorkload(experiment);
+  const { lastItem, duration } = readWorkload(experiment);
   const pending = counts.reduce((sum, count) => sum + count.pending, 0);
   // Watched times are rounded down by up to 1 %.
   const needed = lastItem + 1.01 * deadline;
@@ -118,13 +128,12 @@ export function describeUnwatched(
     problem: `runs ended with ${pending.toLocaleString('en-US')} missing ${pending === 1 ? 'delivery' : 'deliveries'} that they had watched for less than ${timeText(deadline)}`,
     fix:
       isBroadcast || needed > duration
-        ? `use ${durationFlag(needed)}${isBroadcast ? ` --items ${items}` : ''}`
+        ? msg`use ${longerRuns(experiment, needed)}`
         : WAIT_FOR_NODES,
   };
 }
 
-const WAIT_FOR_NODES =
-  'use --partition instead, because runs wait for partitioned nodes to reconnect';
+const WAIT_FOR_NODES = msg`use ${setting('faults.partition')} instead, because runs wait for partitioned nodes to reconnect`;
 
 /** Returns the share of a run's (item, node) pairs that were neither delivered nor superseded. */
 export function missingShare({ timedKind }: Experiment, run: ComparedRun): number {
@@ -172,13 +181,14 @@ function describeOverload(experiment: Experiment, isRate: boolean): Problem {
   const problem = timedKind?.hasBacklog
     ? `runs ended with a backlog of ${formatValue(backlog, { dimension: 'bytes' })} per node`
     : 'an uplink was busy for most of a run, and may have ended with a backlog';
-  if (!timedKind?.isBroadcast) return { problem, fix: 'raise --upload or --period' };
+  const raiseUpload = msg`raise ${setting('upload')}`;
+  if (!timedKind?.isBroadcast) return { problem, fix: msg`${raiseUpload} or ${setting('period')}` };
   if (items === 0)
     return {
       problem,
       fix: hasLimitedUplinks(experiment)
-        ? 'raise --upload'
-        : 'raise --duration, or reduce how much the nodes send',
+        ? raiseUpload
+        : msg`raise ${setting('duration')}, or reduce how much the nodes send`,
     };
   // Without loss, a congestion window grows until a limited uplink becomes the bottleneck.
   const rate = mean(runs.map((run) => run.bytes_per_s!));
@@ -189,7 +199,10 @@ function describeOverload(experiment: Experiment, isRate: boolean): Problem {
     !runs.some((run) => isUplinkBusy(experiment, run));
   const canRaiseUpload = hasLimitedUplinks(experiment) && !isWindowLimited;
   if (isRate)
-    return { problem, fix: `raise ${canRaiseUpload ? '--upload or ' : ''}--item-interval` };
+    return {
+      problem,
+      fix: msg`${canRaiseUpload ? msg`${raiseUpload} or` : 'raise'} ${setting('itemInterval')}`,
+    };
   // The suggested duration must be longer than the time to drain the backlog. Nodes still have to receive and forward
   // the remaining items, and some uplinks have an above-average backlog.
   const delivered = Math.max(0.05, mean(runs.map((run) => run.delivered!)));
@@ -197,7 +210,7 @@ function describeOverload(experiment: Experiment, isRate: boolean): Problem {
   const drained = (2 * (duration + (drainTime || 0))) / delivered;
   return {
     problem,
-    fix: `${canRaiseUpload ? 'raise --upload, or ' : ''}let the backlog drain with ${durationFlag(drained)} --items ${items}`,
+    fix: msg`${canRaiseUpload ? msg`${raiseUpload}, or ` : ''}let the backlog drain with ${longerRuns(experiment, drained)}`,
   };
 }
 
@@ -207,10 +220,10 @@ function describeOverload(experiment: Experiment, isRate: boolean): Problem {
  */
 function settlingTime(experiment: Experiment, run: ComparedRun): number {
   const { settings } = experiment;
-  const setting = (name: string) => Number(settings[`${name}_ms`] ?? 0);
-  const delays = setting('slow_delay') + setting('pause_length');
+  const readMs = (name: string) => Number(settings[`${name}_ms`] ?? 0);
+  const delays = readMs('slow_delay') + readMs('pause_length');
   // Until its timeout, a stream resends what was lost, or blocked by a fault that has just ended.
-  const retrying = readWorkload(experiment).duration - setting('stream_timeout');
+  const retrying = readWorkload(experiment).duration - readMs('stream_timeout');
   const endsLate = faultWindows(experiment).some(
     ({ fault, from, until }) =>
       (fault === 'join' ? from : until < Infinity ? until : -1) > Math.max(0, retrying),
@@ -218,8 +231,8 @@ function settlingTime(experiment: Experiment, run: ComparedRun): number {
   const isRetrying = Boolean(settings.loss) || endsLate || endsAtRandom(experiment);
   return Math.max(
     DEFAULT_TAIL_MS,
-    isRetrying ? setting('stream_timeout') : 0,
-    delays + 2 * (run.max_ms ?? setting('latency')),
+    isRetrying ? readMs('stream_timeout') : 0,
+    delays + 2 * (run.max_ms ?? readMs('latency')),
   );
 }
 
@@ -231,7 +244,7 @@ function findBurst(experiment: Experiment, { outcome }: Claim): Problem | null {
   if (items < 2 || interval === 0 || !(time > MAX_SPREADING_SHARE * items * interval)) return null;
   return {
     problem: `items were published for only ${timeText(items * interval)}, and took ${formatValue(time, { dimension: 'time' })} to arrive, so the load misses much of their traffic`,
-    fix: `use --items ${Math.ceil((2 * time) / MAX_SPREADING_SHARE / interval)}, or use the outcome bytes_per_item`,
+    fix: msg`use ${setting({ items: Math.ceil((2 * time) / MAX_SPREADING_SHARE / interval) })}, or use the outcome bytes_per_item`,
   };
 }
 
@@ -265,7 +278,7 @@ function findUnfinishedFault(experiment: Experiment, claim: Claim): Problem | nu
   if (window === undefined) return null;
   return {
     problem: `runs ended at ${timeText(duration)}, but the ${faultName(window)} lasts until ${timeText(window.until)}`,
-    fix: `use ${durationFlag(window.until)}`,
+    fix: msg`use ${setting({ duration: minutesText(window.until) })}`,
   };
 }
 
@@ -288,7 +301,7 @@ function findShortOutages(experiment: Experiment, claim: Claim): Problem | null 
   if (!canBeShort || noticed > above || runs.every((run) => (run.detected ?? 1) === 1)) return null;
   return {
     problem: 'some nodes came back, or the run ended, before all nodes knew of the crash',
-    fix: 'simulate only a permanent crash (--crash 1@10s), or set a limit on the outcome "detected" or "wrong_views" instead',
+    fix: msg`simulate only a permanent crash (${EXAMPLE_FAULTS.crash}), or set a limit on the outcome "detected" or "wrong_views" instead`,
   };
 }
 
@@ -323,6 +336,6 @@ function findUnsettledViews(experiment: Experiment, claim: Claim): Problem | nul
   const wait = Math.max(60_000, 2 * (claim.above ?? 0), 4 * (duration - since));
   return {
     problem: `${unsettled.length} of ${runs.length} runs ended at ${timeText(duration)}, before ${isAgreement ? 'views agreed' : 'all nodes knew of each crash'}`,
-    fix: `use ${durationFlag(since + wait)}`,
+    fix: msg`use ${setting({ duration: minutesText(since + wait) })}`,
   };
 }

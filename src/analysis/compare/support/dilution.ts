@@ -1,5 +1,6 @@
 /** Detects means over timed runs that are misleading because much of each run had no items or no fault. */
 
+import { joinMessages, msg, setting } from '../../../base/errors/index.ts';
 import { mean } from '../../../base/statistics/index.ts';
 import { DEFAULT_TAIL_MS } from '../../../model/time/settings.ts';
 import type { OutcomeName } from '../../../simulation/record/outcomes.ts';
@@ -58,10 +59,14 @@ export function findIdleTail(experiment: Experiment, claim: Claim): Objection | 
   const couldFlip = isRate ? value / active > below : value * active < above;
   if (!standard && !couldFlip) return null;
   const { items, interval, duration } = readWorkload(experiment);
+  const workload = {
+    items: Math.ceil(Math.max(60_000, duration - DEFAULT_TAIL_MS) / interval),
+    ...(duration < 70_000 && { duration: '70s' }),
+  };
   return {
     reason: 'idle',
     problem: `items were published for only ${timeText(items * interval)} of ${timeText(duration)}, which ${isRate ? 'lowers the traffic per second' : 'raises the bytes per item'}`,
-    fix: `publish throughout, with --items ${Math.ceil(Math.max(60_000, duration - DEFAULT_TAIL_MS) / interval)}${duration < 70_000 ? ' --duration 70s' : ''}`,
+    fix: msg`publish throughout, with ${setting(workload)}`,
   };
 }
 
@@ -113,13 +118,15 @@ export function findDilutedFault(experiment: Experiment, claim: Claim): Objectio
   const name = faultName(window);
   const fixes = [
     from > 0 && startEarlyText(experiment, window),
-    isAboutAlarms && until < Infinity && `use --duration ${timeText(until - from + AFTERMATH_MS)}`,
-  ];
+    isAboutAlarms &&
+      until < Infinity &&
+      msg`use ${setting({ duration: timeText(until - from + AFTERMATH_MS) })}`,
+  ].filter((fix) => fix !== false);
   return {
     reason: 'diluted',
     problem: isAboutAlarms
       ? `the ${name} lasted for only ${timeText(Math.min(duration, until) - from)} of ${timeText(duration)}, which lowers the rate`
       : `the ${name} began after ${Math.round((1 - share) * items)} of the ${items} items had been published, which dilutes its effect on the mean`,
-    fix: fixes.filter(Boolean).join(', and '),
+    fix: joinMessages(fixes, ', and '),
   };
 }

@@ -1,8 +1,12 @@
 /** Detects round-based runs that look fast and cheap only because they end as soon as the running nodes agree. */
+import { msg, setting } from '../../../base/errors/index.ts';
 import { hasFault } from '../../results/faults.ts';
 import type { ComparedRun } from '../samples.ts';
 import type { Claim, Experiment, Objection } from './claim.ts';
 import { faultWindows } from './timeline.ts';
+
+/** The fix for runs that do not have to reach all nodes. */
+export const LIMIT_REACH = msg`specify how many nodes are enough by using ${setting('require')} with the outcome "reached"`;
 
 /**
  * If runs ended early, objects to a claim that rounds or messages stay below a limit. Runs end early if the rumor was
@@ -21,13 +25,11 @@ export function findEarlyEnd(experiment: Experiment, claim: Claim): Objection | 
     return null;
   const partial = runs.filter((run) => run.converged && run.reached! < 1);
   const isPermanent = hasFault(experiment, 'crash') && !('crash_recover' in settings);
-  const orLimit =
-    'or specify how many nodes are enough by using --require with the outcome "reached"';
   if (partial.length > 0 && !isPermanent && hasFault(experiment, 'pause', 'churn', 'crash')) {
     return {
       reason: 'cut-short',
       problem: `${partial.length} of ${runs.length} runs ended while some nodes were down and did not have the value yet`,
-      fix: `wait for them with --until all, ${orLimit}`,
+      fix: msg`wait for them with ${setting({ until: { among: 'all' } })}, or ${LIMIT_REACH}`,
     };
   }
   const lost = partial.filter((run) => hasLostRumor(experiment, run));
@@ -35,7 +37,7 @@ export function findEarlyEnd(experiment: Experiment, claim: Claim): Objection | 
   return {
     reason: 'incomplete',
     problem: `${lost.length} of ${runs.length} runs lost the rumor, and so ended early`,
-    fix: `start the rumor at more --sources, ${orLimit}`,
+    fix: msg`start the rumor at more ${setting('sources')}, or ${LIMIT_REACH}`,
   };
 }
 

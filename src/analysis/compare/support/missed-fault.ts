@@ -1,4 +1,5 @@
 /** Detects runs that never encountered the faults configured in their simulation. */
+import { msg, setting } from '../../../base/errors/index.ts';
 import { DEFAULT_TAIL_MS } from '../../../model/time/settings.ts';
 import {
   type Claim,
@@ -8,10 +9,10 @@ import {
   type Problem,
 } from './claim.ts';
 import {
-  durationFlag,
   type FaultWindow,
   faultName,
   faultWindows,
+  minutesText,
   readWorkload,
   startEarlyText,
   timeText,
@@ -20,7 +21,7 @@ import {
 /** A random fault that is expected this many times in total occurs at least once with a probability of 95 %. */
 const MIN_EXPECTED_STRIKES = 3;
 /**
- * Used to suggest flags: a run should continue for `AFTER_FAULT_MS` milliseconds after a fault, and should publish
+ * Used to suggest settings: a run should continue for `AFTER_FAULT_MS` milliseconds after a fault, and should publish
  * `ITEMS_AFTER_FAULT` more items.
  */
 const AFTER_FAULT_MS = 60_000;
@@ -61,7 +62,7 @@ function missedByRuns(experiment: Experiment, window: FaultWindow): Problem | nu
   if (timedKind?.isBroadcast || fault === 'join') {
     return {
       problem,
-      fix: `use ${durationFlag((until < Infinity ? until : from) + AFTER_FAULT_MS)}`,
+      fix: msg`use ${setting({ duration: minutesText((until < Infinity ? until : from) + AFTER_FAULT_MS) })}`,
     };
   }
   return { problem, fix: startEarlyText(experiment, window) };
@@ -79,7 +80,7 @@ function missedByItems(experiment: Experiment, window: FaultWindow): Problem | n
   if (lastItem >= from) {
     return {
       problem: `the ${faultName(window)} from ${timeText(from)} to ${timeText(until)} began and ended between two consecutive items`,
-      fix: `use --item-interval ${timeText((until - from) / 2)}`,
+      fix: msg`use ${setting({ itemInterval: timeText((until - from) / 2) })}`,
     };
   }
   const problem = `publishing stopped at ${timeText(lastItem)}, before the ${faultName(window)} at ${timeText(from)}`;
@@ -87,7 +88,8 @@ function missedByItems(experiment: Experiment, window: FaultWindow): Problem | n
   if (items === 1) return { problem, fix: startEarlyText(experiment, window) };
   const needed = Math.ceil((until < Infinity ? until : from) / interval) + ITEMS_AFTER_FAULT;
   const end = needed * interval + DEFAULT_TAIL_MS;
-  return { problem, fix: `use --items ${needed}${end > duration ? ` ${durationFlag(end)}` : ''}` };
+  const longer = end > duration && { duration: minutesText(end) };
+  return { problem, fix: msg`use ${setting({ items: needed, ...longer })}` };
 }
 
 function tooRare(
@@ -106,9 +108,11 @@ function tooRare(
   }
   const strikes = exposure / meanWait;
   if (strikes >= MIN_EXPECTED_STRIKES) return null;
-  const longer = isAboutItems ? '--items or ' : timedKind?.isBroadcast ? '--duration or ' : '';
+  const longer = timedKind?.isBroadcast
+    ? msg`${setting(isAboutItems ? 'items' : 'duration')} or `
+    : '';
   return {
     problem: `the expected number of times that the ${fault} occurs is only ${Number(strikes.toPrecision(2))}, in all runs together`,
-    fix: `make the fault more frequent, or raise ${longer}--repetitions${strikes > 0 ? ` by a factor of at least ${Math.ceil(MIN_EXPECTED_STRIKES / strikes)}` : ''}`,
+    fix: msg`make the fault more frequent, or raise ${longer}${setting('repetitions')}${strikes > 0 ? ` by a factor of at least ${Math.ceil(MIN_EXPECTED_STRIKES / strikes)}` : ''}`,
   };
 }

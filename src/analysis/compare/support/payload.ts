@@ -1,4 +1,5 @@
 /** Objects to claims about a protocol whose items have no payload, such as a program that does not report sizes. */
+import { msg, setting } from '../../../base/errors/index.ts';
 import { SEGMENT_BYTES } from '../../../model/time/congestion.ts';
 import { DEFAULT_ITEM_BYTES } from '../../../model/time/settings.ts';
 import { settingAmount } from '../../answer/format.ts';
@@ -31,6 +32,6 @@ export function findMissingPayload(
   return {
     reason: 'no-payload',
     problem: `its items have no payload, although the item size is ${settingAmount(bytes, 'bytes')}`,
-    fix: `let the program report the bytes of its messages, or compare delivery times without --item-size and --upload`,
+    fix: msg`let the program report the bytes of its messages, or compare delivery times without ${setting('itemSize')} and ${setting('upload')}`,
   };
 }

@@ -1,4 +1,5 @@
 /** Provisos: caveats for a claim that the runs do support, but that readers might generalize too far. */
+import { type Message, msg, setting } from '../../../base/errors/index.ts';
 import { mean } from '../../../base/statistics/index.ts';
 import type { Claim, Experiment } from './claim.ts';
 import { uplinkRate } from './cut-short.ts';
@@ -10,14 +11,14 @@ import { faultName, faultWindows, readWorkload } from './timeline.ts';
  *
  * @param isMean whether the limit holds only for a mean over the items
  */
-export function findProvisos(experiment: Experiment, claim: Claim, isMean: boolean): string[] {
+export function findProvisos(experiment: Experiment, claim: Claim, isMean: boolean): Message[] {
   const { timedKind } = experiment;
   const { items, interval } = readWorkload(experiment);
   if (!timedKind?.isBroadcast || items === 0) return [];
   const { subject } = claim;
   if (subject === 'detection' && timedKind.views === 'partial')
     return [
-      'nodes notice crashes when they send items, so without items (--items 0), detection may take much longer',
+      msg`nodes notice crashes when they send items, so without items (${setting({ items: 0 })}), detection may take much longer`,
     ];
   if (items === 1 || (subject !== 'delivery time' && !claim.outcome.startsWith('delivered')))
     return [];
@@ -36,8 +37,7 @@ export function findProvisos(experiment: Experiment, claim: Claim, isMean: boole
 }
 
 /** The proviso for delivery times if `exceedsUplink` is true. */
-export const EXCESS_LOAD =
-  'items were published faster than the busiest uplink could send them, so delivery may be slower if you raise --items';
+export const EXCESS_LOAD = msg`items were published faster than the busiest uplink could send them, so delivery may be slower if you raise ${setting('items')}`;
 
 /**
  * Checks whether items were published faster than the busiest uplink could send them. Its queue then grew with each

@@ -4,6 +4,7 @@
  * they draw a conclusion.
  */
 
+import { msg, setting } from '../../../base/errors/index.ts';
 import { mean } from '../../../base/statistics/index.ts';
 import { percentText } from '../../answer/format.ts';
 import { poolsRuns } from '../pooled.ts';
@@ -11,7 +12,7 @@ import { explainInapplicable } from '../protocol-descriptions.ts';
 import { type Claim, type Experiment, MISS_TOLERANCE, type Objection } from './claim.ts';
 import { deliveredWord, findCutShort, missingShare } from './cut-short.ts';
 import { activeShare, findDilutedFault, findIdleTail } from './dilution.ts';
-import { findEarlyEnd, informedShare } from './early-end.ts';
+import { findEarlyEnd, informedShare, LIMIT_REACH } from './early-end.ts';
 import { findMissedFault } from './missed-fault.ts';
 import { findMissingPayload } from './payload.ts';
 
@@ -69,7 +70,7 @@ function findLateness({ timedKind, runs }: Experiment): Objection | null {
   return {
     reason: 'late',
     problem: 'hosts were too busy to keep up with real time',
-    fix: 'use fewer --nodes, or a machine with more idle cores',
+    fix: msg`use fewer ${setting('nodes')}, or a machine with more idle cores`,
   };
 }
 
@@ -113,12 +114,12 @@ function findIncomplete(experiments: readonly Experiment[], claim: Claim): Objec
   const share = completeShare(experiments, claim);
   const [name, percentage] = [isAboutCrashes ? 'detected' : 'delivered', percentText(share)];
   const verb = isAboutCrashes ? name : deliveredWord(experiments[0]);
-  const example = `--require '${name}>=${share > 0.99 ? 0.99 : 0.95}'`;
+  const example = setting({ require: `${name}>=${share > 0.99 ? 0.99 : 0.95}` });
   if (standard && share < standard.completeShare - MISS_TOLERANCE) {
     return {
       reason: 'incomplete',
       problem: `${percentage} were ${verb}, compared with ${percentText(standard.completeShare)} in other runs of the comparison`,
-      fix: `compare by --outcome ${name} instead, or specify what share is enough, as in ${example}`,
+      fix: msg`compare by ${setting({ outcome: name })} instead, or specify what share is enough, as in ${example}`,
     };
   }
   if (subject !== 'delivery time' || below === undefined || share >= 1 - MISS_TOLERANCE)
@@ -126,7 +127,7 @@ function findIncomplete(experiments: readonly Experiment[], claim: Claim): Objec
   return {
     reason: 'incomplete',
     problem: `${percentage} were ${verb}, and this mean ignores whatever was not delivered`,
-    fix: `specify what share is enough, as in ${example}`,
+    fix: msg`specify what share is enough, as in ${example}`,
   };
 }
 
@@ -141,6 +142,6 @@ function findUninformed(experiments: readonly Experiment[], claim: Claim): Objec
   return {
     reason: 'incomplete',
     problem: `only ${percentText(reached)} of all nodes end with the ${value} (reached)`,
-    fix: 'compare by --outcome reached instead, or specify how many nodes are enough by using --require with the outcome "reached"',
+    fix: msg`compare by ${setting({ outcome: 'reached' })} instead, or ${LIMIT_REACH}`,
   };
 }

@@ -1,5 +1,6 @@
 /** Formats objections as sentences. The first sentence goes into the headline of an answer. */
 
+import { type Message, msg } from '../../../base/errors/index.ts';
 import { listText } from '../../answer/format.ts';
 import type { Objection } from './claim.ts';
 
@@ -18,12 +19,12 @@ export interface Disputed {
  *
  * @param lead the start of each sentence, which says what cannot be concluded, such as "No verdict"
  */
-export function objectionSentences(lead: string, rows: readonly Disputed[]): string[] {
+export function objectionSentences(lead: string, rows: readonly Disputed[]): Message[] {
   const disputed = rows.flatMap(({ name, objection }) => (objection ? { name, ...objection } : []));
   return [...Map.groupBy(disputed, ({ reason }) => reason).values()].map((same) => {
     const [{ name, problem, fix }] = same;
     const names = listText([...new Set(same.map((row) => row.name))]);
     const isShared = same.every((row) => row.problem === problem || row.name === name);
-    return `${lead}${names && ` for ${names}`}: ${isShared ? '' : `for example, with ${name}, `}${problem}; to fix this, ${fix}.`;
+    return msg`${lead}${names && ` for ${names}`}: ${isShared ? '' : `for example, with ${name}, `}${problem}; to fix this, ${fix}.`;
   });
 }

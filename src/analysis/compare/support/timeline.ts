@@ -3,6 +3,7 @@
  * In round-based runs, they are 1-based round numbers.
  */
 
+import { type Message, msg, setting } from '../../../base/errors/index.ts';
 import { settingAmount } from '../../answer/format.ts';
 import { FAULTS, hasFault } from '../../results/faults.ts';
 import type { Experiment } from './claim.ts';
@@ -18,7 +19,7 @@ export interface Workload {
 
 /** The time span during which a fault is active. Message loss has no such span, because it applies throughout a run. */
 export interface FaultWindow {
-  /** The fault's field name in `faults`, which is also the name of its flag. */
+  /** The fault's field name in `faults`. */
   readonly fault: string;
   /** How many nodes it selects. */
   readonly nodes: number;
@@ -59,14 +60,14 @@ export function faultWindows(experiment: Experiment): FaultWindow[] {
   });
 }
 
-/** Formats milliseconds as a flag value: "57s". */
+/** Formats milliseconds as the value of a setting: "57s". */
 export function timeText(ms: number): string {
   return settingAmount(ms, 'ms');
 }
 
-/** Returns a `--duration` flag for at least this many milliseconds, rounded up to whole minutes. */
-export function durationFlag(ms: number): string {
-  return `--duration ${Math.ceil(ms / 60_000)}min`;
+/** Rounds milliseconds up to whole minutes, as the value of a setting: "2min". */
+export function minutesText(ms: number): string {
+  return `${Math.ceil(ms / 60_000)}min`;
 }
 
 /** Returns the noun that sentences use for a fault. */
@@ -78,9 +79,9 @@ export function faultName({ fault }: FaultWindow): string {
 export function startEarlyText(
   { timedKind }: Experiment,
   { fault, from, until }: FaultWindow,
-): string {
+): Message {
   const moments = (until < Infinity ? [0, until - from] : [0]).map((time) =>
     timedKind ? (time === 0 ? '0s' : timeText(time)) : time + 1,
   );
-  return `start the fault at the beginning of the run, by changing the time in --${fault} to @${moments.join('-')}`;
+  return msg`start the fault at the beginning of the run, by changing the time in ${setting(`faults.${fault}`)} to @${moments.join('-')}`;
 }

@@ -1,5 +1,6 @@
 /** Builds the sentences about a trend: which combination is best, and why some points are hard to compare. */
 
+import { type Message, msg, setting } from '../../../base/errors/index.ts';
 import { capitalized, listText } from '../../answer/format.ts';
 import { bonferroniLevel, findLeaders } from '../contrast.ts';
 import {
@@ -53,7 +54,7 @@ export function disputePoints(
   design: Design,
   statistic: Statistic,
   by: Variable | null,
-): { readonly objections: Objections; readonly sentences: string[] } {
+): { readonly objections: Objections; readonly sentences: Message[] } {
   const { compared, ofPlaces } = splitRoles(design, by);
   const points = splitBy(design.placed, ofPlaces).flatMap((place) => {
     const rivals = splitBy(place.placed, compared);
@@ -211,10 +212,10 @@ function valuesText(
 }
 
 /** Returns caption sentences on what makes the points of a trend hard to compare. */
-export function trendCaveats(design: Design, statistic: Statistic, by: Variable | null): string[] {
+export function trendCaveats(design: Design, statistic: Statistic, by: Variable | null): Message[] {
   const { variables, placed } = design;
   const samples = placed.map(({ sample }) => sample);
-  const texts: string[] = [];
+  const texts: Message[] = [];
   const lacking = splitBy(placed, variables).filter(
     (point) => estimate(samplesIn(point), statistic).value === null,
   );
@@ -229,7 +230,7 @@ export function trendCaveats(design: Design, statistic: Statistic, by: Variable 
     texts.push(`There is no complete result for ${listText(names)}: some of these runs ${why}.`);
     if (isDetection(statistic) && detectedIn(samples) < 1) {
       texts.push(
-        'With a longer --duration, more crashes may be detected. If nodes come back or keep crashing, use --outcome detected or --outcome wrong_views instead.',
+        msg`With a longer ${setting('duration')}, more crashes may be detected. If nodes come back or keep crashing, use ${setting({ outcome: 'detected' })} or ${setting({ outcome: 'wrong_views' })} instead.`,
       );
     }
   }
@@ -251,7 +252,7 @@ export function trendCaveats(design: Design, statistic: Statistic, by: Variable 
   const runsWithFalseDeaths = runs.filter(({ false_deaths }) => false_deaths).length;
   if (isDetection(statistic) && runsWithFalseDeaths > 0) {
     texts.push(
-      `${runsWithFalseDeaths} of ${runs.length} runs declared running nodes dead, so faster detection is not necessarily better: see --outcome false_deaths.`,
+      msg`${runsWithFalseDeaths} of ${runs.length} runs declared running nodes dead, so faster detection is not necessarily better: see ${setting({ outcome: 'false_deaths' })}.`,
     );
   }
   texts.push(...durationSentences([statistic], samples));

@@ -1,5 +1,6 @@
 /** Measures how a fault changes a statistic, as a ratio to the same configuration without the fault. */
 
+import type { Message } from '../../../base/errors/index.ts';
 import { sameRatioProbability } from '../../../base/statistics/index.ts';
 import { formatValue, listText, PLAIN } from '../../answer/format.ts';
 import { bonferroniLevel, findLeaders } from '../contrast.ts';
@@ -51,7 +52,7 @@ export function analyzeRobustness(
 ): {
   readonly degradations: Degradation[];
   readonly withheld: WithheldRatio[];
-  readonly sentences: string[];
+  readonly sentences: Message[];
 }[] {
   // Use `reached` instead of `residue`: without faults the residue is often 0, and the ratio would be undefined.
   const statistic = requested.name === 'residue' ? parseStatistic('reached') : requested;

@@ -356,7 +356,7 @@ test('refuses a question that the runs cannot answer, with a fix', () => {
   for (const [question, message] of [
     [
       { by: 'los' },
-      '--by "los": this is not the name of a varying setting or of a graph measure; use loss',
+      "{ by: 'los' }: this is not the name of a varying setting or of a graph measure; use loss",
     ],
     [{ by: 'fanOut' }, 'all runs have the value 1; use protocol or loss'],
     [{ by: 'loss', panels: ['loss'] }, 'this variable is already the horizontal axis'],

@@ -3,7 +3,7 @@
  * study's question.
  */
 
-import { inputError, nearest, quoted } from '../../../base/errors/index.ts';
+import { inputError, type Message, msg, nearest, setting } from '../../../base/errors/index.ts';
 import { listText } from '../../answer/format.ts';
 import { combinationKey } from '../combination.ts';
 import { distinguish, withoutContained } from '../distinguish/distinguish.ts';
@@ -27,7 +27,13 @@ import { type Estimate, estimate } from '../estimate.ts';
 import { kindOf } from '../kinds/index.ts';
 import type { Sample } from '../samples.ts';
 import { computeRatios, type Ratio, type TestName } from '../significance.ts';
-import { checkOutcome, columnName, parseStatistic, type Statistic } from '../statistic.ts';
+import {
+  checkOutcome,
+  columnName,
+  parseStatistic,
+  questionError,
+  type Statistic,
+} from '../statistic.ts';
 import type { Objection } from '../support/claim.ts';
 import { disputePoints, leadSentences, type Objections, trendCaveats } from './findings.ts';
 import { analyzeRobustness, type Degradation, type WithheldRatio } from './robustness.ts';
@@ -70,15 +76,15 @@ export interface Trend {
    * Sentences that explain why some points support no conclusion. The same sentences are at the start of `findings`;
    * this field provides them separately for figure captions. Absent if there are none.
    */
-  readonly disputes?: readonly string[];
+  readonly disputes?: readonly Message[];
   /** The conclusions, as sentences. */
-  readonly findings: readonly string[];
+  readonly findings: readonly Message[];
   /** The statistical tests that were used to identify the best combinations in `findings`. */
   readonly tests: readonly TestName[];
   /** Sentences that describe the graphs and the settings that do not vary. */
   readonly setting: readonly string[];
   /** Sentences that say what makes points hard to compare. */
-  readonly problems: readonly string[];
+  readonly problems: readonly Message[];
 }
 
 /** A panel of a trend. */
@@ -207,13 +213,15 @@ export function computeTrendLayout(samples: readonly Sample[], question: Questio
   const by =
     question.by === undefined
       ? defaultBy(found.design, question.panels)
-      : resolveVariable(found.design, question.by, '--by');
+      : resolveVariable(found.design, question.by, 'by');
   const named = question.panels
     ?.filter((name) => name !== 'none')
-    .map((name) => resolveVariable(found.design, name, '--panels'));
+    .map((name) => resolveVariable(found.design, name, 'panels'));
   if (by !== null && named?.includes(by)) {
-    throw inputError(
-      `--panels ${by.name}: this variable is already the horizontal axis; choose another variable for --panels or for --by`,
+    throw questionError(
+      'panels',
+      by.name,
+      msg`this variable is already the horizontal axis; choose another variable for ${setting('panels')} or for ${setting('by')}`,
     );
   }
   const isWanted = isExplicitQuestion(question) || by?.role === 'fault';
@@ -223,8 +231,12 @@ export function computeTrendLayout(samples: readonly Sample[], question: Questio
     named === undefined ? defaultPanels(design.placed, rest, by) : [...new Set(named)];
   const splits = splitBy(design.placed, ofPanels);
   if (splits.length > MAX_PANELS && isExplicitQuestion(question)) {
+    // The library has no option for panels, so suggest it only to those who used it.
+    const fix = named
+      ? msg`name fewer variables with ${setting('panels')}, or use ${setting({ panels: 'none' })}`
+      : 'vary fewer settings, or draw a single panel with gossip compare --panels none';
     throw inputError(
-      `the figure would have ${splits.length} panels, but at most ${MAX_PANELS} fit: name fewer variables with --panels, or use --panels none`,
+      msg`the figure would have ${splits.length} panels, but at most ${MAX_PANELS} fit: ${fix}`,
     );
   }
   return {
@@ -287,7 +299,7 @@ function designFor(samples: readonly Sample[], { by = '', panels = [], measured 
           !conditions.isNetwork && typeof measured.get(conditions.sha256) === 'number',
       )
     : having;
-  if (known.length === 0) throw inputError(`--by ${by}: no graph has a value for this measure`);
+  if (known.length === 0) throw questionError('by', by, 'no graph has a value for this measure');
   const lacking = new Set(
     samples.flatMap((sample) => (known.includes(sample) ? [] : sample.conditions.graph)),
   );
@@ -305,7 +317,7 @@ function designFor(samples: readonly Sample[], { by = '', panels = [], measured 
   };
 }
 
-function resolveVariable({ variables, shared }: Design, given: string, flag: string): Variable {
+function resolveVariable({ variables, shared }: Design, given: string, field: string): Variable {
   const name = columnName(given).replace(/^faults_/, '');
   const named = (all: readonly Variable[]) =>
     all.find((candidate) => matchesName(candidate, given)) ??
@@ -320,7 +332,7 @@ function resolveVariable({ variables, shared }: Design, given: string, flag: str
   const near = same ? null : nearest(name, names);
   const fix =
     names.length === 0 ? 'remove it, or vary a setting' : `use ${near ?? names.join(' or ')}`;
-  throw inputError(`${flag} ${quoted(given)}: ${why}; ${fix}`);
+  throw questionError(field, given, `${why}; ${fix}`);
 }
 
 /**
@@ -398,8 +410,8 @@ export function statisticFor(samples: readonly Sample[], outcome?: string): Stat
     : has('until_fixed')
       ? 'reached'
       : kindOf(samples[0]).speedOf(samples);
-  const statistic = parseStatistic(outcome ?? defaultOutcome, '--outcome', samples);
-  checkOutcome(samples, statistic, '--outcome');
+  const statistic = parseStatistic(outcome ?? defaultOutcome, 'outcome', samples);
+  checkOutcome(samples, statistic, 'outcome');
   return statistic;
 }
 

@@ -1,5 +1,5 @@
 /** Figures that plot an outcome against its cost, for a choice and for a ranking. */
-import { visibleLine } from '../../../base/errors/index.ts';
+import { render, type Spelling, visibleLine } from '../../../base/errors/index.ts';
 import { capitalized } from '../../answer/format.ts';
 import { choiceCaption } from '../../compare/answers/choice.ts';
 import type { Candidate, Choice } from '../../compare/choice/choice.ts';
@@ -25,7 +25,7 @@ import { caveatText, pointLabels, shareSentence } from './point-labels.ts';
 import { isOftenLacking } from './trend.ts';
 
 /** Returns the figure of a choice, with a self-contained caption. */
-export function choiceFigure(choice: Choice): Figure {
+export function choiceFigure(choice: Choice, spell: Spelling): Figure {
   const { cost, outcome, cases, ofCases, requirements } = choice;
   const all = cases.flatMap(({ candidates }) => candidates);
   const [x, y] = (['cost', 'outcome'] as const).map((what) =>
@@ -56,7 +56,7 @@ export function choiceFigure(choice: Choice): Figure {
     ),
     shareSentence(all.map(labeledEstimate)),
     ...logSentences({ [cost.label]: x, [outcome.label]: y }),
-    ...choiceCaption(choice),
+    ...choiceCaption(choice).map((text) => render(text, spell)),
     ...choice.setting,
   ];
   return {

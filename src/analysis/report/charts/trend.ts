@@ -1,5 +1,5 @@
 /** Draws the figure that answers a study's question, by plotting an outcome against a variable. */
-import { visibleLine } from '../../../base/errors/index.ts';
+import { render, type Spelling, visibleLine } from '../../../base/errors/index.ts';
 import { rankLines, trendCaption, trendTitle } from '../../compare/answers/trend.ts';
 import { levelText, levelValue, type Variable } from '../../compare/distinguish/variables.ts';
 import { estimateText } from '../../compare/estimate.ts';
@@ -41,7 +41,7 @@ export function isOftenLacking(statistic: Statistic): boolean {
  * Returns the figure of a trend, with a self-contained caption. Returns null if `isOftenLacking` applies to the
  * statistic and no point has a value.
  */
-export function trendFigure(trend: Trend): Figure | null {
+export function trendFigure(trend: Trend, spell: Spelling): Figure | null {
   const { statistic, by, ofPanels } = trend;
   const points = pointsIn(trend);
   const isKept = ({ value }: TrendPoint) => value !== null || !isOftenLacking(statistic);
@@ -90,8 +90,7 @@ export function trendFigure(trend: Trend): Figure | null {
       [
         ...legend.filter(Boolean),
         ...trendCaption(trend),
-        ...(trend.disputes ?? []),
-        ...trend.problems,
+        ...[...(trend.disputes ?? []), ...trend.problems].map((text) => render(text, spell)),
       ].join(' '),
     ),
     draw: (canvas) => (isLine ? drawLines : drawDots)(canvas, { ...trend, panels }, axis),

@@ -1,4 +1,4 @@
-import { formatCount } from '../../../base/errors/index.ts';
+import { formatCount, type Spelling } from '../../../base/errors/index.ts';
 import {
   type Answer,
   buildCaption,
@@ -48,7 +48,11 @@ interface Part {
  */
 export function renderContent(
   parts: readonly Part[],
-  { command, live }: { readonly command: string; readonly live?: LiveSummary },
+  {
+    command,
+    live,
+    spell,
+  }: { readonly command: string; readonly live?: LiveSummary; readonly spell: Spelling },
   document: Document,
 ): Html {
   const comparisons = parts.map(({ comparison }) => comparison);
@@ -61,13 +65,13 @@ export function renderContent(
   ];
   const sources = renderSources(samples, command);
   const late = live ? lateSentences(live) : [];
-  const answers = comparisons.map(createComparisonAnswer);
+  const answers = comparisons.map((comparison) => createComparisonAnswer(comparison, spell));
   const conclusions = comparisons.map(
     (comparison, index) =>
       html`${isMixed ? html`<h2>${capitalized(kindOfRows(comparison).label)}</h2>` : null}${conclusionsIn(answers[index])}`,
   );
   const sections = parts.map((part, index) => {
-    const { shown, details } = renderSections(part, answers[index], document);
+    const { shown, details } = renderSections(part, answers[index], document, spell);
     const kind = isMixed ? ` for ${kindOfRows(part.comparison).label}` : '';
     return html`<section>
 ${isMixed || live ? html`<h2>Figures and tables${kind}</h2>` : html`<h2 class="unseen">Figures and tables</h2>`}
@@ -88,7 +92,7 @@ ${index === parts.length - 1 ? sources : null}
 ${conclusions}${late.length === 0 ? null : html`${parts.length > 0 ? html`<h2>Late runs</h2>` : null}<div class="answer">${paragraphs(late)}</div>`}
 </header>
 <main>
-${live ? liveSection(live, parts.length === 0, document) : null}${parts.length === 0 ? html`<section>${sources}</section>` : sections}
+${live ? liveSection(live, parts.length === 0, document, spell) : null}${parts.length === 0 ? html`<section>${sources}</section>` : sections}
 </main>`;
 }
 
@@ -97,8 +101,13 @@ ${live ? liveSection(live, parts.length === 0, document) : null}${parts.length =
  *
  * @param isAlone whether the report has no comparison, in which case this section must also describe the event engine
  */
-function liveSection(live: LiveSummary, isAlone: boolean, document: Document): Html {
-  const answer = liveAnswer(live);
+function liveSection(
+  live: LiveSummary,
+  isAlone: boolean,
+  document: Document,
+  spell: Spelling,
+): Html {
+  const answer = liveAnswer(live, spell);
   const tables = answer.tables.map(shownTable);
   const [first, ...more] = liveFigures(live).map((figure) => drawnFigure(figure, document));
   return html`<section>
@@ -121,11 +130,16 @@ ${texts.length > DISPLAY_LIMITS.paragraphs ? fold('More of the answer', paragrap
 }
 
 /** Returns the figures and tables that are shown up front, and the collapsed details. */
-function renderSections({ comparison, figures }: Part, answer: Answer, document: Document) {
+function renderSections(
+  { comparison, figures }: Part,
+  answer: Answer,
+  document: Document,
+  spell: Spelling,
+) {
   const { answers, overviews } = figures;
   const problems = listNoteTexts(answer, 'warning');
   const draw = (subset: readonly Figure[]) => subset.map((figure) => drawnFigure(figure, document));
-  const rankings = listRankings(comparison, figures);
+  const rankings = listRankings(comparison, figures, spell);
   const [shown, ...folded] = rankings;
   const questions = [comparison.choice, comparison.trend].filter(Boolean).length;
   const isAnswered = questions > 0;
@@ -147,7 +161,7 @@ ${
   isAnswered
     ? fold(
         `Rankings (${parts.length})`,
-        html`${hiddenRanking(comparison, problems)}${parts}`,
+        html`${hiddenRanking(comparison, problems, spell)}${parts}`,
         'ranking',
       )
     : html`${parts.length > DISPLAY_LIMITS.tables ? fold(`${parts.length} more rankings`, html`${parts}`, 'ranking') : parts}`
@@ -181,12 +195,12 @@ ${renderHtmlTable(table)}
 }
 
 /** Returns the tables of the ranking, with as many figures as `MAX_FIGURE_ROWS` allows, to keep the file small. */
-function listRankings(comparison: Comparison, { rankings }: Figures) {
+function listRankings(comparison: Comparison, { rankings }: Figures, spell: Spelling) {
   let size = 0;
   return rankingTables(comparison).map((table, index) => {
     size += rankings[index].length * (table.rows.length + 10);
     const drawn = index === 0 || size <= MAX_FIGURE_ROWS ? rankings[index] : [];
-    const note = html`<p class="quiet">To get the figures of this table, add <code>--figures FOLDER --all-figures</code> to the command.</p>`;
+    const note = html`<p class="quiet">To get the figures of this table, add <code>${spell({ figures: 'figures', allFigures: true })}</code>.</p>`;
     return { table, drawn, note: drawn.length < rankings[index].length ? note : null };
   });
 }
@@ -195,10 +209,14 @@ function listRankings(comparison: Comparison, { rankings }: Figures) {
  * If the report's answer is not based on the ranking, returns the ranking's methods and any limitations that are not
  * already in `reported`. Otherwise returns null.
  */
-function hiddenRanking(comparison: Comparison, reported: readonly string[]): Html | null {
+function hiddenRanking(
+  comparison: Comparison,
+  reported: readonly string[],
+  spell: Spelling,
+): Html | null {
   if (comparison.isRanked) return null;
   const problems = listNoteTexts(
-    createComparisonAnswer({ ...comparison, isRanked: true }),
+    createComparisonAnswer({ ...comparison, isRanked: true }, spell),
     'warning',
   ).filter((text) => !reported.includes(text));
   return html`<p>${rankingMethods(comparison)}</p>

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { readFile, writeFile } from 'node:fs/promises';
 import { parseHTML } from 'linkedom';
+import type { Spelling } from '../../../base/errors/index.ts';
 import { resolveProgramFile } from '../../../base/runtime/index.ts';
 import { writeAtomically } from '../../../simulation/storage/index.ts';
 import { type Comparison, splitByKind } from '../../compare/index.ts';
@@ -13,6 +14,7 @@ import { type Html, html } from './html.ts';
 export interface ReportData extends FigureData {
   /** The command line that reproduces the report. */
   readonly command: string;
+  readonly spell: Spelling;
 }
 
 /** Returns a comparison as one self-contained HTML document. `comparison` is null if all runs were late. */
@@ -21,7 +23,8 @@ export async function reportText(
   reported: ReportData,
 ): Promise<string> {
   const { document } = parseHTML('<html></html>');
-  const content = renderContent(partsWithFigures(comparison, reported), reported, document);
+  const parts = partsWithFigures(comparison, reported, reported.spell);
+  const content = renderContent(parts, reported, document);
   return renderDocument(formatReportTitle(...splitByKind(comparison)), content);
 }
 

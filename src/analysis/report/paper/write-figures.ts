@@ -1,6 +1,7 @@
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { parseHTML } from 'linkedom';
+import type { Spelling } from '../../../base/errors/index.ts';
 import { resolveProgramFile } from '../../../base/runtime/index.ts';
 import { directoryError, writeAtomically } from '../../../simulation/storage/index.ts';
 import { latexCaption } from '../../answer/latex.ts';
@@ -27,13 +28,14 @@ const WIDE = '2-columns';
 export async function writeFigures(
   comparison: Comparison | null,
   figureData: FigureData,
+  spell: Spelling,
   directory: string,
   isAll = false,
 ): Promise<string[]> {
   await mkdir(directory, { recursive: true }).catch((error) => {
     throw directoryError(error, 'write', directory);
   });
-  const figures = partsWithFigures(comparison, figureData).flatMap(
+  const figures = partsWithFigures(comparison, figureData, spell).flatMap(
     ({ figures: { answers, overviews, rankings, main } }) =>
       isAll ? [...answers, ...overviews, ...rankings.flat()] : main,
   );

@@ -3,7 +3,7 @@ import type { Writable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { createGunzip, createGzip } from 'node:zlib';
 import { extract, pack } from 'tar-stream';
-import { GossipError, inputError } from '../../../base/errors/index.ts';
+import { GossipError, inputError, msg, setting } from '../../../base/errors/index.ts';
 import { keySegments } from '../../../simulation/storage/index.ts';
 
 /** An object in an archive. */
@@ -114,7 +114,7 @@ function limitSize(budget: { all: number; beyondObjects: number }, file: string,
       budget.beyondObjects -= piece.length;
       if (budget.all < 0) {
         throw inputError(
-          `${file} unpacks to more than ${maxBytes / 1e9} GB; if you expect this size, raise the limit with --max-size`,
+          msg`${file} unpacks to more than ${maxBytes / 1e9} GB; if you expect this size, raise the limit with ${setting('maxSize')}`,
         );
       }
       if (budget.beyondObjects < 0) {

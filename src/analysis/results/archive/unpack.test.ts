@@ -304,7 +304,7 @@ test('stops unpacking a file at the size limit', async () => {
   const large = { [`${top}/a/run-1/own_node_value_history.json`]: 'x'.repeat(3e6) };
   const bomb = await archive(...Object.entries({ ...objects, ...large }));
   const error = await unpackSimulation(bomb, storage, 2e6).catch((error) => error);
-  assert.match(error.message, /unpacks to more than 0\.002 GB.*--max-size/);
+  assert.match(error.message, /unpacks to more than 0\.002 GB.*"maxSize"/);
   // Also for bytes after the end of the archive.
   const tail = newFile();
   const tar = gunzipSync(await readAll(await packed(objects, top)));

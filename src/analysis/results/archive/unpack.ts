@@ -1,4 +1,4 @@
-import { GossipError, inputError } from '../../../base/errors/index.ts';
+import { GossipError, inputError, type Message, msg, setting } from '../../../base/errors/index.ts';
 import type { Manifest } from '../../../simulation/manifests/index.ts';
 import { type Storage, timingsCsvKey } from '../../../simulation/storage/index.ts';
 import { type ArchivedObject, readArchive } from './archive.ts';
@@ -138,8 +138,8 @@ async function isStored(
   return key === timingsCsvKey(folder) || isEqual(await storage.get(key), pieces);
 }
 
-function describeConflict(storage: Storage, key: string): string {
-  return `${storage.describe()}/${key} exists and differs from the archive; nothing was overwritten. Choose another location with --results`;
+function describeConflict(storage: Storage, key: string): Message {
+  return msg`${storage.describe()}/${key} exists and differs from the archive; nothing was overwritten. Choose another location with ${setting('results')}`;
 }
 
 function isEqual(existing: Uint8Array | null, pieces: readonly Uint8Array[]): boolean {

@@ -3,7 +3,7 @@ import { extname } from 'node:path';
 import { type Command, InvalidArgumentError } from 'commander';
 import { type Comparison, splitByKind } from '../../../analysis/compare/index.ts';
 import type { LiveSummary } from '../../../analysis/live/index.ts';
-import { inputError, shellWord } from '../../../base/errors/index.ts';
+import { inputError, msg, type Spelling, setting, shellWord } from '../../../base/errors/index.ts';
 import type { CompletedSimulation } from '../../../simulation/index.ts';
 import {
   checkParentFolder,
@@ -57,7 +57,7 @@ export interface OutputFileFlags {
 export function checkOutputFiles({ report, figures, allFigures, table }: OutputFileFlags): void {
   if (allFigures && figures === undefined)
     throw inputError(
-      '--all-figures needs a folder: add --figures FOLDER, or set the field "figures" in the study file',
+      msg`${setting('allFigures')} needs a folder: add ${setting({ figures: 'figures' })}`,
     );
   if (report !== undefined) checkParentFolder(report);
   if (table !== undefined) checkParentFolder(table);
@@ -74,6 +74,7 @@ export async function writeOutputFiles(
   comparison: Comparison | null,
   { report, figures, allFigures = false, table }: OutputFileFlags,
   storages: readonly Storage[],
+  spell: Spelling,
   more: readonly string[] = [],
   live?: LiveSummary,
 ): Promise<void> {
@@ -82,7 +83,7 @@ export async function writeOutputFiles(
       extname(table)
     ]!;
     await writeAtomically(table, (path) =>
-      writeFile(path, formatComparison(comparison, format, live)),
+      writeFile(path, formatComparison(comparison, format, spell, live)),
     );
     console.error(`Table: ${table}`);
   }
@@ -99,14 +100,13 @@ export async function writeOutputFiles(
   const figureData = { ...read, live };
   if (report !== undefined) {
     const command = ['gossip', ...process.argv.slice(2), ...more].map(shellWord).join(' ');
-    await writeReport(comparison, { ...figureData, command }, report);
+    await writeReport(comparison, { ...figureData, command, spell }, report);
     console.error(`Report: ${report}`);
   }
   if (figures !== undefined) {
-    const files = await writeFigures(comparison, figureData, figures, allFigures);
-    console.error(
-      `Figures: ${files.length} files in ${figures}${allFigures ? '' : ' (--all-figures writes all figures, in two widths)'}`,
-    );
+    const files = await writeFigures(comparison, figureData, spell, figures, allFigures);
+    const hint = ` (${spell({ allFigures: true })} writes all figures, in two widths)`;
+    console.error(`Figures: ${files.length} files in ${figures}${allFigures ? '' : hint}`);
   }
 }
 

@@ -10,6 +10,7 @@ import {
 import { formatResultJson } from '../../../analysis/compare/json.ts';
 import { isLive } from '../../../analysis/compare/late-runs.ts';
 import { type LiveSummary, liveAnswer, liveCells } from '../../../analysis/live/index.ts';
+import type { Spelling } from '../../../base/errors/index.ts';
 import { liveJson, noticeLate } from '../run/live-answer.ts';
 import { renderAnswers } from '../terminal/answer.ts';
 import { forReader } from '../terminal/print.ts';
@@ -29,17 +30,18 @@ export type ComparisonFormat = (typeof COMPARISON_FORMATS)[number];
 export function formatComparison(
   comparison: Comparison | null,
   format: ComparisonFormat,
+  spell: Spelling,
   live?: LiveSummary,
   explain = false,
   further: readonly Answer[] = [],
 ): string {
   if (format === 'json')
-    return `${formatResultJson({ ...(comparison && withAnswers(comparison)), ...(live && liveJson(live)) })}\n`;
+    return `${formatResultJson({ ...(comparison && withAnswers(comparison, spell)), ...(live && liveJson(live)) }, spell)}\n`;
   if (format === 'csv') return formatComparisonCsv(comparison, live && [liveCells(live)]);
   const isRedundant = comparison !== null && live !== undefined && isOneLiveRow(comparison);
   const answers = [
-    ...(isRedundant ? [] : createComparisonAnswers(comparison)),
-    ...(live ? [liveAnswer(live)] : []),
+    ...(isRedundant ? [] : createComparisonAnswers(comparison, spell)),
+    ...(live ? [liveAnswer(live, spell)] : []),
     ...further,
   ];
   if (format === 'table')
@@ -48,11 +50,11 @@ export function formatComparison(
 }
 
 /** Adds an `answer` field to a comparison and to its nested comparison of timed runs. */
-function withAnswers({ inTime, ...comparison }: Comparison): object {
+function withAnswers({ inTime, ...comparison }: Comparison, spell: Spelling): object {
   return {
     ...comparison,
-    answer: createComparisonAnswer(comparison),
-    ...(inTime && { inTime: withAnswers(inTime) }),
+    answer: createComparisonAnswer(comparison, spell),
+    ...(inTime && { inTime: withAnswers(inTime, spell) }),
   };
 }
 
@@ -71,10 +73,11 @@ function isOneLiveRow({ graphs, inTime, trend, choice, excluded }: Comparison): 
 export function printComparison(
   comparison: Comparison | null,
   { format, explain = false }: { readonly format: ComparisonFormat; readonly explain?: boolean },
+  spell: Spelling,
   live?: LiveSummary,
   further?: readonly Answer[],
 ): void {
-  const text = formatComparison(comparison, format, live, explain, further);
+  const text = formatComparison(comparison, format, spell, live, explain, further);
   if (format === 'table') console.log(text.slice(0, -1));
   else process.stdout.write(forReader(text));
   if (live && format !== 'table') noticeLate(live);

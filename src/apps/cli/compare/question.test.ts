@@ -76,7 +76,7 @@ test('a question that cannot be answered is refused before any run', () =>
       for (const flag of ['--by=loss', '--panels=protcol', '--outcome=speed']) {
         const { code, stderr } = await gossip(...command, flag, '--results', results);
         assert.is(code, 2);
-        assert.match(stderr, `${flag.replace('=', ' "')}": `);
+        assert.match(stderr, `${flag.replace('=', ' ')}: `);
       }
     }
     assert.equal(filesBelow(results), {});
@@ -89,11 +89,11 @@ test('reports all problems of the question in a study, each with its line', () =
     assert.is(code, 2);
     assert.match(
       stderr,
-      /line 6.*"traffic": these runs do not have this outcome, which needs "interest"/,
+      /line 6.*traffic": these runs do not have this outcome, which needs "interest"/,
     );
     assert.match(
       stderr,
-      /line 7.*"lost": this is not the name of a varying setting or of a graph measure/,
+      /line 7.*lost": this is not the name of a varying setting or of a graph measure/,
     );
     assert.match(stderr, /line 8.*write a list as \[rounds<20, reached>0.9\]/);
   });

@@ -9,13 +9,13 @@ import {
   hasFaultsFor,
   parseCriteria,
   parseStatistic,
+  questionError,
   type Sample,
 } from '../../../analysis/compare/index.ts';
 import {
   computeStoredMeasure,
   findMeasureByName,
 } from '../../../analysis/report/stored-measures.ts';
-import { inputError, quoted } from '../../../base/errors/index.ts';
 import type { SimulationPlan } from '../../../simulation/plan/index.ts';
 import { listRunOutcomes } from '../../../simulation/record/create-record.ts';
 import { OUTCOME, type OutcomeName } from '../../../simulation/record/outcomes.ts';
@@ -79,7 +79,7 @@ export function checkQuestion(
   plans: readonly SimulationPlan[] = [],
 ): void {
   parseCriteria(flags, plans);
-  if (outcome !== undefined) parseStatistic(outcome, '--outcome', plans);
+  if (outcome !== undefined) parseStatistic(outcome, 'outcome', plans);
 }
 
 /**
@@ -91,20 +91,20 @@ export function checkAnswerable(plans: readonly SimulationPlan[], flags: Questio
   checkQuestion(flags, plans);
   const available = new Set(plans.flatMap(listRunOutcomes).map(({ name }) => name));
   const hasRounds = available.has('num_rounds');
-  for (const [flag, text] of [
-    ['--outcome', outcome],
-    ['--minimize', minimize],
-    ...require.map((requirement) => ['--require', requirement]),
+  for (const [field, text] of [
+    ['outcome', outcome],
+    ['minimize', minimize],
+    ...require.map((requirement) => ['require', requirement]),
   ]) {
     const statistic =
-      text === undefined ? null : parseStatistic(text.replace(/[<>].*/, ''), flag, plans);
+      text === undefined ? null : parseStatistic(text.replace(/[<>].*/, ''), field, plans);
     if (statistic === null) continue;
     const name = statistic.outcome as OutcomeName;
     // Outcomes that are not in the `OUTCOME` table are derived from the outcomes of round-based runs.
     const isImplied = hasRounds && (!Object.hasOwn(OUTCOME, name) || OUTCOME[name].implied);
     const isAvailable = available.has(name) || isImplied || statistic.outcome === 'converged';
     if (!isAvailable || !hasFaultsFor(statistic, () => plans.flatMap(buildPlannedSamples)))
-      throw inputError(`${flag} ${quoted(text!)}: ${explainMissingOutcome(statistic, plans)}`);
+      throw questionError(field!, text!, explainMissingOutcome(statistic, plans));
   }
   if ((by ?? panels) === undefined) return;
   // If round-based and timed plans are mixed, it is enough that one of the two kinds can answer the question.

@@ -8,7 +8,7 @@ import {
   rebuildSimulation,
   type StoredSimulation,
 } from '../../../analysis/results/index.ts';
-import { GossipError, inputError } from '../../../base/errors/index.ts';
+import { GossipError, inputError, msg, withPlace } from '../../../base/errors/index.ts';
 import { createKnowledgeLookup } from '../../../model/strategies/index.ts';
 import { endsCutOff, rejectNewerRules } from '../../../simulation/manifests/index.ts';
 import type { SimulationPlan } from '../../../simulation/plan/index.ts';
@@ -116,7 +116,7 @@ async function liveRuns(
       ({ plan } = await rebuildSimulation(storage, folder, manifest, options));
   } catch (error) {
     if (!(error instanceof GossipError && error.code === 'input')) throw error;
-    notice(`no prediction: ${error.message}`);
+    notice(msg`no prediction: ${withPlace(error)}`);
   }
   return withPredictions(storage, { folder, manifest, plan, rows }, options);
 }

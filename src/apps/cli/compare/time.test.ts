@@ -129,7 +129,7 @@ test('rounds and time get separate answers, and a kind that cannot answer says w
         'these runs are timed, but this outcome exists only in round-based runs',
       ],
       [[timed, '--outcome', 'p99'], 'there is no such outcome; use p99_ms'],
-      [[timed, '--outcome', 'mean_error'], 'which needs "aggregate: mean"'],
+      [[timed, '--outcome', 'mean_error'], 'which needs --aggregate mean'],
       [[timed, '--require', 'p99_ms<=2kB'], 'optionally with a unit, such as 0.5s'],
       [[timed, '--baseline', 'flood'], 'choose one of push-pull, default'],
       [[KARATE, '--results', timed, '--outcome', 'p99_ms'], 'run them with --latency'],

@@ -6,10 +6,11 @@ import { isLive, withoutLate } from '../../../analysis/compare/late-runs.ts';
 import { buildCompletedSamples } from '../../../analysis/compare/samples.ts';
 import { summaryRows } from '../../../analysis/compare/summary-rows.ts';
 import { timedRows } from '../../../analysis/compare/timed-rows.ts';
-import { inputError } from '../../../base/errors/index.ts';
+import { inputError, msg, setting } from '../../../base/errors/index.ts';
 import { MEASURES, type MeasureName } from '../../../graph/measures/index.ts';
 import { type CompletedSimulation, formatExportCsv } from '../../../simulation/index.ts';
 import type { SimulationPlan } from '../../../simulation/plan/index.ts';
+import { spellFlag } from '../../../simulation/requests/to-flags.ts';
 import type { Storage } from '../../../simulation/storage/index.ts';
 import { measureNames } from '../flags/measure-names.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
@@ -77,7 +78,7 @@ function rejectDifferingComponents(plans: readonly SimulationPlan[]): void {
     if (new Set(same.map(({ connection, words }) => connection && words.join())).size === 1)
       continue;
     throw inputError(
-      `--with-measures: the Simulations use different connected components of the graph ${name}, or differ in the setting "connect", so the graph has no single set of measures; run the Simulations without this flag, then get the measures with gossip results --format table --with-measures`,
+      msg`--with-measures: the Simulations use different connected components of the graph ${name}, or differ in ${setting('connect')}, so the graph has no single set of measures; run the Simulations without this flag, then get the measures with gossip results --format table --with-measures`,
     );
   }
 }
@@ -126,7 +127,8 @@ export async function printAnswer(
     }));
     const all = [...rows, ...(timed.length > 0 ? timedRows(timed, baseline) : [])];
     const described = all.map((row) => ({ ...row, ...valuesOn(row.graph) }));
-    console.log(formatResultJson({ simulations: names, baseline, rows: described, ...live?.json }));
+    const result = { simulations: names, baseline, rows: described, ...live?.json };
+    console.log(formatResultJson(result, spellFlag));
     return;
   }
   // Live runs get their own tables, which show everything except speed-ups. Include live runs in the table of timed
@@ -135,9 +137,15 @@ export async function printAnswer(
     (sample) => (isBaselineNamed || !isLive(sample)) && withoutLate(sample).length > 0,
   );
   const answers = [
-    ...(rows.length > 0 ? [roundsAnswer(rows)] : []),
+    ...(rows.length > 0 ? [roundsAnswer(rows, spellFlag)] : []),
     ...(shown.length > 0
-      ? [timedAnswer(timedRows(shown, isBaselineNamed ? baseline : undefined), isBaselineNamed)]
+      ? [
+          timedAnswer(
+            timedRows(shown, isBaselineNamed ? baseline : undefined),
+            isBaselineNamed,
+            spellFlag,
+          ),
+        ]
       : []),
     ...(live?.answers ?? []),
     ...(measures.length > 0 ? [measuresAnswer(measured)] : []),

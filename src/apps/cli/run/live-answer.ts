@@ -1,4 +1,5 @@
 /** The output of `gossip run` and `gossip compare` for live runs. */
+
 import { writeFile } from 'node:fs/promises';
 import { buildCompletedSamples } from '../../../analysis/compare/index.ts';
 import {
@@ -11,6 +12,7 @@ import {
   withPredictions,
 } from '../../../analysis/live/index.ts';
 import type { CompletedSimulation } from '../../../simulation/index.ts';
+import { spellFlag } from '../../../simulation/requests/to-flags.ts';
 import { type Storage, writeAtomically } from '../../../simulation/storage/index.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
 import { notice } from '../terminal/print.ts';
@@ -36,7 +38,10 @@ export async function predictLive(
   const summary = liveSummary(samples);
   await writeLatency(saveLatency, samples);
   if (format !== 'table') noticeLate(summary);
-  return { json: liveJson(summary), answers: samples.length > 0 ? [liveAnswer(summary)] : [] };
+  return {
+    json: liveJson(summary),
+    answers: samples.length > 0 ? [liveAnswer(summary, spellFlag)] : [],
+  };
 }
 
 /** Returns the `live` field of the JSON output, or false if there are no live runs. */

@@ -2,7 +2,6 @@ import {
   type Answer,
   type Cell,
   type ColumnSpec,
-  createAnswer,
   createTable,
 } from '../../../analysis/answer/answer.ts';
 import { EMPTY_CELL, textCell } from '../../../analysis/answer/format.ts';
@@ -88,7 +87,7 @@ export function measuresAnswer({ measures, findings }: MeasuredGraphs): Answer {
       }),
     ),
   ];
-  return createAnswer([], [createTable('', columns, [...findings.keys()])], []);
+  return { headline: [], tables: [createTable('', columns, [...findings.keys()])], notes: [] };
 }
 
 /**

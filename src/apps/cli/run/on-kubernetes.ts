@@ -62,6 +62,7 @@ export async function runOnKubernetes(
   requested: readonly PlannedSimulation[],
   flags: RunFlags & KubernetesFlags,
   print: typeof printAnswer = printAnswer,
+  spell = spellFlag,
 ): Promise<number> {
   const deployment = deploymentFlags(flags);
   for (const simulation of requested) resolveDeployment(simulation, flags);
@@ -79,7 +80,7 @@ export async function runOnKubernetes(
   // Log in first, because the progress bar would overwrite any login prompts.
   await connection.withAccess(async () => {});
   const progress = await createProgress(countRuns(requested.map(({ plan }) => plan)));
-  const notice = (text: Message) => progress.say(`gossip: ${render(text, spellFlag)}`);
+  const notice = (text: Message) => progress.say(`gossip: ${render(text, spell)}`);
   for (const warning of distinctMessages(requested.flatMap(({ plan }) => plan.warnings)))
     notice(warning);
   const time = liveTimeText(requested.map(({ plan }) => plan));

@@ -1,5 +1,12 @@
 import { join } from 'node:path';
-import { inputError, type Message, shellWord, withoutRepeats } from '../../../base/errors/index.ts';
+import {
+  inputError,
+  type Message,
+  render,
+  type Spelling,
+  shellWord,
+  withoutRepeats,
+} from '../../../base/errors/index.ts';
 import type { ProcessSettings } from '../../../cluster/index.ts';
 import { onProcesses, validatePlansForProcesses } from '../../../cluster/processes/on-processes.ts';
 import { rejectTooLarge } from '../../../simulation/estimate/threads.ts';
@@ -13,6 +20,7 @@ import {
 } from '../../../simulation/manifests/index.ts';
 import { gexfBytes } from '../../../simulation/pictures/limits.ts';
 import type { SimulationPlan } from '../../../simulation/plan/index.ts';
+import { spellFlag } from '../../../simulation/requests/to-flags.ts';
 import { manifestKey, openStorageToWrite } from '../../../simulation/storage/index.ts';
 import { DEFAULT_RESULTS } from '../flags/flags.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
@@ -42,6 +50,8 @@ export interface RunPlannedRequest {
   readonly timestamp?: string;
   /** A sentence that tells the user how to continue after an interruption. The default suggests --seed or --resume. */
   readonly resumeHint?: string;
+  /** How notices name settings. Default: as flags. */
+  readonly spell?: Spelling;
 }
 
 /**
@@ -80,7 +90,7 @@ export async function runFromFlags(
 
 /** Runs planned simulations, prints the results, and returns the exit code. */
 export async function runPlanned(
-  { asked, manifests, resolveProcesses, print, ...options }: RunPlannedRequest,
+  { asked, manifests, resolveProcesses, print, spell = spellFlag, ...options }: RunPlannedRequest,
   flags: RunFlags,
 ): Promise<number> {
   const isRepeated = manifests.length > 0;
@@ -103,7 +113,7 @@ export async function runPlanned(
 
   async function runAll({ signal, step, move, end, ...runs }: WatchedRuns): Promise<void> {
     let skipped = 0;
-    const notice = withoutRepeats(runs.notice);
+    const notice = withoutRepeats((text) => runs.notice(render(text, spell)));
     for (const { warnings } of plans) warnings.forEach(notice);
     warnOfSize(plans, flags, notice);
     const processes = resolveProcesses(plans, notice);

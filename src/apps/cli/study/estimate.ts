@@ -1,4 +1,9 @@
-import { formatCount } from '../../../base/errors/index.ts';
+import {
+  distinctMessages,
+  formatCount,
+  render,
+  type Spelling,
+} from '../../../base/errors/index.ts';
 import {
   bytesText,
   countText,
@@ -16,6 +21,7 @@ const BAD_INPUT = 2;
 export async function estimateStudy(
   { study, simulations }: PlannedStudy,
   flags: StudyFlags,
+  spell: Spelling,
 ): Promise<number> {
   const { until, history } = study.spec;
   const { limits } = await resolveCapacity(flags);
@@ -24,7 +30,8 @@ export async function estimateStudy(
   for await (const { plan, needs } of estimateEach(planned, { ...flags, history }, limits)) {
     all.push({ name: plan.name, needs });
   }
-  const problems = [...new Set(all.flatMap(({ needs }) => needs.problems))];
+  const found = distinctMessages(all.flatMap(({ needs }) => needs.problems));
+  const problems = found.map((problem) => render(problem, spell));
   const runs = sumBy(all, ({ runs }) => runs);
   const bytes = sumBy(all, ({ results }) => results.bytes);
   // Count the startup time only once, because all simulations run in the same invocation.

@@ -1,5 +1,6 @@
 import { dirname } from 'node:path';
 import { buildCompletedSamples, type Comparison } from '../../../analysis/compare/index.ts';
+import { type Message, render, type Spelling } from '../../../base/errors/index.ts';
 import { validatePlansForProcesses } from '../../../cluster/processes/on-processes.ts';
 import type { MeasureName } from '../../../graph/measures/index.ts';
 import { rejectTooLarge } from '../../../simulation/estimate/threads.ts';
@@ -57,7 +58,11 @@ export interface StudyFlags extends WhereFlags, QuestionFlags, OutputFileFlags {
 }
 
 /** Executes the missing runs of a study, prints its results, and returns the exit code. */
-export async function runStudy(planned: PlannedStudy, flags: StudyFlags): Promise<number> {
+export async function runStudy(
+  planned: PlannedStudy,
+  flags: StudyFlags,
+  spell: Spelling,
+): Promise<number> {
   const { study } = planned;
   const { until, history, baseline } = study.spec;
   const { outcome, by, panels, details, require, minimize } = study.spec;
@@ -84,7 +89,7 @@ export async function runStudy(planned: PlannedStudy, flags: StudyFlags): Promis
       'this study was started by an earlier version of Gossip, so it continues with the simulation rules and defaults of that version. To get results for the current version, either let the study finish and then run the command again, or choose another location with --results',
     );
   }
-  const manifest = await openStudyManifest(earlier ?? planned, storage, flags);
+  const manifest = await openStudyManifest(earlier ?? planned, storage, flags, spell);
   const { repetitions, measures } = manifest;
   const requested = (earlier ?? planned).simulations.map(({ simulation, plan, ...rest }) => ({
     ...rest,
@@ -94,21 +99,21 @@ export async function runStudy(planned: PlannedStudy, flags: StudyFlags): Promis
   const print: RunPlannedRequest['print'] = async (simulations, { baseline }) => {
     const comparison = await printStudy(
       simulations,
-      { baseline, measures, storage },
+      { baseline, measures, storage, spell },
       settingsWithFlags,
     );
-    await writeOutputFiles(comparison, settingsWithFlags, [storage]);
+    await writeOutputFiles(comparison, settingsWithFlags, [storage], spell);
     if (until === undefined) return;
     notice(describeAccuracy(until, repetitions, comparison));
   };
   const settings = { ...flags, format: 'table', history, baseline } as const;
   if (flags.on === 'kubernetes') {
     const { runOnKubernetes } = await import('../run/on-kubernetes.ts');
-    return runOnKubernetes(requested, settings, print);
+    return runOnKubernetes(requested, settings, print, spell);
   }
   return runPlanned(
     {
-      ...sharedRequestFields(flags),
+      ...sharedRequestFields(flags, spell),
       asked: requested,
       manifests: [],
       print,
@@ -122,7 +127,11 @@ export async function runStudy(planned: PlannedStudy, flags: StudyFlags): Promis
  * Repeats a study from its manifest file. The results are byte-identical to the original results. Returns the exit
  * code.
  */
-export async function repeatStudy(file: string, flags: StudyFlags): Promise<number> {
+export async function repeatStudy(
+  file: string,
+  flags: StudyFlags,
+  spell: Spelling,
+): Promise<number> {
   checkOutputFiles(flags);
   const { manifest, simulations } = await loadStudyRepetition(file, flags);
   const plans = simulations.map(({ plan }) => plan);
@@ -132,13 +141,16 @@ export async function repeatStudy(file: string, flags: StudyFlags): Promise<numb
   const storage = await openResultsStorage(flags);
   await writeStudyManifest(storage, manifest);
   const request: RunPlannedRequest = {
-    ...sharedRequestFields(flags),
+    ...sharedRequestFields(flags, spell),
     asked: simulations.map(({ plan }) => ({ plan, drawn: false })),
     manifests: simulations.map((repetition) => repetition.manifest),
     print: async (completed, { baseline }) =>
-      writeOutputFiles(await printStudy(completed, { baseline, measures, storage }, flags), flags, [
-        storage,
-      ]),
+      writeOutputFiles(
+        await printStudy(completed, { baseline, measures, storage, spell }, flags),
+        flags,
+        [storage],
+        spell,
+      ),
   };
   const baseline = manifest.baseline ?? undefined;
   return runPlanned(request, { ...flags, format: 'table', baseline });
@@ -177,13 +189,14 @@ async function openStudyManifest(
   { study, simulations }: PlannedStudy,
   storage: Storage,
   flags: StudyFlags,
+  spell: Spelling,
 ): Promise<StudyManifest> {
   const { until, baseline, measures } = study.spec;
   const plans = simulations.map(({ plan }) => plan);
   const id = studyId(study, simulations);
   const begun = await readStudyManifest(storage, studyKey({ study: study.name, id }));
   if (begun !== null) return begun;
-  const options = { jobs: flags.jobs, notice };
+  const options = { jobs: flags.jobs, notice: (text: Message) => notice(render(text, spell)) };
   const exact = { exact: flags.exact === true, sample: flags.sample ?? null };
   const manifest: StudyManifest = {
     format: 1,
@@ -214,8 +227,10 @@ function openResultsStorage({ results = DEFAULT_RESULTS }: StudyFlags): Promise<
 
 function sharedRequestFields(
   flags: StudyFlags,
-): Pick<RunPlannedRequest, 'resolveProcesses' | 'resumeHint'> {
+  spell: Spelling,
+): Pick<RunPlannedRequest, 'resolveProcesses' | 'resumeHint' | 'spell'> {
   return {
+    spell,
     resolveProcesses: (plans, notice) => resolveProcessSettings(plans, flags, notice),
     resumeHint: 'To continue, run the same command again.',
   };
@@ -227,12 +242,13 @@ interface StudyOutputSettings {
   /** The measures to print for each graph. */
   readonly measures: readonly MeasureName[];
   readonly storage: Storage;
+  readonly spell: Spelling;
 }
 
 /** Prints and returns the comparison of a study's simulations. */
 async function printStudy(
   simulations: readonly CompletedSimulation[],
-  { baseline, measures, storage }: StudyOutputSettings,
+  { baseline, measures, storage, spell }: StudyOutputSettings,
   flags: StudyFlags,
 ): Promise<Comparison> {
   const { format, jobs } = flags;
@@ -243,7 +259,7 @@ async function printStudy(
   const further = isMeasured
     ? [measuresAnswer(await measureGraphs(plans, measures, { jobs, notice }))]
     : [];
-  printComparison(comparison, flags, undefined, further);
+  printComparison(comparison, flags, spell, undefined, further);
   if (measures.length > 0 && !isMeasured)
     notice('the measures of graphs are printed only with --format table');
   return comparison;

@@ -10,6 +10,7 @@ import {
 import { numberCell, textCell } from '../../../analysis/answer/format.ts';
 import { compare, createComparisonAnswers } from '../../../analysis/compare/index.ts';
 import { sampleOf } from '../../../analysis/compare/sample.fixture.ts';
+import { spellFlag } from '../../../simulation/requests/to-flags.ts';
 import { renderAnswers } from './answer.ts';
 
 const times = (id, priority) => ({
@@ -31,6 +32,7 @@ const ANSWER = createAnswer(
   findings('lead', 'First.', 'Second.', 'Third.'),
   [createTable('', [name, times('a', 1), times('b', 4), times('c', 2), times('d', 1)], [100, 200])],
   [...warnings('late', 'A warning.'), ...explanations('method', 'A method.')],
+  spellFlag,
 );
 
 const widest = (text) => Math.max(...text.split('\n').map(({ length }) => length));
@@ -66,7 +68,7 @@ test('a ranking fits the usual widths of terminals', () => {
       [9, 12, 10, 14, 11].map((rounds) => rounds + at),
     ),
   );
-  const answers = createComparisonAnswers(compare(samples));
+  const answers = createComparisonAnswers(compare(samples), spellFlag);
   for (const width of [80, 100, 120]) {
     const text = renderAnswers(answers, { width });
     assert.ok(widest(text) <= width, text);

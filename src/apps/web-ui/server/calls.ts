@@ -1,7 +1,8 @@
 import { Code, ConnectError, type Interceptor } from '@connectrpc/connect';
-import { GossipError } from '../../../base/errors/index.ts';
+import { GossipError, spellError } from '../../../base/errors/index.ts';
 import { type Log, throttleLog } from '../../../cluster/http/index.ts';
 import type { Metric } from '../../../cluster/telemetry/metrics.ts';
+import { spellLabel } from '../web/labels.ts';
 
 /** Statistics of calls since the server started. */
 interface CallStats {
@@ -83,7 +84,7 @@ export function createCalls(log: Log): CallCounter {
 function callerError(error: unknown, signal: AbortSignal): ConnectError {
   if (error instanceof ConnectError) return error;
   if (error instanceof GossipError && error.code === 'input') {
-    return new ConnectError(error.message, Code.InvalidArgument);
+    return new ConnectError(spellError(error, spellLabel).message, Code.InvalidArgument);
   }
   if (signal.aborted) return ConnectError.from(signal.reason, Code.Canceled);
   return new ConnectError('internal error: see the log of this server', Code.Internal);

@@ -165,6 +165,14 @@ const FIELD_TEXTS = new Map(
     'until.rounds': ['Rounds of agreement'],
     'until.coverage': ['Share of nodes to reach'],
     'until.fixed': ['Fixed number of rounds'],
+    // The controls of the compare view.
+    outcome: ['Outcome'],
+    by: ['Against'],
+    panels: ['Panels'],
+    details: ['Rank under each set of conditions'],
+    require: ['Find the cheapest setting with'],
+    minimize: ['Cost'],
+    baseline: ['Baseline'],
   }),
 );
 

@@ -16,6 +16,7 @@ import type {
 import { quantile } from '../../../../base/statistics/index.ts';
 import type { Knowledge } from '../../../../model/strategies/index.ts';
 import type { PartialRunRow } from '../../../../simulation/storage/index.ts';
+import { spellLabel } from '../../web/labels.ts';
 import { describeFaults } from './fault-texts.ts';
 import { checkGraphExists, type FindSimulation } from './find.ts';
 import { fieldsMessage, summaryMessage, wellFormed } from './messages.ts';
@@ -157,7 +158,7 @@ export function compareSimulations(loader: CandidateLoader) {
     // Let other tasks run first, because the comparison blocks the event loop for a while.
     await setImmediate();
     const samples = loaded.map(({ sample }) => sample);
-    const { comparison: _, ...response } = comparisonMessage(samples, request.baseline);
+    const { comparison: _, ...response } = comparisonMessage(samples, request.baseline, spellLabel);
     return {
       ...response,
       contestants: loaded.map((candidate, index) => ({

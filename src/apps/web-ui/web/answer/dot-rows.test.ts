@@ -3,10 +3,11 @@ import * as assert from 'uvu/assert';
 import { createComparisonAnswers } from '../../../../analysis/compare/answers/comparison.ts';
 import { compare } from '../../../../analysis/compare/comparison.ts';
 import { timed } from '../../../../analysis/compare/sample.fixture.ts';
+import { spellFlag } from '../../../../simulation/requests/to-flags.ts';
 import { listDotRows } from './dot-rows.ts';
 
 const tablesOf = (samples, question = {}) =>
-  createComparisonAnswers(compare(samples, question))[0].tables;
+  createComparisonAnswers(compare(samples, question), spellFlag)[0].tables;
 
 test('a ranking has a dot for each row, and says which row delivered less', () => {
   const samples = [timed('hasty', { time: 100, delivered: 0.6 }), timed('slow', { time: 400 })];

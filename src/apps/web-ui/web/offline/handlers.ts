@@ -7,7 +7,7 @@ import {
   trendMessage,
 } from '../../../../analysis/compare/message.ts';
 import { columnName } from '../../../../analysis/compare/statistic.ts';
-import { GossipError } from '../../../../base/errors/index.ts';
+import { GossipError, spellError } from '../../../../base/errors/index.ts';
 import {
   ComparedSchema,
   type Contestant,
@@ -26,6 +26,7 @@ import { type Graph, graphFromEdges } from '../../../../graph/index.ts';
 import { recordedOutcomes } from '../../../../simulation/record/outcomes.ts';
 import { createReplay, type OpenedRun, openReplay, runHandlers } from '../../replay/index.ts';
 import { recordRun } from '../../replay/time/record.ts';
+import { spellLabel } from '../labels.ts';
 import type { Exported } from './exported.ts';
 import { deserializeSetup } from './replay-setup.ts';
 
@@ -206,7 +207,11 @@ function comparisonHandlers(exported: Exported): Partial<ServiceImpl<typeof Simu
         );
       }
       const indices = requested.map(findCandidateIndex);
-      const { comparison: _, ...response } = comparisonMessage(indices.map(sampleAt), baseline);
+      const { comparison: _, ...response } = comparisonMessage(
+        indices.map(sampleAt),
+        baseline,
+        spellLabel,
+      );
       return {
         ...response,
         contestants: indices.map((index, place) => {
@@ -222,13 +227,13 @@ function comparisonHandlers(exported: Exported): Partial<ServiceImpl<typeof Simu
       const named = baseline && sampleAt(findCandidateIndex(baseline));
       const chosen = samples.find((sample) => sample === named);
       const measured = collectMeasureValues(exported, samples, question?.by ?? '');
-      const response = respond(() => answerMessage(samples, request, chosen, measured));
+      const response = respond(() => answerMessage(samples, request, spellLabel, chosen, measured));
       return { ...response, executions: indices.map((index) => candidates[index]) };
     },
     getTrend({ contestants, question }) {
       const samples = [...new Set(contestants.flatMap(selectCandidateIndices))].map(sampleAt);
       const measured = collectMeasureValues(exported, samples, question?.by ?? '');
-      return respond(() => trendMessage(samples, question, measured));
+      return respond(() => trendMessage(samples, question, spellLabel, measured));
     },
   };
 }
@@ -249,7 +254,7 @@ function respond<Response>(compare: () => Response & { comparison: unknown }) {
 
 function throwInvalid(error: unknown): never {
   throw error instanceof GossipError
-    ? new ConnectError(error.message, Code.InvalidArgument)
+    ? new ConnectError(spellError(error, spellLabel).message, Code.InvalidArgument)
     : error;
 }
 

@@ -114,7 +114,7 @@ test('an answer about timed runs is that of gossip compare, and so is its report
     );
     assert.match(
       await refused(client.getAnswer({ contestants, require: ['p99'] }), Code.InvalidArgument),
-      /^require/,
+      /^"Find the cheapest setting with: p99": /,
     );
   }));
 
@@ -152,9 +152,13 @@ test('refuses what the runs cannot answer, and names the field', async () => {
     [
       { contestants, question: { outcome: 'ronds' } },
       Code.InvalidArgument,
-      /^outcome .*use rounds$/,
+      /^"Outcome: ronds": .*use rounds$/,
     ],
-    [{ contestants, question: { by: 'loss' } }, Code.InvalidArgument, /^by .*all runs have/],
+    [
+      { contestants, question: { by: 'loss' } },
+      Code.InvalidArgument,
+      /^"Against: loss": .*all runs have/,
+    ],
   ];
   for (const [request, code, words] of refusals)
     assert.match(await refused(client.getTrend(request), code), words);

@@ -17,6 +17,7 @@ import type {
   Question,
 } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import type { GraphMeasures, MeasureName } from '../../../../../graph/measures/index.ts';
+import { spellLabel } from '../../../web/labels.ts';
 import { type CandidateLoader, executionMessage, type LoadedCandidate } from '../compare.ts';
 import { seedOf, toMeasureInput } from '../get-graph.ts';
 import type { GraphAnalyzer } from '../graph-analyzer.ts';
@@ -79,6 +80,7 @@ export async function computeAnswer(
   return answerMessage(
     samples,
     request,
+    spellLabel,
     chosen?.sample,
     await measureAll(loaded, question, measure),
   );
@@ -91,7 +93,7 @@ export async function computeTrend(
   measure: MeasureCandidate,
 ) {
   const samples = loaded.map(({ sample }) => sample);
-  return trendMessage(samples, question, await measureAll(loaded, question, measure));
+  return trendMessage(samples, question, spellLabel, await measureAll(loaded, question, measure));
 }
 
 /** Implements SimulationService.getAnswer. It needs only the rows of the runs, which are cached, and no curves. */
@@ -121,7 +123,7 @@ export function getTrend(loader: CandidateLoader, measure: MeasureCandidate) {
 /** Draws in the main thread, because a new thread would spend more time loading the chart code than drawing. */
 async function drawFigures(comparison: Comparison): Promise<PageFigure[]> {
   const { pageFigures } = await import('../../../../../analysis/report/figures.ts');
-  return pageFigures(comparison, { spreads: [], measures: [] }).map(figureMessage);
+  return pageFigures(comparison, { spreads: [], measures: [] }, spellLabel).map(figureMessage);
 }
 
 /** Converts a figure to its protobuf message. */

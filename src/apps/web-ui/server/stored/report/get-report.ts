@@ -15,6 +15,7 @@ import type {
 import { workInThread } from '../../../../../base/runtime/threads.ts';
 import type { Storage } from '../../../../../simulation/storage/index.ts';
 import { yielding } from '../../../replay/index.ts';
+import { spellLabel } from '../../../web/labels.ts';
 import type { CandidateLoader, LoadedCandidate } from '../compare.ts';
 import { tooLarge } from '../rpc-errors.ts';
 import { computeAnswer, computeTrend, figureMessage, type MeasureCandidate } from './get-answer.ts';
@@ -65,6 +66,7 @@ export function getReport(
         : comparisonMessage(
             loaded.map(({ sample }) => sample),
             baseline,
+            spellLabel,
           );
     const work: ReportWork = {
       comparison,

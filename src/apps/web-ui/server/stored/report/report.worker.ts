@@ -5,6 +5,7 @@ import {
   reportText,
 } from '../../../../../analysis/report/index.ts';
 import { answerWork } from '../../../../../base/runtime/threads.ts';
+import { spellLabel } from '../../../web/labels.ts';
 import type { ReportWork, ReportWorkResult } from './get-report.ts';
 
 await answerWork(async (): Promise<ReportWorkResult> => {
@@ -16,7 +17,7 @@ await answerWork(async (): Promise<ReportWorkResult> => {
     return spread === null ? [] : [{ ...whose, ...spread }];
   });
   return {
-    html: await reportText(comparison, { spreads, measures, command }),
-    figures: pageFigures(comparison, { spreads, measures }),
+    html: await reportText(comparison, { spreads, measures, command, spell: spellLabel }),
+    figures: pageFigures(comparison, { spreads, measures }, spellLabel),
   };
 });

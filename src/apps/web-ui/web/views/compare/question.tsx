@@ -2,6 +2,7 @@ import type {
   GetAnswerResponse,
   QuestionChoice,
 } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { labelOf } from '../../labels.ts';
 import { MAIN_MEASURES } from '../../measures/words.ts';
 import { type Option, Select } from '../../select.tsx';
 import { defaultSummary, toOutcomeOptions } from './outcome-options.ts';
@@ -49,7 +50,7 @@ export function QuestionChoices({
   return (
     <div class="row question">
       <Select
-        label="Outcome"
+        label={labelOf('outcome')}
         value={outcome}
         options={toOutcomeOptions(outcomes)}
         onChange={(name) => choose(name, named ?? defaultSummary(name))}
@@ -64,7 +65,7 @@ export function QuestionChoices({
       )}
       {variables.length > 0 && (
         <Select
-          label="Against"
+          label={labelOf('by')}
           value={by}
           options={[...nothing, ...toOptions(variables), ...measures]}
           // Reset `panels` when the axis changes. The variable that currently splits the chart into panels may be the
@@ -74,7 +75,7 @@ export function QuestionChoices({
       )}
       {told.figures.length > 0 && by !== '' && others.length > 0 && (
         <Select
-          label="Panels"
+          label={labelOf('panels')}
           value={asked.panels.join()}
           options={[['', 'automatic'], ['none', 'none'], ...others]}
           onChange={(panels) => onChange({ panels })}
@@ -86,7 +87,7 @@ export function QuestionChoices({
           checked={details || told.executions.length <= detailsUpTo}
           onChange={({ currentTarget }) => onChange({ details: currentTarget.checked ? '1' : '0' })}
         />
-        Rank under each set of conditions
+        {labelOf('details')}
       </label>
     </div>
   );

@@ -1,5 +1,6 @@
 import { useState } from 'preact/hooks';
 import type { QuestionChoice } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { labelOf } from '../../labels.ts';
 import { Select } from '../../select.tsx';
 import { isMeanOverItems, toOutcomeOptions } from './outcome-options.ts';
 import type { AnswerRequest } from './request.ts';
@@ -36,7 +37,7 @@ export function Requirements({
   return (
     <form class="row question requirements" onSubmit={add}>
       <Select
-        label="Find the cheapest setting with"
+        label={labelOf('require')}
         value={outcome.name}
         options={toOutcomeOptions(outcomes)}
         onChange={setChosen}
@@ -72,7 +73,7 @@ export function Requirements({
       ))}
       {require.length > 0 && (
         <Select
-          label="Cost"
+          label={labelOf('minimize')}
           value={minimize}
           options={[
             ['', 'traffic'],
