@@ -74,7 +74,7 @@ slow(test)('writes a report, figures and tables if the file or flags ask for the
     await study(folder, `${STUDY}figures: all\nallFigures: true\n`);
     assert.ok(readdirSync(join(folder, 'all')).some((name) => name.endsWith('1-column.pdf')));
     const alone = await study(folder, STUDY, '--all-figures');
-    assert.match(alone.stderr, '--all-figures needs a folder: add --figures figures');
+    assert.match(alone.stderr, '--all-figures needs a folder: add "figures: figures"');
     const wrong = await study(folder, `${STUDY}table: club.pdf\n`);
     assert.match(wrong.stderr, /line 5: table: it must end in \.tex, \.md or \.csv/);
     const whole = join(folder, 'whole.html');
