@@ -1,8 +1,10 @@
 // node e2e/graphs/xml-files.ts [COUNT [SEED]]: reads COUNT (2,000) graphs in the XML of several programs, most of them
 // randomly changed by xml-files.py. Each must give the same graph as in networkx, or be rejected, or give a message
 // about ignored parts. Unchanged files must give the graph. Exits with 1 if one does not.
+
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { messageKey } from '../../src/base/errors/index.ts';
 import { readGraphFile } from '../../src/graph/formats/graph-file.ts';
 import type { GraphSource } from '../../src/graph/index.ts';
 import { python } from '../../testing/python.ts';
@@ -57,7 +59,7 @@ async function judge(file: File): Promise<{ verdict: string; reason: string }> {
   const ours = textOf(source);
   const theirs = file.refused ?? textOfLists(file.nodes ?? [], file.edges ?? []);
   if (ours === theirs) return { verdict: 'same', reason: '' };
-  const named = !untouched && source.warnings.some((warning) => !usual.test(warning));
+  const named = !untouched && source.warnings.some((warning) => !usual.test(messageKey(warning)));
   return { verdict: named ? 'named' : 'WRONG', reason: `${ours}, networkx: ${theirs}` };
 }
 

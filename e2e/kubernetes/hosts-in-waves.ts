@@ -32,7 +32,7 @@ await check(
       const { status } = await ended('refused', ENDS);
       await remove('refused');
       const said = status?.conditions?.find(({ type }) => type === 'Accepted');
-      if (said?.reason !== 'DoesNotFit' || !/: set nodesPerHost: \d+$/.test(said.message))
+      if (said?.reason !== 'DoesNotFit' || !/: set "nodesPerHost: \d+"$/.test(said.message))
         return [`it is ${status?.state}: ${JSON.stringify(said)}`];
       console.log(`      ${said.message}`);
       return [];

@@ -4,8 +4,19 @@ import { dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { cruise, type ICruiseResult, type IModule } from 'dependency-cruiser';
 import { transformSync } from 'esbuild';
+import { parseSync, Visitor } from 'vite';
 import { TIMED_PROTOCOLS } from '../../src/model/protocols/timed-protocols.ts';
-import { CORRECTIONS, IN_BROWSERS, PROTOCOL_NEUTRAL, RULES, TESTS } from './rules.ts';
+import {
+  ALLOWED_FLAGS,
+  COMMAND_LINES,
+  CORRECTIONS,
+  FLAG_SPELLINGS,
+  IN_BROWSERS,
+  INTERFACE_NEUTRAL,
+  PROTOCOL_NEUTRAL,
+  RULES,
+  TESTS,
+} from './rules.ts';
 
 /** Maximum number of files in a folder, without tests. Larger folders need subfolders. */
 const MAX_FILES = 25;
@@ -51,6 +62,7 @@ export async function checkModules(folder: string): Promise<Checked> {
       ),
       ...nodeModulesInBrowsers(modules),
       ...namedProtocols(folder, files),
+      ...namedFlags(folder, files),
       ...crowded(files),
     ],
   };
@@ -88,6 +100,29 @@ function namedProtocols(folder: string, files: readonly string[]): string[] {
       const { code } = transformSync(text, { loader: 'ts', minifyWhitespace: true });
       const [name] = names.exec(code) ?? [];
       return name === undefined ? [] : `no knowledge of a built-in protocol: ${file} names ${name}`;
+    });
+}
+
+/** Finds flags in the strings of code below `apps`, and imports of the functions that spell settings as flags. */
+function namedFlags(folder: string, files: readonly string[]): string[] {
+  return files
+    .filter((file) => INTERFACE_NEUTRAL.test(file) && isCode(file) && !TESTS.test(file))
+    .filter((file) => !COMMAND_LINES.includes(file))
+    .flatMap((file) => {
+      const found = new Set<string>();
+      const search = (text: string) => {
+        const flags = text.replace(ALLOWED_FLAGS, '').match(/(?<![\w-])--[a-z…][\w-]*/g) ?? [];
+        for (const flag of flags) found.add(`names ${flag}`);
+      };
+      new Visitor({
+        Literal: ({ value }) => typeof value === 'string' && search(value),
+        TemplateLiteral: ({ quasis }) => search(quasis.map(({ value }) => value.cooked).join('…')),
+        ImportSpecifier({ imported }) {
+          if ('name' in imported && FLAG_SPELLINGS.includes(imported.name))
+            found.add(`imports ${imported.name}`);
+        },
+      }).visit(parseSync(file, readFileSync(join(folder, file), 'utf8')).program);
+      return Array.from(found, (what) => `no flags below apps, use setting(): ${file} ${what}`);
     });
 }
 

@@ -21,6 +21,10 @@ const PROJECT: Files = {
   'src/engine/host.fixture.ts': "import '../graph/graph.ts';",
   'src/engine/host.test.ts': "import 'node:fs';\nimport './host.fixture.ts';",
   'src/simulation/index.ts': '',
+  'src/simulation/requests/to-flags.ts': "export const spellFlag = (name) => '--no-' + name;",
+  'src/simulation/hints.ts':
+    "// See --exact.\nexport const hints = (n) => [--n, 'a -- b', 'run gossip measure --exact', '--expose-gc'];",
+  'src/apps/cli/run.ts': "export const flag = '--start';",
   'bench/bench.ts': "import '../src/engine/index.ts';",
 };
 
@@ -82,6 +86,21 @@ const BREACHES: readonly (readonly [rule: string, files: Files, message: string]
     'src/cluster/named.ts names swim',
   ],
   [
+    'no flags below apps, use setting()',
+    { 'src/graph/hint.ts': "export const hint = 'add --max-rounds to gossip run';" },
+    'src/graph/hint.ts names --max-rounds',
+  ],
+  [
+    'no flags below apps, use setting()',
+    { 'src/graph/built.ts': `export const hint = (name) => \`add --\${name}\`;` },
+    'src/graph/built.ts names --…',
+  ],
+  [
+    'no flags below apps, use setting()',
+    { 'src/analysis/note.ts': "import { spellFlag } from '../simulation/requests/to-flags.ts';" },
+    'src/analysis/note.ts imports spellFlag',
+  ],
+  [
     'only tests import test files',
     { 'src/engine/tried.ts': "import './host.fixture.ts';" },
     'src/engine/tried.ts → src/engine/host.fixture.ts',
@@ -115,7 +134,7 @@ async function inProject<T>(files: Files, find: (folder: string) => Promise<T> |
 }
 
 test('a project that follows all rules has no problems, and every file is checked', async () => {
-  assert.equal(await inProject(PROJECT, checkModules), { seen: 9, problems: [] });
+  assert.equal(await inProject(PROJECT, checkModules), { seen: 12, problems: [] });
 });
 
 test('reports the import or folder that breaks each rule', async () => {

@@ -17,6 +17,25 @@ export const PROTOCOL_NEUTRAL = /^src\/(simulation|analysis|cluster)\//;
 /** It records which results of built-in protocols were corrected. */
 export const CORRECTIONS = 'src/simulation/plan/rules.ts';
 
+/** Files whose messages must refer to settings as data, because any interface may show them. */
+export const INTERFACE_NEUTRAL = /^src\/(?!apps\/)/;
+/** Those among them that build or read the command lines of processes and pods. */
+export const COMMAND_LINES = [
+  'src/cluster/kubernetes/operator/objects/hosts-job.ts',
+  'src/cluster/kubernetes/operator/objects/pod.ts',
+  'src/cluster/kubernetes/operator/objects/runner-job.ts',
+  'src/cluster/kubernetes/operator/objects/secret.ts',
+  'src/cluster/kubernetes/submit/fetch.ts',
+  'src/cluster/kubernetes/submit/kubectl.ts',
+  'src/cluster/processes/processes.ts',
+  'src/simulation/requests/to-flags.ts',
+];
+/** The flags that any text may have: those after the start of a complete command, and Node's own. */
+export const ALLOWED_FLAGS =
+  /\b(gossip|kubectl|deno|cargo) [a-z].*|--(max-old-space-size|expose-gc|experimental-wasm-jspi)/gs;
+/** The functions that spell settings as flags. `toFlags` is not among them, because it builds a complete command. */
+export const FLAG_SPELLINGS = ['spellFlag', 'toFlag'];
+
 const layers = (names: readonly string[]): string => `^src/(${names.join('|')})/`;
 const production = { path: '^src/', pathNot: TESTS.source };
 

@@ -23,4 +23,4 @@ export {
 export { NODE_ORDERS, orderNodes, pickNodes } from './order-nodes.ts';
 export { firstAbove } from './search.ts';
 export type { GraphSource, Origin } from './source.ts';
-export { useAttributes } from './source.ts';
+export { spellSource, useAttributes } from './source.ts';

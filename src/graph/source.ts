@@ -1,4 +1,4 @@
-import type { Message } from '../base/errors/index.ts';
+import { type Message, render, type Spelling } from '../base/errors/index.ts';
 import type { LatencyUnit } from './formats/latency-names.ts';
 import type { Reading } from './formats/reading.ts';
 import { type Graph, labelOf } from './graph.ts';
@@ -43,7 +43,7 @@ export type NumericAttributes = ReadonlyMap<string, Float64Array | string>;
 export const RESOURCE_FORMAT = 'Graph resource';
 
 /** A graph with its metadata, read from a Graph resource or from a file in another format. */
-export interface GraphSource {
+export interface GraphSource<Text extends Message = Message> {
   /**
    * metadata.name, or the file's name without extension. It must be a DNS-1123 subdomain, because it is used as a
    * folder name and as a Kubernetes name.
@@ -102,13 +102,13 @@ export interface GraphSource {
   /** The user's options for reading the file; absent if everything was inferred from its content. */
   readonly reading?: Reading;
   /** A summary of how the file was read: the format and its columns, and phrases such as "dropped 2 self-loops". */
-  readonly read?: { readonly format: string; readonly details: readonly string[] };
+  readonly read?: { readonly format: string; readonly details: readonly Text[] };
   /** The titles and comments above an edge list with numeric attributes, which may explain those attributes. */
   readonly title?: string;
   /** The units of the edge attributes that the file writes as durations, such as "30 ms". */
   readonly cellUnits?: ReadonlyMap<string, CellUnit>;
   /** Warnings that the graph may differ from what the user intended, one sentence each. */
-  readonly warnings: readonly Message[];
+  readonly warnings: readonly Text[];
 }
 
 /** Describes how the durations in an edge attribute were converted to numbers. */
@@ -117,6 +117,17 @@ export interface CellUnit {
   readonly unit: LatencyUnit;
   /** Whether some edges have a value without a unit for this attribute. */
   readonly hasPlainNumbers: boolean;
+}
+
+/** Returns a source whose notes and warnings are plain text, with the reading options spelled for one interface. */
+export function spellSource(source: GraphSource, spell: Spelling): GraphSource<string> {
+  const { read, warnings, ...rest } = source;
+  const toText = (message: Message) => render(message, spell);
+  return {
+    ...rest,
+    ...(read && { read: { ...read, details: read.details.map(toText) } }),
+    warnings: warnings.map(toText),
+  };
 }
 
 /** Returns the number of edges, including the implicit edges of a complete graph. */

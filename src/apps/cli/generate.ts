@@ -2,7 +2,7 @@ import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import type { Command } from 'commander';
-import { formatCount, GossipError, inputError } from '../../base/errors/index.ts';
+import { formatCount, GossipError, inputError, spellError } from '../../base/errors/index.ts';
 import { contentHash } from '../../graph/content-hash.ts';
 import { isGraphFile } from '../../graph/formats/index.ts';
 import {
@@ -17,6 +17,7 @@ import type { GraphSource } from '../../graph/index.ts';
 import { WRITERS } from '../../graph/writers.ts';
 import { drawSeed, summarizeReadGraphs } from '../../simulation/plan/index.ts';
 import { isYaml, readResources } from '../../simulation/requests/index.ts';
+import { spellFlag } from '../../simulation/requests/to-flags.ts';
 import { createChoiceOption, integerFlag } from './flags/flags.ts';
 import { MEASURES_FLAG } from './flags/measure-names.ts';
 import {
@@ -126,7 +127,7 @@ function familyCommand(name: string, family: Family): Command {
     )
     .action(async (flags: GenerateFlags & GivenParameters) => {
       const { seed = drawSeed() % 2 ** 52, connect, near } = flags;
-      validateGraphName('--name', flags.name);
+      validateGraphName(flags.name);
       const given = await promptForMissing(parameters, flags, terminalStreams());
       const { requests, near: chosenBy } = await createGraphRequests(name, parameters, given, {
         count: flags.count,
@@ -260,6 +261,9 @@ function checkOrigin({ origin, graph }: GraphSource): { isSame: boolean; said: s
     return { isSame, said: description };
   } catch (error) {
     if (!(error instanceof GossipError)) throw error;
-    return { isSame: false, said: `cannot be generated again: ${error.words}` };
+    return {
+      isSame: false,
+      said: `cannot be generated again: ${spellError(error, spellFlag).words}`,
+    };
   }
 }

@@ -18,7 +18,7 @@ const HOSTILE: Readonly<Record<string, [make: () => string, says: string, flags?
   'a strategy in its original folder': [() => honest, `then add --strategies ${folder}`],
   'a strategy in another folder': [
     replaced('first.js', 'none/first.js'),
-    'add --strategies <its folder>',
+    'name its folder in --strategies',
   ],
   'a strategy with another hash': [
     replaced(/"sha256": "\w+"/, `"sha256": "${'0'.repeat(64)}"`),

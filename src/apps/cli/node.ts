@@ -17,6 +17,7 @@ import {
 import { integerFlag } from './flags/flags.ts';
 import { guardToken, loadCredentials, type TlsFlags, tlsOptions } from './flags/tls-flags.ts';
 import { DocumentedCommand } from './help/command.ts';
+import { spellInPod } from './runner/spelling.ts';
 import { exitCodeOf, onSignals } from './terminal/interruption.ts';
 
 const HOST_PORT = 50051;
@@ -154,6 +155,8 @@ async function host(flags: NodeFlags) {
     version: VERSION.gossip,
     allowOrigins: allowOrigin,
     log: jsonLog,
+    // Kubernetes sets this variable in the pods of a Simulation.
+    spell: process.env.JOB_COMPLETION_INDEX === undefined ? spellFlag : spellInPod,
   });
   if (withParent) {
     // The parent can wait for this line to learn that the host is ready. This process exits when its parent does.

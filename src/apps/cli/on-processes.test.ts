@@ -163,7 +163,7 @@ test('rejects contradicting flags and simulations that processes cannot run, bef
         ],
         [
           [KARATE, ...on, ...SYNCHRONOUS_MEAN, '--algorithm', 'default,default_memory'],
-          /karate-default-memory: .* cannot run default_memory with the schedule "synchronous" .*--on memory/,
+          /karate-default-memory: .* cannot run default_memory with --schedule synchronous .*--on memory/,
         ],
       ];
       const before = childrenOf(process.pid);

@@ -112,7 +112,7 @@ test('counts pods on Kubernetes, and reports what does not fit', async () => {
   assert.is(tooMany.code, 2);
   assert.match(
     tooMany.stdout,
-    /^Does not fit: it needs 35 pods, but the limit is 20 pods: set nodesPerHost: 2 or more\.$/m,
+    /^Does not fit: it needs 35 pods, but the limit is 20 pods: set --nodes-per-host 2 or more\.$/m,
   );
   assert.is((await gossip(...ON_KUBERNETES, '--most-pods', '20', '--nodes-per-host', '2')).code, 0);
   assert.is((await gossip(...ON_KUBERNETES, '--memory', '100Mi')).code, 2);

@@ -81,7 +81,7 @@ async function plan(
   const all: {
     readonly name: string;
     readonly on: ExecutionTarget['on'];
-    readonly needs: Needs;
+    readonly needs: Needs<string>;
   }[] = [];
   const texts: string[] = [];
   const planned = await resolvePlanned(paths, flags);

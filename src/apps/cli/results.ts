@@ -9,6 +9,7 @@ import {
 } from '../../analysis/results/archive/index.ts';
 import { formatCount, inputError, shellWord } from '../../base/errors/index.ts';
 import { listCustomCode, type Manifest } from '../../simulation/manifests/index.ts';
+import { toFlag } from '../../simulation/requests/to-flags.ts';
 import { codeKey, manifestKey, openStorageToWrite } from '../../simulation/storage/index.ts';
 import { createChoiceOption, DEFAULT_RESULTS, listFlag, numberFlag } from './flags/flags.ts';
 import { MEASURES_FLAG } from './flags/measure-names.ts';
@@ -42,17 +43,17 @@ function printCodeAdvice(place: string, manifest: Manifest): void {
   const flags = codes.flatMap((code) =>
     code === program
       ? ['--on', 'processes', '--programs', codeKey(place, code)]
-      : [code.flag, dirname(codeKey(place, code))],
+      : [toFlag(code.option), dirname(codeKey(place, code))],
   );
   const run = ['gossip', 'run', '--from', manifestKey(place), ...flags].map(shellWord).join(' ');
   // An import never makes a file executable.
   const command = program ? `chmod +x ${shellWord(codeKey(place, program))} && ${run}` : run;
   for (const code of codes) {
-    const { kind, sha256, flag } = code;
+    const { kind, sha256, option } = code;
     const file = codeKey(place, code);
     const how = existsSync(file)
       ? `review ${file}${code.imports ? ' and its imports' : ''}, then run it with\n  ${command}`
-      : `to run it, review the code, then set ${code === program ? '--programs to its file' : `${flag} to the folder that contains the code`}`;
+      : `to run it, review the code, then set ${code === program ? '--programs to its file' : `${toFlag(option)} to the folder that contains the code`}`;
     notice(`the simulation has a custom ${kind}, which was not run (SHA-256 ${sha256}): ${how}`);
   }
 }

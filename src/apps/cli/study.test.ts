@@ -326,7 +326,10 @@ test('reports errors of a study with line, field and fix', () =>
         '[{generate: {family: ring, newEdges: 2}}]',
         /graphs\[0\]\.generate: ring has no parameter newEdges/,
       ],
-      ['[{generate: {family: ring, nodeCount: x}}]', /graphs\[0\]\.generate: nodeCount x: it must/],
+      [
+        '[{generate: {family: ring, nodeCount: x}}]',
+        /graphs\[0\]\.generate: "nodeCount" x: it must/,
+      ],
       [
         '[{generate: {family: ring, nodeCount: 9, name: a b}}]',
         /graphs\[0\]\.generate: name "a b" /,

@@ -8,11 +8,19 @@ import {
   repeatRuns,
   type StoredRun,
 } from '../../analysis/results/index.ts';
-import { formatCount, inputError, visibleLine, withoutRepeats } from '../../base/errors/index.ts';
+import {
+  errorText,
+  formatCount,
+  inputError,
+  render,
+  visibleLine,
+  withoutRepeats,
+} from '../../base/errors/index.ts';
 import { deriveKey, seedWords, sequence } from '../../base/random/index.ts';
 import { pickReading, type Reading } from '../../graph/formats/index.ts';
 import type { GraphSource } from '../../graph/index.ts';
 import { summarizeReadGraphs } from '../../simulation/plan/index.ts';
+import { spellFlag } from '../../simulation/requests/to-flags.ts';
 import {
   type CodeFlags,
   PROGRAMS_FLAG,
@@ -115,7 +123,7 @@ async function verify(
     else
       console.log(
         difference instanceof Error
-          ? visibleLine(difference.message)
+          ? visibleLine(render(errorText(difference), spellFlag))
           : formatDifference(difference, verb),
       );
   }

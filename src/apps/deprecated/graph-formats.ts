@@ -1,14 +1,17 @@
 /** The deprecated module `gossip/graph/formats`, kept for programs that were written against earlier releases. */
 
+import { spellOption } from '../../base/errors/index.ts';
 import {
   graphFromObject as joinObject,
   type Locate,
   type MemoryBudget,
   parseGraphResource as parseResource,
+  type Reading,
   type UnlistedGraph,
   unlistedGraph,
 } from '../../graph/formats/index.ts';
-import type { GraphSource } from '../../graph/index.ts';
+import { parseNodeLink as parseJson } from '../../graph/formats/node-link.ts';
+import { type GraphSource, spellSource } from '../../graph/index.ts';
 
 export {
   /** @deprecated Internal to gossip; there is no replacement. */
@@ -42,10 +45,6 @@ export {
   /** @deprecated Use `readGraph` from `gossip`. */
   unlistedGraph,
 } from '../../graph/formats/index.ts';
-export {
-  /** @deprecated Use `readGraph` from `gossip`. */
-  parseNodeLink,
-} from '../../graph/formats/node-link.ts';
 export {
   /** @deprecated Use `readGraph` from `gossip`. */
   readChunks,
@@ -87,7 +86,7 @@ export function parseGraphResource(
   file: string,
   locate: Locate,
   room?: MemoryBudget,
-): GraphSource {
+): GraphSource<string> {
   return withDetailsAsWarnings(parseResource(value, file, locate, room));
 }
 
@@ -96,15 +95,30 @@ export function parseGraphResource(
  *
  * @deprecated Use `readGraph` from `gossip`.
  */
-export function graphFromObject(resource: UnlistedGraph, read: GraphSource): GraphSource {
+export function graphFromObject(resource: UnlistedGraph, read: GraphSource): GraphSource<string> {
   return withDetailsAsWarnings(joinObject(resource, read));
+}
+
+/**
+ * Reads a graph from JSON. Returns null for a Kubernetes resource.
+ *
+ * @deprecated Use `readGraph` from `gossip`.
+ */
+export function parseNodeLink(
+  file: string,
+  text: string,
+  reading?: Reading,
+): GraphSource<string> | null {
+  const source = parseJson(file, text, reading);
+  return source && spellSource(source, spellOption);
 }
 
 /**
  * Moves the notes on how a graph was read (`read.details`) into its `warnings`. Older programs do not know the `read`
  * field, and expect notes such as dropped edges in `warnings`.
  */
-function withDetailsAsWarnings({ read, ...source }: GraphSource): GraphSource {
+function withDetailsAsWarnings(given: GraphSource): GraphSource<string> {
+  const { read, ...source } = spellSource(given, spellOption);
   const details = (read?.details ?? []).map(
     (detail) => `${source.file}: graph ${source.name}: ${detail}.`,
   );

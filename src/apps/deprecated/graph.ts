@@ -64,10 +64,12 @@ export {
 } from '../../graph/search.ts';
 export type {
   /** @deprecated Use `GraphSource` from `gossip`. */
-  GraphSource,
-  /** @deprecated Use `GraphSource` from `gossip`. */
   Origin,
 } from '../../graph/source.ts';
+export type {
+  /** @deprecated Use `GraphSource` from `gossip`. */
+  GraphSource,
+} from '../library/read-graph.ts';
 // These exports are already marked as deprecated in graph-formats.ts.
 export {
   type GraphObject,

@@ -1,7 +1,8 @@
 import { buffer } from 'node:stream/consumers';
+import { spellOption } from '../../base/errors/index.ts';
 import { readGraphChunks } from '../../graph/formats/graph-chunks.ts';
 import { readChunks, readChunksFromBytes } from '../../graph/formats/read-chunks.ts';
-import type { GraphSource } from '../../graph/index.ts';
+import { type GraphSource, spellSource } from '../../graph/index.ts';
 
 /** The file name to pass to `readChunksFromBytes`. It lacks .gz, because the bytes are already uncompressed. */
 const UNPACKED = '';
@@ -14,6 +15,13 @@ const UNPACKED = '';
  * @deprecated Use `readGraph` from `gossip` on the file's content.
  */
 export async function readGraphFile(
+  path: string,
+  chunks?: AsyncGenerator<Uint8Array>,
+): Promise<GraphSource<string>> {
+  return spellSource(await readLeniently(path, chunks), spellOption);
+}
+
+async function readLeniently(
   path: string,
   chunks?: AsyncGenerator<Uint8Array>,
 ): Promise<GraphSource> {

@@ -2,7 +2,6 @@
 export type { Answer, Cell, Column, Note, Table } from '../../analysis/answer/answer.ts';
 export { GossipError } from '../../base/errors/index.ts';
 export type { Reading } from '../../graph/formats/reading.ts';
-export type { GraphSource } from '../../graph/index.ts';
 export { onMembership } from '../../model/protocols/on-membership.ts';
 export type {
   Belief,
@@ -13,7 +12,7 @@ export type {
 export type { Strategy } from '../../model/strategies/strategy.ts';
 export { type CompareOptions, type ComparisonResult, compare } from './compare.ts';
 export type { SimulateOptions, Sweep, TimedOptions } from './options.ts';
-export type { GraphologyGraph } from './read-graph.ts';
+export type { GraphologyGraph, GraphSource } from './read-graph.ts';
 export { type GraphInput, readGraph } from './read-graph.ts';
 export { simulate } from './simulate.ts';
 export type {

@@ -1,4 +1,10 @@
-import { inputError } from '../../base/errors/index.ts';
+import {
+  GossipError,
+  inputError,
+  type Spelling,
+  spellError,
+  spellOption,
+} from '../../base/errors/index.ts';
 import { toRecord } from '../../base/schema/record.ts';
 import { createCollector } from '../../graph/formats/collector.ts';
 import {
@@ -7,12 +13,15 @@ import {
   type ListedNode,
 } from '../../graph/formats/listed-graph.ts';
 import type { Reading } from '../../graph/formats/reading.ts';
-import { parseReading, withFieldNameHints } from '../../graph/formats/reading-spec.ts';
-import type { GraphSource } from '../../graph/index.ts';
+import { parseReading } from '../../graph/formats/reading-spec.ts';
+import { type GraphSource as Source, spellSource } from '../../graph/source.ts';
 import { validateName } from './check-options.ts';
 
+/** A graph with its metadata, as `readGraph` returns it. */
+export type GraphSource = Source<string>;
+
 /** A graph in any form that `simulate` accepts: the result of `readGraph`, a graphology Graph, or the content of a file. */
-export type GraphInput = GraphSource | GraphologyGraph | string | Uint8Array;
+export type GraphInput = Source | GraphologyGraph | string | Uint8Array;
 
 /**
  * Reads a graph from a graphology Graph or from the content of a file.
@@ -33,21 +42,32 @@ export async function readGraph(
 ): Promise<GraphSource> {
   if (name !== undefined && typeof name !== 'string') throw inputError('name: it must be a string');
   const checked = parseReading(reading, 'reading');
+  try {
+    return spellSource(await readInput(input, name, checked), spellReadingOption);
+  } catch (error) {
+    throw error instanceof GossipError ? spellError(error, spellReadingOption) : error;
+  }
+}
+
+/** Names the function, because `simulate` and `compare` also read graphs, but do not take these options. */
+const spellReadingOption: Spelling = (option) => `the readGraph option ${spellOption(option)}`;
+
+async function readInput(
+  input: GraphInput,
+  name: string | undefined,
+  reading: Reading,
+): Promise<Source> {
   if (typeof input === 'string' || input instanceof Uint8Array) {
     // Imported lazily, so that callers who pass a graph object do not load the parsers of all formats.
     const { readContent } = await import('./read-content.ts');
-    return withFieldNameHints(() => readContent(input, name ?? 'graph.txt', checked));
+    return readContent(input, name ?? 'graph.txt', reading);
   }
   if (name !== undefined) validateName(name);
-  const source = await toGraphSource(input, checked, name);
+  const source = toGraphSource(input, reading, name);
   return name === undefined ? source : { ...source, name };
 }
 
-async function toGraphSource(
-  input: GraphSource | GraphologyGraph,
-  reading: Reading,
-  name = 'graph',
-): Promise<GraphSource> {
+function toGraphSource(input: Source | GraphologyGraph, reading: Reading, name = 'graph'): Source {
   const isGraphology = typeof input === 'object' && input !== null && 'forEachEdge' in input;
   const usable = isGraphology ? ['direction', 'weight'] : [];
   const field = Object.keys(reading).find((option) => !usable.includes(option));
@@ -55,7 +75,7 @@ async function toGraphSource(
     throw inputError(
       `reading: ${field}: it applies only when the graph is given as the content of a file`,
     );
-  if (isGraphology) return withFieldNameHints(async () => readGraphology(input, name, reading));
+  if (isGraphology) return readGraphology(input, name, reading);
   // Recognize a GraphSource by `graph.offsets`. The field `graph` alone is not enough, because networkx node-link
   // objects have it too.
   if ('offsets' in toRecord(toRecord(input).graph)) return input;
@@ -83,7 +103,7 @@ export interface GraphologyGraph {
 }
 
 /** Reads a graphology Graph. Throws GossipError `input` if it is empty. */
-function readGraphology(graph: GraphologyGraph, name: string, reading?: Reading): GraphSource {
+function readGraphology(graph: GraphologyGraph, name: string, reading?: Reading): Source {
   const place = { file: name };
   const nodes: ListedNode[] = [];
   const edges: ListedEdge[] = [];

@@ -243,7 +243,7 @@ test('errors name the option, or the line of the graph', async () => {
   assert.match(error.message, /^two\.yaml: it has 2 graphs/);
 });
 
-test('readGraph takes a reading, checks it, and names the fields of flags', async () => {
+test('readGraph takes a reading, checks it, and names its options', async () => {
   const table = '1 2 3\n2 3 4\n3 4 2\n';
   const { read } = await simulate(await readGraph(table, 'g', { columns: ['2', 3] }));
   assert.is(read, 'g: edge list, columns 2 and 3; 3 nodes, 3 edges, 1 component');
@@ -251,7 +251,14 @@ test('readGraph takes a reading, checks it, and names the fields of flags', asyn
     readGraph(input, 'g', reading).then(() => '', String);
   assert.match(await refusal({ colums: [2, 3] }), 'did you mean columns?');
   assert.match(await refusal({ skipLines: -1 }), 'reading: skipLines: it must be an integer');
-  assert.match(await refusal({ columns: [2, 3], weight: 'cost' }), '--weight is the field weight');
+  assert.match(
+    await refusal({ columns: [2, 3], weight: 'cost' }),
+    "the readGraph option { weight: 'cost' }: the edges",
+  );
+  const { warnings } = await readGraph('0,1\n1,2\n2,0\n');
+  assert.match(warnings[0], 'If it is a header, use the readGraph option { header: true }.');
+  const arcs = await readGraph('1 2\n2 1\n2 3\n');
+  assert.match(arcs.read!.details[0], "(the readGraph option { direction: 'mutual' } drops");
   assert.match(
     await refusal({ header: true }, await readGraph('1 2')),
     'only when the graph is given as the content',

@@ -72,6 +72,12 @@ export function withPlace(error: Pick<GossipError, 'place' | 'text'>): Message {
   return place === '' ? error.text : msg`${place}: ${error.text}`;
 }
 
+/** Returns the message of anything that was thrown. That of a GossipError keeps its settings as data. */
+export function errorText(error: unknown): Message {
+  if (error instanceof GossipError) return withPlace(error);
+  return error instanceof Error ? error.message : String(error);
+}
+
 /** Leaves out the field if the text starts with it, so that a message does not name it twice. */
 function shownPlace({ place, text }: Pick<GossipError, 'place' | 'text'>): Place | null {
   const [first] = partsOf(text);

@@ -4,6 +4,7 @@ export {
   collectErrors,
   copyError,
   type ErrorCode,
+  errorText,
   GossipError,
   inputError,
   joinErrors,
@@ -34,7 +35,6 @@ export {
   shellPath,
   shellWord,
   splitCamelCase,
-  toFlag,
   visible,
   visibleLine,
 } from './quote.ts';

@@ -65,8 +65,3 @@ export function shellPath(path: string): string {
 export function splitCamelCase(name: string, separator: string): string {
   return name.replace(/[A-Z]/g, (letter) => separator + letter.toLowerCase());
 }
-
-/** Returns the command-line flag for a field: "--fan-out" for fanOut. */
-export function toFlag(field: string): string {
-  return `--${splitCamelCase(field, '-')}`;
-}

@@ -1,6 +1,6 @@
 import { clearInterval, setInterval } from 'node:timers';
 import { parentPort, Worker, workerData } from 'node:worker_threads';
-import { GossipError, inputError } from '../errors/index.ts';
+import { GossipError, inputError, type Message, withPlace } from '../errors/index.ts';
 import { resolveProgramModule } from '../runtime/program-files.ts';
 import { loadPluginFile } from './files.ts';
 import type { PluginKind } from './registry.ts';
@@ -55,7 +55,7 @@ export async function checkPluginFile<Finding>(
   let step: Step = 'load';
   let findings: readonly Finding[] | null = null;
   const ended = Promise.withResolvers<void>();
-  const fail = (problem: string) => ended.reject(inputError(problem));
+  const fail = (problem: Message) => ended.reject(inputError(problem));
   let watchdog: Watchdog | undefined;
   const watch = (seconds: number, problem: string) => {
     watchdog?.stop();
@@ -152,7 +152,7 @@ function describeFailure(error: unknown, noun: string, functions: string): strin
 type CheckMessage<Finding> =
   | 'heartbeat'
   | { readonly step: Step }
-  | { readonly refused: string }
+  | { readonly refused: Message }
   | { readonly findings: readonly Finding[] };
 
 /**
@@ -189,6 +189,6 @@ export async function answerCheck<Code, Finding>(
     post({ findings: await check(code, workerData.file, onProgress) });
   } catch (error) {
     if (!(error instanceof GossipError)) throw error;
-    post({ refused: error.message });
+    post({ refused: withPlace(error) });
   }
 }

@@ -10,7 +10,7 @@ import {
   statSync,
 } from 'node:fs';
 import { parse, resolve } from 'node:path';
-import { inputError, quoted, shellWord } from '../errors/index.ts';
+import { inputError, msg, quoted, setting, shellWord } from '../errors/index.ts';
 import type { PluginKind } from './registry.ts';
 
 /** Checks whether a path names a WebAssembly module. Any other program is an executable. */
@@ -88,9 +88,9 @@ function checkExecutable(path: string, noun: string): void {
   // The system would run any other text file as a shell script.
   if (head.indexOf('#!') !== 0 && !head.includes(0)) {
     const fix = ['.ts', '.js', '.mjs'].includes(ext)
-      ? `if it exports a ${noun}, use --${noun}s ${shellWord(dir || '.')} --${noun} ${name}; a script that runs as a process must begin with a line such as #!/usr/bin/env node`
+      ? msg`if it exports a ${noun}, use ${setting({ [`${noun}s`]: dir || '.' })} ${setting({ [noun]: name })}; a script that runs as a process must begin with a line such as #!/usr/bin/env node`
       : 'a script must begin with a line such as #!/usr/bin/env python3';
-    throw inputError(`${path} is neither a .wasm module nor an executable: ${fix}`);
+    throw inputError(msg`${path} is neither a .wasm module nor an executable: ${fix}`);
   }
   try {
     accessSync(path, constants.X_OK);

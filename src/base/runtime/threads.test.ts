@@ -7,7 +7,7 @@ for (const [what, end, said] of [
   [
     'runs out of memory',
     { code: 'ERR_WORKER_OUT_OF_MEMORY' },
-    /^a thread ran out of memory: .*--max-old-space-size=.*--jobs/,
+    /^a thread ran out of memory: .*--max-old-space-size=.*lower "jobs"/,
   ],
   ['ends', null, /^a thread exited with code \d+ before its work was done$/],
 ] as const) {

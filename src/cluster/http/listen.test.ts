@@ -29,7 +29,7 @@ testInTime('listen: reports a port in use', async () => {
 });
 
 testInTime('listen: reports an address of another machine', async () => {
-  assert.match(await refusal('192.0.2.1', 0), /does not belong to this machine; .* \(--host\)$/);
+  assert.match(await refusal('192.0.2.1', 0), /does not belong to this machine; .* \("host"\)$/);
 });
 
 testInTime('listen: reports a missing privilege', async () => {

@@ -1,5 +1,5 @@
 import type { Server } from 'node:net';
-import { inputError } from '../../base/errors/index.ts';
+import { inputError, type Message, msg, setting } from '../../base/errors/index.ts';
 
 /** The address and port to listen on. */
 export interface Listening {
@@ -12,19 +12,21 @@ export interface Listening {
 /**
  * Starts listening, and returns the port.
  *
- * @param setting the flag or variable that sets the port, for messages
+ * @param portSetting the flag or variable that sets the port, for messages
  * @param hostSetting the same for the address
  * @throws GossipError `input` if the address does not belong to this machine, is in use, or requires a privilege
  */
 export function listenOn(
   server: Server,
   { host, port }: Listening,
-  setting: string,
-  hostSetting = '--host',
+  portSetting: Message,
+  hostSetting = setting('host'),
 ): Promise<number> {
   return new Promise((resolve, reject) => {
     const onError = (error: NodeJS.ErrnoException) => {
-      reject(inputError(listenProblem(error, host, port, setting, hostSetting), { cause: error }));
+      reject(
+        inputError(listenProblem(error, host, port, portSetting, hostSetting), { cause: error }),
+      );
     };
     server.once('error', onError);
     server.listen({ port, host, backlog: 4096 }, () => {
@@ -39,19 +41,19 @@ function listenProblem(
   error: NodeJS.ErrnoException,
   host: string | undefined,
   port: number,
-  setting: string,
-  hostSetting: string,
-): string {
+  portSetting: Message,
+  hostSetting: Message,
+): Message {
   const where = host === undefined ? `port ${port}` : `${host}, port ${port}`;
   switch (error.code) {
     case 'EADDRINUSE':
-      return `cannot listen on ${where}: the port is in use; stop the other process, or choose another port (${setting})`;
+      return msg`cannot listen on ${where}: the port is in use; stop the other process, or choose another port (${portSetting})`;
     case 'EACCES':
     case 'EPERM':
-      return `cannot listen on ${where}: ports below 1024 need a privilege (root, or CAP_NET_BIND_SERVICE); grant the privilege, or choose port 1024 or higher (${setting})`;
+      return msg`cannot listen on ${where}: ports below 1024 need a privilege (root, or CAP_NET_BIND_SERVICE); grant the privilege, or choose port 1024 or higher (${portSetting})`;
     case 'EADDRNOTAVAIL':
     case 'EINVAL': // Deno's code for the same error
-      return `cannot listen on ${where}: the address does not belong to this machine; choose one of this machine's addresses (${hostSetting})`;
+      return msg`cannot listen on ${where}: the address does not belong to this machine; choose one of this machine's addresses (${hostSetting})`;
     default:
       return `cannot listen on ${where}: ${error.message}`;
   }

@@ -2,6 +2,7 @@ import http from 'node:http';
 import type { Http2Server, ServerHttp2Session } from 'node:http2';
 import type { Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { Message } from '../../base/errors/index.ts';
 import type { Credentials } from '../tls/credentials.ts';
 import { catchingErrors, type HttpHandler } from './handler.ts';
 import { type Listening, listenOn } from './listen.ts';
@@ -49,7 +50,7 @@ const RESET_LIMITS = { streamResetBurst: 256, streamResetRate: 128 };
 export async function serveOnePort(
   load: () => Promise<HttpHandler>,
   address: Listening,
-  setting: string,
+  setting: Message,
   credentials?: Credentials,
 ): Promise<OnePort> {
   const sockets = new Set<Socket>();

@@ -1,4 +1,5 @@
 import { createServer } from 'node:http';
+import { setting } from '../../base/errors/index.ts';
 import { catchingErrors } from './handler.ts';
 import { type Listening, listenOn } from './listen.ts';
 import { type Page, textPage } from './pages.ts';
@@ -12,7 +13,7 @@ export interface ServedPages {
 /**
  * Starts an HTTP server that answers GET and HEAD requests for a fixed set of paths.
  *
- * @throws GossipError `input` if the server cannot listen on the address; the message names --port
+ * @throws GossipError `input` if the server cannot listen on the address
  */
 export async function servePages(
   pages: Readonly<Record<string, () => Page | Promise<Page>>>,
@@ -33,7 +34,7 @@ export async function servePages(
     }),
   );
   return {
-    port: await listenOn(server, address, '--port'),
+    port: await listenOn(server, address, setting('port')),
     close: () =>
       new Promise((resolve) => {
         server.close(() => resolve());

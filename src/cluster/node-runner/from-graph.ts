@@ -1,6 +1,13 @@
 /** Describes a simulation from a graph, and from what its running nodes say about themselves. */
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { formatCount, inputError, joinErrors, quoted } from '../../base/errors/index.ts';
+import {
+  formatCount,
+  inputError,
+  joinErrors,
+  msg,
+  quoted,
+  setting,
+} from '../../base/errors/index.ts';
 import { contentHash } from '../../graph/content-hash.ts';
 import { type Graph, type GraphSource, labelOf, numberOf } from '../../graph/index.ts';
 import { drawSeed } from '../../simulation/plan/draw-seed.ts';
@@ -77,12 +84,12 @@ function orderByGraph(graph: Graph, connected: readonly ConnectedNode[]): Connec
     const index = indexes.get(name) ?? indexes.get(`${parseNodeNumber(name)}`);
     if (index === undefined) {
       throw inputError(
-        `the node at ${node.address} is named ${quoted(name)}, which is not in the graph: set its HOSTNAME to a label of the graph, such as ${quoted(labels[0])}, or remove it from --hosts`,
+        msg`the node at ${node.address} is named ${quoted(name)}, which is not in the graph: set its HOSTNAME to a label of the graph, such as ${quoted(labels[0])}, or remove it from ${setting('hosts')}`,
       );
     }
     if (ordered[index] !== undefined) {
       throw inputError(
-        `${ordered[index].address} and ${node.address} are both the graph's node ${quoted(labels[index])}: list each node once in --hosts, and give each its own HOSTNAME`,
+        msg`${ordered[index].address} and ${node.address} are both the graph's node ${quoted(labels[index])}: list each node once in ${setting('hosts')}, and give each its own HOSTNAME`,
       );
     }
     ordered[index] = node;
@@ -90,7 +97,7 @@ function orderByGraph(graph: Graph, connected: readonly ConnectedNode[]): Connec
   const missing = labels.filter((_, index) => ordered[index] === undefined);
   if (missing.length === 0) return ordered as ConnectedNode[];
   throw inputError(
-    `--hosts lacks ${formatCount(missing.length, 'node')} of the graph, such as ${quoted(missing[0])}: start a node service for each node, and list all of their addresses`,
+    msg`${setting('hosts')} lacks ${formatCount(missing.length, 'node')} of the graph, such as ${quoted(missing[0])}: start a node service for each node, and list all of their addresses`,
   );
 }
 

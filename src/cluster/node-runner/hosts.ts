@@ -1,4 +1,4 @@
-import { GossipError } from '../../base/errors/index.ts';
+import { errorText, GossipError, type Message, msg, withPlace } from '../../base/errors/index.ts';
 import type { Host } from '../../engine/index.ts';
 import { computeProgress, countHolding, type RunStart } from '../../model/index.ts';
 import { ZERO_COUNTS } from '../../model/node/counters.ts';
@@ -42,7 +42,7 @@ export function createNodeHosts(connected: readonly SimulationNode[]): NodeHosts
       return await call();
     } catch (error) {
       if (!(error instanceof GossipError)) throw error;
-      throw new GossipError('failed', `round ${round}: ${error.message}`, { cause: error });
+      throw new GossipError('failed', msg`round ${round}: ${withPlace(error)}`, { cause: error });
     }
   }
 
@@ -126,9 +126,9 @@ export function createNodeHosts(connected: readonly SimulationNode[]): NodeHosts
 }
 
 /** Stops all nodes. Returns an error message for each node that did not respond. */
-export async function stopNodes(nodes: readonly SimulationNode[]): Promise<string[]> {
+export async function stopNodes(nodes: readonly SimulationNode[]): Promise<Message[]> {
   const answers = await Promise.allSettled(nodes.map(({ client }) => client.stopApplication({})));
   return answers.flatMap((answer) =>
-    answer.status === 'rejected' ? [(answer.reason as Error).message] : [],
+    answer.status === 'rejected' ? [errorText(answer.reason)] : [],
   );
 }

@@ -290,7 +290,7 @@ timedTest('the runs.csv of a series has the runs on all graphs, from several run
 onRing('refuses a disconnected graph without --max-rounds', [1, 2, 3, 4], async (ring) => {
   const { error } = await played({ ADJ_LIST: '0 1,1,2 3,3,', NODES: ring.names.join(',') });
   assert.is((error as GossipError).code, 'input');
-  assert.match(String(error), /the graph ring-n4 has 2 connected components.*--max-rounds/);
+  assert.match(String(error), /the graph ring-n4 has 2 connected components.*"maxRounds"/);
 });
 
 test.run();

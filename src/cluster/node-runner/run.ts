@@ -1,4 +1,4 @@
-import { inputError, type Message } from '../../base/errors/index.ts';
+import { inputError, type Message, msg, setting } from '../../base/errors/index.ts';
 import { adjacencyText, components, type Graph, numberOf } from '../../graph/index.ts';
 import {
   createDrawer,
@@ -63,7 +63,7 @@ export async function runOnNodes(
   const { count } = components(graph);
   if (count > 1 && maxRounds === null) {
     throw inputError(
-      `the graph ${source.name} has ${count} connected components, so no value can reach all nodes; connect the components, or pass --max-rounds to run the simulation anyway`,
+      msg`the graph ${source.name} has ${count} connected components, so no value can reach all nodes; connect the components, or pass ${setting('maxRounds')} to run the simulation anyway`,
     );
   }
   // Calls in flight would delay the end.

@@ -39,7 +39,7 @@ export const NODE_VARIABLES = z.object({
   GRPC_PORT: sets(
     'port',
     integer,
-    `The port for gRPC, gRPC-web and Connect. Default: ${DEFAULT_PORT}. \`deno serve\` takes \`--port\` instead.`,
+    `The port for gRPC, gRPC-web and Connect. Default: ${DEFAULT_PORT}. \`deno serve --port\` takes its place.`,
   ),
   PEER_PORT: sets(
     'peerPort',

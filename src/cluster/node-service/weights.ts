@@ -1,4 +1,4 @@
-import { GossipError, inputError } from '../../base/errors/index.ts';
+import { GossipError, inputError, msg, withPlace } from '../../base/errors/index.ts';
 import type { MemoryKind } from '../../model/index.ts';
 import {
   createParameterSchema,
@@ -120,6 +120,6 @@ async function withPrefix<T>(option: string, work: () => Promise<T>): Promise<T>
     return await work();
   } catch (error) {
     if (!(error instanceof GossipError)) throw error;
-    throw new GossipError(error.code, `${option}: ${error.message}`, { cause: error });
+    throw new GossipError(error.code, msg`${option}: ${withPlace(error)}`, { cause: error });
   }
 }

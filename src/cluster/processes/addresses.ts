@@ -1,4 +1,4 @@
-import { GossipError } from '../../base/errors/index.ts';
+import { errorText, GossipError, type Message, msg, setting } from '../../base/errors/index.ts';
 import type { DescribeResponse } from '../../base/gen/gossip/v1/host_pb.ts';
 import { VERSION } from '../../base/runtime/index.ts';
 import { toRecord } from '../../base/schema/record.ts';
@@ -61,7 +61,7 @@ export async function openHosts(
 export async function stopHosts(
   addresses: readonly string[],
   identity: Identity,
-): Promise<string[]> {
+): Promise<Message[]> {
   const { createHostClient } = await loadClient();
   const answers = await Promise.allSettled(
     addresses.map(async (address) => {
@@ -73,7 +73,7 @@ export async function stopHosts(
     }),
   );
   return answers.flatMap((answer) =>
-    answer.status === 'rejected' ? [(answer.reason as Error).message] : [],
+    answer.status === 'rejected' ? [errorText(answer.reason)] : [],
   );
 }
 
@@ -92,7 +92,7 @@ function explainFailure({ address }: HostClient, { credentials }: Identity, sign
     if (toRecord(toRecord(cause).cause).code === UNIMPLEMENTED) {
       throw new GossipError(
         'failed',
-        `the gRPC server at ${address} is not one of Gossip's: give the port of a gossip node process; for nodes of the original Python implementation, set the runner's variables instead of --hosts`,
+        msg`the gRPC server at ${address} is not one of Gossip's: give the port of a gossip node process; for nodes of the original Python implementation, set the runner's variables instead of ${setting('hosts')}`,
         { cause },
       );
     }

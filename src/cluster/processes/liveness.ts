@@ -1,6 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type ServiceError, status } from '@grpc/grpc-js';
-import { GossipError } from '../../base/errors/index.ts';
+import {
+  errorText,
+  GossipError,
+  joinMessages,
+  type Message,
+  msg,
+} from '../../base/errors/index.ts';
 import type { RemoteProcess } from './remote-process.ts';
 
 /**
@@ -39,7 +45,7 @@ export function watchProcesses(
   processes: readonly (RemoteProcess & { readonly name: string })[],
   timeoutMs: number,
 ): ProcessWatcher {
-  const waiting = new Set<(problem: string) => void>();
+  const waiting = new Set<(problem: Message) => void>();
   let isWatching = false;
 
   /** Returns how a process ended (null if it has not), and whether it appears to be hung. */
@@ -66,7 +72,7 @@ export function watchProcesses(
   }
 
   /** Describes the processes that are dead or hung. Returns '' if there are none. */
-  async function describeFailedProcesses(): Promise<string> {
+  async function describeFailedProcesses(): Promise<Message> {
     const hosts = await Promise.all(
       processes.map(async (process) => ({ name: process.name, ...(await checkProcess(process)) })),
     );
@@ -74,9 +80,9 @@ export function watchProcesses(
     // If any hosts are dead, report only the dead hosts. Other hosts may be unresponsive merely because they are
     // waiting for a dead host.
     const found = gone.length > 0 ? gone : hosts.filter(({ isSilent }) => isSilent);
-    const problems = found.map(({ name, ended }) => `${name} ${ended ?? 'does not answer'}`);
+    const problems = found.map(({ name, ended }) => msg`${name} ${ended ?? 'does not answer'}`);
     const more = problems.splice(MAX_NAMED).length;
-    return problems.join('; ') + (more > 0 ? `; and ${more} more` : '');
+    return joinMessages(more > 0 ? [...problems, `and ${more} more`] : problems, '; ');
   }
 
   async function keepChecking(): Promise<void> {
@@ -93,9 +99,9 @@ export function watchProcesses(
   return {
     watch(what, calls) {
       return new Promise((resolve, reject) => {
-        const fail = (problem: string, cause?: unknown) => {
+        const fail = (problem: Message, cause?: unknown) => {
           waiting.delete(fail);
-          reject(new GossipError('failed', `${what}: ${problem}`, { cause }));
+          reject(new GossipError('failed', msg`${what}: ${problem}`, { cause }));
         };
         waiting.add(fail);
         calls.then(
@@ -103,7 +109,7 @@ export function watchProcesses(
             waiting.delete(fail);
             resolve(result);
           },
-          async (error) => fail((await describeFailedProcesses()) || error.message, error),
+          async (error) => fail((await describeFailedProcesses()) || errorText(error), error),
         );
         void keepChecking();
       });

@@ -15,7 +15,7 @@ test('refuses more processes than the limit of open files allows, and names the 
       (error as Error).message,
       /^starting 1000000000 processes needs about 4\d{9} open files/,
     );
-    assert.match((error as Error).message, /\(ulimit -n 4\d{9}\), or .* --processes P$/);
+    assert.match((error as Error).message, /\(ulimit -n 4\d{9}\), or .* "processes"$/);
   }
 });
 

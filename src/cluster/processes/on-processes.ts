@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { inputError } from '../../base/errors/index.ts';
+import { inputError, msg, setting } from '../../base/errors/index.ts';
 import { MAX_LIVE_HOSTS } from '../../model/time/settings.ts';
 import {
   processesFor,
@@ -33,7 +33,7 @@ export function validatePlansForProcesses(
   for (const plan of plans) {
     rejectTimedOnHosts(
       plan,
-      'add --live to measure it with real clocks, or simulate it in memory by using "gossip run" without --on processes, --nodes-per-host and --hosts',
+      msg`add ${setting({ live: true })} to measure it with real clocks, or simulate it in memory by using "gossip run" without ${setting({ on: 'processes' })}, ${setting('nodesPerHost')} and ${setting('hosts')}`,
     );
     if (plan.spec.live) validateLiveSharing(plan, settings);
   }
@@ -41,7 +41,7 @@ export function validatePlansForProcesses(
     const isFixed = algorithm.memory === 'none' && algorithm.strategy.learning === undefined;
     if (schedule === 'synchronous' && aggregate === 'mean' && !isFixed) {
       throw inputError(
-        `${name}: hosts in several processes cannot run ${algorithm.name} with the schedule "synchronous" and the aggregate "mean": this algorithm picks partners based on earlier contacts, so no single host can work out how many contacts each node has in a round. Choose another schedule or aggregate, or use --on memory`,
+        msg`${name}: hosts in several processes cannot run ${algorithm.name} with ${setting({ schedule })} and ${setting({ aggregate })}: this algorithm picks partners based on earlier contacts, so no single host can work out how many contacts each node has in a round. Choose another schedule or aggregate, or use ${setting({ on: 'memory' })}`,
       );
     }
     for (const { source } of graphs) {
@@ -55,15 +55,17 @@ function validateLiveSharing({ name, graphs }: SimulationPlan, settings: Process
   const { nodesPerHost, processes, runsAtOnce, start } = settings;
   if ((runsAtOnce ?? 1) > 1) {
     throw inputError(
-      '--runs-at-once cannot be combined with --live, because concurrent live runs would delay each other: remove --runs-at-once',
+      msg`${setting('runsAtOnce')} cannot be combined with ${setting('live')}, because concurrent live runs would delay each other: remove ${setting('runsAtOnce')}`,
     );
   }
   for (const { source } of graphs) {
     const count = Math.min(processes ?? Infinity, Math.ceil(source.graph.nodeCount / nodesPerHost));
     if (count <= MAX_LIVE_HOSTS) continue;
-    const fix = start ? 'list fewer --hosts' : `use --processes ${MAX_LIVE_HOSTS} or fewer`;
+    const fix = start
+      ? msg`list fewer ${setting('hosts')}`
+      : msg`use ${setting({ processes: MAX_LIVE_HOSTS })} or fewer`;
     throw inputError(
-      `${name} would have ${count} processes, but a live run can have at most ${MAX_LIVE_HOSTS}: ${fix}`,
+      msg`${name} would have ${count} processes, but a live run can have at most ${MAX_LIVE_HOSTS}: ${fix}`,
     );
   }
 }
@@ -88,6 +90,6 @@ export function checkOpenFileLimit(processes: number): void {
   const needed = readdirSync('/proc/self/fd').length + RESERVED_FILES + FILES_PER_CHILD * processes;
   if (needed <= limit) return;
   throw inputError(
-    `starting ${processes} processes needs about ${needed} open files in this process, but the limit is ${limit}: raise the limit (ulimit -n ${needed}), or use fewer processes with --processes P`,
+    msg`starting ${processes} processes needs about ${needed} open files in this process, but the limit is ${limit}: raise the limit (ulimit -n ${needed}), or use fewer processes with ${setting('processes')}`,
   );
 }

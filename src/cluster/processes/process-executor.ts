@@ -1,4 +1,4 @@
-import { GossipError, type Message } from '../../base/errors/index.ts';
+import { GossipError, type Message, msg, withPlace } from '../../base/errors/index.ts';
 import { histogramQuantile } from '../../base/statistics/index.ts';
 import {
   concurrentRunsFor,
@@ -169,7 +169,7 @@ export function createProcessExecutor(settings: ProcessSettings): Executor {
       } catch (error) {
         const isRetryable = error instanceof GossipError && error.code === 'failed';
         if (!isRetryable || failures++ >= settings.retries || abort.signal.aborted) throw error;
-        settings.notice(`run ${repetition}: ${error.message}; retrying the run`);
+        settings.notice(msg`run ${repetition}: ${withPlace(error)}; retrying the run`);
       }
     }
   }

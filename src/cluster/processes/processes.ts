@@ -2,7 +2,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
-import { GossipError } from '../../base/errors/index.ts';
+import { GossipError, type Message, msg, setting } from '../../base/errors/index.ts';
 import { resolveProgramFile } from '../../base/runtime/index.ts';
 import { createHostClient } from '../host/client/index.ts';
 import { createCpuActivityCheck, type RemoteProcess } from './remote-process.ts';
@@ -149,9 +149,9 @@ function spawnHost(
  */
 function monitorChild(child: ChildProcess, deadline: number) {
   const { promise: ports, resolve, reject } = Promise.withResolvers<Ports>();
-  const fail = (what: string) => reject(new GossipError('failed', `a host process ${what}`));
+  const fail = (what: Message) => reject(new GossipError('failed', msg`a host process ${what}`));
   let stderr = '';
-  let describeExit: () => string | null = () => null;
+  let describeExit: () => Message | null = () => null;
   child.once('error', (error) => {
     describeExit = () => describeSpawnError(error);
     fail(describeSpawnError(error));
@@ -204,42 +204,42 @@ function killChild(child: ChildProcess): Promise<void> {
   });
 }
 
-const FEWER_PROCESSES_HINT = 'use fewer processes (--processes)';
+const FEWER_PROCESSES_HINT = msg`use fewer processes (${setting('processes')})`;
 /**
  * The hint to show if a process aborts or hangs without an error message. Some runtimes fail silently like this when
  * they cannot start threads.
  */
-const EXHAUSTION_HINT = `the process may have reached the thread limit (ulimit -u) or the memory limit: raise the limit, or ${FEWER_PROCESSES_HINT}`;
-const NO_THREADS = `this user cannot start more processes or threads: raise the limit (ulimit -u, or the container's process limit), or ${FEWER_PROCESSES_HINT}`;
-const NO_MEMORY = `out of memory: raise the limit (ulimit -v, NODE_OPTIONS=--max-old-space-size=…), or ${FEWER_PROCESSES_HINT}`;
+const EXHAUSTION_HINT = msg`the process may have reached the thread limit (ulimit -u) or the memory limit: raise the limit, or ${FEWER_PROCESSES_HINT}`;
+const NO_THREADS = msg`this user cannot start more processes or threads: raise the limit (ulimit -u, or the container's process limit), or ${FEWER_PROCESSES_HINT}`;
+const NO_MEMORY = msg`out of memory: raise the limit (ulimit -v, NODE_OPTIONS=--max-old-space-size=…), or ${FEWER_PROCESSES_HINT}`;
 
 /** Explanations for the system error codes that indicate an exhausted resource. */
-const ERRNO_HINTS: Readonly<Record<string, string>> = {
-  EMFILE: `too many open files: raise the limit (ulimit -n), or ${FEWER_PROCESSES_HINT}`,
-  ENFILE: `this machine has too many open files: stop programs that keep many files open, or ${FEWER_PROCESSES_HINT}`,
+const ERRNO_HINTS: Readonly<Record<string, Message>> = {
+  EMFILE: msg`too many open files: raise the limit (ulimit -n), or ${FEWER_PROCESSES_HINT}`,
+  ENFILE: msg`this machine has too many open files: stop programs that keep many files open, or ${FEWER_PROCESSES_HINT}`,
   EAGAIN: NO_THREADS,
   ENOMEM: NO_MEMORY,
 };
 /** Explanations for messages that runtimes print before they exit. */
-const STDERR_HINTS: readonly [RegExp, string][] = [
+const STDERR_HINTS: readonly [RegExp, Message][] = [
   [/out of memory|cannot allocate memory/i, NO_MEMORY],
   [/pthread_create|resource temporarily unavailable/i, NO_THREADS],
   [/EMFILE|too many open files/i, ERRNO_HINTS.EMFILE],
 ];
 
-function describeSpawnError({ code = '', message }: NodeJS.ErrnoException): string {
-  return `did not start: ${ERRNO_HINTS[code] ?? message}`;
+function describeSpawnError({ code = '', message }: NodeJS.ErrnoException): Message {
+  return msg`did not start: ${ERRNO_HINTS[code] ?? message}`;
 }
 
 /** Explains how a process ended. `stderr` is the tail of its stderr. */
-function describeTermination(code: number | null, signal: string | null, stderr: string): string {
+function describeTermination(code: number | null, signal: string | null, stderr: string): Message {
   const ended = signal === null ? `exited with code ${code}` : `was killed by ${signal}`;
   const short = STDERR_HINTS.find(([sign]) => sign.test(stderr))?.[1];
   const words = short ?? (signal === 'SIGABRT' ? EXHAUSTION_HINT : cleanStderr(stderr));
-  return words === '' ? ended : `${ended}: ${words}`;
+  return words === '' ? ended : msg`${ended}: ${words}`;
 }
 
-const HUNG = `hung during startup: ${EXHAUSTION_HINT}`;
+const HUNG = msg`hung during startup: ${EXHAUSTION_HINT}`;
 
 /** Returns a process's stderr without log entries and stack traces. */
 function cleanStderr(stderr: string): string {

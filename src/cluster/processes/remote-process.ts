@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { Message } from '../../base/errors/index.ts';
 import type { HostClient } from '../host/client/index.ts';
 
 /** A host process, which runs some of the graph's nodes. */
@@ -16,7 +17,7 @@ export interface RemoteProcess {
    * Returns how the process ended, such as "was killed by SIGKILL", or null while it is running. Absent for processes
    * that this program did not start.
    */
-  readonly fate?: () => string | null;
+  readonly fate?: () => Message | null;
   /** Checks whether the process is using the CPU. Absent for processes that this program did not start. */
   readonly isComputing?: IsComputing;
 }

@@ -2,12 +2,14 @@ import { X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
 import { get } from 'node:http';
 import { checkServerIdentity, connect } from 'node:tls';
+import { type Message, msg, setting } from '../../base/errors/index.ts';
 import { parseAddress } from '../transport/address.ts';
 import { type Credentials, ROLE_NAMES } from './credentials.ts';
 
 /** Time limit for diagnosing a failure, in milliseconds. */
 const DEADLINE = 5000;
-const FLAGS = '--tls-cert, --tls-key and --tls-ca';
+const [CERT, KEY, CA] = ['tlsCert', 'tlsKey', 'tlsCa'].map(setting);
+const FLAGS = msg`${CERT}, ${KEY} and ${CA}`;
 
 /**
  * Checks whether a call to the host at "host:port" failed because the TLS settings of the two sides do not match. gRPC
@@ -21,7 +23,7 @@ export async function findTlsMismatch(
   address: string,
   credentials?: Required<Credentials>,
   canceled?: AbortSignal,
-): Promise<string | null> {
+): Promise<Message | null> {
   const { host, port } = parseAddress(address);
   const signal = AbortSignal.any([AbortSignal.timeout(DEADLINE), ...(canceled ? [canceled] : [])]);
   const socket = connect({
@@ -33,13 +35,13 @@ export async function findTlsMismatch(
     rejectUnauthorized: false,
     checkServerIdentity: () => undefined,
   }).on('error', () => {});
-  const describe = (problem: string) => `the host at ${address} ${problem}`;
+  const describe = (problem: Message) => msg`the host at ${address} ${problem}`;
   try {
     await once(socket, 'secureConnect', { signal });
   } catch {
     socket.destroy();
     if (credentials === undefined || !(await speaksPlainHttp(host, port, signal))) return null;
-    return describe(`does not use TLS: remove ${FLAGS}, or start the host with these flags too`);
+    return describe(msg`does not use TLS: remove ${FLAGS}, or start the host with these flags too`);
   }
   const { authorized, authorizationError } = socket;
   const certificate = socket.getPeerCertificate();
@@ -47,7 +49,7 @@ export async function findTlsMismatch(
 
   if (credentials === undefined) {
     return describe(
-      `uses TLS: add ${FLAGS}, and set them to runner.pem, runner-key.pem and ca.pem from the folder that contains the host's certificates`,
+      msg`uses TLS: add ${FLAGS}, and set them to runner.pem, runner-key.pem and ca.pem from the folder that contains the host's certificates`,
     );
   }
   const [from, to] = [new Date(certificate.valid_from), new Date(certificate.valid_to)];
@@ -63,19 +65,19 @@ export async function findTlsMismatch(
   }
   if (!authorized) {
     return describe(
-      `has a certificate that cannot be verified with --tls-ca (${authorizationError}): use ca.pem, runner.pem and runner-key.pem from the folder that contains the host's certificates`,
+      msg`has a certificate that cannot be verified with ${CA} (${String(authorizationError)}): use ca.pem, runner.pem and runner-key.pem from the folder that contains the host's certificates`,
     );
   }
   if (checkServerIdentity(ROLE_NAMES.host, certificate) !== undefined) {
     return describe(
-      `has a certificate without the name ${ROLE_NAMES.host}: start the host with host.pem as --tls-cert and host-key.pem as --tls-key`,
+      msg`has a certificate without the name ${ROLE_NAMES.host}: start the host with host.pem as ${CERT} and host-key.pem as ${KEY}`,
     );
   }
   // Finally, check our own client certificate. If it is invalid, the host may have closed the connection without
   // sending an error response.
   if (isVerified(credentials)) return null;
   return describe(
-    "does not answer; the certificate in --tls-cert must be currently valid, and signed by the certificate authority that the host trusts (its --tls-ca): use runner.pem and runner-key.pem from the folder that contains the host's certificates",
+    msg`does not answer; the certificate in ${CERT} must be currently valid, and signed by the certificate authority that the host trusts (its ${CA}): use runner.pem and runner-key.pem from the folder that contains the host's certificates`,
   );
 }
 

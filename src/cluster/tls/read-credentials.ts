@@ -1,6 +1,12 @@
 import { createPrivateKey, type KeyObject, X509Certificate } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
-import { type GossipError, inputError } from '../../base/errors/index.ts';
+import {
+  type GossipError,
+  inputError,
+  type Message,
+  msg,
+  setting,
+} from '../../base/errors/index.ts';
 import type { Credentials } from './credentials.ts';
 
 /** The paths of the credential files. Each key is named after the corresponding flag. */
@@ -20,31 +26,31 @@ export function readCredentials(files: CredentialFiles): Promise<Credentials>;
  */
 export async function readCredentials(files: CredentialFiles): Promise<Credentials> {
   const [cert, key, ca] = await Promise.all([
-    readCredentialFile('--tls-cert', files.tlsCert),
-    readCredentialFile('--tls-key', files.tlsKey),
-    files.tlsCa === undefined ? undefined : readCredentialFile('--tls-ca', files.tlsCa),
+    readCredentialFile(setting('tlsCert'), files.tlsCert),
+    readCredentialFile(setting('tlsKey'), files.tlsKey),
+    files.tlsCa === undefined ? undefined : readCredentialFile(setting('tlsCa'), files.tlsCa),
   ]);
-  const certificate = parseCertificate('--tls-cert', files.tlsCert, cert);
+  const certificate = parseCertificate(setting('tlsCert'), files.tlsCert, cert);
   if (!certificate.checkPrivateKey(parsePrivateKey(files.tlsKey, key))) {
     throw inputError(
-      `--tls-key ${files.tlsKey} is not the key of ${files.tlsCert}: pass a certificate and its matching key`,
+      msg`${setting('tlsKey')} ${files.tlsKey} is not the key of ${files.tlsCert}: pass a certificate and its matching key`,
     );
   }
   if (ca === undefined) return { cert, key };
-  parseCertificate('--tls-ca', files.tlsCa!, ca);
+  parseCertificate(setting('tlsCa'), files.tlsCa!, ca);
   return { cert, key, ca };
 }
 
-async function readCredentialFile(flag: string, file: string): Promise<string> {
+async function readCredentialFile(flag: Message, file: string): Promise<string> {
   try {
     return await readFile(file, 'utf8');
   } catch (cause) {
-    throw inputError(`${flag}: ${(cause as Error).message}`, { cause });
+    throw inputError(msg`${flag}: ${(cause as Error).message}`, { cause });
   }
 }
 
 /** Parses the first certificate of a file. */
-function parseCertificate(flag: string, file: string, text: string): X509Certificate {
+function parseCertificate(flag: Message, file: string, text: string): X509Certificate {
   let certificate: X509Certificate;
   try {
     certificate = new X509Certificate(text);
@@ -55,12 +61,12 @@ function parseCertificate(flag: string, file: string, text: string): X509Certifi
   const now = Date.now();
   if (now > Date.parse(validTo)) {
     throw inputError(
-      `${flag} ${file} expired at ${validTo}: create a new certificate, and restart this command`,
+      msg`${flag} ${file} expired at ${validTo}: create a new certificate, and restart this command`,
     );
   }
   if (now < Date.parse(validFrom)) {
     throw inputError(
-      `${flag} ${file} is not valid before ${validFrom}: check the clock of this machine`,
+      msg`${flag} ${file} is not valid before ${validFrom}: check the clock of this machine`,
     );
   }
   return certificate;
@@ -70,14 +76,14 @@ function parsePrivateKey(file: string, text: string): KeyObject {
   try {
     return createPrivateKey(text);
   } catch (cause) {
-    throw notPemError('--tls-key', file, 'private key', cause);
+    throw notPemError(setting('tlsKey'), file, 'private key', cause);
   }
 }
 
-function notPemError(flag: string, file: string, what: string, cause: unknown): GossipError {
+function notPemError(flag: Message, file: string, what: string, cause: unknown): GossipError {
   const begin = `-----BEGIN ${what.toUpperCase()}-----`;
   return inputError(
-    `${flag} ${file} has no ${what}: it must be a PEM file that has no password and contains the line ${begin}`,
+    msg`${flag} ${file} has no ${what}: it must be a PEM file that has no password and contains the line ${begin}`,
     { cause },
   );
 }

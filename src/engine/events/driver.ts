@@ -3,7 +3,7 @@
  * run, by a real clock. Events with the same time are processed in the order in which they were added. During setup,
  * the outage events are added first, then the start events of all nodes, and then the workload's events.
  */
-import { inputError } from '../../base/errors/index.ts';
+import { errorText, inputError, msg } from '../../base/errors/index.ts';
 import { amountText } from '../../base/schema/units.ts';
 import { NodeFailure } from '../../model/protocols/node-failure.ts';
 import type { Agreement } from './agreement.ts';
@@ -333,7 +333,7 @@ function locateError(
     when < time.warmUp
       ? `${amountText(when, 'duration')} of the warm-up`
       : amountText(when - time.warmUp, 'duration');
-  const { message = String(error), stack = '' } = error instanceof Error ? error : {};
+  const { stack = '' } = error instanceof Error ? error : {};
   // Find the line number to report. The topmost stack frame that is in the protocol's file either threw the error or
   // called the code that threw it.
   const name = file.replace(/^.*[/\\]/s, '');
@@ -341,7 +341,7 @@ function locateError(
     .split('\n')
     .find((stackLine) => /^\s+at /.test(stackLine) && stackLine.includes(`/${name}`));
   const line = name.includes('.') ? /:(\d+):\d+\)?$/.exec(frame ?? '')?.[1] : undefined;
-  return inputError(`${what} at ${instant} in run ${repetition}: ${message}`, {
+  return inputError(msg`${what} at ${instant} in run ${repetition}: ${errorText(error)}`, {
     place: { file, ...(line !== undefined && { line: Number(line) }) },
     cause: error,
   });

@@ -3,7 +3,7 @@
  * nodes, so the engine simulates only the faults and the workload. The judge feeds the recorded events (facts) of the
  * trace to the same trackers that measure a simulated run. Times are microseconds since the nodes started.
  */
-import { inputError } from '../../base/errors/index.ts';
+import { errorText, inputError, msg } from '../../base/errors/index.ts';
 import type { HostConfiguration } from '../../model/index.ts';
 import { createTimedFaults } from '../../model/time/faults.ts';
 import type { Transport } from '../../model/time/network.ts';
@@ -110,7 +110,7 @@ export function createJudge(
       kept.add(...fact);
     } catch (cause) {
       const what = `${FACTS[fact[1]] ?? 'a fact'} of node ${fact[2]} at ${time} µs of run ${repetition}`;
-      throw inputError(`${what}: ${(cause as Error).message}`, { cause });
+      throw inputError(msg`${what}: ${errorText(cause)}`, { cause });
     }
     host.at = (at + WIDTH) % piece.length;
     if (host.at === 0) host.pieces.shift();

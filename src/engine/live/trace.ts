@@ -3,6 +3,7 @@
  * did, and the hosts' measurements of their clocks and latencies. All outcomes are computed from the trace. Times are
  * whole microseconds, and the time of a fact is measured from when the nodes started.
  */
+import { inputError, msg, setting } from '../../base/errors/index.ts';
 import type { HostConfiguration } from '../../model/index.ts';
 import { MAX_LATENESS } from '../events/measurements.ts';
 import type { NodeRange } from '../rounds/shards/shards.ts';
@@ -111,8 +112,8 @@ export function createFactList(): FactList {
   return {
     add(time, type, node, peer, detail, amount) {
       if (++count > MAX_FACTS) {
-        throw new Error(
-          `the trace of a live run can hold at most ${MAX_FACTS} messages, deliveries and beliefs: use fewer nodes or items, or a shorter duration`,
+        throw inputError(
+          msg`the trace of a live run can hold at most ${MAX_FACTS} messages, deliveries and beliefs: use fewer nodes or items, or a shorter ${setting('duration')}`,
         );
       }
       if (at === PIECE) {

@@ -1,4 +1,11 @@
-import { excerpt, inputError, type Message, msg, quoted } from '../../base/errors/index.ts';
+import {
+  excerpt,
+  inputError,
+  type Message,
+  msg,
+  quoted,
+  setting,
+} from '../../base/errors/index.ts';
 import { createGraphBuilder, type Label } from '../builder.ts';
 import { growArray } from '../edge-list.ts';
 import type { Graph } from '../graph.ts';
@@ -206,7 +213,7 @@ function chooseWeight(
   const values = numbers.get(name) ?? (name === 'count' ? new Float64Array(edges).fill(1) : null);
   if (values === null) {
     throw inputError(
-      `--weight ${excerpt(name)}: the edges have no such numeric attribute; choose from ${[...names, 'count'].map(excerpt).join(', ')}`,
+      msg`${setting({ weight: excerpt(name) })}: the edges have no such numeric attribute; choose from ${[...names, 'count'].map(excerpt).join(', ')}`,
       { place: file },
     );
   }

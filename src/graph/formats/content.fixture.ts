@@ -1,13 +1,18 @@
+import { GossipError, spellError } from '../../base/errors/index.ts';
+import { spellFlag } from '../../simulation/requests/to-flags.ts';
 import { labelOf } from '../graph.ts';
 import { valuesByEntry } from '../listed-edges.ts';
-import type { GraphSource } from '../source.ts';
+import { type GraphSource, spellSource } from '../source.ts';
 import { readGraphChunks } from './graph-chunks.ts';
 import { readChunksFromBytes } from './read-chunks.ts';
 import type { Reading } from './reading.ts';
 
-/** Reads the content of a file. */
+/** Reads the content of a file. Errors and warnings name options as flags. */
 export function read(content: string | Uint8Array, name = 'g.txt', reading?: Reading) {
-  return readGraphChunks(name, readChunksFromBytes(name, Buffer.from(content)), reading);
+  return readGraphChunks(name, readChunksFromBytes(name, Buffer.from(content)), reading).then(
+    (source) => spellSource(source, spellFlag),
+    (error) => Promise.reject(error instanceof GossipError ? spellError(error, spellFlag) : error),
+  );
 }
 
 /** Returns the edges as "a–b c–d", in the order of the nodes. With an attribute, each is "a–b:3". */

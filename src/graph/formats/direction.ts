@@ -1,4 +1,4 @@
-import type { Message } from '../../base/errors/index.ts';
+import { type Message, msg, setting } from '../../base/errors/index.ts';
 import { buildFromEdges } from '../csr.ts';
 import type { Graph } from '../graph.ts';
 import { filterEdges, findEdgeEntry, type ListedEdges } from '../listed-edges.ts';
@@ -28,7 +28,7 @@ export function buildUndirected(
   nodeCount: number,
   listed: ListedEdges,
   { isArc, mayBeArcs, direction, warn }: Direction,
-): { graph: Graph; edges: ListedEdges; details: string[] } {
+): { graph: Graph; edges: ListedEdges; details: Message[] } {
   const { sources, targets } = listed;
   const { graph, loops, doubles } = buildFromEdges(nodeCount, sources, targets);
   const areArcs =
@@ -39,7 +39,7 @@ export function buildUndirected(
     oneWay = 0,
     repeats = doubles,
   } = arcs === null ? {} : markArcs(graph, listed, arcs);
-  const details = describeDroppedEdges({ loops, doubles: repeats });
+  const details: Message[] = describeDroppedEdges({ loops, doubles: repeats });
   if (isListed !== undefined && oneWay > 0 && direction === 'mutual') {
     const edges = filterEdges(
       listed,
@@ -53,7 +53,7 @@ export function buildUndirected(
   const share = `${oneWay} of ${formatPlainCount(2 * graph.edgeCount - oneWay, 'arc')}`;
   if (isArc !== null && oneWay > 0 && direction === undefined) {
     warn(
-      `the graph is directed. Its arcs were read as undirected edges, although ${share} had no reverse arc; --direction mutual drops such one-way arcs.`,
+      msg`the graph is directed. Its arcs were read as undirected edges, although ${share} had no reverse arc; ${setting({ direction: 'mutual' })} drops such one-way arcs.`,
     );
   } else if (isArc !== null) {
     details.push(
@@ -61,7 +61,7 @@ export function buildUndirected(
     );
   } else if (oneWay > 0 && oneWay < graph.edgeCount) {
     details.push(
-      `${formatPlainCount(oneWay, 'edge')} listed in one direction only (--direction mutual drops such edges)`,
+      msg`${formatPlainCount(oneWay, 'edge')} listed in one direction only (${setting({ direction: 'mutual' })} drops such edges)`,
     );
   }
   return { graph, edges: listed, details };

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { messageKey } from '../../base/errors/index.ts';
 import { adjacencyText } from '../adjacency-text.ts';
 import { readGml } from './gml.ts';
 import { attributesOf, listedOf, messageOf, readWith } from './temporary-file.fixture.ts';
@@ -69,7 +70,7 @@ test('reads arcs, and Windows-1252', async () => {
   for (const text of [`graph [ directed 1 ${items} ]`, `directed 1 graph [ ${items} ]`]) {
     const { graph, warnings } = await readWith(readGml, 'g.gml', Buffer.from(text, 'latin1'));
     assert.equal(graph.labels, ['Zürich', 'b']);
-    assert.match(warnings[1], /the graph is directed.* 1 of 1 arcs? had no reverse/);
+    assert.match(messageKey(warnings[1]), /the graph is directed.* 1 of 1 arcs? had no reverse/);
   }
 });
 

@@ -1,4 +1,4 @@
-import { GossipError, inputError } from '../../base/errors/index.ts';
+import { GossipError, inputError, msg, setting } from '../../base/errors/index.ts';
 import type { GraphSource } from '../source.ts';
 import { type Collector, createCollector, type FileMetadata, type Reader } from './collector.ts';
 import { readDot } from './dot.ts';
@@ -9,7 +9,7 @@ import { readJson } from './node-link.ts';
 import { readMatrixMarket } from './numbered/matrix-market.ts';
 import { readPajek } from './pajek.ts';
 import { joinBytes } from './read-text.ts';
-import { type InputFormat, type Reading, readingFlags } from './reading.ts';
+import type { InputFormat, Reading } from './reading.ts';
 import { sheetAsCsv } from './tables/xlsx.ts';
 import { encodingFromBom, isZip, peek } from './text.ts';
 import { readGexf } from './xml/gexf.ts';
@@ -100,7 +100,7 @@ async function read(chunks: AsyncGenerator<Uint8Array>, into: Collector): Promis
     const [control] = LIST_OPTIONS.filter((field) => reading[field] !== undefined);
     if (control !== undefined)
       into.warn(
-        `${readingFlags({ [control]: reading[control] })} has no effect: this file is not a table.`,
+        msg`${setting({ [control]: reading[control] })} has no effect: this file is not a table.`,
       );
     return reader(stream, into);
   }
@@ -124,7 +124,7 @@ async function readSheet(csv: Uint8Array, into: Collector): Promise<FileMetadata
     return { ...about, format: `first sheet, ${about.format}` };
   } catch (cause) {
     if (!(cause instanceof GossipError)) throw cause;
-    throw inputError(`in the first sheet, ${cause.words}`, {
+    throw inputError(msg`in the first sheet, ${cause.text}`, {
       place: cause.place ?? into.file,
       cause,
     });

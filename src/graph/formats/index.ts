@@ -15,14 +15,13 @@
 export { fieldError, type Locate, locateField } from './field-error.ts';
 export { isGraphFile, nameFromFile, nameFromGraphFile, nameProblem } from './name.ts';
 export { readText } from './read-text.ts';
-export { INPUT_FORMATS, type Reading, readingFlags } from './reading.ts';
+export { INPUT_FORMATS, type Reading } from './reading.ts';
 export {
   isSwitch,
   parseReadingTexts,
   pickReading,
   READING_FIELDS,
   readingSpec,
-  withFieldNameHints,
 } from './reading-spec.ts';
 export {
   graphFromObject,

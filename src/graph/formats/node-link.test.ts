@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { messageKey } from '../../base/errors/index.ts';
 import { adjacencyText } from '../adjacency-text.ts';
 import { parseNodeLink, readJson } from './node-link.ts';
 import { attributesOf, listedOf, messageOf, readWith } from './temporary-file.fixture.ts';
@@ -151,7 +152,7 @@ test('reads arcs as edges, or only those with a reverse', () => {
   ].map(([source, target]) => ({ source, target }));
   const text = JSON.stringify({ directed: true, nodes: [{}, {}, {}], links });
   assert.match(
-    parseNodeLink('g.json', text)!.warnings[0],
+    messageKey(parseNodeLink('g.json', text)!.warnings[0]),
     /is directed.* 1 of 3 arcs? had no reverse/,
   );
   assert.is(parseNodeLink('g.json', text, { direction: 'mutual' })!.graph.edgeCount, 1);

@@ -1,12 +1,4 @@
 import * as z from 'zod';
-import {
-  GossipError,
-  inputError,
-  type Message,
-  render,
-  spellOption,
-  splitCamelCase,
-} from '../../base/errors/index.ts';
 import { fieldError } from './field-error.ts';
 import { INPUT_FORMATS, type Reading, SEPARATORS } from './reading.ts';
 
@@ -132,42 +124,4 @@ export function parseReadingTexts(texts: Readonly<Record<string, string>>, place
 /** Checks whether a field of a `Reading` is a boolean. */
 export function isSwitch(field: string): boolean {
   return readingSpec.shape[field as keyof Reading]?.unwrap() === yesOrNo;
-}
-
-/**
- * Appends a hint such as "--skip-lines is the field skipLines" to a message that mentions CLI flags of `Reading`. The
- * hint is for users who set these options as fields.
- */
-function withFieldNames(message: string): string {
-  const words = new Set(message.match(/(?<![\w-])--[a-z-]+/g));
-  const fields = READING_FIELDS.flatMap((field) => {
-    const flag = splitCamelCase(field, '-');
-    return [
-      [`--${flag}`, isSwitch(field) ? `${field}: true` : field],
-      [`--no-${flag}`, `${field}: false`],
-    ].filter(([word]) => words.has(word));
-  });
-  if (fields.length === 0) return message;
-  return `${message} (here, ${fields.map(([flag, field]) => `${flag} is the field ${field}`).join(', and ')})`;
-}
-
-/** Calls `read`, and applies `withFieldNames` to the error that `read` throws or the warnings that it returns. */
-export async function withFieldNameHints<Read extends { readonly warnings: readonly Message[] }>(
-  read: () => Promise<Read>,
-): Promise<Read> {
-  try {
-    const result = await read();
-    return result.warnings.length === 0
-      ? result
-      : {
-          ...result,
-          warnings: result.warnings.map((text) => withFieldNames(render(text, spellOption))),
-        };
-  } catch (error) {
-    if (!(error instanceof GossipError) || withFieldNames(error.words) === error.words) throw error;
-    throw inputError(withFieldNames(error.words), {
-      place: error.place ?? undefined,
-      cause: error,
-    });
-  }
 }

@@ -1,5 +1,3 @@
-import { shellWord, splitCamelCase } from '../../base/errors/index.ts';
-
 /** The formats of graph files. docs/guides/graph-files.md describes them. */
 export const INPUT_FORMATS = [
   'edgelist',
@@ -59,16 +57,4 @@ export interface Reading {
    * it is listed.
    */
   readonly weight?: string | number;
-}
-
-/** Formats a `Reading` as CLI flags, quoted for a shell: "--columns 2,3 --no-header". */
-export function readingFlags(reading: Reading): string {
-  return Object.entries(reading)
-    .filter(([, value]) => value !== undefined)
-    .map(([field, value]) => {
-      const flag = splitCamelCase(field, '-');
-      if (typeof value !== 'boolean') return `--${flag} ${shellWord(String(value))}`;
-      return value ? `--${flag}` : `--no-${flag}`;
-    })
-    .join(' ');
 }

@@ -65,7 +65,8 @@ export function withCommunityAttribute(
   attribute = findCommunityAttribute(
     source.attributes?.keys() ?? [],
     source.file,
-    ', or select it with --communities NAME',
+    // A resource and the web UI cannot name an attribute.
+    ', or select it with gossip run --communities NAME',
   ),
 ): CompletedGraph | null {
   const { name, file } = source;

@@ -1,4 +1,4 @@
-import { inputError } from '../../base/errors/index.ts';
+import { inputError, msg, setting } from '../../base/errors/index.ts';
 import { deriveKey, deriveStreamKey, type Key, Purpose, unit } from '../../base/random/index.ts';
 import { firstAbove } from '../../graph/index.ts';
 import type { FaultsConfiguration } from '../faults/faults.ts';
@@ -222,7 +222,7 @@ function drawChanges(
       time += Math.max(1, next(outage.up));
       if (times.length <= MAX_CHANGES) continue;
       throw inputError(
-        `faults: nodes stop and come back more than ${MAX_CHANGES} times in a run: make nodes stay up or down for longer, or use a shorter run duration`,
+        msg`nodes stop and come back more than ${MAX_CHANGES} times in a run: make nodes stay up or down for longer, or use a shorter ${setting('duration')}`,
       );
     }
     offsets[node + 1] = times.length;

@@ -1,3 +1,4 @@
+import { inputError, msg, setting } from '../../base/errors/index.ts';
 import { deriveStreamKey, Purpose, pairWord } from '../../base/random/index.ts';
 import { slotOf } from '../../graph/index.ts';
 import type { HostConfiguration } from '../configuration.ts';
@@ -25,8 +26,8 @@ export function createDelay(
       return (from, to) => {
         const slot = slotOf(configuration.graph, from, to);
         if (slot !== -1) return latency.delays[slot];
-        throw new Error(
-          `node ${to} is not a neighbor, and the setting "latency: edges" only defines delays between neighbors`,
+        throw inputError(
+          msg`node ${to} is not a neighbor, and ${setting({ latency: 'edges' })} only defines delays between neighbors`,
         );
       };
     case 'regions': {

@@ -38,7 +38,7 @@ function createRegionsSchema(max: number, error?: string) {
 /** The schema of a Simulation resource's `regions` field. */
 export const resourceRegionsSpec = createRegionsSchema(
   MAX_LISTED_REGIONS,
-  `a Simulation resource has at most ${MAX_LISTED_REGIONS} regions: use fewer regions, or run without Kubernetes, where --latency FILE allows up to ${MAX_REGIONS} regions`,
+  `a Simulation resource has at most ${MAX_LISTED_REGIONS} regions: use fewer regions, or run without Kubernetes, where a file of latencies may have up to ${MAX_REGIONS} regions`,
 );
 
 /** The schema of the `regions` setting. */

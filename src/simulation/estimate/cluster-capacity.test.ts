@@ -1,5 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { joinMessages, render, spellResource } from '../../base/errors/index.ts';
 import type { DeploymentSpec } from '../requests/deployment.ts';
 import { checkClusterCapacity } from './cluster-capacity.ts';
 import type { Machine } from './fit.ts';
@@ -54,7 +55,7 @@ const ROWS: [
     300,
     {},
     [machine(300)],
-    /needs 300 hosts.*can hold 299 if nothing else runs there: set nodesPerHost: 2$/,
+    /needs 300 hosts.*can hold 299 if nothing else runs there: set "nodesPerHost: 2"$/,
   ],
   ['several machines together', 219, {}, [machine(110), machine(110)], null],
   [
@@ -112,7 +113,7 @@ const ROWS: [
     30,
     asks({ memory: '1Gi' }),
     [small('16', '8Gi')],
-    /can hold 7 if.*set nodesPerHost: 5$/,
+    /can hold 7 if.*set "nodesPerHost: 5"$/,
   ],
   [
     'hosts fit machine by machine',
@@ -158,7 +159,7 @@ for (const [what, nodes, deployment, machines, problem] of ROWS) {
     if (problem === null) {
       assert.equal(problems, []);
       assert.match(notes.join(), /can hold \d+ .*if nothing else runs there/);
-    } else assert.match(problems.join('; '), problem);
+    } else assert.match(render(joinMessages(problems, '; '), spellResource), problem);
   });
 }
 
@@ -166,7 +167,7 @@ test('suggests a number of nodes per host that fits', () => {
   for (const nodes of [400, 5000, 100_000]) {
     const machines = [machine(300), small('1', '4Gi')];
     const [problem] = checkClusterCapacity(machines, sizesOf(nodes), {}).problems;
-    const nodesPerHost = Number(/nodesPerHost: (\d+)$/.exec(problem)?.[1]);
+    const nodesPerHost = Number(/nodesPerHost: (\d+)"$/.exec(render(problem, spellResource))?.[1]);
     assert.equal(
       checkClusterCapacity(machines, sizesOf(nodes), { nodesPerHost }).problems,
       [],

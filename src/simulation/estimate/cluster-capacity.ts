@@ -1,4 +1,4 @@
-import { formatCount } from '../../base/errors/index.ts';
+import { formatCount, type Message, msg, setting } from '../../base/errors/index.ts';
 import type { DeploymentSpec } from '../requests/index.ts';
 import { clusterNeeds, findLargestSizes } from './cluster.ts';
 import { type Machine, podsThatFit, usableMachines } from './fit.ts';
@@ -10,7 +10,7 @@ export interface ClusterCapacity {
   /** The number of machines that the simulation's pods can be scheduled on. */
   readonly machines: number;
   /** The reasons why the simulation does not fit, as sentences without a final period. */
-  readonly problems: readonly string[];
+  readonly problems: readonly Message[];
   readonly notes: readonly string[];
 }
 
@@ -56,7 +56,7 @@ export function checkClusterCapacity(
   const fix = suggestNodesPerHost(machines, sizes, deployment, fitting);
   return {
     ...room,
-    problems: [`it needs ${formatCount(holders.count, 'host')}, but ${held} ${alone}: ${fix}`],
+    problems: [msg`it needs ${formatCount(holders.count, 'host')}, but ${held} ${alone}: ${fix}`],
   };
 }
 
@@ -69,12 +69,12 @@ function suggestNodesPerHost(
   sizes: SimulationSizes,
   deployment: DeploymentSpec,
   fitting: number,
-): string {
+): Message {
   const { nodes } = findLargestSizes(sizes.graphs);
   for (let nodesPerHost = Math.ceil(nodes / fitting); ; ) {
     const { holders, runner } = clusterNeeds(sizes, { ...deployment, nodesPerHost });
     if (podsThatFit(machines, holders, runner) >= holders.count)
-      return `set nodesPerHost: ${nodesPerHost}`;
+      return msg`set ${setting({ nodesPerHost })}`;
     if (nodesPerHost === nodes) return 'it cannot run there';
     nodesPerHost = Math.min(nodes, Math.ceil(nodesPerHost * GROWTH));
   }

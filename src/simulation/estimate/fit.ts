@@ -1,4 +1,4 @@
-import { formatCount } from '../../base/errors/index.ts';
+import { formatCount, type Message, msg, setting } from '../../base/errors/index.ts';
 import { parseQuantity } from '../../base/schema/index.ts';
 import { MAX_LIVE_HOSTS } from '../../model/time/settings.ts';
 import type { DeploymentSpec } from '../requests/index.ts';
@@ -46,7 +46,7 @@ export function findLimitViolations(
   cluster: ClusterNeeds,
   limits: Limits,
   isLive = false,
-): string[] {
+): Message[] {
   const { hosts, pods, cpu, memory, quotas = [] } = limits;
   const bounds: Bound[] = [
     { resource: 'holders', most: hosts, says: 'at most', allowed: 'are allowed' },
@@ -83,18 +83,20 @@ interface Need {
   readonly text: (amount: number) => string;
   readonly verb: string;
   /** Suggests a change that reduces the need to at most the given amount. */
-  readonly instead?: (max: number) => string;
+  readonly instead?: (max: number) => Message;
 }
 
 function checkBound(
   cluster: ClusterNeeds,
   { resource, most, says, allowed = '' }: Bound,
-): string[] {
+): Message[] {
   const need = computeNeed(cluster, resource);
   if (need === null || most === undefined || need.amount <= most) return [];
   const { amount, text, verb, instead } = need;
-  const better = instead === undefined ? '' : `: ${instead(most)}`;
-  return [`it ${verb} ${text(amount)}, but ${`${says} ${text(most)} ${allowed}`.trim()}${better}`];
+  const better = instead === undefined ? '' : msg`: ${instead(most)}`;
+  return [
+    msg`it ${verb} ${text(amount)}, but ${`${says} ${text(most)} ${allowed}`.trim()}${better}`,
+  ];
 }
 
 /**
@@ -106,8 +108,8 @@ function computeNeed(cluster: ClusterNeeds, resource: string): Need | null {
   const others = runner === null ? 0 : 1;
   const suggestFewerPods = (maxPods: number) => {
     if (maxPods - others < 1) return 'it cannot run there';
-    if (runner === null) return `set parallelism: ${maxPods} or less`;
-    return `set nodesPerHost: ${Math.ceil(nodes / (maxPods - others))} or more`;
+    if (runner === null) return msg`set ${setting({ parallelism: maxPods })} or less`;
+    return msg`set ${setting({ nodesPerHost: Math.ceil(nodes / (maxPods - others)) })} or more`;
   };
   const counted = (amount: number, noun: string, instead?: Need['instead']): Need => ({
     amount,

@@ -1,5 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { messageKey } from '../../base/errors/index.ts';
 import { collectGarbage } from '../../base/runtime/memory.ts';
 import { TIMED_PROTOCOLS } from '../../model/protocols/timed-protocols.ts';
 import { simulationSpec } from '../../model/settings.ts';
@@ -79,7 +80,7 @@ test('a run that may fit gets a warning, not a refusal', async () => {
     await createPlan({ protocol: 'gossipsub', nodes: 20_000, items: 2 }),
   );
   assert.is(findHeapProblem(estimate, { oldSpace: 64 * MIB }), null);
-  assert.match(findHeapWarning(estimate, { oldSpace: 64 * MIB }), 'may need up to');
+  assert.match(messageKey(findHeapWarning(estimate, { oldSpace: 64 * MIB })), 'may need up to');
   assert.is(findHeapWarning(estimate, { oldSpace: 128 * MIB }), null);
 });
 
@@ -88,10 +89,12 @@ test('the suggested limit leaves a fifth of the heap free, since V8 may abort a 
   const estimate = estimateRunHeap(
     await createPlan({ protocol: 'plumtree', nodes: 60_000, items: 2 }),
   );
-  const [, limit] = /size=(\d+)/.exec(findHeapProblem(estimate, { oldSpace: 48 * MIB }));
+  const [, limit] = /size=(\d+)/.exec(
+    messageKey(findHeapProblem(estimate, { oldSpace: 48 * MIB })),
+  );
   assert.ok(0.8 * Number(limit) > 100, limit);
   assert.is(findHeapWarning(estimate, { oldSpace: Number(limit) * MIB }), null);
-  assert.match(findHeapWarning(estimate, { oldSpace: 108 * MIB }), 'may need up to');
+  assert.match(messageKey(findHeapWarning(estimate, { oldSpace: 108 * MIB })), 'may need up to');
 });
 
 test.run();

@@ -2,6 +2,7 @@
  * Checks whether a timed run fits in the JavaScript heap. The check happens in advance because V8 aborts the process
  * when the heap is full.
  */
+import { joinMessages, type Message, msg, setting } from '../../base/errors/index.ts';
 import { HEAP_VARIABLE, type MemoryLimits, oldSpaceLimit } from '../../base/runtime/memory.ts';
 import { SEGMENT_BYTES } from '../../model/time/congestion.ts';
 import { hasWindow } from '../../model/time/settings.ts';
@@ -120,7 +121,7 @@ export function mayExceedHeap(
 export function findHeapProblem(
   estimate: HeapEstimate | undefined,
   room: Partial<MemoryLimits>,
-): string | null {
+): Message | null {
   if (estimate === undefined) return null;
   const needed = HEAP.program.min + estimate.min;
   return needed > (room.oldSpace ?? Infinity)
@@ -135,7 +136,7 @@ export function findHeapProblem(
 export function findHeapWarning(
   estimate: HeapEstimate | undefined,
   room: Partial<MemoryLimits>,
-): string | null {
+): Message | null {
   if (!mayExceedHeap(estimate, room.oldSpace ?? Infinity) || findHeapProblem(estimate, room))
     return null;
   return describeShortage(
@@ -149,17 +150,19 @@ function describeShortage(
   estimate: HeapEstimate,
   need: string,
   { oldSpace = Infinity, memory = Infinity }: Partial<MemoryLimits>,
-): string {
+): Message {
   const { protocol, nodes, hasNodesFlag, max } = estimate;
   const enough = sufficientLimit(estimate);
   const raise = `set ${HEAP_VARIABLE}=--max-old-space-size=${Math.ceil(enough / MIB)}`;
-  const fixes = [enough > memory ? `${raise} on a machine with more memory` : raise];
+  const fixes: Message[] = [enough > memory ? `${raise} on a machine with more memory` : raise];
   const fitting = Math.floor((nodes * (HEAP.usable * oldSpace - HEAP.program.max)) / max);
   if (fitting >= 2) {
     const rounded = fitting - (fitting % 10 ** Math.max(0, String(fitting).length - 2));
     fixes.push(
-      hasNodesFlag ? `use --nodes ${rounded}` : `use a graph of ${countText(rounded)} nodes`,
+      hasNodesFlag
+        ? msg`use ${setting({ nodes: rounded })}`
+        : `use a graph of ${countText(rounded)} nodes`,
     );
   }
-  return `a run of ${protocol} on ${countText(nodes)} nodes ${need} of JavaScript heap, but the limit is ${bytesText(oldSpace)}: ${fixes.join(', or ')}`;
+  return msg`a run of ${protocol} on ${countText(nodes)} nodes ${need} of JavaScript heap, but the limit is ${bytesText(oldSpace)}: ${joinMessages(fixes, ', or ')}`;
 }

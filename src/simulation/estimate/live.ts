@@ -1,5 +1,5 @@
 /** Estimates the needs of live runs: wall-clock time, and space in the trace. */
-import { formatCount, inputError } from '../../base/errors/index.ts';
+import { formatCount, inputError, msg, setting } from '../../base/errors/index.ts';
 import { microseconds } from '../../base/schema/units.ts';
 import { MAX_FACTS } from '../../engine/live/trace.ts';
 import { inferMode } from '../../model/settings.ts';
@@ -93,7 +93,7 @@ export function rejectLongTraces(plans: readonly SimulationPlan[]): void {
       if (facts <= MAX_FACTS) continue;
       const about = countText(Number(facts.toPrecision(2)));
       throw inputError(
-        `${plan.name}: a run would record about ${about} or more messages and deliveries, but the trace of a live run has room for ${countText(MAX_FACTS)}: use fewer nodes, fewer items (--items) or a shorter duration (--duration), or remove --live to simulate the run in memory`,
+        msg`${plan.name}: a run would record about ${about} or more messages and deliveries, but the trace of a live run has room for ${countText(MAX_FACTS)}: use fewer nodes, fewer items (${setting('items')}) or a shorter duration (${setting('duration')}), or remove ${setting('live')} to simulate the run in memory`,
       );
     }
   }

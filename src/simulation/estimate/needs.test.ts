@@ -1,5 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { render, spellResource } from '../../base/errors/index.ts';
 import type { DeploymentSpec } from '../requests/deployment.ts';
 import type { Limits } from './fit.ts';
 import { estimateNeeds, type Needs } from './needs.ts';
@@ -105,20 +106,20 @@ test('suggests a change for needs that exceed a limit', () => {
       200,
       {},
       { hosts: 50 },
-      [/^it needs 200 hosts, but at most 50 hosts are allowed: set nodesPerHost: 4 or more$/],
+      [/^it needs 200 hosts, but at most 50 hosts are allowed: set "nodesPerHost: 4" or more$/],
     ],
     [
       200,
       {},
       { pods: 51 },
-      [/^it needs 201 pods, but the limit is 51 pods: set nodesPerHost: 4 or more$/],
+      [/^it needs 201 pods, but the limit is 51 pods: set "nodesPerHost: 4" or more$/],
     ],
     [200, {}, { pods: 1 }, [/it cannot run there$/]],
     [
       200,
       {},
       quota({ pods: '50' }),
-      [/the ResourceQuota small allows 50 pods: set nodesPerHost: 5 or more$/],
+      [/the ResourceQuota small allows 50 pods: set "nodesPerHost: 5" or more$/],
     ],
     [200, {}, quota({ pods: '50' }, true), []],
     [
@@ -141,19 +142,21 @@ test('suggests a change for needs that exceed a limit', () => {
       [/^it needs 2 Jobs, but .* 1 Job \(count\/jobs.batch\)$/],
     ],
     [200, {}, quota({ pods: 'many' }), []],
-    [200, workers, { pods: 3 }, [/^it needs 4 pods, .*: set parallelism: 3 or less$/]],
+    [200, workers, { pods: 3 }, [/^it needs 4 pods, .*: set "parallelism: 3" or less$/]],
     [200, workers, { hosts: 3 }, [/^it needs 4 workers, but at most 3 workers are allowed/]],
     [
       1_000_000,
       {},
       {},
       [
-        /^it needs 1,000,000 hosts, but a Kubernetes Job has at most 100,000 hosts: set nodesPerHost: 10 /,
+        /^it needs 1,000,000 hosts, but a Kubernetes Job has at most 100,000 hosts: set "nodesPerHost: 10" /,
       ],
     ],
   ];
   for (const [nodes, deployment, limits, said] of rows) {
-    const { problems } = inCluster(nodes, deployment, limits);
+    const problems = inCluster(nodes, deployment, limits).problems.map((text) =>
+      render(text, spellResource),
+    );
     const place = `${nodes} nodes, ${JSON.stringify(limits)}: ${problems.join('; ')}`;
     assert.is(problems.length, said.length, place);
     for (const [index, words] of said.entries()) assert.match(problems[index], words);

@@ -1,4 +1,4 @@
-import { formatCount } from '../../base/errors/index.ts';
+import { formatCount, type Message, msg } from '../../base/errors/index.ts';
 import { parseQuantity } from '../../base/schema/index.ts';
 import { concurrentRunsFor, type Sharing } from '../plan/index.ts';
 import type { DeploymentSpec } from '../requests/index.ts';
@@ -32,7 +32,7 @@ export type ExecutionTarget =
  * The estimated needs of a simulation. Graphs are simulated one at a time, so the memory and pod figures are for the
  * largest graph.
  */
-export interface Needs {
+export interface Needs<Text extends Message = Message> {
   readonly runs: number;
   /** The estimated rounds per run. Absent for a timed simulation. */
   readonly rounds?: RoundsEstimate;
@@ -57,9 +57,9 @@ export interface Needs {
   readonly results: ResultsNeeds;
   readonly time: TimeNeeds;
   /** A message for each limit that the simulation's needs exceed. Each message is a sentence without a final period. */
-  readonly problems: readonly string[];
+  readonly problems: readonly Text[];
   /** Additional notes, as sentences without a final period. */
-  readonly notes: readonly string[];
+  readonly notes: readonly Text[];
 }
 
 /** Assumed number of cores per machine if it is unknown. */
@@ -193,7 +193,7 @@ function viewsOnWorkers({ views, graphs }: SimulationSizes, { holders, runner }:
   const here = findViewsProblem(views, nodes, {
     memory: parseQuantity(holders.limits.memory ?? '') ?? undefined,
   });
-  return here === null ? [] : [`${here}, or raise spec.pod.resources.limits.memory`];
+  return here === null ? [] : [msg`${here}, or raise spec.pod.resources.limits.memory`];
 }
 
 function inMemory(sizes: SimulationSizes, jobs: number, { byGraph }: RoundsEstimate) {

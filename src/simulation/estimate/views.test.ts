@@ -1,5 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { messageKey } from '../../base/errors/index.ts';
 import { parseQuantity } from '../../base/schema/index.ts';
 import { simulationSpec } from '../../model/settings.ts';
 import { planResources } from '../plan/index.ts';
@@ -65,7 +66,7 @@ test('a run that cannot fit is refused with about the most nodes that do', async
   ]) {
     const message = await threadsOf(fields, ...room);
     assert.match(message, problem);
-    const nodes = Number(/--nodes (\d+)/.exec(message)[1]);
+    const nodes = Number(/\{ nodes: (\d+) \}/.exec(message)[1]);
     assert.type(await threadsOf({ ...fields, nodes }, ...room), 'number');
     assert.type(await threadsOf({ ...fields, nodes: Math.ceil(1.1 * nodes) }, ...room), 'string');
   }
@@ -78,7 +79,10 @@ test('a worker asks for the memory of its lists, and a lower limit is refused', 
   assert.ok(parseQuantity(on().cluster.holders.requests.memory) > 4 * 20_000 ** 2);
   assert.equal(on().problems, []);
   const [problem] = on({ resources: { limits: { memory: '1Gi' } } }).problems;
-  assert.match(problem, /the limit is 1 GiB.*raise spec\.pod\.resources\.limits\.memory/);
+  assert.match(
+    messageKey(problem),
+    /the limit is 1 GiB.*raise spec\.pod\.resources\.limits\.memory/,
+  );
 });
 
 test.run();

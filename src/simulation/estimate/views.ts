@@ -2,7 +2,7 @@
  * Estimates the needs of runs of a membership protocol, and checks whether they fit. The cost of full views is
  * quadratic in the number of nodes.
  */
-import { formatCount } from '../../base/errors/index.ts';
+import { formatCount, joinMessages, type Message, msg, setting } from '../../base/errors/index.ts';
 import type { MemoryLimits } from '../../base/runtime/memory.ts';
 import { parseAmount } from '../../base/schema/units.ts';
 import type { SelectionSpec } from '../../model/faults/fault-spec.ts';
@@ -245,7 +245,7 @@ export function findViewsProblem(
   sizes: ViewSizes,
   nodes: number,
   room: Partial<MemoryLimits>,
-): string | null {
+): Message | null {
   const excess = findExceededLimit(sizes, nodes, room);
   if (excess === null) return null;
   let maxNodes = nodes;
@@ -257,7 +257,9 @@ export function findViewsProblem(
   }
   const isFull = sizes.membership.views === 'full';
   const fixes = [
-    maxNodes < 2 ? 'more memory' : `at most ${countText(maxNodes)} nodes (--nodes ${maxNodes})`,
+    maxNodes < 2
+      ? 'more memory'
+      : msg`at most ${countText(maxNodes)} nodes (${setting({ nodes: maxNodes })})`,
     ...(findExceededLimit({ ...sizes, faults: {} }, nodes, room) === null
       ? ['faults that affect fewer nodes']
       : []),
@@ -267,5 +269,5 @@ export function findViewsProblem(
         ]
       : []),
   ];
-  return `a run of ${sizes.protocol} on ${countText(nodes)} nodes ${excess}: use ${fixes.join(', or ')}`;
+  return msg`a run of ${sizes.protocol} on ${countText(nodes)} nodes ${excess}: use ${joinMessages(fixes, ', or ')}`;
 }

@@ -1,4 +1,4 @@
-import { inputError, type Message } from '../../base/errors/index.ts';
+import { inputError, type Message, msg, setting } from '../../base/errors/index.ts';
 import { fingerprint } from '../../base/plugins/hashes.ts';
 import { VERSION } from '../../base/runtime/index.ts';
 import type { SimulationPlan } from '../plan/plan.ts';
@@ -24,12 +24,12 @@ export async function claim(storage: Storage, folder: string, wanted: Manifest):
   rejectNewerRules(found, place);
   if (!isSameSimulation(found, wanted)) {
     throw inputError(
-      `${storage.describe()}/${folder} holds results of another simulation; choose another --results folder or another --name`,
+      msg`${storage.describe()}/${folder} holds results of another simulation; choose another ${setting('results')} folder or another ${setting('name')}`,
     );
   }
   if (endsCutOff(found) === endsCutOff(wanted)) return found;
   throw inputError(
-    `${storage.describe()}/${folder} holds the same simulation with a different stopping rule: the stored runs ${endsCutOff(found) ? 'end' : 'continue'} when nodes are permanently cut off; choose another --results folder`,
+    msg`${storage.describe()}/${folder} holds the same simulation with a different stopping rule: the stored runs ${endsCutOff(found) ? 'end' : 'continue'} when nodes are permanently cut off; choose another ${setting('results')} folder`,
   );
 }
 
@@ -56,7 +56,7 @@ export async function withStoredCutOffRule(
   const earlier = plans.find((plan) => stored.get(plan) === false);
   if (earlier === undefined) return plans;
   notice(
-    `${earlier.name} was started by an earlier version and keeps that version's stopping rule: runs whose nodes are permanently cut off continue until they reach the round limit (maxRounds). To end such runs as soon as no value can change, start again with another --results folder`,
+    msg`${earlier.name} was started by an earlier version and keeps that version's stopping rule: runs whose nodes are permanently cut off continue until they reach the round limit (${setting('maxRounds')}). To end such runs as soon as no value can change, start again with another ${setting('results')} folder`,
   );
   return plans.map((plan) =>
     plan.endsCutOff && !stored.get(plan) ? { ...plan, endsCutOff: false } : plan,
@@ -68,7 +68,7 @@ export function rejectNewerRules(manifest: Manifest, place: string): void {
   const rules = rulesOf(manifest);
   if (rules <= LATEST_RULES) return;
   throw inputError(
-    `gossip ${manifest.versions.gossip} ran this simulation with revision ${rules} of the simulation rules, but this version (${VERSION.gossip}) only supports revisions up to ${LATEST_RULES}: use a newer version that supports revision ${rules}, or choose another --results folder to start again`,
+    msg`gossip ${manifest.versions.gossip} ran this simulation with revision ${rules} of the simulation rules, but this version (${VERSION.gossip}) only supports revisions up to ${LATEST_RULES}: use a newer version that supports revision ${rules}, or choose another ${setting('results')} folder to start again`,
     { place },
   );
 }

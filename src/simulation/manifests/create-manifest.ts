@@ -1,4 +1,4 @@
-import { inputError } from '../../base/errors/index.ts';
+import { inputError, msg, setting } from '../../base/errors/index.ts';
 import { VERSION } from '../../base/runtime/version.ts';
 import { attributeHashes } from '../../graph/content-hash.ts';
 import { edgeCountOf } from '../../graph/source.ts';
@@ -99,7 +99,7 @@ export function resolveHistory(plan: SimulationPlan, requested: HistoryKind | nu
   if (plan.timedKind !== undefined) {
     if (requested === null || requested === 'none') return 'none';
     throw inputError(
-      `--history ${requested} (in a study, spec.history) stores values by round, but ${plan.name} is a timed simulation, which has no rounds: remove the option. To save the messages of a run instead, use gossip run --trace FILE`,
+      msg`${setting({ history: requested })} stores values by round, but ${plan.name} is a timed simulation, which has no rounds: remove the option. To save the messages of a run instead, use gossip run --trace FILE`,
     );
   }
   const largest = Math.max(...plan.graphs.map(({ source }) => source.graph.nodeCount));

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { inputError, shellWord } from '../../base/errors/index.ts';
+import { inputError, msg, setting } from '../../base/errors/index.ts';
 import type { CodeHashes } from '../../base/plugins/hashes.ts';
 import type { Registry } from '../../base/plugins/registry.ts';
 import { type GraphSource, orderNodes } from '../../graph/index.ts';
@@ -93,7 +93,7 @@ function pinVersion<Loaded extends CodeHashes>(
  * because the manifest may come from someone else.
  *
  * @param results path of the simulation's folder, which may contain a copy of the code
- * @throws GossipError `input` that names the flag to add
+ * @throws GossipError `input` that names the option to add
  */
 export function rejectUnavailableCode(
   manifest: Manifest,
@@ -102,17 +102,20 @@ export function rejectUnavailableCode(
 ): void {
   const missing = findMissingCode(manifest, strategies);
   if (missing === null) return;
-  const { kind, name, file, sha256, imports, flag } = missing;
+  const { kind, name, file, sha256, imports, option } = missing;
   if (manifest.protocol?.isExecutable && kind === 'protocol') {
     // The stored copy is not executable, and lacks any files that the program reads, so suggest the original.
     throw inputError(
-      `${results}: ${name} is an executable, which runs only with your permission: review ${file} (SHA-256 ${sha256}), then pass --programs ${shellWord(file)} to gossip run or gossip verify`,
+      msg`${results}: ${name} is an executable, which runs only with your permission: review ${file} (SHA-256 ${sha256}), then pass ${setting({ programs: file })} to gossip run or gossip verify`,
     );
   }
   const found = [codeKey(results, missing), file].find((path) => existsSync(path));
-  const folder = found === undefined ? '<its folder>' : shellWord(dirname(found));
+  const fix =
+    found === undefined
+      ? msg`name its folder in ${setting(option)}`
+      : msg`add ${setting({ [option]: dirname(found) })}`;
   throw inputError(
-    `${results}: ${name} is a custom ${kind}, whose code runs only with your permission: review ${found ?? file} (SHA-256 ${sha256})${imports ? ' and its imports' : ''}, then add ${flag} ${folder}`,
+    msg`${results}: ${name} is a custom ${kind}, whose code runs only with your permission: review ${found ?? file} (SHA-256 ${sha256})${imports ? ' and its imports' : ''}, then ${fix}`,
   );
 }
 
@@ -138,15 +141,15 @@ export interface CustomCode extends CodeHashes {
   readonly file: string;
   /** The SHA-256 of the code's file, in hex. */
   readonly sha256: string;
-  /** The command-line flag with which the user specifies the folder that contains the code. */
-  readonly flag: '--strategies' | '--protocols';
+  /** The option with which the user specifies the folder that contains the code. */
+  readonly option: 'strategies' | 'protocols';
 }
 
 /** Returns the custom code of a simulation: its strategy, then its protocol. */
 export function listCustomCode({ spec, strategy, protocol }: Manifest): CustomCode[] {
   const codes: CustomCode[] = [];
   if (strategy !== null) {
-    codes.push({ kind: 'strategy', name: spec.algorithm, ...strategy, flag: '--strategies' });
+    codes.push({ kind: 'strategy', name: spec.algorithm, ...strategy, option: 'strategies' });
   }
   if (protocol !== undefined) {
     codes.push({
@@ -155,7 +158,7 @@ export function listCustomCode({ spec, strategy, protocol }: Manifest): CustomCo
         ? parsePluginName(protocol.file, protocol.isExecutable)!
         : spec.protocol!,
       ...protocol,
-      flag: '--protocols',
+      option: 'protocols',
     });
   }
   return codes;

@@ -1,5 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { render, spellOption } from '../../base/errors/index.ts';
 import { ring } from '../../graph/generators/index.ts';
 import {
   describeSkippedPictures,
@@ -35,8 +36,8 @@ test('large graphs have only GEXF files, and very large graphs have none', () =>
   assert.is(maxPicturedRounds(sized(400_000, 1_600_000)), 0);
   assert.is(gexfBytes(sized(400_000, 1_600_000)), 0);
   assert.match(
-    describeSkippedPictures('g', sized(400_000, 1_600_000))!,
-    /^the setting "visualize" has no effect: the graph g has/,
+    render(describeSkippedPictures('g', sized(400_000, 1_600_000))!, spellOption),
+    /^"visualize" has no effect: the graph g has/,
   );
 });
 

@@ -1,3 +1,4 @@
+import { type Message, msg, setting } from '../../base/errors/index.ts';
 import type { Graph } from '../../graph/index.ts';
 
 /** The maximum number of nodes plus edges, summed over all GEXF files of a run (about 150 MB). */
@@ -27,11 +28,11 @@ export function gexfBytes(graph: Graph): number {
 }
 
 /** Returns a notice about the pictures that are skipped because a graph is too large, or null if none are skipped. */
-export function describeSkippedPictures(name: string, graph: Graph): string | null {
+export function describeSkippedPictures(name: string, graph: Graph): Message | null {
   const size = `the graph ${name} has ${graph.nodeCount} nodes and ${graph.edgeCount} edges`;
   const rounds = maxPicturedRounds(graph);
   if (rounds === 0) {
-    return `the setting "visualize" has no effect: ${size}, but the GEXF files of a run (one per round) can have at most ${MAX_ELEMENTS} nodes and edges in total`;
+    return msg`${setting('visualize')} has no effect: ${size}, but the GEXF files of a run (one per round) can have at most ${MAX_ELEMENTS} nodes and edges in total`;
   }
   if (isDrawn(graph)) return null;
   return `${size}, so the rounds of its runs are written only as GEXF files: GIF and PNG support up to ${MAX_NODES} nodes and ${MAX_EDGES} edges`;

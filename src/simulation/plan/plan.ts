@@ -320,7 +320,7 @@ function rejectLongName(name: string, place: Place | string): void {
   );
 }
 
-function checkVisualizable({ name, graph, file }: GraphSource): string[] {
+function checkVisualizable({ name, graph, file }: GraphSource): Message[] {
   if (name.length > MAX_VISUALIZED_NAME_LENGTH) {
     throw graphError(
       file,

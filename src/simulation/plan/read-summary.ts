@@ -1,9 +1,10 @@
 /** Formats the summary lines that report what was read from graph files, and which part of each graph is simulated. */
 
-import { visibleLine } from '../../base/errors/index.ts';
+import { render, visibleLine } from '../../base/errors/index.ts';
 import type { GraphSource } from '../../graph/index.ts';
 import { getComponents } from '../networks/connected-graph.ts';
 import type { Connection } from '../networks/connection.ts';
+import { spellFlag } from '../requests/to-flags.ts';
 import { runsInFileOrder } from './notices.ts';
 import type { PlannedGraph, SimulationPlan } from './plan.ts';
 
@@ -79,7 +80,10 @@ function formatSummaryLine(subject: string, all: readonly LoadedGraph[]): string
     ...(formats.length > MAX_FORMATS ? [`${formats.length - MAX_FORMATS} more formats`] : []),
     sizes.join(', '),
     ...Array.from(kinds.values(), (group) => describeConnections(group, all.length > 1)),
-    ...tally(({ source }) => source.read!.details, withoutNumber),
+    ...tally(
+      ({ source }) => source.read!.details.map((text) => render(text, spellFlag)),
+      withoutNumber,
+    ),
     ...tally(
       ({ uses }) => uses.flatMap(({ latencySummary }) => latencySummary ?? []),
       withoutRange,

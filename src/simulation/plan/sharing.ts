@@ -1,4 +1,4 @@
-import { inputError } from '../../base/errors/index.ts';
+import { inputError, type Message, msg, setting } from '../../base/errors/index.ts';
 import type { SimulationPlan } from './plan.ts';
 
 /**
@@ -42,7 +42,7 @@ export function processesFor(nodeCount: number, { nodesPerHost, processes }: Sha
   if (processes !== null) return Math.min(processes, hosts);
   if (hosts <= MAX_PROCESSES) return hosts;
   throw inputError(
-    `${nodeCount} nodes, at ${nodesPerHost} per host, need ${hosts} processes, more than the default limit of ${MAX_PROCESSES}: raise --nodes-per-host, or set --processes`,
+    msg`${nodeCount} nodes, at ${nodesPerHost} per host, need ${hosts} processes, more than the default limit of ${MAX_PROCESSES}: raise ${setting('nodesPerHost')}, or set ${setting('processes')}`,
   );
 }
 
@@ -51,10 +51,10 @@ export function processesFor(nodeCount: number, { nodesPerHost, processes }: Sha
  *
  * @param fix how to run the simulation instead
  */
-export function rejectTimedOnHosts({ name, timedKind, spec }: SimulationPlan, fix: string): void {
+export function rejectTimedOnHosts({ name, timedKind, spec }: SimulationPlan, fix: Message): void {
   if (timedKind === undefined || spec.live) return;
   throw inputError(
-    `${name} is a timed simulation, so the nodes of a run cannot be split among hosts: ${fix}`,
+    msg`${name} is a timed simulation, so the nodes of a run cannot be split among hosts: ${fix}`,
   );
 }
 

@@ -1,6 +1,13 @@
 /** One node of a program: it translates between a protocol's handlers and the lines of the program's instance. */
 import { Buffer } from 'node:buffer';
-import { formatCount, quoted, visibleLine } from '../../base/errors/index.ts';
+import {
+  errorText,
+  formatCount,
+  msg,
+  quoted,
+  setting,
+  visibleLine,
+} from '../../base/errors/index.ts';
 import { NodeFailure } from '../../model/protocols/node-failure.ts';
 import type { MembershipNode, TimedValues } from '../../model/protocols/timed-protocol.ts';
 import {
@@ -66,7 +73,7 @@ export function createLogTail(): Pick<Environment, 'onLog'> & { explain(cause: u
     explain(cause) {
       const tail = lines.map((line) => `\n  ${visibleLine(line)}`).join('');
       const log = tail === '' ? 'It wrote nothing to stderr.' : `Its last lines on stderr:${tail}`;
-      return new NodeFailure(`${(cause as Error).message}\n${log}`, { cause });
+      return new NodeFailure(msg`${errorText(cause)}\n${log}`, { cause });
     },
   };
 }
@@ -163,8 +170,8 @@ export function createProgramNode(
   /** A short run ends before the timer `check`. A node that restarts or joins may have had no time to answer. */
   function end(): void {
     if (!isInitial || instance === undefined || held === null) return;
-    throw new Error(
-      'the program had not answered init with init_ok when the run ended: if it starts slowly, use a longer --warm-up',
+    throw new NodeFailure(
+      msg`the program had not answered init with init_ok when the run ended: if it starts slowly, use a longer ${setting('warmUp')}`,
     );
   }
 

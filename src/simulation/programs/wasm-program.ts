@@ -10,12 +10,12 @@ import { BLOCKING_CALLS, type Blocked, createSystemCalls, type System } from './
 
 const WASI = 'wasi_snapshot_preview1';
 const BUILD_HINT =
-  'build it for WASI preview 1, with GOOS=wasip1 GOARCH=wasm for Go or --target wasm32-wasip1 for Rust';
+  'build it for WASI preview 1, with GOOS=wasip1 GOARCH=wasm for Go or cargo build --target wasm32-wasip1 for Rust';
 const BUSY_HINT =
   'virtual time passes only while a program sleeps or waits for input, so look for a busy loop';
 /** The advice for a Rust program that has panicked in `thread::spawn`. */
 const NO_THREADS =
-  'A module cannot start threads: use one loop, or build an executable and run it with --live --on processes.';
+  'A module cannot start threads: use one loop, or build an executable and use gossip run --live --on processes.';
 
 /**
  * Compiles a module, without running it.

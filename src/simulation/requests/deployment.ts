@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import { inputError } from '../../base/errors/index.ts';
+import { inputError, msg, setting } from '../../base/errors/index.ts';
 import { createMapSchema, orOne, type Rule, withRules } from '../../base/schema/index.ts';
 import { isTimed, type SimulationSpec } from '../../model/settings.ts';
 import { MAX_LIVE_HOSTS } from '../../model/time/settings.ts';
@@ -211,7 +211,7 @@ export function deploymentFor(spec: SimulationSpec, requested: DeploymentSpec): 
   if (spec.live) {
     if (requested.deployment !== 'memory' && requested.parallelism === undefined) return requested;
     throw inputError(
-      'live runs execute on hosts, one run at a time, and cannot use workers: remove deployment (--deployment) and parallelism (--parallelism); to control the number of pods, set nodesPerHost (--nodes-per-host)',
+      msg`live runs execute on hosts, one run at a time, and cannot use workers: remove ${setting('deployment')} and ${setting('parallelism')}; to control the number of pods, set ${setting('nodesPerHost')}`,
     );
   }
   const isUnspecified =

@@ -170,7 +170,9 @@ function describeValues(schema: z.ZodType, given: unknown): string | null {
   if (!(numbers instanceof z.ZodNumber)) return null;
   const { minValue: min, maxValue: max, isInt } = numbers;
   const [hasMin, hasMax] = [min, max].map((bound) => numbers.safeParse(bound).success);
-  const lower = `${isInt ? 'an integer' : 'a number'} ${hasMin ? 'of at least' : 'above'} ${min}`;
-  const upper = max! < Number.MAX_SAFE_INTEGER ? ` and ${hasMax ? 'at most' : 'below'} ${max}` : '';
-  return `it must be ${lower}${upper}`;
+  const kind = isInt ? 'an integer' : 'a number';
+  const isBounded = max! < Number.MAX_SAFE_INTEGER;
+  if (isBounded && hasMin && hasMax) return `it must be ${kind} from ${min} to ${max}`;
+  const upper = isBounded ? ` and ${hasMax ? 'at most' : 'below'} ${max}` : '';
+  return `it must be ${kind} ${hasMin ? 'of at least' : 'above'} ${min}${upper}`;
 }

@@ -7,6 +7,7 @@ import {
   type Message,
   msg,
   placeText,
+  setting,
 } from '../../base/errors/index.ts';
 import {
   fieldError,
@@ -15,8 +16,8 @@ import {
   type MemoryBudget,
   nameProblem,
   parseGraphResource,
+  pickReading,
   type Reading,
-  readingFlags,
 } from '../../graph/formats/index.ts';
 import { wholeText } from '../../graph/formats/text.ts';
 import type { GraphSource } from '../../graph/index.ts';
@@ -100,11 +101,12 @@ export async function readInputFile(
  * Returns a warning if the user gave options for parsing graph files, but none of the graphs came from a file that
  * these options apply to.
  */
-export function unusedReading(reading: Reading, graphs: readonly GraphSource[]): string[] {
-  const flags = readingFlags(reading);
-  if (flags === '' || graphs.some((graph) => graph.reading !== undefined)) return [];
+export function unusedReading(reading: Reading, graphs: readonly GraphSource[]): Message[] {
+  const given = pickReading(reading);
+  if (Object.keys(given).length === 0 || graphs.some((graph) => graph.reading !== undefined))
+    return [];
   return [
-    `${flags} has no effect: it applies only to plain graph files, not to Graph or Simulation resources`,
+    msg`${setting({ ...given })} has no effect: it applies only to plain graph files, not to Graph or Simulation resources`,
   ];
 }
 

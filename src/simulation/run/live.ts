@@ -1,5 +1,11 @@
 /** Stores and loads the trace of a live run. The run's outcomes and its prediction are derived from this trace. */
-import { GossipError, inputError, withErrorPlace } from '../../base/errors/index.ts';
+import {
+  GossipError,
+  inputError,
+  msg,
+  withErrorPlace,
+  withPlace,
+} from '../../base/errors/index.ts';
 import type { LiveMeasurements } from '../../engine/live/judge.ts';
 import { createFactList, type FactList, type TraceHead } from '../../engine/live/trace.ts';
 import type { HostConfiguration } from '../../model/index.ts';
@@ -25,9 +31,12 @@ export async function storeTrace(
   if (isNew) return result;
   return evaluateStoredTrace(storage, place, configuration).catch((cause) => {
     if (!(cause instanceof GossipError) || cause.code !== 'input') throw cause;
-    throw inputError(`${cause.message}; remove the file, so that the live run is executed again`, {
-      cause,
-    });
+    throw inputError(
+      msg`${withPlace(cause)}; remove the file, so that the live run is executed again`,
+      {
+        cause,
+      },
+    );
   });
 }
 

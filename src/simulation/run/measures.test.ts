@@ -18,7 +18,7 @@ function said(seconds: number, exact: boolean): string[] {
 }
 
 test('refuses betweenness that takes over ten minutes without --exact', () => {
-  assert.throws(() => said(601, false), /ring: .*about 10 min; pass --exact .* --sample K/);
+  assert.throws(() => said(601, false), /ring: .*about 10 min; pass "exact" .* \{ sample: 1000 \}/);
   assert.equal(said(601, true), ['ring: computing betweenness takes about 10 min']);
   assert.equal(said(599, false), ['ring: computing betweenness takes about 10 min']);
 });

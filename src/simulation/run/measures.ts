@@ -1,4 +1,4 @@
-import { inputError, type Message } from '../../base/errors/index.ts';
+import { inputError, type Message, msg, setting } from '../../base/errors/index.ts';
 import type { Key } from '../../base/random/index.ts';
 import { withDefaultSignals } from '../../base/runtime/index.ts';
 import type { Graph, GraphSource } from '../../graph/index.ts';
@@ -106,7 +106,7 @@ export function announceBetweenness(
   const seconds = estimate(graph, jobs, anew);
   if (seconds > MAX_SECONDS_WITHOUT_EXACT && !exact) {
     throw inputError(
-      `${name}: exact betweenness of ${graph.nodeCount} nodes would take about ${duration(seconds)}; pass --exact to compute it anyway, or --sample K to estimate it from a sample of K nodes`,
+      msg`${name}: exact betweenness of ${graph.nodeCount} nodes would take about ${duration(seconds)}; pass ${setting('exact')} to compute it anyway, or ${setting({ sample: 1000 })} to estimate it from that many nodes`,
     );
   }
   if (seconds >= NOTABLE_SECONDS)

@@ -1,5 +1,11 @@
 import { setImmediate } from 'node:timers/promises';
-import { GossipError, inputError, withErrorPlace } from '../../base/errors/index.ts';
+import {
+  GossipError,
+  inputError,
+  msg,
+  withErrorPlace,
+  withPlace,
+} from '../../base/errors/index.ts';
 import { oldSpaceLimit } from '../../base/runtime/memory.ts';
 import { guessEvents, workOfTimedRun } from '../estimate/events.ts';
 import { findHeapWarning } from '../estimate/heap.ts';
@@ -193,7 +199,7 @@ async function locateFailure(
     if (!(error instanceof GossipError) || error.code !== 'input') throw error;
     const repeat = describeRepeat?.({ ...place, run });
     if (!repeat) throw error;
-    throw inputError(`${error.message}\n${repeat}`, { cause: error });
+    throw inputError(msg`${withPlace(error)}\n${repeat}`, { cause: error });
   }
 }
 

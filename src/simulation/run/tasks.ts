@@ -1,3 +1,4 @@
+import { msg, setting } from '../../base/errors/index.ts';
 import { type Cache, createCache } from '../../base/runtime/cache.ts';
 import { chooseLoop } from '../../engine/rounds/loops.ts';
 import { alignPart, claim, type Manifest, runsPerBlockOf } from '../manifests/index.ts';
@@ -76,7 +77,7 @@ export async function* generateTasks(
     await recordCode(storage, plan, manifest);
     if (options.history !== null && options.history !== manifest.history) {
       notice(
-        `${plan.name} was started with --history ${manifest.history}, so that setting is kept for the remaining runs`,
+        msg`${plan.name} was started with ${setting({ history: manifest.history })}, so that setting is kept for the remaining runs`,
       );
     }
     const size = runsPerBlockOf(manifest);

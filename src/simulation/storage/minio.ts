@@ -112,7 +112,7 @@ export async function createMinioStorage(
       const size = contentLength(content);
       if (size > MAX_PUT_BYTES) {
         throw inputError(
-          `cannot write ${toUrl(name)}: the object has ${size} bytes, but ${server} accepts at most ${MAX_PUT_BYTES} bytes; store less data, for example with --history changes`,
+          `cannot write ${toUrl(name)}: the object has ${size} bytes, but ${server} accepts at most ${MAX_PUT_BYTES} bytes; store less data, for example with gossip run --history changes`,
         );
       }
       const send = (ifAbsent: boolean) => write(name, content, { ...options, ifAbsent });

@@ -1,4 +1,4 @@
-import { inputError, nearest } from '../../../base/errors/index.ts';
+import { inputError, type Message, msg, nearest } from '../../../base/errors/index.ts';
 
 /** The flag of all commands that load custom measures. */
 export const MEASURES_FLAG = ['--measures <dir>', 'load custom measures from this folder'] as const;
@@ -11,7 +11,7 @@ export const MEASURES_FLAG = ['--measures <dir>', 'load custom measures from thi
  * @throws GossipError `input` for an unknown name
  */
 export function measureNames<Name extends string>(
-  flag: string,
+  flag: Message,
   names: readonly string[],
   measures: Readonly<Record<Name, unknown>>,
 ): readonly Name[] {
@@ -20,5 +20,5 @@ export function measureNames<Name extends string>(
   if (unknown === undefined) return [...new Set(names as readonly Name[])];
   const near = nearest(unknown, known);
   const hint = near === null ? `choose from ${known.join(', ')}` : `did you mean ${near}?`;
-  throw inputError(`${flag}: unknown measure ${JSON.stringify(unknown)}; ${hint}`);
+  throw inputError(msg`${flag}: unknown measure ${JSON.stringify(unknown)}; ${hint}`);
 }

@@ -1,8 +1,9 @@
 import type { Command } from 'commander';
-import { inputError, toFlag } from '../../../base/errors/index.ts';
+import { inputError } from '../../../base/errors/index.ts';
 import { type PlannedSimulation, rejectTimedOnHosts } from '../../../simulation/plan/index.ts';
 import { deploymentFor } from '../../../simulation/requests/deployment.ts';
 import type { DeploymentSpec } from '../../../simulation/requests/index.ts';
+import { toFlag } from '../../../simulation/requests/to-flags.ts';
 import { TOPICS } from '../help/topics.ts';
 import { createChoiceOption, integerFlag } from './flags.ts';
 

@@ -64,7 +64,7 @@ test('refuses invalid controls, and reports those without effect', () =>
     );
   }));
 
-test('a study takes the controls beside its file, and names the fields of flags', () => {
+test('a study takes the controls beside its file, and names them as fields', () => {
   const study = (fields: string) =>
     `graphs:\n  - {file: g.dat, ${fields}}\nalgorithm: default\nrepetitions: 2\n`;
   const files = {
@@ -81,7 +81,7 @@ test('a study takes the controls beside its file, and names the fields of flags'
         firstLine(folder, await play(file)),
         'columns 2 and 3; 5 nodes, 4 edges, 2 components; using',
       );
-    assert.match((await play('weight.yaml')).stderr, '--weight is the field weight');
+    assert.match((await play('weight.yaml')).stderr, '"weight: cost": the edges have no such');
   });
 });
 

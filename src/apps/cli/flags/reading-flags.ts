@@ -1,5 +1,5 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { type GossipError, splitCamelCase, toFlag } from '../../../base/errors/index.ts';
+import { type GossipError, splitCamelCase } from '../../../base/errors/index.ts';
 import {
   INPUT_FORMATS,
   isSwitch,
@@ -8,6 +8,7 @@ import {
   type Reading,
   readingSpec,
 } from '../../../graph/formats/index.ts';
+import { toFlag } from '../../../simulation/requests/to-flags.ts';
 import { TOPICS } from '../help/topics.ts';
 import { createChoiceOption } from './flags.ts';
 

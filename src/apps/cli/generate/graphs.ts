@@ -1,5 +1,5 @@
 import { availableParallelism } from 'node:os';
-import { inputError } from '../../../base/errors/index.ts';
+import { inputError, msg, setting } from '../../../base/errors/index.ts';
 import { deriveKey, integer, Purpose, seedWords } from '../../../base/random/index.ts';
 import { nameProblem } from '../../../graph/formats/index.ts';
 import {
@@ -55,10 +55,12 @@ export async function createGraphRequests(
   for (const set of sets) checkParameters(getFamily(family), set, family);
   const all = sets.map((parameters, i) => ({ family, parameters, seed: seed + i, connect }));
   if (count.keep !== null && near === undefined)
-    throw inputError(`--count ${written} requires --near, which selects the graphs to keep`);
+    throw inputError(
+      msg`${setting('count')} ${written} requires ${setting('near')}, which selects the graphs to keep`,
+    );
   if (count.keep !== null && count.keep > all.length)
     throw inputError(
-      `--count ${written} would keep ${count.keep} of only ${all.length} graphs: keep fewer graphs, or generate more`,
+      msg`${setting('count')} ${written} would keep ${count.keep} of only ${all.length} graphs: keep fewer graphs, or generate more`,
     );
   if (measures !== undefined && near === undefined)
     throw inputError('--measures requires --near, which selects a measure');
@@ -83,10 +85,12 @@ interface Near {
 async function parseNear(text: string, directory?: string): Promise<Near> {
   const [name, value, ...more] = text.split('=');
   const known = knownMeasures(directory);
-  const [measure] = measureNames('--near', [name], known);
+  const [measure] = measureNames(setting('near'), [name], known);
   if (value?.trim() && Number.isFinite(Number(value)) && more.length === 0)
     return { measure, value: Number(value), by: await loadMeasures(known, [measure]) };
-  throw inputError(`--near ${text}: it must be a measure and a number, such as ${measure}=0.3`);
+  throw inputError(
+    msg`${setting('near')} ${text}: it must be a measure and a number, such as ${measure}=0.3`,
+  );
 }
 
 /**
@@ -113,7 +117,7 @@ async function chooseNearest(
   }
   if (found.length === 0)
     throw inputError(
-      `--near ${measure}=${value}: this measure has no value for any of the generated graphs`,
+      msg`${setting('near')} ${measure}=${value}: this measure has no value for any of the generated graphs`,
     );
   const chosen = new Set(
     found
@@ -143,17 +147,16 @@ export interface GeneratedGraphSource {
 /** Maximum length of a graph name. Kubernetes limits labels and pod names to this length. */
 const MAX_NAME_LENGTH = 63;
 
-/**
- * Rejects an invalid graph name.
- *
- * @param written the flag or field that has the name, for messages
- * @throws GossipError `input`
- */
-export function validateGraphName(written: string, name: string | undefined): void {
-  const problem = name === undefined ? null : nameProblem(name);
-  if (problem !== null) throw inputError(`${written} ${JSON.stringify(name)} ${problem}`);
-  if ((name?.length ?? 0) > MAX_NAME_LENGTH)
-    throw inputError(`${written} has ${name?.length} characters: use at most ${MAX_NAME_LENGTH}`);
+/** Throws GossipError `input` for an invalid graph name. */
+export function validateGraphName(name: string | undefined): void {
+  if (name === undefined) return;
+  const problem = nameProblem(name);
+  if (problem !== null)
+    throw inputError(msg`${setting('name')} ${JSON.stringify(name)} ${problem}`);
+  if (name.length > MAX_NAME_LENGTH)
+    throw inputError(
+      msg`${setting('name')} has ${name.length} characters: use at most ${MAX_NAME_LENGTH}`,
+    );
 }
 
 /**

@@ -22,7 +22,7 @@ test('names the missing flag if there is nobody to ask', async () => {
     await promptForMissing(flags, {}, null);
     assert.unreachable();
   } catch (error) {
-    assert.match((error as Error).message, /--node-count is missing: number of nodes/);
+    assert.match((error as Error).message, /"nodeCount" is missing: number of nodes/);
   }
 });
 

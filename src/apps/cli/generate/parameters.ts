@@ -1,6 +1,6 @@
 import { createInterface } from 'node:readline/promises';
 import { Option } from 'commander';
-import { inputError, toFlag } from '../../../base/errors/index.ts';
+import { inputError, msg, setting } from '../../../base/errors/index.ts';
 import { deriveKey, Purpose, seedWords, unit } from '../../../base/random/index.ts';
 import {
   type Family,
@@ -9,12 +9,11 @@ import {
   type ParameterType,
 } from '../../../graph/generators/index.ts';
 import { RANGE } from '../../../simulation/requests/lists.ts';
+import { toFlag } from '../../../simulation/requests/to-flags.ts';
 
 /** A parameter of a graph family, with its command-line option. */
 export interface ParameterFlag {
   readonly name: string;
-  /** The name in messages, such as --new-edges. */
-  readonly written: string;
   readonly option: Option;
   readonly type: ParameterType;
   /** Whether the parameter is required, because the family has no default for it. */
@@ -28,10 +27,9 @@ const VALUES = { boolean: ' [true|false]', text: ' <text>', integer: ' <n>', rea
 export function parameterFlags({ parameters }: Family): ParameterFlag[] {
   return Object.entries(parameters.shape).map(([name, schema]) => {
     const { type, description, isNeeded, fallback } = getParameterTraits(schema);
-    const flag = toFlag(name);
     const about = fallback === undefined ? description : `${description} (default: ${fallback})`;
-    const option = new Option(flag + VALUES[type], about);
-    return { name, written: flag, type, isNeeded, option };
+    const option = new Option(toFlag(name) + VALUES[type], about);
+    return { name, type, isNeeded, option };
   });
 }
 
@@ -63,8 +61,8 @@ export async function promptForMissing(
   const missing = flags.filter(({ name, isNeeded }) => isNeeded && given[name] === undefined);
   if (missing.length === 0) return given;
   if (streams === null) {
-    const [{ written, option }] = missing;
-    throw inputError(`${written} is missing: ${option.description}`);
+    const [{ name, option }] = missing;
+    throw inputError(msg`${setting(name)} is missing: ${option.description}`);
   }
   const answers: Record<string, string> = {};
   const terminal = createInterface(streams);
@@ -103,7 +101,7 @@ export function parseCount(text: string): Count {
   const total = (count.sets ?? 1) * count.graphs;
   if (total >= 1 && total <= MAX_GRAPHS && count.keep !== 0) return count;
   throw inputError(
-    `--count ${text}: it must be N (N graphs), MxN (M parameter sets with N graphs each), or K/N (generate N graphs and keep the K nearest to the value of --near); the limit is ${MAX_GRAPHS} graphs in total`,
+    msg`${setting('count')} ${text}: it must be N (N graphs), MxN (M parameter sets with N graphs each), or K/N (generate N graphs and keep the K nearest to the value of ${setting('near')}); the limit is ${MAX_GRAPHS} graphs in total`,
   );
 }
 
@@ -131,7 +129,7 @@ export function parameterSets(
   const wrong = lists.find(({ values }) => values.length !== length);
   if (wrong !== undefined) {
     throw inputError(
-      `${wrong.flag.written} has ${wrong.values.length} values for ${length} parameter sets: give one value per set`,
+      msg`${setting(wrong.flag.name)} has ${wrong.values.length} values for ${length} parameter sets: give one value per set`,
     );
   }
   const key = deriveKey([Purpose.graph, ...seedWords(seed), PARAMETER_STREAM]);
@@ -163,8 +161,9 @@ interface Sweep {
 }
 
 function parseSweep(flag: ParameterFlag, text: string | true): Sweep {
-  const { type, written } = flag;
-  const wrong = (right: string) => inputError(`${written} ${String(text)}: it must be ${right}`);
+  const { type, name } = flag;
+  const wrong = (right: string) =>
+    inputError(msg`${setting(name)} ${String(text)}: it must be ${right}`);
   if (type === 'text') return { flag, values: [String(text)], range: null };
   if (type === 'boolean') {
     const value = [true, 'true'].includes(text) ? true : text === 'false' ? false : null;

@@ -6,7 +6,7 @@ import {
   createRouterTransport,
   type Interceptor,
 } from '@connectrpc/connect';
-import { GossipError, inputError, type Message } from '../../../base/errors/index.ts';
+import { GossipError, inputError, type Message, spellError } from '../../../base/errors/index.ts';
 import {
   ComparedSchema,
   type GetServerResponse,
@@ -21,6 +21,7 @@ import {
 } from '../../../base/gen/gossip/v1/simulation_pb.ts';
 import type { HostConfiguration } from '../../../model/index.ts';
 import { parseManifest, timedKindOf } from '../../../simulation/manifests/index.ts';
+import { spellFlag } from '../../../simulation/requests/to-flags.ts';
 import { executionMessage } from '../../web-ui/server/stored/compare.ts';
 import { openStoredReader, type StoredReaderOptions } from '../../web-ui/server/stored/index.ts';
 import type {
@@ -277,6 +278,12 @@ const asConnectErrors: Interceptor = (next) => async (request) => {
     return await next(request);
   } catch (error) {
     if (!(error instanceof GossipError)) throw error;
-    throw new ConnectError(error.message, Code.InvalidArgument, undefined, undefined, error);
+    throw new ConnectError(
+      spellError(error, spellFlag).message,
+      Code.InvalidArgument,
+      undefined,
+      undefined,
+      error,
+    );
   }
 };

@@ -1,4 +1,5 @@
 import { availableParallelism } from 'node:os';
+import { type Message, render } from '../../../base/errors/index.ts';
 import { getMemoryLimits } from '../../../base/runtime/memory.ts';
 import { validatePlansForProcesses } from '../../../cluster/index.ts';
 import { resolveModuleFields } from '../../../cluster/kubernetes/submit/module.ts';
@@ -16,6 +17,7 @@ import {
 import { createMeasurer } from '../../../simulation/index.ts';
 import type { HistoryKind } from '../../../simulation/manifests/index.ts';
 import type { PlannedSimulation, SimulationPlan } from '../../../simulation/plan/index.ts';
+import { spellFlag } from '../../../simulation/requests/to-flags.ts';
 import { estimateRoundsByPilot, estimateTimedByPilot } from '../../../simulation/run/pilot-run.ts';
 import { resolveDeployment } from '../flags/on-kubernetes-flags.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
@@ -74,7 +76,9 @@ export async function* estimateEach(
     readonly history?: HistoryKind | null;
   },
   limits: Limits,
-): AsyncGenerator<Planned & { readonly sizes: SimulationSizes; readonly needs: Needs }> {
+  spell = spellFlag,
+): AsyncGenerator<Planned & { readonly sizes: SimulationSizes; readonly needs: Needs<string> }> {
+  const toText = (message: Message) => render(message, spell);
   const measurer = createMeasurer({ jobs, exact: true, sample, notice: () => {} });
   const here = all.some(({ way }) => way.on !== 'kubernetes') ? measureSlowdown() : 1;
   for (const { plan, way } of all) {
@@ -88,9 +92,10 @@ export async function* estimateEach(
     const uncounted = plan.protocol.isExecutable
       ? `each node also runs one process of ${plan.protocol.name}, which the figures for processes and memory do not include`
       : [];
-    const notes = [liveTimeText([plan]) ?? [], uncounted, needs.notes].flat();
+    const notes = [liveTimeText([plan]) ?? [], uncounted, needs.notes.map(toText)].flat();
+    const problems = needs.problems.map(toText);
     const time = scaleTime(needs.time, slowdown, sizes.live !== undefined);
-    yield { plan, way, sizes, needs: { ...needs, time, notes } };
+    yield { plan, way, sizes, needs: { ...needs, problems, time, notes } };
   }
 }
 

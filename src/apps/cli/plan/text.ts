@@ -23,7 +23,7 @@ type Line = readonly [what: string, amount: string, details: string];
 export function needsText(
   sizes: SimulationSizes,
   way: ExecutionTarget,
-  needs: Needs,
+  needs: Needs<string>,
   fits: string,
 ): string {
   const lines = [...holderLines(sizes, way, needs), ...commonLines(sizes, needs)];

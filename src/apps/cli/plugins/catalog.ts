@@ -2,7 +2,7 @@
  * Describes the available strategies and protocols, for the commands `gossip strategies` and `gossip protocols` and for
  * the manual.
  */
-import { GossipError, type Message } from '../../../base/errors/index.ts';
+import { GossipError, type Message, msg, withPlace } from '../../../base/errors/index.ts';
 import { isModuleFile } from '../../../base/plugins/index.ts';
 import { amountText, durationText } from '../../../base/schema/units.ts';
 import type { LoadedProtocol } from '../../../model/protocols/index.ts';
@@ -69,7 +69,7 @@ export async function listProtocols(
       rows.push(describeProtocol(await protocols.load(name)));
     } catch (error) {
       if (!(error instanceof GossipError && isModuleFile(protocols.fileOf(name)))) throw error;
-      warn(`${name} is not listed: ${error.message}`);
+      warn(msg`${name} is not listed: ${withPlace(error)}`);
     }
   }
   return rows;

@@ -3,7 +3,7 @@
 import { isZeroWidth } from '../../../analysis/answer/format.ts';
 import { parametersText } from '../../../analysis/compare/samples.ts';
 import { summarize } from '../../../analysis/compare/summarize.ts';
-import { formatCount, inputError, toFlag, visibleLine } from '../../../base/errors/index.ts';
+import { formatCount, inputError, visibleLine } from '../../../base/errors/index.ts';
 import type { Identity } from '../../../cluster/host/client/index.ts';
 import { connectToListed } from '../../../cluster/node-runner/connect.ts';
 import { readRunnerEnvironment } from '../../../cluster/node-runner/environment.ts';
@@ -25,6 +25,7 @@ import { timestamp } from '../../../simulation/manifests/index.ts';
 import { summarizeReadGraphs } from '../../../simulation/plan/index.ts';
 import { tidyRow } from '../../../simulation/record/tidy-runs.ts';
 import { parseRequest, readResources } from '../../../simulation/requests/index.ts';
+import { toFlag } from '../../../simulation/requests/to-flags.ts';
 import {
   guardedField,
   openStorageToWrite,

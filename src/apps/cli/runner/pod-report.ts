@@ -1,11 +1,12 @@
 import { writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
-import { GossipError } from '../../../base/errors/index.ts';
+import { GossipError, spellError } from '../../../base/errors/index.ts';
 import { createLogTail, type Log } from '../../../cluster/http/index.ts';
 import type { AssignmentResult, ProgressTracker } from '../../../cluster/index.ts';
 import type { TerminationMessage } from '../../../cluster/kubernetes/operator/runner-messages.ts';
 import { logsFolder, openStorage } from '../../../simulation/storage/index.ts';
 import { exitCodeOf } from '../terminal/interruption.ts';
+import { spellInPod } from './spelling.ts';
 
 /** Maximum size of a stored log, in bytes. Only the end of a longer log is stored. */
 const MAX_LOG_BYTES = 2 ** 20;
@@ -43,8 +44,8 @@ export function createPodReport(progress: ProgressTracker): PodReport {
     },
     failed(error) {
       const { runsDone, runs } = progress.now();
-      const { message, stack } = error;
       const isKnown = error instanceof GossipError;
+      const { message, stack } = isKnown ? spellError(error, spellInPod) : error;
       const code = isKnown ? error.code : 'failed';
       log(message, { code, runsDone, runs, ...(!isKnown && { stack }) });
       const reason = (isKnown && error.reason) || undefined;

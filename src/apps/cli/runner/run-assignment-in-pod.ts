@@ -1,9 +1,10 @@
 import { readFile } from 'node:fs/promises';
 import {
+  errorText,
   inputError,
   type Message,
+  msg,
   render,
-  spellResource,
   withoutRepeats,
 } from '../../../base/errors/index.ts';
 import type { Identity } from '../../../cluster/host/client/index.ts';
@@ -35,6 +36,7 @@ import { guardToken, loadCredentials, type TlsFlags } from '../flags/tls-flags.t
 import { openWithRetries } from '../retrying-storage.ts';
 import { onSignals } from '../terminal/interruption.ts';
 import { createPodReport } from './pod-report.ts';
+import { spellInPod } from './spelling.ts';
 import { traceRunner } from './trace.ts';
 
 /** The flags that can be combined with --assignment. */
@@ -67,7 +69,7 @@ export async function runAssignmentInPod(file: string, flags: AssignmentFlags): 
     const { log } = report;
     return report.finished(await openAndRun(assignment, flags, { progress, log, signal, open }));
   } catch (error) {
-    failure = (error as Error).message;
+    failure = render(errorText(error), spellInPod);
     const code = signal.aborted ? report.interrupted(signal) : report.failed(error as Error);
     if (assignment !== undefined) await report.storeLog(assignment.results);
     return code;
@@ -98,7 +100,7 @@ async function openAndRun(
   const { openGraphs } = await import('../../../cluster/kubernetes/api/graphs.ts');
   const graphs = await openGraphs();
   open.push(() => graphs.close());
-  const notice = withoutRepeats((text) => log(render(text, spellResource)));
+  const notice = withoutRepeats((text) => log(render(text, spellInPod)));
   const storage = await openWithRetries(assignment.results, {
     notice,
     onTrouble: (problem) => progress.update({ trouble: problem }),
@@ -141,7 +143,7 @@ async function openAssignedCode(
     return code;
   } catch (cause) {
     throw inputError(
-      `spec.moduleSha256: ${(cause as Error).message}. Copy the module with this hash into the folder ${MODULE_FOLDER} of the pods' image, and install that image under a new tag`,
+      msg`spec.moduleSha256: ${errorText(cause)}. Copy the module with this hash into the folder ${MODULE_FOLDER} of the pods' image, and install that image under a new tag`,
       { cause },
     );
   }

@@ -1,5 +1,5 @@
 import { dirname } from 'node:path';
-import { GossipError, inputError } from '../../../base/errors/index.ts';
+import { GossipError, inputError, withPlace } from '../../../base/errors/index.ts';
 import { isModuleFile } from '../../../base/plugins/index.ts';
 import { locateField } from '../../../graph/formats/index.ts';
 import type { Strategies } from '../../../model/strategies/index.ts';
@@ -42,7 +42,7 @@ export function openStudyCode(
     try {
       strategies = openCustomCode({ ...flags, programs });
     } catch (cause) {
-      throw cause instanceof GossipError ? inputError(cause.message, { place, cause }) : cause;
+      throw cause instanceof GossipError ? inputError(withPlace(cause), { place, cause }) : cause;
     }
     return name;
   }

@@ -1,9 +1,4 @@
-import {
-  distinctMessages,
-  formatCount,
-  render,
-  type Spelling,
-} from '../../../base/errors/index.ts';
+import { formatCount, type Spelling } from '../../../base/errors/index.ts';
 import {
   bytesText,
   countText,
@@ -25,13 +20,12 @@ export async function estimateStudy(
 ): Promise<number> {
   const { until, history } = study.spec;
   const { limits } = await resolveCapacity(flags);
-  const all: { readonly name: string; readonly needs: Needs }[] = [];
+  const all: { readonly name: string; readonly needs: Needs<string> }[] = [];
   const planned = resolvePlacements(simulations, flags);
-  for await (const { plan, needs } of estimateEach(planned, { ...flags, history }, limits)) {
+  for await (const { plan, needs } of estimateEach(planned, { ...flags, history }, limits, spell)) {
     all.push({ name: plan.name, needs });
   }
-  const found = distinctMessages(all.flatMap(({ needs }) => needs.problems));
-  const problems = found.map((problem) => render(problem, spell));
+  const problems = [...new Set(all.flatMap(({ needs }) => needs.problems))];
   const runs = sumBy(all, ({ runs }) => runs);
   const bytes = sumBy(all, ({ results }) => results.bytes);
   // Count the startup time only once, because all simulations run in the same invocation.

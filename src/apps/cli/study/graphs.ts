@@ -1,13 +1,15 @@
 import { dirname, isAbsolute, join } from 'node:path';
-import { collectErrors, type GossipError, inputError } from '../../../base/errors/index.ts';
 import {
-  type Locate,
-  locateField,
-  pickReading,
-  withFieldNameHints,
-} from '../../../graph/formats/index.ts';
+  collectErrors,
+  type GossipError,
+  inputError,
+  render,
+  spellError,
+  spellYaml,
+} from '../../../base/errors/index.ts';
+import { type Locate, locateField, pickReading } from '../../../graph/formats/index.ts';
 import { getFamily } from '../../../graph/generators/index.ts';
-import type { GraphSource } from '../../../graph/index.ts';
+import { type GraphSource, spellSource } from '../../../graph/index.ts';
 import { readNodeData } from '../../../graph/node-data/index.ts';
 import { readResources, rejectDuplicateNames } from '../../../simulation/requests/index.ts';
 import { createGraphRequests, makeGraphs, validateGraphName } from '../generate/graphs.ts';
@@ -31,7 +33,8 @@ export async function loadStudyGraphs(
     const found: GossipError[] = [];
     await collectErrors(found, make);
     const place = locateField(file, path, locate);
-    for (const { message } of found) errors.push(inputError(message, { place }));
+    for (const error of found)
+      errors.push(inputError(spellError(error, spellYaml).message, { place }));
   }
   for (const [index, { generate, ...entry }] of spec.graphs.entries()) {
     await attempt(['graphs', index, ...(generate ? ['generate'] : [])], async () =>
@@ -51,10 +54,11 @@ async function read(
   { file = '', communities, values, ...fields }: StudyGraphs,
   folder: string,
 ): Promise<readonly GraphSource[]> {
-  const { graphs, simulations, warnings } = await withFieldNameHints(() =>
-    readResources([pathFrom(folder, file)], pickReading(fields)),
+  const { graphs, simulations, warnings } = await readResources(
+    [pathFrom(folder, file)],
+    pickReading(fields),
   );
-  for (const warning of warnings) notice(warning);
+  for (const warning of warnings) notice(render(warning, spellYaml));
   if (simulations.length > 0) {
     const names = simulations.map(({ name }) => name).join(', ');
     notice(
@@ -70,7 +74,7 @@ async function read(
       notice,
     },
   );
-  return graphs.map(complete);
+  return graphs.map((graph) => spellSource(complete(graph), spellYaml));
 }
 
 /**
@@ -86,11 +90,8 @@ async function generateGraphs({
   ...request
 }: GeneratedGraphs): Promise<readonly GraphSource[]> {
   const { seed, count, near, connect, name, values, ...parameters } = request;
-  validateGraphName('name', name);
-  const flags = parameterFlags(getFamily(family)).map((flag) => ({
-    ...flag,
-    written: flag.name,
-  }));
+  validateGraphName(name);
+  const flags = parameterFlags(getFamily(family));
   const given = Object.entries(parameters).filter(([, value]) => value !== undefined);
   const wrong = given.find(([field]) => !flags.some((flag) => flag.name === field));
   if (wrong !== undefined) {

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { GossipError, inputError } from '../../../base/errors/index.ts';
+import { errorText, GossipError, inputError, render } from '../../../base/errors/index.ts';
 import type {
   Aggregate,
   InspectedNode,
@@ -9,6 +9,7 @@ import type { NodeState } from '../../../base/gen/gossip/v1/node_pb.ts';
 import type { Identity } from '../../../cluster/host/client/index.ts';
 import { createInspector } from '../../../cluster/host/client/inspector.ts';
 import { findNodeService, pollNode } from '../../../cluster/node-service/client.ts';
+import { spellFlag } from '../../../simulation/requests/to-flags.ts';
 
 /** The nodes of a host. */
 export interface HostNodes {
@@ -80,7 +81,7 @@ export async function followHost(
       await connect(address, identity, { ...events, answered }, signal).catch(followNode);
     } catch (error) {
       events.onNode(null);
-      if (!signal.aborted) events.onProblem((error as Error).message);
+      if (!signal.aborted) events.onProblem(render(errorText(error), spellFlag));
     }
     await sleep(pause, undefined, { signal }).catch(() => {});
     pause = Math.min(2 * pause, MAX_BACKOFF_MS);

@@ -1,4 +1,5 @@
 import { Code, ConnectError, type ConnectRouter } from '@connectrpc/connect';
+import { setting } from '../../../base/errors/index.ts';
 import {
   file_gossip_v1_simulation,
   SimulationService,
@@ -95,7 +96,7 @@ export async function serveSimulations(options: ServerOptions): Promise<Server> 
   };
   const handler = pageHandler({ routes, pages }, files, access);
   const listening = { host, port: options.port };
-  web = await serveOnePort(async () => handler, listening, '--port', credentials);
+  web = await serveOnePort(async () => handler, listening, setting('port'), credentials);
   return {
     port: web.port,
     mayStart: access.mayStart,

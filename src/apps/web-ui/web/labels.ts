@@ -173,6 +173,15 @@ const FIELD_TEXTS = new Map(
     require: ['Find the cheapest setting with'],
     minimize: ['Cost'],
     baseline: ['Baseline'],
+    inputFormat: ['Input format'],
+    columns: ['Columns'],
+    header: ['Header'],
+    skipLines: ['Skip lines'],
+    separator: ['Separator'],
+    comments: ['Comments'],
+    missing: ['Missing'],
+    direction: ['Direction'],
+    weight: ['Weight'],
   }),
 );
 
@@ -182,7 +191,7 @@ const UNITS = {
   rate: 'Include a unit, as in 20Mbit.',
 };
 
-/** Returns the label of a field. If no label is defined, derives one from the name: "Skip lines" for "skipLines". */
+/** Returns the label of a field. If no label is defined, derives one from the name: "Item interval" for "itemInterval". */
 export function labelOf(name: string): string {
   return FIELD_TEXTS.get(name)?.[0] ?? capitalized(fieldName(name.replaceAll('.', ' ')));
 }

@@ -1,7 +1,7 @@
 import { checkServerIdentity, type PeerCertificate } from 'node:tls';
 import { Code, ConnectError, createClient } from '@connectrpc/connect';
 import { createGrpcTransport, Http2SessionManager } from '@connectrpc/connect-node';
-import { GossipError, inputError } from '../../../base/errors/index.ts';
+import { GossipError, inputError, type Message } from '../../../base/errors/index.ts';
 import {
   type DescribeResponse,
   type ExplainResponse,
@@ -55,7 +55,7 @@ export function createInspector(
   const headers: Record<string, string> = token === '' ? {} : { [TOKEN_HEADER]: token };
   const options = { headers, timeoutMs: TIMEOUT_MS };
   const closed = new AbortController();
-  let mismatch: Promise<string | null> | undefined;
+  let mismatch: Promise<Message | null> | undefined;
 
   async function fail(reason: unknown): Promise<never> {
     const error = ConnectError.from(reason);
@@ -122,7 +122,7 @@ function toInputError(address: string, variable: string, error: ConnectError): G
       return inputError(`the host at ${address} rejected the request: ${message}`, cause);
     case Code.Unimplemented:
       return inputError(
-        `${address} is not a host or a node service of Gossip: use the --port or GRPC_PORT of a \`gossip node\` process`,
+        `${address} is not a host or a node service of Gossip: use the port that gossip node --port or GRPC_PORT sets`,
         cause,
       );
     default:

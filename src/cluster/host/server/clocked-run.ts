@@ -3,7 +3,7 @@
  * timers and sockets.
  */
 import type { MessageInitShape } from '@bufbuild/protobuf';
-import { GossipError, inputError } from '../../../base/errors/index.ts';
+import { errorText, GossipError, inputError, msg, setting } from '../../../base/errors/index.ts';
 import type * as proto from '../../../base/gen/gossip/v1/host_pb.ts';
 import type { NodeRange } from '../../../engine/index.ts';
 import { createHostedRun, type HostedCounts } from '../../../engine/live/hosted-run.ts';
@@ -116,7 +116,7 @@ export function createClockedRun(
   function onLost(error: TransportError): void {
     const text =
       error.refusal === 'overloaded'
-        ? `${error.message}: reduce the traffic with smaller or fewer items (--item-size, --item-interval) or a limited uplink (--upload)`
+        ? msg`${error.message}: reduce the traffic with smaller or fewer items (${setting('itemSize')}, ${setting('itemInterval')}) or a limited uplink (${setting('upload')})`
         : `messages to a peer may be lost: ${error.message}`;
     stop(new GossipError('failed', text, { cause: error }));
   }
@@ -184,7 +184,7 @@ export function createClockedRun(
       try {
         hosted.receive(envelope);
       } catch (cause) {
-        stop(inputError((cause as Error).message, { cause }));
+        stop(inputError(errorText(cause), { cause }));
       }
       wake();
     },

@@ -1,6 +1,6 @@
 import { create, type MessageInitShape } from '@bufbuild/protobuf';
 import { Code, ConnectError, type ConnectRouter, type ServiceImpl } from '@connectrpc/connect';
-import { GossipError } from '../../../base/errors/index.ts';
+import { GossipError, type Spelling, spellError, spellOption } from '../../../base/errors/index.ts';
 import {
   Aggregate,
   HostService,
@@ -30,6 +30,8 @@ export interface HostProcess {
   readonly stopping: AbortSignal;
   /** Called by the `Stop` RPC, with the timeout in milliseconds. */
   readonly stop: (deadline: number) => void;
+  /** Spells the settings in errors, which reach the runner as plain text. */
+  readonly spell?: Spelling;
 }
 
 const STOP_TIMEOUT_MS = 5000;
@@ -52,7 +54,7 @@ export function hostService(
       try {
         return await answer(request);
       } catch (error) {
-        throw asConnectError(error);
+        throw asConnectError(error, process.spell);
       }
     };
 
@@ -90,14 +92,14 @@ export function hostService(
       try {
         yield* answerEach(requests, answer);
       } catch (error) {
-        throw asConnectError(error);
+        throw asConnectError(error, process.spell);
       }
     },
     async *playLive(requests) {
       try {
         yield* live.play(requests);
       } catch (error) {
-        throw asConnectError(error);
+        throw asConnectError(error, process.spell);
       }
     },
     values: withConnectErrors(() => ({
@@ -220,11 +222,11 @@ function watchUpdates(
   );
 }
 
-function asConnectError(error: unknown): ConnectError {
+function asConnectError(error: unknown, spell = spellOption): ConnectError {
   if (error instanceof ConnectError) return error;
   if (!(error instanceof GossipError)) return ConnectError.from(error);
   return new ConnectError(
-    error.message,
+    spellError(error, spell).message,
     error.code === 'input' ? Code.InvalidArgument : Code.Aborted,
   );
 }

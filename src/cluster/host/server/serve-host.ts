@@ -1,4 +1,5 @@
 import type { Socket } from 'node:net';
+import { type Spelling, setting } from '../../../base/errors/index.ts';
 import type { NodeCode } from '../../../model/setup.ts';
 import {
   createGate,
@@ -30,6 +31,8 @@ export interface HostOptions {
   /** The origins that may call the host from a browser (CORS). */
   readonly allowOrigins: readonly string[];
   readonly log: Log;
+  /** Spells the settings in errors, which reach the runner as plain text. */
+  readonly spell?: Spelling;
 }
 
 /** A running host. */
@@ -50,7 +53,7 @@ export interface ServedHost {
  * @throws GossipError `input` if the host cannot listen on the address
  */
 export async function serveHost(options: HostOptions): Promise<ServedHost> {
-  const { host: address, token, credentials, code, version, allowOrigins, log } = options;
+  const { host: address, token, credentials, code, version, allowOrigins, log, spell } = options;
   const peers = await listenForPeers({ host: address, port: options.peerPort });
   const peerAddress = reachableAddress(peers);
   const peerPort = Number(peerAddress.slice(peerAddress.lastIndexOf(':') + 1));
@@ -65,7 +68,7 @@ export async function serveHost(options: HostOptions): Promise<ServedHost> {
     peers.off('connection', wait);
     const stopLater = (deadline: number) =>
       void stop(deadline).then(stopped.resolve, stopped.reject);
-    const process = { version, peerPort, stopping: stopping.signal, stop: stopLater };
+    const process = { version, peerPort, stopping: stopping.signal, stop: stopLater, spell };
     return openHost(peers, process, code, credentials);
   }
 
@@ -111,7 +114,7 @@ export async function serveHost(options: HostOptions): Promise<ServedHost> {
       withEarlyHealthCheck(load, () => !stopping.signal.aborted),
     );
     const listening = { host: address, port: options.port };
-    web = await serveOnePort(async () => gate, listening, '--port', credentials);
+    web = await serveOnePort(async () => gate, listening, setting('port'), credentials);
   } catch (error) {
     peers.close();
     throw error;

@@ -80,7 +80,7 @@ export function createNameCheck(
         const expectedHost = port === undefined ? host : listAllowedHosts(port())[0];
         // Only the server of the web UI has the flag --public-url.
         const hint = settings.publicUrls
-          ? " (--public-url adds another name, such as a proxy's)"
+          ? " (gossip serve --public-url adds another name, such as a proxy's)"
           : '';
         return `this server is not ${quoted(unknownHost)}: use ${expectedHost}${hint}`;
       }
@@ -92,7 +92,7 @@ export function createNameCheck(
     // Only simulation hosts have the flag --allow-origin. The other kind of server is the web UI's, which accepts calls
     // only from its own pages.
     const allowed = settings.allowOrigins
-      ? '--allow-origin adds an origin'
+      ? 'gossip node --allow-origin adds an origin'
       : 'the server accepts calls only from its own web UI';
     return `a page from ${quoted(origin)} is not allowed to call this server: ${allowed}`;
   };

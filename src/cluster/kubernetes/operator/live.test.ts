@@ -102,7 +102,7 @@ test('refuses workers and more than 100 hosts, and warns of a limit on the CPU',
     accepted: false,
     reason: 'DoesNotFit',
     message:
-      'it needs 125 hosts, but a live run has at most 100 hosts: set nodesPerHost: 3 or more',
+      'it needs 125 hosts, but a live run has at most 100 hosts: set "nodesPerHost: 3" or more',
   });
   const limited = await judge(live({ pod: { resources: { limits: { cpu: '100m' } } } }));
   assert.match(limited.message, /^a graph of 30 nodes, 30 hosts, 5 runs; .*makes runs late/);

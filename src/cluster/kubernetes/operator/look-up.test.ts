@@ -47,7 +47,7 @@ test('refuses a Simulation that the machines cannot hold, unless there is an aut
   const few = await accepted(4);
   assert.is(few?.accepted, false);
   assert.is(few?.accepted === false && few.reason, 'DoesNotFit');
-  assert.match(few?.message ?? '', /needs 4 hosts.* can hold 3 .*: set nodesPerHost: 2$/);
+  assert.match(few?.message ?? '', /needs 4 hosts.* can hold 3 .*: set "nodesPerHost: 2"$/);
   assert.is((await accepted(5))?.accepted, true);
   assert.is((await accepted(4, true))?.accepted, true);
 });

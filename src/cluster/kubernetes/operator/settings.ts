@@ -1,5 +1,5 @@
 import type { V1PodSpec } from '@kubernetes/client-node';
-import { inputError } from '../../../base/errors/index.ts';
+import { inputError, msg, setting } from '../../../base/errors/index.ts';
 import { type Cluster, DEPLOYMENT, type Json } from '../api/index.ts';
 
 /** The settings of an operator. */
@@ -65,7 +65,7 @@ export async function readInstallation(
   const found = image ?? operatorContainer?.image;
   if (found === undefined) {
     throw inputError(
-      `cannot determine the image for hosts, because there is no Deployment ${name} in the namespace ${namespace}; set --deployment or --image`,
+      msg`cannot determine the image for hosts, because there is no Deployment ${name} in the namespace ${namespace}; set ${setting('deployment')} or ${setting('image')}`,
     );
   }
   return {

@@ -79,6 +79,8 @@ test('reads an object without an extension as its resource says', async () => {
     assert.equal([graph.edgeCount, reading], [3, { columns: [2, 3] }]);
   }
   assert.match(await read({ columns: [2] }).catch(String), 'spec.source.columns: it must name 2');
+  assert.match(await read({ columns: [2, 9] }).catch(String), 'spec.source.columns: there is no');
+  assert.match(await read({ weight: 'km' }).catch(String), '"weight: km" in spec.source: the');
 });
 
 test.run();

@@ -1,5 +1,11 @@
 import pMap from 'p-map';
-import { GossipError, inputError, render, spellOption } from '../../../base/errors/index.ts';
+import {
+  GossipError,
+  inputError,
+  type Spelling,
+  spellError,
+  spellYaml,
+} from '../../../base/errors/index.ts';
 import { sourceHash } from '../../../graph/content-hash.ts';
 import { readGraphChunks } from '../../../graph/formats/graph-chunks.ts';
 import {
@@ -7,10 +13,9 @@ import {
   parseGraphResource,
   type UnlistedGraph,
   unlistedGraph,
-  withFieldNameHints,
 } from '../../../graph/formats/index.ts';
 import { readChunksFromBytes } from '../../../graph/formats/read-chunks.ts';
-import { type GraphSource, useAttributes } from '../../../graph/index.ts';
+import { type GraphSource, spellSource, useAttributes } from '../../../graph/index.ts';
 import type { Strategy } from '../../../model/strategies/index.ts';
 import type { Assignment } from '../../../simulation/manifests/index.ts';
 import { prepareSimulatedGraph } from '../../../simulation/networks/index.ts';
@@ -84,12 +89,15 @@ async function readObject(
   const name = `${place}/graph${/\.[^./]+(\.gz)?$/i.exec(object)?.[0] ?? ''}`;
   const named = (text: string) => text.replaceAll(name, place);
   try {
-    const source = await withFieldNameHints(() =>
-      readGraphChunks(name, readChunksFromBytes(name, bytes), reading),
-    );
-    return { ...source, warnings: source.warnings.map((text) => named(render(text, spellOption))) };
+    const source = await readGraphChunks(name, readChunksFromBytes(name, bytes), reading);
+    return { ...source, warnings: spellSource(source, spellInSource).warnings.map(named) };
   } catch (error) {
     if (!(error instanceof GossipError)) throw error;
-    throw new GossipError(error.code, `${file}: ${named(error.message)}`, { cause: error });
+    const { message } = spellError(error, spellInSource);
+    throw new GossipError(error.code, `${file}: ${named(message)}`, { cause: error });
   }
 }
+
+/** Spells reading options as fields of a Graph resource. */
+const spellInSource: Spelling = (option) =>
+  typeof option === 'string' ? `spec.source.${option}` : `${spellYaml(option)} in spec.source`;

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { extname, join } from 'node:path';
-import { inputError } from '../../../base/errors/index.ts';
+import { inputError, msg, setting } from '../../../base/errors/index.ts';
 import type { Plugin } from '../../../base/plugins/registry.ts';
 import type { ConfigMap } from '../api/index.ts';
 
@@ -73,7 +73,7 @@ export function rejectUnsentImports(
   );
   if (unsent === undefined) return;
   throw inputError(
-    `--${field}: ${file} imports ${unsent}, which is not uploaded to Kubernetes. A file is uploaded only if it is in the same folder as the importing file and has one of the extensions ${EXTENSIONS.join(', ')}: move the imported code into such a file, and update the import`,
+    msg`${setting(field)}: ${file} imports ${unsent}, which is not uploaded to Kubernetes. A file is uploaded only if it is in the same folder as the importing file and has one of the extensions ${EXTENSIONS.join(', ')}: move the imported code into such a file, and update the import`,
   );
 }
 

@@ -5,7 +5,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { V1PodSpec } from '@kubernetes/client-node';
-import { GossipError, inputError, type Message } from '../../../base/errors/index.ts';
+import {
+  GossipError,
+  inputError,
+  type Message,
+  msg,
+  withPlace,
+} from '../../../base/errors/index.ts';
 import type { DeploymentSpec } from '../../../simulation/requests/index.ts';
 import type { Storage } from '../../../simulation/storage/index.ts';
 import {
@@ -113,7 +119,7 @@ async function download(
       signal.throwIfAborted();
       const isTemporary = error instanceof GossipError && error.code === 'failed';
       if (!isTemporary || attempt === ATTEMPTS) throw error;
-      notice(`${error.message}; retrying`);
+      notice(msg`${withPlace(error)}; retrying`);
     }
   }
 }

@@ -1,4 +1,4 @@
-import { GossipError, inputError } from '../../../base/errors/index.ts';
+import { GossipError, inputError, msg, setting } from '../../../base/errors/index.ts';
 import { sourceHash } from '../../../graph/content-hash.ts';
 import { parseGraphResource } from '../../../graph/formats/index.ts';
 import { type GraphSource, useAttributes } from '../../../graph/index.ts';
@@ -50,7 +50,7 @@ export function labeledGraphs(
       const before = labeled.get(source.name);
       if (before !== undefined && before.source.communities !== source.communities) {
         throw inputError(
-          `the Simulations use the graph ${source.name} with different communities, but a namespace can hold only one Graph with that name: use the same communities, or run the Simulations in separate namespaces (--namespace)`,
+          msg`the Simulations use the graph ${source.name} with different communities, but a namespace can hold only one Graph with that name: use the same communities, or run the Simulations in separate namespaces (${setting('namespace')})`,
           { place: source.file },
         );
       }
@@ -78,7 +78,7 @@ export async function findGraph(
     return null;
   }
   const place = `the namespace ${namespace} already has a Graph ${name}`;
-  const hint = `rename the file or the graph, use another --namespace, or delete the existing Graph (${deleteCommand(cluster, namespace, 'graph', name)})`;
+  const hint = msg`rename the file or the graph, use another ${setting('namespace')}, or delete the existing Graph (${deleteCommand(cluster, namespace, 'graph', name)})`;
   const existing = tryParseGraph(found);
   // Compare only the attributes in use, because the existing Graph may have more attributes than these Simulations
   // need.
@@ -89,13 +89,13 @@ export async function findGraph(
     const how = isSame({})
       ? ' (the existing Graph has different or missing node or edge attributes)'
       : '';
-    throw inputError(`${place}, which differs from the graph in ${file}${how}: ${hint}`);
+    throw inputError(msg`${place}, which differs from the graph in ${file}${how}: ${hint}`);
   }
   const existingLabels = found.metadata?.labels ?? {};
   for (const [label, value] of Object.entries(labels)) {
     if (existingLabels[label] === undefined || existingLabels[label] === value) continue;
     throw inputError(
-      `${place}, whose label ${label} is ${existingLabels[label]}, not ${value}: ${hint}`,
+      msg`${place}, whose label ${label} is ${existingLabels[label]}, not ${value}: ${hint}`,
     );
   }
   return found;
@@ -130,7 +130,7 @@ export async function rejectExtraGraphs(
   const labels = Object.entries(matchLabels).map((entry) => entry.join('='));
   const shown = others.slice(0, 10).map(({ name }) => name);
   throw inputError(
-    `${simulation} selects Graphs with the labels ${labels.join(',')}, but the namespace ${namespace} has other Graphs with these labels: ${shown.join(', ')}${others.length > 10 ? ' …' : ''}; use another --namespace, or delete those Graphs first`,
+    msg`${simulation} selects Graphs with the labels ${labels.join(',')}, but the namespace ${namespace} has other Graphs with these labels: ${shown.join(', ')}${others.length > 10 ? ' …' : ''}; use another ${setting('namespace')}, or delete those Graphs first`,
   );
 }
 

@@ -175,7 +175,7 @@ test('names the field that the API server would reject', () => {
   );
   assert.throws(
     () => buildSimulationResource({ ...simulation({}), name: 'x'.repeat(64) }, WANTED),
-    /64 characters, .* at most 63: use a shorter --name/,
+    /64 characters, .* at most 63: use a shorter "name"/,
   );
 });
 

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
-import { inputError } from '../../../base/errors/index.ts';
+import { inputError, msg, setting } from '../../../base/errors/index.ts';
 import { sourceHash } from '../../../graph/content-hash.ts';
 import {
   fieldError,
@@ -106,7 +106,7 @@ export function buildSimulationResource(
 ): RawSimulation & { readonly spec: object } {
   if (name.length > MAX_NAME_LENGTH) {
     throw inputError(
-      `the name ${name} has ${name.length} characters, but Kubernetes allows at most ${MAX_NAME_LENGTH}: use a shorter --name, or vary fewer settings in one command`,
+      msg`the name ${name} has ${name.length} characters, but Kubernetes allows at most ${MAX_NAME_LENGTH}: use a shorter ${setting('name')}, or vary fewer settings in one command`,
     );
   }
   const graphSelector = { matchLabels: { ...matchLabels } };

@@ -5,6 +5,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { archiveOf } from '../../../analysis/results/archive/archive.fixture.ts';
 import { memoryStorage, ownObjects } from '../../../analysis/results/storage.fixture.ts';
+import { render, spellOption } from '../../../base/errors/index.ts';
 import { manifestKey, runsCsv, runsCsvKey } from '../../../simulation/storage/index.ts';
 import { storeDownload } from './store-download.ts';
 
@@ -22,7 +23,7 @@ async function download(local) {
     [],
   ];
   writeFileSync(file, await archiveOf(Object.entries(IN_CLUSTER)));
-  await storeDownload(file, storage, { notice: (text) => said.push(text) })
+  await storeDownload(file, storage, { notice: (text) => said.push(render(text, spellOption)) })
     .catch((error) => said.push(`${error.code}: ${error.message}`))
     .finally(() => rmSync(temporary, { recursive: true }));
   return { said: said.join(), manifest: new TextDecoder().decode(await storage.get(MANIFEST)) };
@@ -42,7 +43,7 @@ test('a local simulation with the same outcomes is kept', async () => {
 test('unfinished or different local runs are an error, and stay as they are', async () => {
   for (const local of [UNFINISHED, { ...UNFINISHED, [RUNS]: runsCsv(rows.slice(1)) }]) {
     const { said, manifest } = await download(local);
-    assert.match(said, /^input: .* nothing was overwritten.* --results$/);
+    assert.match(said, /^input: .* nothing was overwritten.* "results"$/);
     assert.is(manifest, UNFINISHED[MANIFEST]);
   }
 });

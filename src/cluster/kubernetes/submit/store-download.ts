@@ -1,10 +1,10 @@
 import { ArchiveConflictError, unpackSimulation } from '../../../analysis/results/archive/index.ts';
-import { inputError, type Message } from '../../../base/errors/index.ts';
+import { inputError, type Message, msg, setting } from '../../../base/errors/index.ts';
 import { runsCsvKey, type Storage } from '../../../simulation/storage/index.ts';
 
 /** The results come from the user's own cluster, so their size has no limit. */
 const NO_LIMIT = Number.POSITIVE_INFINITY;
-const FIX = "to download the cluster's files, repeat the command with another folder in --results";
+const FIX = msg`to download the cluster's files, repeat the command with another folder in ${setting('results')}`;
 
 /**
  * Stores the downloaded archive of a simulation. If the same simulation has run locally, its files differ at least in
@@ -24,9 +24,9 @@ export async function storeDownload(
     const [place, runs] = [`${storage.describe()}/${error.folder}`, runsCsvKey(error.folder)];
     if (error.keys.includes(runs) || (await storage.get(runs)) === null) {
       throw inputError(
-        `${place} already has unfinished or different runs of this simulation, and nothing was overwritten: ${FIX}`,
+        msg`${place} already has unfinished or different runs of this simulation, and nothing was overwritten: ${FIX}`,
       );
     }
-    notice(`kept ${place}, whose runs have the same outcomes as those in the cluster; ${FIX}`);
+    notice(msg`kept ${place}, whose runs have the same outcomes as those in the cluster; ${FIX}`);
   }
 }

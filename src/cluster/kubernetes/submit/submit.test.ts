@@ -259,7 +259,7 @@ test(
     const other = bring(cluster, folder, ['ring.txt'], { algorithm, repetitions: 3 });
     assert.match(
       await refused(other),
-      /Simulation ring-default, which differs from the requested Simulation \(spec\.repetitions: existing 30, requested 3\).*--name.*kubectl delete simulation ring-default -n n/,
+      /Simulation ring-default, which differs from the requested Simulation \(spec\.repetitions: existing 30, requested 3\).*"name".*kubectl delete simulation ring-default -n n/,
     );
     const seeded = bring(cluster, folder, ['ring.txt', 'star.yaml'], { algorithm, seed: 3 });
     assert.match(

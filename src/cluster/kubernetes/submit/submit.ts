@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { inputError, type Message } from '../../../base/errors/index.ts';
+import { inputError, type Message, msg, setting } from '../../../base/errors/index.ts';
 import type { SimulationSpec } from '../../../model/settings.ts';
 import { withStatedMeaning } from '../../../simulation/networks/latency/edges.ts';
 import { withNodes } from '../../../simulation/networks/nodes-graph.ts';
@@ -148,7 +148,7 @@ function followExisting(found: RawSimulation, { notice }: SubmitOptions): Parsed
   const { name, status } = parsed;
   notice(
     status.state === 'Complete'
-      ? `${name} already exists and is complete; use another --name to run it again`
+      ? msg`${name} already exists and is complete; use another ${setting('name')} to run it again`
       : `${name} already exists; following it`,
   );
   return parsed;
@@ -274,7 +274,7 @@ async function rejectIfDifferent(
   const difference = specDifference ?? findGraphDifference(status.accepted, plan);
   if (difference === null) return;
   throw inputError(
-    `${place}, which differs from the requested Simulation (${difference}) and cannot be changed: use another --name, or delete the existing Simulation (${deleteCommand(cluster, namespace, 'simulation', name)})`,
+    msg`${place}, which differs from the requested Simulation (${difference}) and cannot be changed: use another ${setting('name')}, or delete the existing Simulation (${deleteCommand(cluster, namespace, 'simulation', name)})`,
   );
 }
 

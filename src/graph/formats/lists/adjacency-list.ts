@@ -1,4 +1,4 @@
-import { quoted } from '../../../base/errors/index.ts';
+import { msg, quoted, setting } from '../../../base/errors/index.ts';
 import type { Label } from '../../builder.ts';
 import type { Collector, FileMetadata } from '../collector.ts';
 import { isInteger } from '../tables/cells.ts';
@@ -7,7 +7,7 @@ import type { Sample } from '../tables/sample.ts';
 import { rejectBadSplit, separatorName } from '../tables/table.ts';
 import { createComments } from './comments.ts';
 
-const AS_EDGES = 'If each line is an edge, use --input-format edgelist';
+const AS_EDGES = msg`If each line is an edge, use ${setting({ inputFormat: 'edgelist' })}`;
 
 /**
  * Reads lines that each begin with a node, followed by its neighbors.
@@ -81,7 +81,9 @@ export async function readAdjacencyList(sample: Sample, into: Collector): Promis
           `${quoted(fragment)} has no line of its own. If it is only a fragment of a longer label, separate the labels with tabs.`,
         );
       else if (count !== nodeCount || isRepeated)
-        warn(`in this adjacency list, some nodes have no line or more than one line. ${AS_EDGES}.`);
+        warn(
+          msg`in this adjacency list, some nodes have no line or more than one line. ${AS_EDGES}.`,
+        );
       else if (loop && !isInteger(loop[0]))
         warn(`${quoted(loop[0])} is its own neighbor. Check that no label contains the separator.`);
     },
@@ -128,7 +130,7 @@ function findSeparator(sample: Sample, hasQuotes: boolean): string {
     (rival ?? present.find((candidate) => candidate !== found))?.separator ?? ' ',
   );
   sample.warn(
-    `the first node was read as ${quoted(cells[0])}. If the labels are separated by ${other}s, use --separator ${other}.`,
+    msg`the first node was read as ${quoted(cells[0])}. If the labels are separated by ${other}s, use ${setting({ separator: other })}.`,
   );
   return separator;
 }
@@ -141,7 +143,7 @@ export async function readSif(sample: Sample, into: Collector): Promise<FileMeta
   const form =
     'a SIF line must have either a single node, or a node, an interaction and one or more other nodes, such as "a pp b"';
   await readNeighbors(sample, { separator, hasQuotes: true, firstLine }, 2, into, (row, cells) => {
-    if (cells === 2) throw error(reading.inputFormat ? form : `${form}. ${AS_EDGES}`, row.line);
+    if (cells === 2) throw error(reading.inputFormat ? form : msg`${form}. ${AS_EDGES}`, row.line);
   });
   return { format: 'SIF', mayBeArcs: reading.direction !== undefined };
 }

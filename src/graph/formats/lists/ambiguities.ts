@@ -1,7 +1,6 @@
 /** Detects lines of an edge list that may not be edges, such as a title, a header, or the node and edge counts. */
-import { quoted } from '../../../base/errors/index.ts';
+import { msg, quoted, setting } from '../../../base/errors/index.ts';
 import type { Graph } from '../../graph.ts';
-import { readingFlags } from '../reading.ts';
 import { isInteger, isNumber, MISSING } from '../tables/cells.ts';
 import { separatorName } from '../tables/table.ts';
 import { type Layout, quotedList } from './columns.ts';
@@ -24,7 +23,7 @@ export function checkAbove(layout: Layout, count: number): void {
   if (isTitle && !/[,;\t|]/.test(text)) warn(`skipped ${quoted(text)} as a title.`);
   else
     throw error(
-      `${quoted(text)} has a different layout than the lines below it. If it is not part of the graph, use --skip-lines ${firstLine - 1}${isTitle || reading.inputFormat ? '' : '. If each line is a node and its neighbors, use --input-format adjlist'}`,
+      msg`${quoted(text)} has a different layout than the lines below it. If it is not part of the graph, use ${setting({ skipLines: firstLine - 1 })}${isTitle || reading.inputFormat ? '' : msg`. If each line is a node and its neighbors, use ${setting({ inputFormat: 'adjlist' })}`}`,
       above[0].line,
     );
 }
@@ -72,8 +71,8 @@ export function areCounts(
   const isSure = hasAll && nodes - largest <= 1 && Number(first.at(-1)) <= count;
   warn(
     isSure
-      ? `line ${firstLine} was read as the node and edge counts. If it is an edge, use --no-header.`
-      : `line ${firstLine} was read as an edge. If it holds the node and edge counts, use --skip-lines ${firstLine}.`,
+      ? msg`line ${firstLine} was read as the node and edge counts. If it is an edge, use ${setting({ header: false })}.`
+      : msg`line ${firstLine} was read as an edge. If it holds the node and edge counts, use ${setting({ skipLines: firstLine })}.`,
   );
   return isSure;
 }
@@ -112,7 +111,7 @@ export function reviewEdges(
   ) {
     const name = separatorName(alternativeSeparator);
     warn(
-      `line ${firstLine} was split into ${both}. If the cells are separated by ${name}s, use --separator ${name}.`,
+      msg`line ${firstLine} was split into ${both}. If the cells are separated by ${name}s, use ${setting({ separator: name })}.`,
     );
   }
   // Text labels are indexed in file order, so the first nodes are the nodes of the first line.
@@ -124,11 +123,13 @@ export function reviewEdges(
   const isNumbering =
     separator !== ' ' && firstLine === 1 && cells.every((cell, at) => cell === `${at}`);
   if (names === null && reading.header === undefined && (isAlone || isNumbering))
-    warn(`line ${firstLine} was read as an edge between ${both}. If it is a header, use --header.`);
+    warn(
+      msg`line ${firstLine} was read as an edge between ${both}. If it is a header, use ${setting({ header: true })}.`,
+    );
   const isGuess = (reading.columns ?? reading.inputFormat ?? findNamedEndpoints(rows)) === null;
   if (hasHeader && labels === null && isGuess && first.every(({ length }) => length > 1))
     warn(
-      `a number that occurs in both columns, ${both}, is read as the same node. If the columns hold different kinds of nodes, use --input-format bipartite.`,
+      msg`a number that occurs in both columns, ${both}, is read as the same node. If the columns hold different kinds of nodes, use ${setting({ inputFormat: 'bipartite' })}.`,
     );
 
   const words = labels?.filter((label) => !isNumber(label) || label[0] === '-') ?? [];
@@ -136,6 +137,6 @@ export function reviewEdges(
   const odd = words.length < 3 && nodeCount >= words.length + 3 ? words : words.filter(isOdd);
   if (odd.length > 0 && reading.missing === undefined)
     warn(
-      `the nodes include ${quotedList(odd, ' and ')}. If such values are not nodes, use ${readingFlags({ missing: odd })} to skip the cells that contain them.`,
+      msg`the nodes include ${quotedList(odd, ' and ')}. If such values are not nodes, use ${setting({ missing: odd })} to skip the cells that contain them.`,
     );
 }

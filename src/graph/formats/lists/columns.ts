@@ -1,5 +1,4 @@
-import { excerpt, quoted } from '../../../base/errors/index.ts';
-import { readingFlags } from '../reading.ts';
+import { excerpt, msg, quoted, setting } from '../../../base/errors/index.ts';
 import { isFraction, isInteger, isNumber } from '../tables/cells.ts';
 import type { SampleRow } from '../tables/sample.ts';
 import { hasRowNames, type Table } from '../tables/table.ts';
@@ -31,7 +30,7 @@ const ARROW = /^(<?[-=]+>?|→|↔|–|—|:)$/;
  * recognized by their names, and failing that, the first two columns are used.
  *
  * @throws GossipError `input` if the cell values suggest that other columns contain the nodes. The message gives the
- * flags for each possible interpretation.
+ * options for each possible interpretation.
  */
 export function findLayout(table: Table): Layout {
   const { rows, reading, comments, separator } = table;
@@ -60,28 +59,29 @@ export function findLayout(table: Table): Layout {
 }
 
 /**
- * Returns the index of the column that a flag specifies by name or 1-based number. Throws GossipError `input` if there
+ * Returns the index of the column that an option specifies by name or 1-based number. Throws GossipError `input` if there
  * is no such column.
  */
 export function resolveColumn(
   { names, rows, error }: Pick<Layout, 'names' | 'rows' | 'error'>,
   column: string | number,
-  flag: string,
+  option: string,
 ): number {
   const width = Math.max(...rows.map(({ cells }) => cells.length));
   const index = isInteger(`${column}`) ? Number(column) - 1 : (names?.indexOf(`${column}`) ?? -1);
   if (index >= 0 && index < width) return index;
   throw error(
-    `--${flag}: there is no column ${excerpt(`${column}`)}; use numbers from 1 to ${width}${names === null ? '' : `, or the names ${quotedList(names)}`}`,
+    msg`${setting(option)}: there is no column ${excerpt(`${column}`)}; use numbers from 1 to ${width}${names === null ? '' : `, or the names ${quotedList(names)}`}`,
   );
 }
 
 function inferEndsFromNames(table: Named, names: readonly string[]): readonly number[] {
   const { edges, error, warn } = table;
   const all = [...names.keys()];
-  const use = (ends: number[]) => `use ${columnFlags(ends, table.hasHeader)}`;
+  const use = (ends: number[]) =>
+    msg`use ${setting({ columns: ends.map((end) => end + 1), header: table.hasHeader || undefined })}`;
   const ifNodes = (ends: number[]) =>
-    `If the nodes are ${quotedList(ends.map((end) => names[end]))}, ${use(ends)}`;
+    msg`If the nodes are ${quotedList(ends.map((end) => names[end]))}, ${use(ends)}`;
   const isPossible = (column: number) =>
     !ATTRIBUTE.test(names[column]) && !edges.some(({ cells }) => isFraction(cells[column]));
   const possible = names.length === 2 && names[0] !== '' ? all : all.filter(isPossible);
@@ -95,7 +95,7 @@ function inferEndsFromNames(table: Named, names: readonly string[]): readonly nu
     const likely =
       overlapping.length > 0 ? overlapping : possible.length > 2 ? possible.slice(0, 2) : [0, 1];
     throw error(
-      `${called}, and these names do not show which columns hold the endpoints of the edges. ${ifNodes(likely)}, or specify other columns`,
+      msg`${called}, and these names do not show which columns hold the endpoints of the edges. ${ifNodes(likely)}, or specify other columns`,
     );
   }
   // In a header such as "ego, alter1, alter2", the numbered columns list the contacts of the node in the first column.
@@ -107,11 +107,11 @@ function inferEndsFromNames(table: Named, names: readonly string[]): readonly nu
   const isChoice = chosen.length > 2 || /friend|alter|nomin|choice/i.test(stem);
   if (person < chosen[0] && (isChoice || (hasEarlierNodeColumn && isPossible(person))))
     throw error(
-      `${called}. If each line has a person followed by the contacts of that person, ${use([person, ...chosen])}. If each line is one edge, ${use(ends)}`,
+      msg`${called}. If each line has a person followed by the contacts of that person, ${use([person, ...chosen])}. If each line is one edge, ${use(ends)}`,
     );
   if (overlapping.length > 0 && findOverlappingColumns(edges, ends).length === 0)
     warn(
-      `the wrong columns may have been read as nodes, because other columns have more values in common with each other. ${ifNodes(overlapping)}.`,
+      msg`the wrong columns may have been read as nodes, because other columns have more values in common with each other. ${ifNodes(overlapping)}.`,
     );
   return ends;
 }
@@ -138,16 +138,20 @@ function inferEndsFromValues({ edges, width, separator, error, warn }: Named): r
   if (hasTimestamps && (overlapping.length > 0 ? overlapping.join() === '1,2' : isLinked))
     return [1, 2];
   if (overlapping.some((column) => column > 1)) {
-    const words = `the nodes may be in columns ${overlapping.map((column) => column + 1).join(', ')}. If so, use ${columnFlags(overlapping)}${overlapping[1] === 1 ? '. If column 1 is a timestamp, use --columns 2,3' : ''}`;
+    const columns = overlapping.map((column) => column + 1);
+    const ifTimes = msg`. If column 1 is a timestamp, use ${setting({ columns: [2, 3] })}`;
+    const words = msg`the nodes may be in columns ${columns.join(', ')}. If so, use ${setting({ columns })}${overlapping[1] === 1 ? ifTimes : ''}`;
     // Weights can be mistaken for nodes if there are few lines, or if the first two columns also look like nodes.
     const mayBeWeights =
       !isText && !isNumbered && isNumber(b[0]) && (edges.length < 5 || overlapping[0] === 0);
     if (!mayBeWeights)
-      throw error(`${words}. If the nodes are in the first two columns, use --columns 1,2`);
-    warn(`the file has no header, so columns 1 and 2 were read as the nodes, but ${words}.`);
+      throw error(
+        msg`${words}. If the nodes are in the first two columns, use ${setting({ columns: [1, 2] })}`,
+      );
+    warn(msg`the file has no header, so columns 1 and 2 were read as the nodes, but ${words}.`);
   } else if (isText || isIndex || hasTimestamps) {
     warn(
-      'the file has no header, so columns 1 and 2 were read as the nodes. Select other columns with --columns.',
+      msg`the file has no header, so columns 1 and 2 were read as the nodes. Select other columns with ${setting('columns')}.`,
     );
   }
   return [0, 1];
@@ -189,11 +193,6 @@ function areTimes(cells: readonly string[]): boolean {
   const divisor = (a: number, b: number): number => (b > 0 ? divisor(b, a % b) : a);
   const step = times.reduce((found, time) => divisor(time - times[0], found), 0);
   return (times[0] >= 1e9 && times[0] < 2e9) || (step >= 10 && new Set(times).size > 2);
-}
-
-/** Returns the flags that select the given 0-based columns. */
-export function columnFlags(ends: readonly number[], hasHeader = false): string {
-  return readingFlags({ columns: ends.map((end) => end + 1), header: hasHeader || undefined });
 }
 
 /** Formats up to 12 cells as a quoted list for a message. */

@@ -1,4 +1,4 @@
-import { formatCount, quoted } from '../../../base/errors/index.ts';
+import { formatCount, msg, quoted, setting } from '../../../base/errors/index.ts';
 import { isQuoted, type Row, SURE_COMMENT, textAt } from '../tables/rows.ts';
 import type { Sample } from '../tables/sample.ts';
 
@@ -63,7 +63,7 @@ export function createComments(
         const text = quoted(row.text.slice(start + at, row.cells[3 * row.count - 2]));
         if (answer === undefined) {
           throw error(
-            `${text} may be a comment or a label. If it is a label, use --no-comments. If it is a comment, use --comments`,
+            msg`${text} may be a comment or a label. If it is a label, use ${setting({ comments: false })}. If it is a comment, use ${setting({ comments: true })}`,
             row.line,
           );
         }

@@ -1,4 +1,4 @@
-import { quoted } from '../../../base/errors/index.ts';
+import { msg, quoted, setting } from '../../../base/errors/index.ts';
 import type { Label } from '../../builder.ts';
 import type { Collector, FileMetadata } from '../collector.ts';
 import { parseLatency } from '../latency-names.ts';
@@ -14,7 +14,7 @@ import {
 } from '../tables/rows.ts';
 import { extractTitle, separatorName, type Table } from '../tables/table.ts';
 import { areCounts, checkAbove, mayBeCounts, reviewEdges } from './ambiguities.ts';
-import { columnFlags, findLayout, type Layout, resolveColumn } from './columns.ts';
+import { findLayout, type Layout, resolveColumn } from './columns.ts';
 import { createComments } from './comments.ts';
 
 /** Matches one key of networkx edge data such as {'weight': 3}, and captures its value if that is a number. */
@@ -51,7 +51,7 @@ export async function readEdgeList(
     if (isEmpty(row, column)) {
       if (isRagged) return null;
       throw error(
-        `column ${shown(column)} is empty. To read such lines as nodes without an edge, use ${columnFlags(ends)}`,
+        msg`column ${shown(column)} is empty. To read such lines as nodes without an edge, use ${setting({ columns: ends.map((end) => end + 1) })}`,
         row.line,
       );
     }
@@ -98,7 +98,7 @@ export async function readEdgeList(
     if (row.mayHaveComment) comments.strip(row);
     if (rejectsTabs && hasTab(row))
       throw error(
-        'this line has a tab, but the first line is separated by spaces. If cells are separated by both tabs and spaces, use --separator blank',
+        msg`this line has a tab, but the first line is separated by spaces. If cells are separated by both tabs and spaces, use ${setting({ separator: 'blank' })}`,
         row.line,
       );
     if (filledCount(row) > 0) addRow(row);
@@ -107,10 +107,12 @@ export async function readEdgeList(
   if (held !== undefined && !areCounts(layout, count, largest)) addRow(held);
   comments.finish();
   const asNode =
-    isRagged || reading.missing ? '' : ' If values such as NA are nodes, use --missing none.';
+    isRagged || reading.missing
+      ? ''
+      : msg` If values such as NA are nodes, use ${setting({ missing: ['none'] })}.`;
   if (lacking > 0)
     warn(
-      `line ${firstLacking} lacks a node, so no edge was added${lacking > 1 ? `; the same applies to ${lacking - 1} more of the lines` : ''}.${asNode}`,
+      msg`line ${firstLacking} lacks a node, so no edge was added${lacking > 1 ? `; the same applies to ${lacking - 1} more of the lines` : ''}.${asNode}`,
     );
 
   const all = ends.map(shown);
@@ -133,9 +135,9 @@ function unevenError(
   { hasHeader, ends, width, firstLine, separator, reading, error }: Layout,
   row: Row,
 ): Error {
-  const asList = 'If each line is a node and its neighbors, use --input-format adjlist. ';
+  const asList = msg`If each line is a node and its neighbors, use ${setting({ inputFormat: 'adjlist' })}. `;
   return error(
-    `this line has ${row.count === 1 ? 'only one cell' : `${row.count} cells`}, but line ${firstLine} has ${width}, separated by ${separatorName(separator)}s. ${hasHeader || reading.inputFormat ? '' : asList}If the endpoints are in the same columns on every line, use ${columnFlags(ends)}`,
+    msg`this line has ${row.count === 1 ? 'only one cell' : `${row.count} cells`}, but line ${firstLine} has ${width}, separated by ${separatorName(separator)}s. ${hasHeader || reading.inputFormat ? '' : asList}If the endpoints are in the same columns on every line, use ${setting({ columns: ends.map((end) => end + 1) })}`,
     row.line,
   );
 }

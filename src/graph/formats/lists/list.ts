@@ -1,4 +1,4 @@
-import { shellWord } from '../../../base/errors/index.ts';
+import { msg, setting } from '../../../base/errors/index.ts';
 import type { Collector, FileMetadata } from '../collector.ts';
 import { readDimacs } from '../numbered/dimacs.ts';
 import { isMetis, readMetis } from '../numbered/metis.ts';
@@ -17,7 +17,7 @@ import { findNamedEndpoints } from './names.ts';
  * specifies the format or the columns.
  *
  * @param named the format that the file's extension implies, if any
- * @throws GossipError `input` with file and line; if the file is ambiguous, the message gives the flags for each
+ * @throws GossipError `input` with file and line; if the file is ambiguous, the message gives the options for each
  * interpretation
  */
 export async function readList(
@@ -84,7 +84,7 @@ function rejectOtherTable(table: Table, isGuess: boolean): void {
   rejectBadSplit(table, rows, separator);
   if (separator === ';' && alternativeSeparator === ',' && findNamedEndpoints(rows) === null)
     throw error(
-      'it is unclear whether semicolons or commas separate the cells: use --separator semicolon or --separator comma',
+      msg`it is unclear whether semicolons or commas separate the cells: use ${setting({ separator: 'semicolon' })} or ${setting({ separator: 'comma' })}`,
     );
   if (!first[1] && /^[^\s,;]{1,1000}\s*(->|--|→)\s*[^\s,;]{1,1000}\s*;?$/.test(lines[0]))
     throw error(
@@ -93,7 +93,7 @@ function rejectOtherTable(table: Table, isGuess: boolean): void {
   const between = /^\w+([^\w\s.'-])\w/.exec(first[0])?.[1];
   if (first.length === 1)
     throw error(
-      `this line has only one cell, but an edge needs two, such as "4 17"${between && !reading.separator ? `. If "${between}" separates the nodes, use --separator ${shellWord(between)}` : ''}`,
+      msg`this line has only one cell, but an edge needs two, such as "4 17"${between && !reading.separator ? msg`. If "${between}" separates the nodes, use ${setting({ separator: between })}` : ''}`,
     );
   const isOnce = (cell: string) => all.filter((cells) => cells.includes(cell)).length === 1;
   const header = rows
@@ -106,14 +106,14 @@ function rejectOtherTable(table: Table, isGuess: boolean): void {
     table.hasQuotes
   )
     throw error(
-      `this line seems to be the header. If so, use --skip-lines ${header.line - 1}. If it is an edge, use --no-header`,
+      msg`this line seems to be the header. If so, use ${setting({ skipLines: header.line - 1 })}. If it is an edge, use ${setting({ header: false })}`,
       header.line,
     );
   if (!isGuess) return;
 
   const either = (what: string, format: InputFormat) =>
     error(
-      `this may be ${what}. If so, use --input-format ${format}. If each line is one edge, use --input-format edgelist`,
+      msg`this may be ${what}. If so, use ${setting({ inputFormat: format })}. If each line is one edge, use ${setting({ inputFormat: 'edgelist' })}`,
     );
   if (/^(id|node),(label|name)$/i.test(first.join()))
     throw error(

@@ -1,4 +1,4 @@
-import { formatCount, quoted } from '../../../base/errors/index.ts';
+import { formatCount, msg, quoted, setting } from '../../../base/errors/index.ts';
 import type { Label } from '../../builder.ts';
 import type { Collector, FileMetadata } from '../collector.ts';
 import { checkLabel } from '../label.ts';
@@ -74,7 +74,7 @@ export function isMatrix(table: Table): boolean {
   )
     return false;
   throw table.error(
-    'this may be an adjacency matrix or an edge list: use --input-format matrix or --input-format edgelist',
+    msg`this may be an adjacency matrix or an edge list: use ${setting({ inputFormat: 'matrix' })} or ${setting({ inputFormat: 'edgelist' })}`,
   );
 }
 

@@ -94,6 +94,6 @@ function withErrorPlace<T>(place: Place, read: () => T): T {
     return read();
   } catch (error) {
     if (!(error instanceof GossipError)) throw error;
-    throw inputError(error.words, { place, cause: error });
+    throw inputError(error.text, { place, cause: error });
   }
 }

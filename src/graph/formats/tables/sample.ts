@@ -1,4 +1,4 @@
-import { GossipError, inputError } from '../../../base/errors/index.ts';
+import { GossipError, inputError, type Message } from '../../../base/errors/index.ts';
 import type { Collector } from '../collector.ts';
 import { SEPARATORS } from '../reading.ts';
 import { peek, textBlocks } from '../text.ts';
@@ -49,7 +49,7 @@ export interface Sample extends Pick<Collector, 'file' | 'reading' | 'warn'> {
   /** Splits the whole file and calls `onRow` for each row. May be called only once. */
   forEachRow(dialect: Dialect, onRow: (row: Row) => void): Promise<void>;
   /** Creates an input error that points to a line of the file. `line` defaults to `firstLine`. */
-  error(words: string, line?: number): GossipError;
+  error(words: Message, line?: number): GossipError;
 }
 
 const MAX_CHARACTERS = 1 << 18;

@@ -1,3 +1,4 @@
+import { msg, setting } from '../../../base/errors/index.ts';
 import { SEPARATORS } from '../reading.ts';
 import { isInteger, isNumber } from './cells.ts';
 import { type Dialect, EDGE_DATA } from './rows.ts';
@@ -154,6 +155,6 @@ export function rejectBadSplit(
         !cells.every(isInteger);
   if (!isMixed) return;
   throw sample.error(
-    `both blanks and ${separator === ' ' ? 'comma' : name}s appear between labels: use the same separator everywhere. If the labels are separated only by ${name}s, use --separator ${name}`,
+    msg`both blanks and ${separator === ' ' ? 'comma' : name}s appear between labels: use the same separator everywhere. If the labels are separated only by ${name}s, use ${setting({ separator: name })}`,
   );
 }

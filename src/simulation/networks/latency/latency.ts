@@ -4,7 +4,7 @@
  * results therefore include all data that the latencies depend on.
  */
 
-import { inputError, type Message, quoted, toFlag } from '../../../base/errors/index.ts';
+import { inputError, type Message, quoted } from '../../../base/errors/index.ts';
 import type { GraphSource } from '../../../graph/index.ts';
 import { LATENCY_PREFIX } from '../../../graph/listed-edges.ts';
 import { findAttribute } from '../../../graph/node-data/attributes.ts';
@@ -12,6 +12,7 @@ import type { UsedAttributes } from '../../../graph/source.ts';
 import type { SimulationSpec } from '../../../model/settings.ts';
 import type { Latency } from '../../../model/time/settings.ts';
 import type { SimulationSource } from '../../requests/simulation.ts';
+import { toFlag } from '../../requests/to-flags.ts';
 import { COORDINATES, distanceLatency } from './coordinates.ts';
 import { edgeLatency, findEdgeAttribute, withEdgeMeaning } from './edges.ts';
 import { FIELD, parseForm, parseRange } from './form.ts';

@@ -85,7 +85,7 @@ export function findLayout(table: Table, latencyColumn?: string): PairLayout | M
   const latency =
     latencyColumn === undefined
       ? chooseLatency(table, header, below, others)
-      : resolveColumn({ ...table, names: header }, latencyColumn, 'latency-column');
+      : resolveColumn({ ...table, names: header }, latencyColumn, 'latencyColumn');
   if (latency === from || latency === to)
     throw table.error(
       `--latency-column: ${quoted(latencyColumn!)} holds the site names: specify the column with the latencies`,

@@ -3,7 +3,7 @@
  * simulations.
  */
 
-import { inputError, toFlag } from '../../../base/errors/index.ts';
+import { inputError } from '../../../base/errors/index.ts';
 import { toRecord } from '../../../base/schema/record.ts';
 import { amountText, durationText, microseconds, parseAmount } from '../../../base/schema/units.ts';
 import { TIMED_ONLY_FAULTS } from '../../../model/faults/fault-spec.ts';
@@ -33,6 +33,7 @@ import {
 import { isReservedColumn } from '../../record/describe-runs.ts';
 import { withAddedOutcomes } from '../../record/outcomes.ts';
 import type { TimedKind } from '../../record/timed-outcomes.ts';
+import { toFlag } from '../../requests/to-flags.ts';
 import { ADDED_PARAMETERS, hasUplinks } from '../rules.ts';
 import { toCodeOrigin } from './behavior.ts';
 import { faultTimes } from './faults.ts';

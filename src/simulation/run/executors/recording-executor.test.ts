@@ -1,8 +1,11 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { spellError, spellResource } from '../../../base/errors/index.ts';
+import { clusterOf, outage } from '../../../engine/events/membership.fixture.ts';
 import { ring } from '../../../graph/generators/index.ts';
 import { shareGraph } from '../../../graph/graph.ts';
 import { graphFromEdges } from '../../../graph/index.ts';
+import { TIMED_PROTOCOLS } from '../../../model/protocols/timed-protocols.ts';
 import type { HistoryKind } from '../../manifests/create-manifest.ts';
 import { createExecutor } from './executor.ts';
 import { type RecordingSetup, recordRounds } from './recording-executor.ts';
@@ -130,6 +133,19 @@ test('rejects with the error of a worker thread', async () => {
   );
   assert.instance(error, TypeError);
   await player.close();
+});
+
+test('the error of a worker thread keeps its settings as data', async () => {
+  // A node that stops every two microseconds exceeds the limit on outages.
+  const microsecond = { kind: 'fixed', rounds: 1 } as const;
+  const outages = [outage([1], 0, 1e-6, { up: microsecond })];
+  const host = clusterOf(TIMED_PROTOCOLS.swim, 2, { faults: { outages } });
+  Object.assign(host.time!.workload.protocol, { name: 'swim' });
+  const player = createThreadExecutor();
+  const error = await player.execute({ ...setup('none'), host }, 1).catch((reason) => reason);
+  await player.close();
+  assert.match(error.message, /use a shorter "duration"$/);
+  assert.match(spellError(error, spellResource).message, /use a shorter spec\.duration$/);
 });
 
 test('a thread refuses a setting that its schema does not know', async () => {

@@ -20,7 +20,7 @@ export type ThreadReply =
   | { readonly over: true }
   | { readonly share: number }
   | { readonly error: unknown }
-  | Pick<GossipError, 'code' | 'message' | 'reason'>;
+  | Pick<GossipError, 'code' | 'text' | 'reason'>;
 
 /** The request in progress. */
 interface PendingRequest {
@@ -44,7 +44,7 @@ export function createThreadExecutor(): RecordingExecutor {
     if ('error' in reply) pending?.reject(reply.error);
     else if ('code' in reply) {
       pending?.reject(
-        new GossipError(reply.code, reply.message, { reason: reply.reason ?? undefined }),
+        new GossipError(reply.code, reply.text, { reason: reply.reason ?? undefined }),
       );
     } else if ('share' in reply) pending?.onProgress?.(reply.share);
     else if ('over' in reply) pending?.resolve();

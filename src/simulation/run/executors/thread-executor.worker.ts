@@ -1,5 +1,5 @@
 import { parentPort } from 'node:worker_threads';
-import { GossipError } from '../../../base/errors/index.ts';
+import { GossipError, withPlace } from '../../../base/errors/index.ts';
 import { loadSetup, parseSetup } from '../../../model/setup.ts';
 import { codeFromFiles } from '../../plugins/index.ts';
 import { type CompletedRun, listRecordedBuffers } from '../../record/history.ts';
@@ -23,7 +23,7 @@ port.on('message', async ({ setup, repetitions }: ThreadRequest) => {
     reply({ over: true });
   } catch (error) {
     if (!(error instanceof GossipError)) return reply({ error });
-    reply({ code: error.code, message: error.message, reason: error.reason });
+    reply({ code: error.code, text: withPlace(error), reason: error.reason });
   }
 });
 

@@ -1,6 +1,6 @@
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import * as z from 'zod';
-import { GossipError } from '../../../../base/errors/index.ts';
+import { GossipError, spellError } from '../../../../base/errors/index.ts';
 import type {
   ListStrategiesResponseSchema,
   ProtocolChoiceSchema,
@@ -21,6 +21,7 @@ import {
 import { describeStrategy, type Strategies } from '../../../../model/strategies/index.ts';
 import { SHIPPED_REGIONS } from '../../../../model/time/regions.ts';
 import { LISTABLE_SETTINGS } from '../../../../simulation/requests/parse-request.ts';
+import { spellFlag } from '../../../../simulation/requests/to-flags.ts';
 
 /**
  * Implements SimulationService.listStrategies. Skips invalid custom strategies and protocols.
@@ -68,7 +69,7 @@ export function listStrategies(strategies: Strategies, notice: (text: string) =>
   async function loadValid<T>(names: readonly string[], load: (name: string) => Promise<T>) {
     const skip = (error: unknown) => {
       if (!(error instanceof GossipError)) throw error;
-      notice(error.message);
+      notice(spellError(error, spellFlag).message);
       return null;
     };
     const loaded = await Promise.all(names.map((name) => load(name).catch(skip)));

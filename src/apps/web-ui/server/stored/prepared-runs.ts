@@ -1,6 +1,6 @@
 import { basename } from 'node:path';
 import type { StoredSimulation } from '../../../../analysis/results/index.ts';
-import { GossipError } from '../../../../base/errors/index.ts';
+import { GossipError, spellError } from '../../../../base/errors/index.ts';
 import { createCache } from '../../../../base/runtime/cache.ts';
 import type { Strategies } from '../../../../model/strategies/index.ts';
 import { createInterruptibleSetup, type RunSetup } from '../../../../simulation/index.ts';
@@ -10,7 +10,9 @@ import {
   listCustomCode,
   planFromManifest,
 } from '../../../../simulation/manifests/index.ts';
+import { toFlag } from '../../../../simulation/requests/to-flags.ts';
 import { manifestKey } from '../../../../simulation/storage/index.ts';
+import { spellLabel } from '../../web/labels.ts';
 import type { GraphAnalyzer } from './graph-analyzer.ts';
 import type { StoredGraph } from './stored-graphs.ts';
 
@@ -61,7 +63,7 @@ export function createPrepareRuns(strategies: Strategies, analyzer: GraphAnalyze
           (kind === 'strategy' ? strategies : strategies.protocols).fileOf(name),
         );
         const hide = (text: string, file: string) => text.replaceAll(file, basename(file));
-        return { problem: files.reduce(hide, error.message) };
+        return { problem: files.reduce(hide, spellError(error, spellLabel).message) };
       }
     });
   };
@@ -79,8 +81,8 @@ function codeProblem(
     return `${manifest!.spec.protocol} is an executable, which this server never loads, so only the outcomes of its runs are available`;
   const missing = findMissingCode(manifest!, strategies);
   if (missing !== null) {
-    const { kind, name, flag, sha256 } = missing;
-    return `${name} is a custom ${kind} that this server does not have (load it with ${flag}; its file must have the SHA-256 ${sha256})`;
+    const { kind, name, option, sha256 } = missing;
+    return `${name} is a custom ${kind} that this server does not have (load it with ${toFlag(option)}; its file must have the SHA-256 ${sha256})`;
   }
   return strategies.names().includes(algorithm)
     ? null

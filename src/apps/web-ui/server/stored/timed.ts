@@ -1,4 +1,5 @@
 /** The RPC handlers for timed simulations. */
+
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import type { HandlerContext } from '@connectrpc/connect';
 import pLimit from 'p-limit';
@@ -6,7 +7,7 @@ import { wordingOf } from '../../../../analysis/compare/answers/rows.ts';
 import { buildSamples, type Sample } from '../../../../analysis/compare/index.ts';
 import { summarizeSamples } from '../../../../analysis/compare/summarize.ts';
 import type { StoredSimulation } from '../../../../analysis/results/index.ts';
-import { GossipError } from '../../../../base/errors/index.ts';
+import { GossipError, spellError } from '../../../../base/errors/index.ts';
 import type { Recording } from '../../../../base/gen/gossip/v1/recording_pb.ts';
 import type {
   GetRecordingRequest,
@@ -29,6 +30,7 @@ import { openTrace } from '../../../../simulation/run/live.ts';
 import type { Storage } from '../../../../simulation/storage/index.ts';
 import { traceKey } from '../../../../simulation/storage/layout.ts';
 import { createTraceRecorder, recordRun, type TraceRecorder } from '../../replay/time/record.ts';
+import { spellLabel } from '../../web/labels.ts';
 import { checkGraphExists, type FindSimulation } from './find.ts';
 import { fieldsMessage, simulationMessage, uint32, wellFormed } from './messages.ts';
 import { checkRunExists, describeRunPlace, toRunPlace } from './open-run.ts';
@@ -217,7 +219,7 @@ export function getRecording(
       // If another caller started the shared computation, it may have failed only because that caller left, so retry.
       if (!startedHere) return answer(request, signal);
       if (!(error instanceof GossipError) || error.code !== 'input') throw error;
-      throw invalid(withoutPaths(error.message));
+      throw invalid(withoutPaths(spellError(error, spellLabel).message));
     }
   }
 

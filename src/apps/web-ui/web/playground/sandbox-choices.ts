@@ -1,6 +1,7 @@
-import { shellWord, toFlag } from '../../../../base/errors/index.ts';
+import { shellWord } from '../../../../base/errors/index.ts';
 import { BUILTIN_STRATEGIES } from '../../../../model/strategies/builtin-strategies.gen.ts';
 import { parseAlgorithmName } from '../../../../model/strategies/name.ts';
+import { toFlag } from '../../../../simulation/requests/to-flags.ts';
 import { strategiesWith } from '../../../library/plugins.ts';
 import { nameText } from '../simulation-titles.ts';
 import type { ExperimentChoices, GraphChoices } from './experiment.ts';

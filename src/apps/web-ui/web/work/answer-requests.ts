@@ -1,3 +1,5 @@
+import { errorText, render } from '../../../../base/errors/index.ts';
+import { spellLabel } from '../labels.ts';
 /** A worker's partial or final result for a request. */
 export interface Progress<Found> {
   readonly found?: Found;
@@ -20,7 +22,7 @@ export function answerRequests<Request>(
     try {
       post({ found: await work(data, (found) => post({ found, isOver: false })), isOver: true });
     } catch (error) {
-      post({ problem: (error as Error).message, isOver: true });
+      post({ problem: render(errorText(error), spellLabel), isOver: true });
     }
   });
 }

@@ -1,7 +1,12 @@
 import {
+  errorText,
   GossipError,
   inputError,
+  joinMessages,
+  type Message,
+  msg,
   render,
+  setting,
   spellError,
   spellResource,
 } from '../../../../base/errors/index.ts';
@@ -90,7 +95,11 @@ async function validate(request: AcceptRequest): Promise<Acceptance> {
   const accepted = acceptedGraphs(plan, unlisted);
   const exceededLimits = findExceededLimits(plan, accepted, request);
   if (exceededLimits.length > 0)
-    return { accepted: false, reason: 'DoesNotFit', message: exceededLimits.join('; ') };
+    return {
+      accepted: false,
+      reason: 'DoesNotFit',
+      message: render(joinMessages(exceededLimits, '; '), spellResource),
+    };
   const isCounted =
     known &&
     (isProtocolKnown ||
@@ -173,7 +182,7 @@ function findExceededLimits(
   plan: SimulationPlan,
   accepted: readonly AcceptedGraph[],
   { deployment, limits }: AcceptRequest,
-): readonly string[] {
+): readonly Message[] {
   const sizes = computeSimulationSizes(plan);
   const graphs = accepted.map((graph) => {
     const { name, nodes } = graph;
@@ -202,7 +211,7 @@ async function isKnownAlgorithm(
   try {
     await strategies.load(algorithm);
   } catch (error) {
-    throw inputError(`spec.algorithm: ${(error as Error).message}`, {
+    throw inputError(msg`${setting('algorithm')}: ${errorText(error)}`, {
       reason: 'UnknownAlgorithm',
       cause: error,
     });

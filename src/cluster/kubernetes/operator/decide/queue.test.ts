@@ -49,7 +49,7 @@ test('limits how many Simulations play at once', () => {
   all.reconcile({}, {}, 'c');
   assert.is(
     line(all, 'c'),
-    'waiting for one of 2 running Simulations to end (--simulations-at-once: 2)',
+    'waiting for one of 2 running Simulations to end (gossip operator --simulations-at-once 2)',
   );
   complete(all, 'a');
   all.reconcile({}, {}, 'c');

@@ -50,7 +50,7 @@ export function startPermit({
     return waits(`for ${live.name} to end, since live Simulations would disturb each other`);
   if (active.length >= simulationsAtOnce)
     return waits(
-      `for one of ${active.length} running Simulations to end (--simulations-at-once: ${simulationsAtOnce})`,
+      `for one of ${active.length} running Simulations to end (gossip operator --simulations-at-once ${simulationsAtOnce})`,
     );
   if (waitsForRoom(simulation) && active.length > 0)
     return waits(

@@ -1,4 +1,4 @@
-import type { Message } from '../../../../base/errors/index.ts';
+import { errorText, type Message, msg } from '../../../../base/errors/index.ts';
 import { drawSeed } from '../../../../simulation/plan/index.ts';
 import type { Cluster, Job } from '../../api/index.ts';
 import { firstQueued } from '../decide/queue.ts';
@@ -50,7 +50,7 @@ export function lead(dependencies: LeaderDependencies, signal: AbortSignal): Lea
     workers: 1,
     work,
     onFailure: (key, error, pause) =>
-      notice(`${key}: ${(error as Error).message}`, { tryingAgainInSeconds: pause / 1000 }),
+      notice(msg`${key}: ${errorText(error)}`, { tryingAgainInSeconds: pause / 1000 }),
   });
   const polls = createProgressPolls(cluster, queue.add, signal);
   const losses = createPodLosses(cluster, signal);

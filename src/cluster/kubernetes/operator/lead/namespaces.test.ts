@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { render, spellOption } from '../../../../base/errors/index.ts';
 import { NAMESPACE } from '../../api/index.ts';
 import { SIMULATION } from '../../api/kinds.ts';
 import { type ClusterFixture, clusterFixture } from '../cluster.fixture.ts';
@@ -28,7 +29,7 @@ async function playing(
     selector: 'simulations=true',
     onSimulation: (key, simulation) => void (simulation ? told.add(key) : told.delete(key)),
     onJob() {},
-    notice: (text) => said.push(text),
+    notice: (text) => said.push(render(text, spellOption)),
     signal: controller.signal,
     pause: 2,
   });

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Message } from '../../../../base/errors/index.ts';
+import { errorText, type Message, msg, setting } from '../../../../base/errors/index.ts';
 import { retry } from '../../../../base/runtime/index.ts';
 import {
   type Cluster,
@@ -284,7 +284,7 @@ function labeledNamespaces(
   function onRefused(): void {
     settle();
     notice(
-      `--namespace-selector ${selector}: the operator is not allowed to read namespaces; install deploy/cluster-reader, which contains the required ClusterRole; trying again …`,
+      msg`${setting({ namespaceSelector: selector })}: the operator is not allowed to read namespaces; install deploy/cluster-reader, which contains the required ClusterRole; trying again …`,
     );
   }
 
@@ -332,7 +332,7 @@ async function untilAllowed(
         if (!refused) onRefused();
         refused = true;
       } else if (!failed) {
-        notice(`${(error as Error).message}; trying again …`);
+        notice(msg`${errorText(error)}; trying again …`);
         failed = true;
       }
     },

@@ -1,6 +1,6 @@
 /**
- * Turns a form into the settings of a request, and into the command with the same effect. What
- * no flag can express goes into a YAML file that both use.
+ * Turns a form into the settings of a request, and into the command with the same effect. What no flag can
+ * express goes into a YAML file that both use.
  */
 import type { Settings } from '../../../../../base/errors/index.ts';
 import { nameProblem } from '../../../../../graph/formats/name.ts';

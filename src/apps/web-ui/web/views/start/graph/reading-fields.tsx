@@ -1,6 +1,5 @@
 import { useMemo, useState } from 'preact/hooks';
-import { toFlag } from '../../../../../../base/errors/index.ts';
-import { readingFlags } from '../../../../../../graph/formats/reading.ts';
+import { spellFlag } from '../../../../../../simulation/requests/to-flags.ts';
 import type { RequestFile } from '../check.ts';
 import { takesReading } from '../contents.ts';
 import { CollapsibleSection, SchemaField } from '../field.tsx';
@@ -43,7 +42,7 @@ export function useReading(graph: GraphChoice | null, opened: readonly OpenedFil
     return {
       file: given && takesReading(given.name) ? given.name : undefined,
       texts,
-      flags: readingFlags(Object.fromEntries(typed)),
+      flags: spellFlag(Object.fromEntries(typed)),
       files: given ? [{ name: given.name, content: given.content, reading }] : [],
       onChange: (changed) => setAll((before) => new Map(before).set(given!.name, changed)),
     };
@@ -78,12 +77,6 @@ export function ReadingFields({
             name={field}
             schema={fieldSchema}
             value={texts[field] ?? ''}
-            // Show the flag, because error messages refer to the option by its flag.
-            help={
-              <>
-                <code>{toFlag(field)}</code>: {fieldSchema.description}
-              </>
-            }
             problem={fileProblems.find((problem) => problem.field === field)?.text}
             onInput={(text) => onChange({ ...texts, [field]: text })}
           />
