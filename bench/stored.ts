@@ -11,7 +11,7 @@ import { edgeList } from '../src/apps/cli/command.fixture.ts';
 import { median } from '../src/base/statistics/index.ts';
 import { simulationSpec } from '../src/model/settings.ts';
 import { createMeasurer, runSimulations, simulateRows } from '../src/simulation/index.ts';
-import { planSimulation } from '../src/simulation/plan/index.ts';
+import { planOne } from '../src/simulation/plan/plan.fixture.ts';
 import { openStrategies } from '../src/simulation/plugins/index.ts';
 import { readResources } from '../src/simulation/requests/index.ts';
 import { createDirectoryStorage } from '../src/simulation/storage/index.ts';
@@ -40,7 +40,7 @@ try {
     algorithm: 'default',
   });
   const named = { name: 'bench', spec, place: file };
-  const plan = await planSimulation(named, graphs, openStrategies([]), 1);
+  const plan = await planOne(named, graphs, openStrategies([]), 1);
 
   const play = () =>
     simulateRows([plan], { first: 1, end: repetitions + 1 }, { measurer, jobs: 1, notice });

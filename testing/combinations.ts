@@ -1,10 +1,11 @@
 import { deriveKey, sequence } from '../src/base/random/index.ts';
 import { validatePlansForProcesses } from '../src/cluster/index.ts';
 import { simulationSpec } from '../src/model/settings.ts';
-import { planSimulation, type SimulationPlan } from '../src/simulation/plan/index.ts';
+import type { SimulationPlan } from '../src/simulation/plan/index.ts';
+import { planOne } from '../src/simulation/plan/plan.fixture.ts';
 import { openProtocols, openStrategies } from '../src/simulation/plugins/index.ts';
 
-type Graphs = Parameters<typeof planSimulation>[1];
+type Graphs = Parameters<typeof planOne>[1];
 
 /** The fields of a Simulation that decide what nodes do, with some of their values; undefined: the default. */
 const FIELDS: Readonly<Record<string, readonly unknown[]>> = {
@@ -66,7 +67,7 @@ export async function planOf(
 ): Promise<SimulationPlan> {
   const spec = simulationSpec.parse({ graphSelector: { matchLabels: {} }, ...specOf(fields) });
   const simulation = { name, spec, place: name };
-  const plan = await planSimulation(simulation, graphs, strategies, SEED);
+  const plan = await planOne(simulation, graphs, strategies, SEED);
   validatePlansForProcesses([plan], {
     nodesPerHost: 1,
     processes: 4,

@@ -6,7 +6,8 @@ import { communities } from '../../src/graph/measures/index.ts';
 import { simulationSpec } from '../../src/model/settings.ts';
 import type { Measure } from '../../src/model/strategies/index.ts';
 import { createExecutor, createMeasurer, type RunSetup } from '../../src/simulation/index.ts';
-import { planSimulation, type SimulationPlan } from '../../src/simulation/plan/index.ts';
+import type { SimulationPlan } from '../../src/simulation/plan/index.ts';
+import { planOne } from '../../src/simulation/plan/plan.fixture.ts';
 import { openStrategies } from '../../src/simulation/plugins/index.ts';
 import { executeRun } from '../../src/simulation/run/executors/execute-run.ts';
 import type { Group } from './runs.ts';
@@ -105,7 +106,7 @@ function planGroup(group: Group, { source, seed, wrong }: Task): Promise<Simulat
     const { path, message } = parsed.error.issues[0];
     throw inputError(`${group.series}, ${group.algorithm}: ${path[0].toString()}: ${message}`);
   }
-  return planSimulation(
+  return planOne(
     { name: group.series, spec: parsed.data, place: group.series },
     [source],
     openStrategies(),

@@ -138,7 +138,7 @@ test('--visualize false overrides a Simulation, and a long name is rejected', ()
       assert.is(refused.code, 2);
       assert.match(
         refused.stderr,
-        /long\.yaml: the name of the graph has.*the limit is 239 with the setting "visualize"/,
+        /long\.yaml: the name of the graph has.*the limit is 239 with --visualize/,
       );
     },
   ));

@@ -3,7 +3,8 @@
 // from memory. Needs deno.
 
 import { simulationSpec } from '../../src/model/settings.ts';
-import { planSimulation, type SimulationPlan } from '../../src/simulation/plan/index.ts';
+import type { SimulationPlan } from '../../src/simulation/plan/index.ts';
+import { planOne } from '../../src/simulation/plan/plan.fixture.ts';
 import { openStrategies } from '../../src/simulation/plugins/index.ts';
 import { readResources } from '../../src/simulation/requests/index.ts';
 import { DENO, NODE, playedFiles } from '../../testing/played-files.ts';
@@ -52,7 +53,7 @@ async function plansOf(file: string): Promise<SimulationPlan[]> {
         repetitions: REPETITIONS,
         algorithm,
       });
-      return planSimulation({ name: algorithm, spec, place: file }, graphs, strategies, SEED);
+      return planOne({ name: algorithm, spec, place: file }, graphs, strategies, SEED);
     }),
   );
 }

@@ -28,6 +28,8 @@ export const COMMAND_LINES = [
   'src/cluster/kubernetes/submit/fetch.ts',
   'src/cluster/kubernetes/submit/kubectl.ts',
   'src/cluster/processes/processes.ts',
+  // It stores "--nodes N" as the origin of a generated graph.
+  'src/simulation/manifests/create-manifest.ts',
   'src/simulation/requests/to-flags.ts',
 ];
 /** The flags that any text may have: those after the start of a complete command, and Node's own. */

@@ -4,7 +4,7 @@ import { ratioInterval, separateMeans } from '../../base/statistics/index.ts';
 import { ring } from '../../graph/generators/index.ts';
 import { simulationSpec } from '../../model/settings.ts';
 import { createManifest } from '../../simulation/manifests/create-manifest.ts';
-import { planSimulation } from '../../simulation/plan/plan.ts';
+import { planOne } from '../../simulation/plan/plan.fixture.ts';
 import { openStrategies } from '../../simulation/plugins/index.ts';
 import type { CompletedSimulation } from '../../simulation/run/run.ts';
 import type { RunRow } from '../../simulation/storage/index.ts';
@@ -43,7 +43,7 @@ async function finished(
     ...given,
   });
   const simulation = { name: `sim-${algorithm}`, spec, place: 'the test' };
-  const plan = await planSimulation(simulation, graphs, openStrategies(), seed);
+  const plan = await planOne(simulation, graphs, openStrategies(), seed);
   const rows = rounds.flatMap((runs, graph) =>
     runs.map(
       (num_rounds, run): RunRow => ({

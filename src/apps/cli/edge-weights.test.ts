@@ -122,7 +122,7 @@ const REFUSED: [what: string, text: string, message: RegExp, flags?: string[]][]
   [
     'no numeric attributes',
     'source,target\na,b\n',
-    /have no numeric attributes: "--weight count" weights each edge by the number of times/,
+    /have no numeric attributes: --weight count weights each edge by the number of times/,
   ],
   ['other numbers', 'source,target,km\na,b,2\n', /have only "km": --weight km uses that attribute/],
   [

@@ -88,7 +88,7 @@ test('warns that --order-nodes has no effect on integer labels', () =>
     for (const order of ['file', 'name']) {
       const { stdout, stderr } = await run('--order-nodes', order);
       assert.is(stdout, plain.stdout);
-      assert.match(stderr, 'g: orderNodes has no effect: the node labels are integers');
+      assert.match(stderr, 'g: --order-nodes has no effect: the node labels are integers');
     }
   }));
 

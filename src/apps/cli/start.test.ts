@@ -55,10 +55,7 @@ test('randomInitialization: true draws start values, and warns that the valueLis
     '1',
   );
   assert.not.equal(first, [[8, 6, 7, 5]]);
-  assert.match(
-    stderr,
-    'valued: its valueList is not used, since the setting "start" is "random" (randomInitialization: true)',
-  );
+  assert.match(stderr, 'valued: its valueList is not used, since --random-initialization is set');
 });
 
 test('without a valueList, draws values or, with randomInitialization: false, uses node numbers', async () => {
@@ -170,10 +167,7 @@ test('warns about the default of favor if factor is given without it', () =>
   inFolder({}, async (folder) => {
     const run = ['run', KARATE, '--results', folder, '--algorithm', 'weighted_factor'];
     const silent = await gossip(...run, '--repetitions', '1');
-    assert.match(
-      silent.stderr,
-      '"favor" is not set, so the parameter "factor" favors partners inside',
-    );
+    assert.match(silent.stderr, '--favor is not set, so --factor favors partners inside');
     for (const more of [
       ['--favor', 'inside'],
       ['--favor', 'outside'],

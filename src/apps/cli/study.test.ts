@@ -307,7 +307,7 @@ test('reports errors of a study with line, field and fix', () =>
       ],
       [
         'algorithm: default\nsource: 3',
-        /source is set to 3, but the setting "start" is .*add start: source/,
+        /"source" is set to 3, but "start" is .*add "start: source"/,
       ],
       ['algorithm: [default, default]', /default is given twice/],
       ['algorithm: default\nseed: [3, 3]', /club-seed-3-default is defined twice/],

@@ -123,12 +123,12 @@ test('until: each rule ends the run at its first round', async () => {
 
 test('until: rejects rules that exclude each other', async () => {
   for (const [until, more, problem] of [
-    [{ coverage: 0.5, fixed: 3 }, {}, /keep only one field/],
-    [{ fixed: 30 }, { maxRounds: 20 }, /until.fixed: maxRounds stops runs after 20/],
+    [{ coverage: 0.5, fixed: 3 }, {}, /keep only one of them/],
+    [{ fixed: 30 }, { maxRounds: 20 }, /"until.fixed": "maxRounds" stops runs after 20/],
     [
       { rounds: 2 },
       { interest: { k: 1 }, start: 'source', aggregate: 'minimum' },
-      /remove "until"/,
+      /"until": with "interest".*remove one/,
     ],
   ] as const) {
     const error = await play({}, { until, ...more }).catch((error: Error) => error);

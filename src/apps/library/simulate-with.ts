@@ -1,9 +1,18 @@
 /** Translates the arguments of `simulate` and `compare` to a request, and plans it. */
 import type * as z from 'zod';
-import { inputError, joinErrors, type Message, type Settings } from '../../base/errors/index.ts';
+import {
+  inputError,
+  joinErrors,
+  joinMessages,
+  type Message,
+  render,
+  type Settings,
+  spellOption,
+} from '../../base/errors/index.ts';
 import { toRecord } from '../../base/schema/record.ts';
 import type { GraphSource } from '../../graph/index.ts';
 import { nodesName } from '../../simulation/networks/nodes-graph.ts';
+import { fileOrderNotices } from '../../simulation/plan/notices.ts';
 import { planResources } from '../../simulation/plan/plan-resources.ts';
 import { summarizeReadGraphs } from '../../simulation/plan/read-summary.ts';
 import { parseRequest } from '../../simulation/requests/parse-request.ts';
@@ -96,12 +105,12 @@ async function planOptions(
   const plans = planned.map(({ plan }) => plan);
   return {
     plans,
-    read: summarizeReadGraphs(graphs, plans).join(''),
+    read: render(joinMessages(summarizeReadGraphs(graphs, plans), ''), spellOption),
     warnings: [
       ...(graph?.warnings ?? []),
       ...notices,
       ...warnings,
-      ...plans.flatMap((plan) => plan.warnings),
+      ...plans.flatMap((plan) => [...fileOrderNotices(plan), ...plan.warnings]),
     ],
   };
 }

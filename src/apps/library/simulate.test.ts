@@ -280,7 +280,7 @@ test('a signal stops it, and warnings are those of the graph and the plan', asyn
     start: 'numbers',
   });
   assert.match(read, /^graph\.txt: .*1 self-loop/);
-  assert.match(warnings.join('\n'), /"redraw: run" has no effect/);
+  assert.match(warnings.join('\n'), /{ redraw: 'run' } has no effect/);
   const estimated = await simulate(PATH, { algorithm: 'betweenness_weighted', sample: 2 });
   assert.match(estimated.warnings.join('\n'), /betweenness is estimated from 2 of 4 nodes/);
 });

@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import { inputError, quoted } from '../../base/errors/index.ts';
+import { inputError, msg, quoted, setting } from '../../base/errors/index.ts';
 import {
   createRegistry,
   type Plugin,
@@ -161,7 +161,7 @@ function validateNameParts(parts: readonly string[], isCustom: (name: string) =>
   const name = quoted(parts.join('+'));
   if (parts.length > 2 || parts.includes('')) {
     throw inputError(
-      `${name} is not a valid protocol: "+" joins one broadcast protocol and one membership protocol, as in plumtree+hyparview; to compare protocols, separate them with commas`,
+      msg`${name} is not a valid protocol: "+" joins one broadcast protocol and one membership protocol, as in plumtree+hyparview; to compare protocols, list them, as in ${setting({ protocol: ['flood', 'plumtree'] })}`,
     );
   }
   if (!parts.every(isCustom)) return;

@@ -4,7 +4,7 @@
  * and `false`.
  */
 
-import { inputError, quoted } from '../../base/errors/index.ts';
+import { inputError, msg, quoted, setting } from '../../base/errors/index.ts';
 import { suggestion } from '../../base/plugins/registry.ts';
 import { amountProblem } from '../../base/schema/amount.ts';
 import { toRecord } from '../../base/schema/record.ts';
@@ -156,7 +156,7 @@ function resolvePreset(
   const known = Object.keys(presets);
   throw inputError(
     known.length === 0
-      ? `${name} has no presets: remove preset (--preset)`
+      ? msg`${name} has no presets: remove ${setting('preset')}`
       : `${name} has no preset ${quoted(preset)}${suggestion(preset, known)} Available: ${known.join(', ')}`,
     { field: 'spec.preset' },
   );

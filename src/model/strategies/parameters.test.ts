@@ -66,18 +66,18 @@ test('ignores lists that the algorithm does not use', async () => {
 });
 
 const REFUSED: [given: Record<string, unknown[]>, message: string][] = [
-  [{ factor: [1, 0] }, 'factor is 0 in mine: it must be greater than 0'],
-  [{ factor: [-1] }, 'factor is -1 in mine: it must be greater than 0'],
-  [{ factor: [Number.NaN] }, 'factor is NaN in mine: it must be a finite number'],
-  [{ factor: [Infinity] }, 'factor is Infinity in mine: it must be a finite number'],
-  [{ factor: ['2'] }, 'factor is "2" in mine: it must be a finite number'],
-  [{ factor: [null] }, 'factor is null in mine: it must be a finite number'],
+  [{ factor: [1, 0] }, '"factor" is 0 in mine: it must be greater than 0'],
+  [{ factor: [-1] }, '"factor" is -1 in mine: it must be greater than 0'],
+  [{ factor: [Number.NaN] }, '"factor" is NaN in mine: it must be a finite number'],
+  [{ factor: [Infinity] }, '"factor" is Infinity in mine: it must be a finite number'],
+  [{ factor: ['2'] }, '"factor" is "2" in mine: it must be a finite number'],
+  [{ factor: [null] }, '"factor" is null in mine: it must be a finite number'],
   [{ power: [-0.1] }, 'power is -0.1 in mine: it must be at least 0'],
   [{ power: [10.1] }, 'power is 10.1 in mine: it must be at most 10'],
   [{ side: ['up'] }, 'side is "up" in mine: it must be left or right'],
   [
     { powr: [1] },
-    'mine has no parameter "powr"; did you mean power? Available: power, factor, side',
+    'mine has no parameter "powr"; did you mean power? Available: power, "factor", side',
   ],
 ];
 

@@ -1,5 +1,12 @@
 import * as z from 'zod';
-import { inputError, nearest } from '../../base/errors/index.ts';
+import {
+  inputError,
+  joinMessages,
+  type Message,
+  msg,
+  nearest,
+  setting,
+} from '../../base/errors/index.ts';
 import { isObject } from '../../base/schema/record.ts';
 import { PARAMETER_FIELDS } from '../setting-defaults.gen.ts';
 import { quoted } from './name.ts';
@@ -125,7 +132,7 @@ function resolveValues(
   if (list.length === 0) return [parameters[name].default];
   if (name === 'favor' && list.length > 1) {
     throw inputError(
-      `favor has ${list.length} values for the algorithm ${algorithm}: this setting must have a single value`,
+      msg`${setting('favor')} has ${list.length} values for the algorithm ${algorithm}: this setting must have a single value`,
       {
         field: name,
       },
@@ -136,7 +143,7 @@ function resolveValues(
     const result = schema.safeParse(value);
     if (result.success) return result.data;
     throw inputError(
-      `${name} is ${formatValue(value)} in ${algorithm}: ${result.error.issues[0].message}`,
+      msg`${referTo(name)} is ${formatValue(value)} in ${algorithm}: ${result.error.issues[0].message}`,
       { field: name },
     );
   });
@@ -154,13 +161,20 @@ export function unknownParameter(
   wrong: string,
   { name, parameters }: { readonly name: string; readonly parameters: object },
   noun = 'algorithm',
-): string {
+): Message {
   const known = Object.keys(parameters);
   const near = nearest(wrong, known);
-  const meant = near === null ? '.' : `; did you mean ${near}?`;
+  const meant = near === null ? '.' : msg`; did you mean ${referTo(near)}?`;
   const all =
-    known.length === 0 ? `: the ${noun} has none` : `${meant} Available: ${known.join(', ')}`;
-  return `${name} has no parameter ${quoted(wrong)}${all}`;
+    known.length === 0
+      ? `: the ${noun} has none`
+      : msg`${meant} Available: ${joinMessages(known.map(referTo), ', ')}`;
+  return msg`${name} has no parameter ${quoted(wrong)}${all}`;
+}
+
+/** The parameters that are fields of a Simulation are settings. The others have the same name in every interface. */
+function referTo(parameter: string): Message {
+  return PARAMETER_FIELDS.includes(parameter) ? setting(parameter) : parameter;
 }
 
 function formatValue(value: unknown): string {

@@ -47,7 +47,8 @@ export function createManifest(
     graphs: plan.graphs.map(
       ({ source, connection, sha256, unweightedSha256, decimals, start }, index) => ({
         name: source.name,
-        file: source.file,
+        // Released manifests have this text for a generated graph.
+        file: plan.spec.nodes === undefined ? source.file : `--nodes ${plan.spec.nodes}`,
         sha256,
         nodes: source.graph.nodeCount,
         edges: edgeCountOf(source),

@@ -1,6 +1,13 @@
 /** Decides what to simulate for a disconnected graph, in which no value can reach all nodes. */
 
-import { excerpt, GossipError } from '../../base/errors/index.ts';
+import {
+  copyError,
+  excerpt,
+  GossipError,
+  type Message,
+  msg,
+  setting,
+} from '../../base/errors/index.ts';
 import { deriveKey, Purpose } from '../../base/random/index.ts';
 import type { Components } from '../../graph/components.ts';
 import { contentHash, wordsOfHash } from '../../graph/content-hash.ts';
@@ -95,7 +102,7 @@ function chooseComponent(whole: GraphSource, spec: SimulationSpec): number {
         : `the graph ${name} has ${graph.nodeCount} nodes, but no edges: check the graph file,`;
   throw graphError(
     file,
-    `${problem} join the components with --connect edges (connect: edges), or simulate the graph as it is with --connect none`,
+    msg`${problem} join the components with ${setting({ connect: 'edges' })}, or simulate the graph as it is with ${setting({ connect: 'none' })}`,
     { field: graph.edgeCount > 0 ? 'spec.source' : 'spec.connect' },
   );
 }
@@ -126,19 +133,19 @@ function joinComponents({ origin: _, ...whole }: GraphSource): SimulatedGraph {
 export function listComponentWarnings(
   { source, connection }: SimulatedGraph,
   spec: SimulationSpec,
-): string[] {
+): Message[] {
   const { name, graph } = source;
   if (connection !== null) {
     const all = graph.nodeCount + connection.leftOutNodes;
     if (2 * graph.nodeCount > all) return [];
     return [
-      `${name}: the results cover only ${graph.nodeCount} of the graph's ${all} nodes, because the graph has ${connection.parts} connected components; use --connect edges to join the components, or --connect none to simulate the graph as it is`,
+      msg`${name}: the results cover only ${graph.nodeCount} of the graph's ${all} nodes, because the graph has ${connection.parts} connected components; use ${setting({ connect: 'edges' })} to join the components, or ${setting({ connect: 'none' })} to simulate the graph as it is`,
     ];
   }
   if (spec.connect !== undefined || source.isComplete || getSourceComponents(source).count === 1)
     return [];
   return [
-    `${name}: all ${getSourceComponents(source).count} connected components of the graph are simulated because maxRounds is set, but values cannot spread from one component to another; use --connect largest (connect: largest) to simulate only the largest component`,
+    msg`${name}: all ${getSourceComponents(source).count} connected components of the graph are simulated because ${setting('maxRounds')} is set, but values cannot spread from one component to another; use ${setting({ connect: 'largest' })} to simulate only the largest component`,
   ];
 }
 
@@ -153,15 +160,8 @@ export function withComponentHint<T>({ source, connection }: SimulatedGraph, mak
     if (!(error instanceof GossipError) || !connection?.leftOutNodes) throw error;
     if (!/\.(sources|nodes|count|where|peers|source)$/.test(error.field ?? '')) throw error;
     const description = connectionText(connection, source.graph.nodeCount);
-    throw new GossipError(
-      error.code,
-      `${error.words}. Runs on ${source.name} use ${description}; to keep all nodes, use --connect edges or --connect none`,
-      {
-        place: error.place ?? undefined,
-        reason: error.reason ?? undefined,
-        field: error.field!,
-        cause: error,
-      },
-    );
+    throw copyError(error, {
+      text: msg`${error.text}. Runs on ${source.name} use ${description}; to keep all nodes, use ${setting({ connect: 'edges' })} or ${setting({ connect: 'none' })}`,
+    });
   }
 }

@@ -1,6 +1,6 @@
 /** Loads the numeric edge attributes that a strategy reads, and validates the weights for `edge_weighted`. */
 
-import { type Message, quoted, shellWord } from '../../base/errors/index.ts';
+import { type Message, msg, quoted, setting } from '../../base/errors/index.ts';
 import { components, type GraphSource, graphFromEdges, labelOf } from '../../graph/index.ts';
 import { ascendingEdges, valuesByEntry } from '../../graph/listed-edges.ts';
 import { firstAbove } from '../../graph/search.ts';
@@ -29,11 +29,15 @@ export function loadEdgeAttributes(
   const entries = (algorithm.strategy.edgeAttributes ?? []).map((name) => {
     const needs = `${algorithm.name} needs the numeric attribute ${quoted(name)} on each edge`;
     if (!listedEdges?.attributes.has(name))
-      throw graphError(file, `${needs}, but ${describeAvailableAttributes(source, name)}`, FIELD);
+      throw graphError(
+        file,
+        msg`${needs}, but ${describeAvailableAttributes(source, name)}`,
+        FIELD,
+      );
     if (connection?.addedEdges) {
       throw graphError(
         file,
-        `${needs}, but the edges added to join the components of the graph ${graph} lack this attribute: simulate one component with --connect largest (connect: largest), or add connecting edges with this attribute to the file`,
+        msg`${needs}, but the edges added to join the components of the graph ${graph} lack this attribute: simulate one component with ${setting({ connect: 'largest' })}, or add connecting edges with this attribute to the file`,
         { field: 'spec.connect' },
       );
     }
@@ -63,23 +67,23 @@ export function loadEdgeAttributes(
  * Returns the end of the error message for a missing edge attribute. It lists the numeric attributes that the edges do
  * have, and explains how to provide the attribute `wanted`.
  */
-function describeAvailableAttributes(source: GraphSource, wanted: string): string {
+function describeAvailableAttributes(source: GraphSource, wanted: string): Message {
   const { name, listedEdges } = source;
   const known = [...(listedEdges?.attributes.keys() ?? [])].slice(0, 10);
   const has = `the edges of the graph ${name} have ${known.length === 0 ? 'no numeric attributes' : `only ${known.map(quoted).join(', ')}`}`;
-  if (!takesFlags(source))
+  if (!takesReadingOptions(source))
     return `${has}: add the missing attribute to edgeAttributes in a Graph resource`;
   if (wanted !== 'weight') return `${has}: add it to the file`;
   const named =
-    known.length === 0 ? '' : `--weight ${shellWord(known[0])} uses that attribute, and `;
-  return `${has}: ${named}"--weight count" weights each edge by the number of times it is listed, which suits lists of repeated contacts`;
+    known.length === 0 ? '' : msg`${setting({ weight: known[0] })} uses that attribute, and `;
+  return msg`${has}: ${named}${setting({ weight: 'count' })} weights each edge by the number of times it is listed, which suits lists of repeated contacts`;
 }
 
 /**
- * Whether the flags that control how a graph file is parsed, such as --weight, apply to a graph. They do not apply to
- * Graph resources or generated graphs.
+ * Whether the options that control how a graph file is parsed, such as `weight`, apply to a graph. They do not apply
+ * to Graph resources or generated graphs.
  */
-function takesFlags({ read }: GraphSource): boolean {
+function takesReadingOptions({ read }: GraphSource): boolean {
   return read !== undefined && read.format !== RESOURCE_FORMAT;
 }
 
@@ -93,7 +97,7 @@ function checkWeights(source: GraphSource, weights: Float64Array, spec: Simulati
   if (negative !== -1) {
     throw graphError(
       file,
-      `${edgeText(source, negative)} has the weight ${weights[negative]}, but partners are picked in proportion to weights, which must be at least 0: use other weights${takesFlags(source) ? ' (--weight NAME, --weight count)' : ''}, or a custom strategy that handles negative values`,
+      msg`${edgeText(source, negative)} has the weight ${weights[negative]}, but partners are picked in proportion to weights, which must be at least 0: use other weights${takesReadingOptions(source) ? msg` (another attribute in ${setting('weight')}, or ${setting({ weight: 'count' })})` : ''}, or a custom strategy that handles negative values`,
       FIELD,
     );
   }
@@ -121,7 +125,7 @@ function checkWeights(source: GraphSource, weights: Float64Array, spec: Simulati
   if ((spec.maxRounds ?? spec.duration) !== undefined) return [`${name}: ${problem}`];
   throw graphError(
     file,
-    `${problem}: give these edges weights above 0, or limit the rounds with maxRounds (--max-rounds)`,
+    msg`${problem}: give these edges weights above 0, or limit the rounds with ${setting('maxRounds')}`,
     FIELD,
   );
 }

@@ -1,4 +1,4 @@
-import { type GossipError, inputError } from '../../base/errors/index.ts';
+import { type GossipError, inputError, type Message } from '../../base/errors/index.ts';
 
 /**
  * Creates the error for a graph that cannot be simulated.
@@ -8,7 +8,7 @@ import { type GossipError, inputError } from '../../base/errors/index.ts';
  */
 export function graphError(
   file: string,
-  message: string,
+  message: Message,
   options: { readonly field?: string; readonly cause?: unknown } = {},
 ): GossipError {
   return inputError(message, { place: file, reason: 'InvalidGraph', ...options });

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { readGraph, simulate } from '../../apps/library/index.ts';
+import { render, spellOption } from '../../base/errors/index.ts';
 import { toGraphResource } from '../../graph/formats/index.ts';
 import { planResources } from '../plan/index.ts';
 import { openStrategies } from '../plugins/index.ts';
@@ -60,10 +61,13 @@ test('a cluster, whose graph has no names, plans the same simulation', async () 
   const graph = await named('g', ['ann', 'bob', 'cid']);
   const fields = 'start: source, source: [ann, bob], faults: {crash: {nodes: cid, at: 2}}';
   const { plan, simulation } = await planned(fields, graph);
-  assert.equal(plan.warnings.slice(0, 2), [
-    'source: ann is the node n0, bob is the node n1',
-    'faults.crash.nodes: cid is the node n2',
-  ]);
+  assert.equal(
+    plan.warnings.slice(0, 2).map((warning) => render(warning, spellOption)),
+    [
+      '"source": ann is the node n0, bob is the node n1',
+      '"faults.crash.nodes": cid is the node n2',
+    ],
+  );
   const bare = await readGraph(JSON.stringify(toGraphResource(graph)), 'g.yaml');
   for (const spec of [simulation.spec, plan.spec]) {
     const resources = { graphs: [bare], simulations: [{ ...simulation, spec }] };
@@ -90,16 +94,13 @@ test('refuses names that do not mean one node', async () => {
   const graph = await named('g', ['anna', 'bob', 'bob']);
   const other = await named('h', ['cid', 'anna']);
   for (const [fields, problem, ...more] of [
-    ['start: source, source: "anna,ana"', /source ana is not a node .* nearest name is "anna"/],
-    ['start: source, source: ","', /source , is not a node/],
-    ['start: source, source: bob', /source bob names 2 nodes .* ids are "n1", "n2"/],
-    [
-      'start: source, source: [n0, n1], sources: 3',
-      /n0,n1 selects 2 nodes, but the setting "sources" is 3/,
-    ],
-    ['source: zoe', /source is set to zoe, but the setting "start" is "random"/],
-    ['faults: {crash: {nodes: [zoe], at: 1}}', /faults.crash.nodes: zoe is not a node/],
-    ['start: source, source: anna', /source refers to n0 in g, but to n1 in h/, other],
+    ['start: source, source: "anna,ana"', /"source" ana is not a node .* nearest name is "anna"/],
+    ['start: source, source: ","', /"source" , is not a node/],
+    ['start: source, source: bob', /"source" bob names 2 nodes .* ids are "n1", "n2"/],
+    ['start: source, source: [n0, n1], sources: 3', /n0,n1 selects 2 nodes, but "sources" is 3/],
+    ['source: zoe', /"source" is set to zoe, but "start" is "random"/],
+    ['faults: {crash: {nodes: [zoe], at: 1}}', /"faults.crash.nodes": zoe is not a node/],
+    ['start: source, source: anna', /"source" refers to n0 in g, but to n1 in h/, other],
   ] as const) {
     assert.match((await planned(fields, graph, ...more)).problem, problem);
   }

@@ -1,6 +1,13 @@
 /** Resolves the nodes that a Simulation refers to by name: its sources, and the nodes affected by its faults. */
 
-import { excerpt, inputError, type Message, type Place } from '../../base/errors/index.ts';
+import {
+  excerpt,
+  inputError,
+  type Message,
+  msg,
+  type Place,
+  setting,
+} from '../../base/errors/index.ts';
 import { type GraphSource, labelOf } from '../../graph/index.ts';
 import type { FaultSpec } from '../../model/faults/fault-spec.ts';
 import { MAX_SELECTION_LENGTH, parseSelection } from '../../model/faults/selection.ts';
@@ -31,12 +38,14 @@ export function namedNode(
   if (nodes.length === 1) return nodes[0];
   const problem = `${excerpt(text) || '""'} ${names.findProblem(text)}`;
   if (field !== 'source')
-    throw inputError(`${field}: ${problem}`, { place, field: `spec.${field}` });
+    throw inputError(msg`${setting(field)}: ${problem}`, { place, field: `spec.${field}` });
   const keywords =
     nodes.length === 0
       ? '. Use node ids or names, a selection (such as class=home), or one of the keywords "random" and "max-degree"'
       : '';
-  throw graphError(source.file, `source ${problem}${keywords}`, { field: 'spec.source' });
+  throw graphError(source.file, msg`${setting('source')} ${problem}${keywords}`, {
+    field: 'spec.source',
+  });
 }
 
 /**
@@ -122,7 +131,7 @@ export function withNodeLabels({ spec, place }: SimulationSource, graphs: readon
         (at) => `${excerpt(all[at].join())} in ${graphs[at].name}`,
       );
       throw inputError(
-        `${field} refers to ${here}, but to ${there}. A simulation must use the same node ids on all its graphs: simulate each graph separately`,
+        msg`${setting(field)} refers to ${here}, but to ${there}. A simulation must use the same node ids on all its graphs: simulate each graph separately`,
         { place, field: `spec.${field}` },
       );
     }
@@ -131,7 +140,7 @@ export function withNodeLabels({ spec, place }: SimulationSource, graphs: readon
     );
     const more = renamed.length > MAX_SHOWN ? ' …' : '';
     if (renamed.length > 0)
-      notices.push(`${field}: ${renamed.slice(0, MAX_SHOWN).join(', ')}${more}`);
+      notices.push(msg`${setting(field)}: ${renamed.slice(0, MAX_SHOWN).join(', ')}${more}`);
     return labels;
   }
 
@@ -187,7 +196,7 @@ function withSelectionLabels(
       others.length > 0
         ? 'names nodes whose ids differ between the graphs: simulate each graph separately'
         : `names nodes whose ids have more than ${MAX_SELECTION_LENGTH} characters in total: select the nodes by an attribute instead`;
-    throw inputError(`${field}: ${excerpt(selection)} ${problem}`, {
+    throw inputError(msg`${setting(field)}: ${excerpt(selection)} ${problem}`, {
       place,
       field: `spec.${field}`,
     });

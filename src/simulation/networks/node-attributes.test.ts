@@ -28,7 +28,7 @@ test('speaks of periods in time', () => {
   const speed = Float64Array.of(1, 5000, 1, 1);
   assert.throws(
     () => resolveClockRates(source, { ...spec, period: '200ms' }, { speed }),
-    /a period can have at most 4000 turns: use smaller rates and a shorter period/,
+    /a period can have at most 4000 turns: use smaller rates and lower "period"/,
   );
 });
 

@@ -1,3 +1,4 @@
+import { msg, setting } from '../../base/errors/index.ts';
 import type { GraphSource } from '../../graph/index.ts';
 import { degreeOf, labelOf } from '../../graph/index.ts';
 import { maxTicksPerRound } from '../../model/index.ts';
@@ -86,10 +87,10 @@ export function resolveClockRates(
   const ticks = rates.reduce((sum, rate) => sum + rate, 0);
   if (ticks > maxTurns) {
     const [span, fix] =
-      period === undefined ? ['round', 'more rounds'] : ['period', 'a shorter period'];
+      period === undefined ? ['round', 'more rounds'] : ['period', msg`lower ${setting('period')}`];
     throw graphError(
       file,
-      `the clock rates (attribute ${clock.rate}) of the nodes of graph ${name} add up to ${ticks}, but a ${span} can have at most ${maxTurns} turns: use smaller rates and ${fix}`,
+      msg`the clock rates (attribute ${clock.rate}) of the nodes of graph ${name} add up to ${ticks}, but a ${span} can have at most ${maxTurns} turns: use smaller rates and ${fix}`,
       { field },
     );
   }

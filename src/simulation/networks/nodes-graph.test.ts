@@ -71,7 +71,10 @@ test('in time, an update spreads from a new source in each run, unless something
 
 test('explains graphs that cannot be', async () => {
   const flood = { protocol: 'flood' };
-  assert.match(await planOf({ ...flood, nodes: 9, peers: 3 }), /even; use --peers 4 or --nodes 10/);
+  assert.match(
+    await planOf({ ...flood, nodes: 9, peers: 3 }),
+    /even; use { peers: 4 } or { nodes: 10 }/,
+  );
   assert.match(await planOf({ ...flood, nodes: 9, peers: 9 }), /from 2 to 8/);
   assert.match(await planOf({ ...flood, nodes: 10, peers: 1 }), /from 2 to 9/);
   assert.match(await planOf({ ...flood, nodes: 10_000_000 }), /at most 100000000/);
@@ -82,7 +85,7 @@ test('explains graphs that cannot be', async () => {
     /--nodes .* karate is also given/,
   );
   const { stderr } = await gossip('plan', KARATE, '--protocol', 'flood', '--peers', '4');
-  assert.match(stderr, /remove --peers/);
+  assert.match(stderr, /--peers applies only to a generated graph.*remove it/);
 });
 
 slow(test)(

@@ -3,7 +3,14 @@
  * seed.
  */
 
-import { formatCount, inputError, withErrorPlace } from '../../base/errors/index.ts';
+import {
+  formatCount,
+  inputError,
+  type Message,
+  msg,
+  setting,
+  withErrorPlace,
+} from '../../base/errors/index.ts';
 import { nameFromGraphFile } from '../../graph/formats/name.ts';
 import { complete, generate, toGraphSource } from '../../graph/generators/index.ts';
 import type { Graph, GraphSource } from '../../graph/index.ts';
@@ -11,7 +18,7 @@ import { parseNodeTable, tableLabels } from '../../graph/node-data/node-table.ts
 import { isMembership } from '../../model/protocols/timed-protocol.ts';
 import { SETTINGS, type SimulationSpec } from '../../model/settings.ts';
 import type { Strategies } from '../../model/strategies/index.ts';
-import { canStartAtSource, inferModeWith } from '../plan/model/time-settings.ts';
+import { canStartAtSource, DEFAULT_LATENCY, inferModeWith } from '../plan/model/time-settings.ts';
 import type { Lists } from '../requests/lists.ts';
 import type { SimulationSource } from '../requests/simulation.ts';
 
@@ -67,7 +74,7 @@ export async function withNodes(
   if (nodes === undefined) {
     if (spec.peers === undefined) return { simulation, shape: null };
     throw inputError(
-      'peers applies only to a generated graph, because an input graph already has its edges: remove peers (--peers), or set nodes (--nodes) instead of giving a graph',
+      msg`${setting('peers')} applies only to a generated graph, because an input graph already has its edges: remove it, or set ${setting('nodes')} instead of giving a graph`,
       { field: 'spec.peers' },
     );
   }
@@ -95,7 +102,7 @@ export async function withNodes(
   const isListed = !isTimed || !isUniform || keepsPairs || spec.clock?.rate === 'degree';
   if (isListed && nodes > MAX_COMPLETE_NODES) {
     throw inputError(
-      `nodes is set to ${nodes}, but complete graphs are limited to ${MAX_COMPLETE_NODES} nodes: a larger complete graph requires a timed simulation (--latency) with the default algorithm, equal clock rates and a protocol without per-neighbor state; use these settings, use fewer nodes, or run "gossip generate" to create a sparse graph`,
+      msg`${setting('nodes')} is set to ${nodes}, but complete graphs are limited to ${MAX_COMPLETE_NODES} nodes: a larger complete graph requires a timed simulation (${setting({ latency: DEFAULT_LATENCY })}) with the default algorithm, equal clock rates and a protocol without per-neighbor state; use these settings, use fewer nodes, or run "gossip generate" to create a sparse graph`,
       { field: 'spec.nodes' },
     );
   }
@@ -116,8 +123,8 @@ function checkTableSize(nodes: number, nodeTable: string | undefined): void {
   if (nodeCount === nodes && nodes > 1) return;
   throw inputError(
     nodeCount < 2
-      ? `nodeTable has ${formatCount(nodeCount, 'node')}, but a network needs at least 2: add rows, or give a graph`
-      : `nodes is set to ${nodes}, but nodeTable has ${nodeCount} nodes: remove nodes (--nodes), or set nodes: ${nodeCount} (--nodes ${nodeCount})`,
+      ? msg`${setting('nodeTable')} has ${formatCount(nodeCount, 'node')}, but a network needs at least 2: add rows, or give a graph`
+      : msg`${setting('nodes')} is set to ${nodes}, but ${setting('nodeTable')} has ${nodeCount} nodes: remove ${setting('nodes')}, or set ${setting({ nodes: nodeCount })}`,
     { field: 'spec.nodeTable' },
   );
 }
@@ -127,18 +134,18 @@ function isDrawn({ source = 'random' }: SimulationSpec): boolean {
 }
 
 function resolvePeers(nodes: number, peers = Math.min(SETTINGS.peers.assumed, nodes - 1)): number {
-  const createError = (problem: string) =>
-    inputError(`${nodes} nodes cannot have ${peers} peers each: ${problem}`, {
+  const createError = (problem: Message) =>
+    inputError(msg`${nodes} nodes cannot have ${peers} peers each: ${problem}`, {
       field: 'spec.peers',
     });
   const minPeers = Math.min(2, nodes - 1);
   if (peers < minPeers || peers >= nodes)
     throw createError(
-      `in a connected graph, peers (--peers) must be from ${minPeers} to ${nodes - 1}`,
+      msg`in a connected graph, ${setting('peers')} must be from ${minPeers} to ${nodes - 1}`,
     );
   if ((nodes * peers) % 2 === 1) {
     throw createError(
-      `every edge has two ends, so the number of nodes times the number of peers must be even; use --peers ${peers + 1} or --nodes ${nodes + 1}`,
+      msg`every edge has two ends, so the number of nodes times the number of peers must be even; use ${setting({ peers: peers + 1 })} or ${setting({ nodes: nodes + 1 })}`,
     );
   }
   if (nodes * peers <= MAX_NEIGHBORS) return peers;
@@ -209,7 +216,7 @@ function withTableLabels(source: GraphSource, { nodeTable }: NodesShape): GraphS
 }
 
 function make({ nodes, peers, isListed }: NodesShape, seed: number): GraphSource {
-  const naming = { name: nodesName(nodes), labels: {}, valueList: null, file: `--nodes ${nodes}` };
+  const naming = { name: nodesName(nodes), labels: {}, valueList: null, file: nodesName(nodes) };
   if (isListed) {
     const request = {
       family: peers === undefined ? 'complete' : 'random-regular',

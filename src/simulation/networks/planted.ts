@@ -1,3 +1,4 @@
+import { type Message, msg, setting } from '../../base/errors/index.ts';
 import type { GraphSource } from '../../graph/index.ts';
 import {
   type CompletedGraph,
@@ -36,16 +37,20 @@ export function parsePlantedCommunities(
 ): Uint32Array | null {
   const { name, file, graph, communities } = source;
   if (spec.communities !== 'planted') return null;
-  const createError = (problem: string, field?: string) =>
-    graphError(file, `communities is set to "planted", but the graph ${name} ${problem}`, {
-      field,
-    });
+  const createError = (problem: Message, field?: string) =>
+    graphError(
+      file,
+      msg`${setting('communities')} is set to "planted", but the graph ${name} ${problem}`,
+      {
+        field,
+      },
+    );
   if (communities === undefined) {
     const other = source.attributes?.size
-      ? `name a node attribute (--communities NAME); ${listAttributes(source, false)}`
-      : 'write the graph as YAML, GEXF, GraphML, GML or node-link JSON; edge lists, adjacency lists, Pajek and MatrixMarket cannot contain communities';
+      ? `${listAttributes(source, false)}; "gossip run --communities NAME" reads another attribute`
+      : 'graph files can contain communities in YAML, GEXF, GraphML, GML and node-link JSON, but not in edge lists, adjacency lists, Pajek or MatrixMarket';
     throw createError(
-      `has no communities: give a file with communities (--communities FILE), or ${other}`,
+      msg`has no communities: add the node attribute "community" with ${setting('nodeTable')}, or detect communities with ${setting({ communities: 'louvain' })}; ${other}`,
       'spec.communities',
     );
   }

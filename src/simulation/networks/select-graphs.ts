@@ -9,8 +9,7 @@ export type LabeledGraph = Pick<GraphSource, 'name' | 'labels'>;
 const MAX_NAMED = 20;
 
 /**
- * Returns the graphs that match the spec's label selector, sorted by name. With an empty selector, returns all graphs
- * in the given order.
+ * Returns the graphs that match the spec's label selector. An empty selector matches all graphs.
  *
  * @param unread further graphs that were not loaded; they are never returned
  * @throws GossipError `input` if the selector matches no graph in `graphs` or `unread`
@@ -30,8 +29,7 @@ export function selectGraphs(
   if (found.length === 0 && !unread.some(isSelected)) {
     throw noGraph(place, labels, graphs);
   }
-  if (labels.length === 0) return found;
-  return found.sort(({ name: a }, { name: b }) => (a < b ? -1 : 1));
+  return found;
 }
 
 function noGraph(

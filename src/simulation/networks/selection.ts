@@ -2,7 +2,7 @@
  * Evaluates node selections for sources and faults, such as `class=home`, `region=east-us+west-europe` and
  * `name=ann+bob`. With `!=` in place of `=`, a selection contains the nodes that do not match.
  */
-import { inputError, quoted } from '../../base/errors/index.ts';
+import { inputError, type Message, msg, quoted, setting } from '../../base/errors/index.ts';
 import { isNumeric } from '../../graph/formats/numeric-attributes.ts';
 import { type GraphSource, labelOf } from '../../graph/index.ts';
 import { attributeTexts, findAttribute, listAttributes } from '../../graph/node-data/attributes.ts';
@@ -44,8 +44,8 @@ export function selectedAttribute(source: GraphSource, selection: string): strin
  * selected
  */
 export function selectNodes(source: Selectable, selection: string, field: string): number[] {
-  const createError = (problem: string) =>
-    inputError(`${field}: ${problem}`, { field: `spec.${field}` });
+  const createError = (problem: Message) =>
+    inputError(msg`${setting(field)}: ${problem}`, { field: `spec.${field}` });
   const { attribute, values, isNegated } = parseSelection(selection)!;
   const find =
     attribute === 'name' ? nameSearch(source) : attributeSearch(source, selection, createError);
@@ -90,7 +90,7 @@ function nameSearch(source: GraphSource): Search {
 function attributeSearch(
   source: Selectable,
   selection: string,
-  createError: (problem: string) => Error,
+  createError: (problem: Message) => Error,
 ): Search {
   const { attribute } = parseSelection(selection)!;
   const { placement } = source;
@@ -101,9 +101,9 @@ function attributeSearch(
       ? Array.from(placement.regionOf, (region) => placement.names[region])
       : name && attributeTexts(source, name);
   if (!texts) {
-    const fix = isRegion ? 'use --latency regions, or add it' : 'add it';
+    const fix = isRegion ? msg`use ${setting({ latency: 'regions' })}, or add it` : 'add it';
     throw createError(
-      `the nodes have no attribute ${quoted(attribute)}: ${listAttributes(source, false)}. To select by this attribute, ${fix} with --node-table FILE; to select by name, write name=A+B`,
+      msg`the nodes have no attribute ${quoted(attribute)}: ${listAttributes(source, false)}. To select by this attribute, ${fix} with ${setting('nodeTable')}; to select by name, write name=A+B`,
     );
   }
   const toKey: (text: string) => unknown = !isRegion
@@ -123,7 +123,7 @@ function attributeSearch(
       if (candidates.includes(value) && source.nodeTable?.columns.includes(name!))
         return byText.get(value)!;
       throw createError(
-        `${quoted(value)} may mean ${candidates.map(quoted).join(' or ')}: provide the attribute ${attribute} in a table with --node-table FILE, and write the value exactly as in that table`,
+        msg`${quoted(value)} may mean ${candidates.map(quoted).join(' or ')}: provide the attribute ${attribute} in a table with ${setting('nodeTable')}, and write the value exactly as in that table`,
       );
     },
     problem: (value) =>

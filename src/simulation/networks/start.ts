@@ -1,7 +1,8 @@
-import { excerpt, inputError, type Message } from '../../base/errors/index.ts';
+import { excerpt, inputError, type Message, msg, setting } from '../../base/errors/index.ts';
 import type { GraphSource } from '../../graph/index.ts';
 import { type CompletedGraph, listAttributes } from '../../graph/node-data/attributes.ts';
 import { MAX_START_VALUE, withValueAttribute } from '../../graph/node-data/values.ts';
+import { RESOURCE_FORMAT } from '../../graph/source.ts';
 import type { Start } from '../../model/index.ts';
 import type { SimulationSpec } from '../../model/settings.ts';
 import { graphError } from './graph-error.ts';
@@ -53,36 +54,36 @@ export function resolveStart(source: Selectable, spec: SimulationSpec, warnings:
   const kind = spec.start ?? (random ? 'random' : valueList === null ? 'numbers' : 'values');
   if (spec.source !== undefined && kind !== 'source') {
     throw inputError(
-      `source is set to ${spec.source}, but the setting "start" is "${kind}": add start: source (--start source)`,
+      msg`${setting('source')} is set to ${spec.source}, but ${setting('start')} is "${kind}": add ${setting({ start: 'source' })}`,
       { field: 'spec.source' },
     );
   }
   // An explicit `start` overrides the `valueList` on purpose, so it needs no warning.
   if (valueList !== null && kind !== 'values' && spec.start === undefined) {
     warnings.push(
-      `${name}: its valueList is not used, since the setting "start" is "${kind}" (randomInitialization: true)`,
+      msg`${name}: its valueList is not used, since ${setting({ randomInitialization: true })} is set`,
     );
   }
   if (kind === 'values') {
-    if (valueList === null)
-      throw graphError(
-        file,
-        `start is set to "values", but the graph ${name} has no valueList and no node attribute "value": specify a table with the value of each node (--values FILE), or a node attribute (--values NAME); ${listAttributes(source, true)}`,
-        {
-          field: 'spec.start',
-        },
-      );
-    return { kind, values: parseValuesOnce(source) };
+    if (valueList !== null) return { kind, values: parseValuesOnce(source) };
+    // Clusters have no option `values`, and it does not apply to generated graphs.
+    const takesValues = source.read?.format !== RESOURCE_FORMAT && spec.nodes === undefined;
+    const other = takesValues
+      ? msg`, or take the values from elsewhere with ${setting('values')}`
+      : '';
+    throw graphError(
+      file,
+      msg`${setting('start')} is set to "values", but the graph ${name} has no valueList and no node attribute "value": add this attribute with ${setting('nodeTable')}${other}; ${listAttributes(source, true)}`,
+      { field: 'spec.start' },
+    );
   }
   if (kind !== 'source') return { kind };
   const { sources = 1 } = spec;
   if (sources > graph.nodeCount) {
     throw graphError(
       file,
-      `sources is set to ${sources}, but the graph ${name} has only ${graph.nodeCount} nodes`,
-      {
-        field: 'spec.sources',
-      },
+      msg`${setting('sources')} is set to ${sources}, but the graph ${name} has only ${graph.nodeCount} nodes: choose fewer nodes`,
+      { field: 'spec.sources' },
     );
   }
   const given = String(spec.source ?? 'random');
@@ -92,7 +93,7 @@ export function resolveStart(source: Selectable, spec: SimulationSpec, warnings:
   const count = Math.max(1, nodes.length);
   if (given !== 'random' && (spec.sources ?? count) !== count) {
     throw inputError(
-      `source ${excerpt(given)} selects ${count === 1 ? 'one node' : `${count} nodes`}, but the setting "sources" is ${sources}: remove either "source" or "sources"`,
+      msg`${setting('source')} ${excerpt(given)} selects ${count === 1 ? 'one node' : `${count} nodes`}, but ${setting('sources')} is ${sources}: remove one of the two`,
       { field: 'spec.sources' },
     );
   }

@@ -2,7 +2,7 @@
  * Reads each node's uplink rate from the node attribute `upload`, or from `host_bandwidth_up` as in the Shadow
  * simulator.
  */
-import { quoted } from '../../base/errors/index.ts';
+import { msg, quoted, setting } from '../../base/errors/index.ts';
 import { parseAmount } from '../../base/schema/units.ts';
 import { isNumeric } from '../../graph/formats/numeric-attributes.ts';
 import { type GraphSource, labelOf } from '../../graph/index.ts';
@@ -43,7 +43,7 @@ export function readUploads(source: GraphSource): Float64Array {
   if (!texts) {
     throw graphError(
       file,
-      `--upload nodes needs the node attribute "upload" or "host_bandwidth_up", but ${listAttributes(source, false)}: add the attribute with --node-table FILE, or give all nodes one rate, such as --upload 20Mbit`,
+      msg`${setting({ upload: 'nodes' })} needs the node attribute "upload" or "host_bandwidth_up", but ${listAttributes(source, false)}: add the attribute with ${setting('nodeTable')}, or give all nodes one rate, such as ${setting({ upload: '20Mbit' })}`,
       FIELD,
     );
   }

@@ -1,5 +1,5 @@
 /** Applies the setting `nodeTable` to the graphs of a Simulation. */
-import { inputError } from '../../base/errors/index.ts';
+import { inputError, msg, setting } from '../../base/errors/index.ts';
 import type { GraphSource } from '../../graph/index.ts';
 import { parseNodeTable, withGroups, withNamedRows } from '../../graph/node-data/node-table.ts';
 import type { SimulationSource } from '../requests/simulation.ts';
@@ -42,7 +42,7 @@ export function commonNodeTable(graphs: readonly GraphSource[]): string | undefi
   const other = graphs.find(({ nodeTable }) => nodeTable?.text !== text);
   if (other === undefined) return text;
   throw inputError(
-    `nodeTable names nodes whose ids differ between the graphs ${graphs[0].name} and ${other.name}: simulate each graph separately`,
+    msg`${setting('nodeTable')} names nodes whose ids differ between the graphs ${graphs[0].name} and ${other.name}: simulate each graph separately`,
     { field: 'spec.nodeTable' },
   );
 }

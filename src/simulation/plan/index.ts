@@ -1,5 +1,6 @@
 export { drawSeed } from './draw-seed.ts';
 export { drawMeasurement, isDrawnMeasurement } from './measurement.ts';
+export { fileOrderNotices } from './notices.ts';
 export {
   executionAt,
   indexOfRun,
@@ -15,7 +16,6 @@ export {
   type PlannedGraph,
   plannedSetup,
   planOn,
-  planSimulation,
   type SimulationPlan,
   withMeasurement,
   withRepetitions,

@@ -1,9 +1,12 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { render } from '../../base/errors/index.ts';
 import { simulationSpec } from '../../model/settings.ts';
 import { openStrategies } from '../plugins/index.ts';
 import { parseResources } from '../requests/resources.ts';
-import { planSimulation } from './plan.ts';
+import { spellFlag } from '../requests/to-flags.ts';
+import { fileOrderNotices } from './notices.ts';
+import { planOne } from './plan.fixture.ts';
 
 const strategies = openStrategies();
 
@@ -12,7 +15,8 @@ async function warningsOf(spec: object, edges = '0 1\n1 2\n'): Promise<readonly 
   const { graphs } = await parseResources(files, 1e6);
   const full = simulationSpec.parse({ graphSelector: { matchLabels: {} }, ...spec });
   const simulation = { name: 's', spec: full, place: 'here' };
-  return (await planSimulation(simulation, graphs, strategies, 1)).warnings;
+  const { warnings } = await planOne(simulation, graphs, strategies, 1);
+  return warnings.map((warning) => render(warning, spellFlag));
 }
 
 const TWICE = 'are duplicates, and give the same runs again';
@@ -21,23 +25,23 @@ const weighted = { algorithm: 'betweenness_weighted_memory', favor: 'inside' };
 const CASES: [spec: object, ...warnings: string[]][] = [
   [{}],
   [{ aggregate: 'mean', tolerance: 0.1 }],
-  [{ tolerance: 0.1 }, 's: tolerance has no effect, since the aggregate is "minimum", not "mean"'],
+  [{ tolerance: 0.1 }, 's: --tolerance has no effect, since --aggregate is "minimum", not "mean"'],
   [
     { until: { among: 'all' }, faults: { crash: { count: 1, at: 2 } } },
-    's: the setting "until" waits for all nodes to agree, but crashed nodes never recover, so runs may never converge: remove until (--until), or add the field "recover" to the crash',
+    's: --until waits for all nodes to agree, but crashed nodes never recover, so runs may never converge: remove it, or set spec.faults.crash.recover of a Simulation file',
   ],
   [{ until: { among: 'all' }, faults: { crash: { count: 1, at: 2, recover: 3 } } }],
   [{ redraw: 'run' }],
   [{ redraw: 'run', start: 'source' }],
   ...[{ start: 'numbers' }, { start: 'source', source: '1' }].map((start): [object, string] => [
     { redraw: 'run', ...start },
-    's: the setting "redraw: run" has no effect, since neither the start values nor the source is random',
+    's: --redraw run has no effect, since neither the start values nor the source is random',
   ]),
   [{ ...weighted, factor: [1, 2], weightingParamA: [0.5, 1] }],
   [{ ...weighted, factor: [2], weightingParamA: [0, 1], priorPartnerFactor: [0, 1] }],
   [
     { ...weighted, factor: [1, 2, 4], weightingParamA: [0, 1], priorPartnerFactor: [0, 1] },
-    's: the parameter "factor" has no effect if weightingParamA is 0: its values 1, 2, 4 then give the same runs',
+    's: --factor has no effect if --weighting-param-a is 0: its values 1, 2, 4 then give the same runs',
   ],
   [{ ...weighted, factor: [3, 2, 3] }, `s: 1 of 3 combinations of parameters ${TWICE}`],
   [
@@ -63,13 +67,12 @@ test('explains the order of nodes once for all graphs', async () => {
   const files = texts.map((edge, i) => ({ name: `g${i}.txt`, content: Buffer.from(edge) }));
   const { graphs } = await parseResources(files, 1e6);
   const spec = simulationSpec.parse({ graphSelector: { matchLabels: {} } });
-  const { warnings } = await planSimulation(
-    { name: 's', spec, place: 'here' },
-    ...([graphs, strategies, 1] as const),
-  );
-  assert.is(warnings.length, 1);
+  const plan = await planOne({ name: 's', spec, place: 'here' }, graphs, strategies, 1);
+  assert.equal(plan.warnings, []);
+  const notices = fileOrderNotices(plan);
+  assert.is(notices.length, 1);
   assert.match(
-    warnings[0],
+    render(notices[0], spellFlag),
     /^g0, g1, g3 and 2 more graphs: nodes take turns in the order in which/,
   );
 });

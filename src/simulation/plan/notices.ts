@@ -1,4 +1,4 @@
-import { formatCount, type Message, messageKey, msg } from '../../base/errors/index.ts';
+import { formatCount, joinMessages, type Message, msg, setting } from '../../base/errors/index.ts';
 import { microseconds, parseAmount } from '../../base/schema/units.ts';
 import type { GraphSource } from '../../graph/index.ts';
 import type { Start } from '../../model/index.ts';
@@ -27,10 +27,7 @@ interface Planned {
 /** Maximum number of graphs named in a notice. */
 const MAX_NAMED_GRAPHS = 3;
 
-/**
- * Returns the notices about a plan, one sentence each. For example, they report what determines the order of turns, and
- * which fields have no effect.
- */
+/** Returns the notices about a plan, one sentence each. For example, they report which fields have no effect. */
 export function collectNotices(plan: Planned): Message[] {
   const specNotices = [
     ...ineffectiveFields(plan),
@@ -40,15 +37,12 @@ export function collectNotices(plan: Planned): Message[] {
     ...defaultFavorNotice(plan),
   ];
   return [
-    ...orderNotices(plan),
+    ...unusedOrder(plan),
     ...unusedEdges(plan),
     ...unusedAttributes(plan),
-    ...specNotices.map((text) => msg`${plan.name}: ${text}`),
+    ...specNotices.map((text) => joinMessages([`${plan.name}: `, text], '')),
   ];
 }
-
-const FILE_ORDER =
-  'nodes take turns in the order in which the file lists them, so reordering the file can change the results; to sort nodes by name instead, set orderNodes: name (--order-nodes name)';
 
 /**
  * Checks whether nodes take turns in the order in which the graph's file lists them. If so, the order of the file's
@@ -64,29 +58,23 @@ export function runsInFileOrder({ graph }: GraphSource, spec: SimulationSpec): b
 }
 
 /**
- * Removes the notice about node order from a plan. Call it if you also print the output of `summarizeReadGraphs`, which
- * has the same information.
+ * Returns a notice if nodes take turns in the order of their graph's file. It is not among a plan's warnings, because
+ * `summarizeReadGraphs` says the same. Call this function where that summary is not shown.
  */
-export function withoutOrderNotice<Plan extends { readonly warnings: readonly Message[] }>(
-  plan: Plan,
-): Plan {
-  return {
-    ...plan,
-    warnings: plan.warnings.filter((text) => !messageKey(text).endsWith(FILE_ORDER)),
-  };
+export function fileOrderNotices({ graphs, spec }: Pick<Planned, 'graphs' | 'spec'>): Message[] {
+  const named = graphs.filter(({ source }) => runsInFileOrder(source, spec));
+  if (named.length === 0) return [];
+  return [
+    msg`${formatGraphNames(named)}: nodes take turns in the order in which the file lists them, so reordering the file can change the results; to sort nodes by name instead, set ${setting({ orderNodes: 'name' })}`,
+  ];
 }
 
-function orderNotices({ graphs, spec }: Planned): Message[] {
-  const named = graphs.filter(({ source }) => runsInFileOrder(source, spec));
+function unusedOrder({ graphs, spec }: Planned): Message[] {
   const numbered = graphs.filter(({ source }) => source.graph.labels === null);
-  const notices: Message[] = [];
-  if (named.length > 0) notices.push(`${formatGraphNames(named)}: ${FILE_ORDER}`);
-  if (numbered.length > 0 && spec.orderNodes !== undefined) {
-    notices.push(
-      `${formatGraphNames(numbered)}: orderNodes has no effect: the node labels are integers, so nodes take turns in ascending order`,
-    );
-  }
-  return notices;
+  if (numbered.length === 0 || spec.orderNodes === undefined) return [];
+  return [
+    msg`${formatGraphNames(numbered)}: ${setting('orderNodes')} has no effect: the node labels are integers, so nodes take turns in ascending order`,
+  ];
 }
 
 function unusedEdges({ graphs, protocol }: Planned): Message[] {
@@ -110,16 +98,16 @@ function unusedAttributes({ graphs, spec }: Planned): Message[] {
   return [
     spec.upload !== 'nodes' &&
       withUploads.length > 0 &&
-      `${formatGraphNames(withUploads)}: the node attribute ${findUploadAttribute(withUploads[0].source)} is not used; to use it as each node's upload rate, pass --upload nodes`,
+      msg`${formatGraphNames(withUploads)}: the node attribute ${findUploadAttribute(withUploads[0].source)!} is not used; to use it as each node's upload rate, set ${setting({ upload: 'nodes' })}`,
     kind === undefined &&
       places.length > 0 &&
-      `the node table has node locations, but the latency setting "${spec.latency}" ignores them; to use the locations, pass --latency ${places[0]}`,
+      msg`the node table has node locations, but the latency ${spec.latency!} ignores them; to use the locations, set ${setting({ latency: places[0] })}`,
     kind === 'regions' &&
       spec.nodes !== undefined &&
       spec.nodeTable !== undefined &&
       !(inTable(REGION) || spec.regions?.byName) &&
       'the node table has no column named "region", so the nodes are divided evenly among the regions, in row order',
-  ].filter((notice) => typeof notice === 'string');
+  ].filter((notice) => notice !== false);
 }
 
 function formatGraphNames(graphs: Planned['graphs']): string {
@@ -139,31 +127,33 @@ function ineffectiveFields({ spec, given, graphs, protocol }: Planned): Message[
   );
   const notices: Message[] = [];
   if (aggregate !== 'mean' && tolerance !== simulationSpec.shape.tolerance.parse(undefined)) {
-    notices.push(`tolerance has no effect, since the aggregate is "${aggregate}", not "mean"`);
+    notices.push(
+      msg`${setting('tolerance')} has no effect, since ${setting('aggregate')} is "${aggregate}", not "mean"`,
+    );
   }
   if (redraw === 'run' && !isDrawn && graphs.length > 0) {
     notices.push(
-      'the setting "redraw: run" has no effect, since neither the start values nor the source is random',
+      msg`${setting({ redraw })} has no effect, since neither the start values nor the source is random`,
     );
   }
   for (const field of ['source', 'itemInterval'] as const) {
     if (spec.items === 0 && given[field] !== undefined)
-      notices.push(`${field} has no effect, since the number of items is 0`);
+      notices.push(msg`${setting(field)} has no effect, since the number of items is 0`);
   }
   if (spec.uplink === 'fifo' && (spec.upload ?? 'unlimited') === 'unlimited') {
     notices.push(
-      'the setting "uplink" has no effect, since upload rates are unlimited: add upload (--upload 20Mbit)',
+      msg`${setting('uplink')} has no effect, since upload rates are unlimited: add ${setting({ upload: '20Mbit' })}`,
     );
   }
   const { crash, join } = faults ?? {};
   if (join?.contact !== undefined && !isMembership(protocol.protocol)) {
     notices.push(
-      `faults.join.contact has no effect, since ${protocol.name} is not a membership protocol: joining nodes use their neighbors in the graph`,
+      msg`${setting('faults.join.contact')} has no effect, since ${protocol.name} is not a membership protocol: joining nodes use their neighbors in the graph`,
     );
   }
   if (until?.among === 'all' && crash !== undefined && crash.recover === undefined) {
     notices.push(
-      'the setting "until" waits for all nodes to agree, but crashed nodes never recover, so runs may never converge: remove until (--until), or add the field "recover" to the crash',
+      msg`${setting('until')} waits for all nodes to agree, but crashed nodes never recover, so runs may never converge: remove it, or set ${setting('faults.crash.recover')}`,
     );
   }
   return notices;
@@ -174,7 +164,7 @@ function oversizedItems({ spec, protocol: { protocol } }: Planned): Message[] {
     (isTimedProtocol(protocol) && protocol.libraryLimits) || {};
   if (!spec.items || parseAmount(spec.itemSize!, 'size')! <= itemBytes) return [];
   return [
-    `items of ${spec.itemSize} are simulated, but ${library} would not deliver them, because with framing they exceed its default message size limit: raise that limit in your deployment, or use --item-size ${itemBytes}B or less`,
+    msg`items of ${spec.itemSize!} are simulated, but ${library!} would not deliver them, because with framing they exceed its default message size limit: raise that limit in your deployment, or use ${setting({ itemSize: `${itemBytes}B` })} or less`,
   ];
 }
 
@@ -186,11 +176,13 @@ function lateFaults({ spec: { faults, duration } }: Planned): Message[] {
     .filter(({ field, value }) => /\.(at|from|over)$/.test(field) && isLate(value))
     .filter(({ field }) => !field.endsWith('.over') || !isLate(faults!.join!.at))
     .map(({ field, value }) => {
-      const when = field.endsWith('.over') ? `faults.join lasts until` : `${field} is`;
-      const never = field.startsWith('faults.join')
-        ? `nodes that are scheduled to join after the end never join`
-        : 'this fault never happens';
-      return `${when} ${value}, but runs end at ${duration}, so ${never}: raise duration (--duration)`;
+      const fault = field.slice(0, field.lastIndexOf('.'));
+      const when = field.endsWith('.over') ? 'lasts until' : 'begins at';
+      const never =
+        fault === 'faults.join'
+          ? `nodes that are scheduled to join after the end never join`
+          : 'this fault never happens';
+      return msg`${setting(fault)} ${when} ${value}, but runs end at ${duration}, so ${never}: raise ${setting('duration')}`;
     });
 }
 
@@ -209,7 +201,7 @@ function repeatedExecutions({ algorithm, executions }: Planned): Message[] {
   const factors = new Set(executions.filter(isAlone).map(({ factor }) => factor));
   if (factors.size > 1) {
     notices.push(
-      `the parameter "factor" has no effect if weightingParamA is 0: its values ${[...factors].join(', ')} then give the same runs`,
+      msg`${setting('factor')} has no effect if ${setting('weightingParamA')} is 0: its values ${[...factors].join(', ')} then give the same runs`,
     );
   }
   return notices;
@@ -221,6 +213,6 @@ function defaultFavorNotice({ spec, algorithm, executions }: Planned): Message[]
   );
   if (algorithm.parameters.favor === undefined || spec.favor !== undefined || !isSided) return [];
   return [
-    '"favor" is not set, so the parameter "factor" favors partners inside the same community; the published experiments favored partners in other communities (favor: outside)',
+    msg`${setting('favor')} is not set, so ${setting('factor')} favors partners inside the same community; the published experiments favored partners in other communities (${setting({ favor: 'outside' })})`,
   ];
 }

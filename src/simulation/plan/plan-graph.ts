@@ -3,7 +3,9 @@ import {
   formatCount,
   inputError,
   type Message,
+  msg,
   type Place,
+  setting,
   withErrorPlace,
 } from '../../base/errors/index.ts';
 import { contentHash, sourceHash, wordsOfHash } from '../../graph/content-hash.ts';
@@ -73,7 +75,9 @@ export interface PlannedGraph {
    * Describes which graph data the delays come from. This text is appended to the summary line that is printed for the
    * graph's file.
    */
-  readonly latencySummary?: string;
+  readonly latencySummary?: Message;
+  /** The range of the delays as text, if they come from the edges. */
+  readonly latencyRange?: string;
   /** Each node's upload rate, in bits per second. Present only with the setting `upload: nodes`. */
   readonly uploads?: Float64Array;
   /**
@@ -147,7 +151,7 @@ export async function planGraph(
   const start = withComponentHint(simulated, () => resolveStart(selectable, spec, warnings));
   if (source.hasAddedValues && storedValues(source, context.graphCount) === undefined) {
     warnings.push(
-      `${source.name}: its start values are too long for the manifest, so "gossip verify" and --from will work only if the graph itself is small enough to be stored; to shorten the values, write them with fewer digits`,
+      `${source.name}: its start values are too long for the manifest, so "gossip verify" and "gossip run --from" will work only if the graph itself is small enough to be stored; to shorten the values, write them with fewer digits`,
     );
   }
   const communities = parsePlantedCommunities(source, spec);
@@ -177,6 +181,7 @@ export async function planGraph(
     ),
     latency,
     latencySummary: network?.summary,
+    latencyRange: network?.range,
     uploads: spec.upload === 'nodes' ? readUploads(source) : undefined,
     selected: countSelected(selectable, spec),
   };
@@ -228,7 +233,7 @@ export function withSelectedCounts(
     const field = name === 'source' ? name : `faults.${name}`;
     if (other !== undefined) {
       throw inputError(
-        `${field} selects ${formatCount(count, 'node')} in ${graphs[0].source.name}, but ${other.selected[name]} in ${other.source.name}, and the number must be the same for all graphs: simulate each graph separately`,
+        msg`${setting(field)} selects ${formatCount(count, 'node')} in ${graphs[0].source.name}, but ${other.selected[name]} in ${other.source.name}, and the number must be the same for all graphs: simulate each graph separately`,
         { field: `spec.${field}` },
       );
     }

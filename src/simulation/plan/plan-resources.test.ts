@@ -41,8 +41,8 @@ const simulation = (spec: object) => ({
 });
 type SimulationResource = ReturnType<typeof simulation>;
 
-/** The outcome for a Simulation: its results folder, or the problem without its place. */
-type Outcome = { readonly folder: string } | { readonly problem: string };
+/** The outcome for a Simulation: its results folder, or the problem without its place, and the field. */
+type Outcome = { readonly folder?: string; readonly problem?: string; readonly field?: string };
 
 function outcomeOf(message: string): Outcome {
   return {
@@ -65,7 +65,7 @@ async function onCommandLine(resource: SimulationResource): Promise<Outcome> {
         return { folder: plan.folder };
       } catch (error) {
         if (!(error instanceof GossipError)) throw error;
-        return outcomeOf(error.message.replaceAll(path, FILE));
+        return { ...outcomeOf(error.message.replaceAll(path, FILE)), field: error.field ?? '' };
       }
     });
   } finally {
@@ -78,7 +78,7 @@ async function onPage(resource: SimulationResource): Promise<Outcome> {
   const nothing = { examples: [], graphs: [], strategies: [], protocols: [], jobs: 1 };
   const preparation = await prepare({ files, ...nothing });
   return 'problems' in preparation
-    ? outcomeOf(`${FILE}: ${preparation.problems[0].text}`)
+    ? { field: preparation.problems[0].field }
     : { folder: preparation.simulations[0].folder };
 }
 
@@ -98,8 +98,13 @@ async function inCluster(resource: SimulationResource): Promise<Outcome> {
 
 async function everywhere(spec: object): Promise<Outcome> {
   const resource = simulation(spec);
-  const outcome = await onCommandLine(resource);
-  assert.equal(await onPage(resource), outcome, 'the page differs');
+  const { field, ...outcome } = await onCommandLine(resource);
+  // The page spells settings as the labels of its form, so only the field is the same.
+  assert.equal(
+    await onPage(resource),
+    field === undefined ? outcome : { field },
+    'the page differs',
+  );
   assert.equal(await inCluster(resource), outcome, 'a cluster differs');
   return outcome;
 }
@@ -139,9 +144,9 @@ for (const [what, spec, words] of [
   ['a source without neighbors', { ...of('a'), start: 'source', source: 2 }, /no neighbors/],
   ['a valueList of the wrong length', of('w'), /has 1 values/],
   ['a source that is not a node', { start: 'source', source: 9 }, /source 9 is not a node/],
-  ['a source without start: source', { source: 1 }, /add start: source/],
+  ['a source without start: source', { source: 1 }, /add "start: source"/],
 ] as const) {
-  test(`the command line, the page and a cluster refuse ${what} with the same message`, async () => {
+  test(`the command line, the page and a cluster refuse ${what} alike`, async () => {
     const outcome = await everywhere(spec);
     assert.match('problem' in outcome ? outcome.problem : 'it was planned', words);
   });

@@ -1,4 +1,11 @@
-import { inputError, type Message, type Place, withErrorPlace } from '../../base/errors/index.ts';
+import {
+  inputError,
+  type Message,
+  msg,
+  type Place,
+  setting,
+  withErrorPlace,
+} from '../../base/errors/index.ts';
 import { byName, UNCOMPILED } from '../../base/schema/index.ts';
 import { type GraphSource, orderNodes } from '../../graph/index.ts';
 import type { Aggregate, BehaviorOrigin, Schedule, Until } from '../../model/index.ts';
@@ -20,7 +27,6 @@ import { graphError } from '../networks/graph-error.ts';
 import { withLatency } from '../networks/latency/latency.ts';
 import { withNodeLabels } from '../networks/named-nodes.ts';
 import { generateNodesGraph } from '../networks/nodes-graph.ts';
-import { selectGraphs } from '../networks/select-graphs.ts';
 import { withNodeTable } from '../networks/with-node-table.ts';
 import { describeSkippedPictures } from '../pictures/limits.ts';
 import type { TimedKind } from '../record/timed-outcomes.ts';
@@ -93,16 +99,6 @@ const DEFAULT_MAX_ROUNDS = SETTINGS.maxRounds.assumed;
  * such as -round-1000.gexf.
  */
 const MAX_VISUALIZED_NAME_LENGTH = 239;
-
-/** Plans a Simulation on the graphs that it selects. Throws GossipError `input` if it cannot run. */
-export async function planSimulation(
-  simulation: SimulationSource,
-  graphs: readonly GraphSource[],
-  strategies: Strategies,
-  seed: number,
-): Promise<SimulationPlan> {
-  return planOn(simulation, selectGraphs(simulation, graphs), strategies, seed);
-}
 
 /**
  * Plans a Simulation on graphs that have already been selected, and keeps their order.
@@ -315,7 +311,7 @@ function withFields(plan: SimulationPlan, fields: Partial<SimulationSpec>): Simu
 function rejectLongName(name: string, place: Place | string): void {
   if (name.length <= MAX_SIMULATION_NAME_LENGTH) return;
   throw inputError(
-    `the simulation's name, including the algorithm, has ${name.length} characters, but file name limits allow at most ${MAX_SIMULATION_NAME_LENGTH}: choose a shorter name (--name)`,
+    msg`the simulation's name, including the algorithm, has ${name.length} characters, but file name limits allow at most ${MAX_SIMULATION_NAME_LENGTH}: choose a shorter name with ${setting('name')}`,
     { place, field: 'metadata.name' },
   );
 }
@@ -324,7 +320,7 @@ function checkVisualizable({ name, graph, file }: GraphSource): Message[] {
   if (name.length > MAX_VISUALIZED_NAME_LENGTH) {
     throw graphError(
       file,
-      `the name of the graph has ${name.length} characters, but the limit is ${MAX_VISUALIZED_NAME_LENGTH} with the setting "visualize" (--visualize), because picture files are named after the graph`,
+      msg`the name of the graph has ${name.length} characters, but the limit is ${MAX_VISUALIZED_NAME_LENGTH} with ${setting('visualize')}, because picture files are named after the graph`,
       { field: 'spec.visualize' },
     );
   }

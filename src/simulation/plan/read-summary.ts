@@ -1,10 +1,18 @@
 /** Formats the summary lines that report what was read from graph files, and which part of each graph is simulated. */
 
-import { render, visibleLine } from '../../base/errors/index.ts';
+import {
+  distinctMessages,
+  joinMessages,
+  type Message,
+  messageKey,
+  msg,
+  partsOf,
+  setting,
+  visibleLine,
+} from '../../base/errors/index.ts';
 import type { GraphSource } from '../../graph/index.ts';
 import { getComponents } from '../networks/connected-graph.ts';
 import type { Connection } from '../networks/connection.ts';
-import { spellFlag } from '../requests/to-flags.ts';
 import { runsInFileOrder } from './notices.ts';
 import type { PlannedGraph, SimulationPlan } from './plan.ts';
 
@@ -28,7 +36,7 @@ interface LoadedGraph {
 export function summarizeReadGraphs(
   graphs: readonly GraphSource[],
   plans: readonly SimulationPlan[] = [],
-): string[] {
+): Message[] {
   const all = graphs
     .filter(({ read }) => read)
     .map((source): LoadedGraph => ({ source, uses: [] }));
@@ -44,21 +52,16 @@ export function summarizeReadGraphs(
   return Array.from(files, ([file, group]) => formatSummaryLine(file, group));
 }
 
-function formatSummaryLine(subject: string, all: readonly LoadedGraph[]): string {
+function formatSummaryLine(subject: string, all: readonly LoadedGraph[]): Message {
+  const isOfSeveral = all.length > 1;
   /**
    * Collects the distinct phrases that `getPhrases` returns for the graphs. If there are several graphs, each phrase is
    * followed by the number of graphs that it applies to.
    */
-  const tally = (
-    getPhrases: (loaded: LoadedGraph) => readonly string[],
-    general = (text: string) => text,
-  ) => {
-    if (all.length === 1) return [...new Set(getPhrases(all[0]))];
-    const phrases = all.flatMap((loaded) => [...new Set(getPhrases(loaded).map(general))]);
-    const groups = Map.groupBy(phrases, (phrase) => phrase);
-    return Array.from(
-      groups,
-      ([phrase, { length }]) => `${phrase} (${counted([length], 'graph')})`,
+  const tally = (getPhrases: (loaded: LoadedGraph) => readonly Message[]) => {
+    const phrases = all.flatMap((loaded) => distinctMessages(getPhrases(loaded)));
+    return Array.from(Map.groupBy(phrases, messageKey).values(), (group) =>
+      isOfSeveral ? msg`${group[0]} (${counted([group.length], 'graph')})` : group[0],
     );
   };
   const formats = tally(({ source }) => [source.read!.format]);
@@ -79,21 +82,21 @@ function formatSummaryLine(subject: string, all: readonly LoadedGraph[]): string
     ...formats.slice(0, MAX_FORMATS),
     ...(formats.length > MAX_FORMATS ? [`${formats.length - MAX_FORMATS} more formats`] : []),
     sizes.join(', '),
-    ...Array.from(kinds.values(), (group) => describeConnections(group, all.length > 1)),
-    ...tally(
-      ({ source }) => source.read!.details.map((text) => render(text, spellFlag)),
-      withoutNumber,
+    ...Array.from(kinds.values(), (group) => describeConnections(group, isOfSeveral)),
+    ...tally(({ source }) =>
+      isOfSeveral ? source.read!.details.map(withoutNumber) : source.read!.details,
     ),
-    ...tally(
-      ({ uses }) => uses.flatMap(({ latencySummary }) => latencySummary ?? []),
-      withoutRange,
-    ),
+    ...tally(({ uses }) => uses.flatMap((use) => describeLatencies(use, isOfSeveral))),
     ...tally(({ uses }) => (uses.some((use) => use.isInFileOrder) ? [ORDER] : [])),
   ];
-  return visibleLine(`${subject}: ${clauses.join('; ')}`);
+  const parts = partsOf(msg`${subject}: ${joinMessages(clauses, '; ')}`);
+  return joinMessages(
+    parts.map((part) => (typeof part === 'string' ? visibleLine(part) : setting(part.setting))),
+    '',
+  );
 }
 
-const ORDER = "nodes take turns in the file's order (to sort them by name, use --order-nodes name)";
+const ORDER = msg`nodes take turns in the file's order (to sort them by name, use ${setting({ orderNodes: 'name' })})`;
 
 /** Counts a graph's connected components, reusing the result from planning if there is one. */
 function countComponents({ source, uses: [use] }: LoadedGraph): number {
@@ -111,18 +114,20 @@ function describeConnections(group: readonly Connection[], isOfSeveral: boolean)
 }
 
 /** Turns "dropped 1 self-loop" and "dropped 2 self-loops" into "dropped some self-loops". */
-function withoutNumber(detail: string): string {
+function withoutNumber(detail: Message): Message {
+  if (typeof detail !== 'string') return detail;
   return detail
     .replace(/ 1 ([a-z-]+( edge)?)(?= without|$)/, ' some $1s')
     .replace(/ \d+ (?=[a-z])/, ' some ');
 }
 
-/**
- * Removes the latency range from a summary. The range differs from graph to graph, so it would keep otherwise equal
- * summaries from being grouped.
- */
-function withoutRange(summary: string): string {
-  return summary.replace(/; [^;]* ms one way$/, '');
+/** Omits the range if there are several graphs, because it would keep otherwise equal summaries from being grouped. */
+function describeLatencies(
+  { latencySummary, latencyRange }: PlannedGraph,
+  isOfSeveral: boolean,
+): Message[] {
+  if (latencySummary === undefined) return [];
+  return [latencyRange && !isOfSeveral ? msg`${latencySummary}; ${latencyRange}` : latencySummary];
 }
 
 /** Returns "1 node", "5 nodes" or "1 to 5 nodes". */

@@ -5,7 +5,8 @@ import { filesBelow, graphYaml, inFolder } from '../../apps/cli/command.fixture.
 import { ringLines } from '../../cluster/kubernetes/runner/assignment.fixture.ts';
 import { simulationSpec } from '../../model/settings.ts';
 import { partOfWorker } from '../plan/part.ts';
-import { planSimulation, type SimulationPlan } from '../plan/plan.ts';
+import { planOne } from '../plan/plan.fixture.ts';
+import type { SimulationPlan } from '../plan/plan.ts';
 import { openStrategies } from '../plugins/index.ts';
 import { readResources } from '../requests/resources.ts';
 import { createMeasurer } from '../run/measures.ts';
@@ -28,7 +29,7 @@ async function planIn(folder: string): Promise<SimulationPlan> {
     repetitions: 37,
     ...sweep,
   });
-  return planSimulation({ name: 'sim', spec, place: 'a test' }, graphs, openStrategies(), 7);
+  return planOne({ name: 'sim', spec, place: 'a test' }, graphs, openStrategies(), 7);
 }
 
 /** Returns the objects of workers that each play their share, one after the other or in parallel. */

@@ -40,7 +40,7 @@ test('says how a range and a preset are written', async () => {
   assert.match(await problemOf('--latency 10..150ms'), 'a range as 10ms..150ms');
   assert.match(
     await problemOf('--protocol gossipsub --parameter preset=ethereum'),
-    '--preset NAME',
+    'use --preset instead',
   );
 });
 

@@ -4,7 +4,8 @@ import { type GraphSource, graphFromEdges } from '../../graph/index.ts';
 import { simulationSpec } from '../../model/settings.ts';
 import { modelRounds } from '../estimate/rounds.ts';
 import { computeSimulationSizes } from '../estimate/sizes.ts';
-import { planSimulation, type SimulationPlan } from '../plan/plan.ts';
+import { planOne } from '../plan/plan.fixture.ts';
+import type { SimulationPlan } from '../plan/plan.ts';
 import { openStrategies } from '../plugins/index.ts';
 import { createMeasurer } from './measures.ts';
 import { estimateRoundsByPilot } from './pilot-run.ts';
@@ -38,7 +39,7 @@ function planOf(graphs: readonly GraphSource[], more: object = {}): Promise<Simu
     source: 0,
     ...more,
   });
-  return planSimulation({ name: 'trial', spec, place: 'test' }, graphs, openStrategies(), 1);
+  return planOne({ name: 'trial', spec, place: 'test' }, graphs, openStrategies(), 1);
 }
 
 test('plays a small graph, whose shape the model ignores', async () => {

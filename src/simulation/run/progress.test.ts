@@ -3,7 +3,7 @@ import * as assert from 'uvu/assert';
 import { inResults, karate } from '../../apps/web-ui/server/stored/reading.fixture.ts';
 import { simulationSpec } from '../../model/settings.ts';
 import { createMeasurer, runSimulations } from '../index.ts';
-import { planSimulation } from '../plan/index.ts';
+import { planOne } from '../plan/plan.fixture.ts';
 import { openStrategies } from '../plugins/index.ts';
 
 test('timed runs count as progress while they wait to be stored', () =>
@@ -15,7 +15,7 @@ test('timed runs count as progress while they wait to be stored', () =>
       repetitions: 3,
     });
     const simulation = { name: 'club', place: 'the test', spec };
-    const plan = await planSimulation(simulation, [await karate()], openStrategies(), 7);
+    const plan = await planOne(simulation, [await karate()], openStrategies(), 7);
     const notice = () => {};
     const reported: number[] = [];
     // Hold back the writes until all runs are reported, or the first run may be stored before the last one ends.

@@ -82,8 +82,8 @@ test('a study sweeps the times of faults, and says what has no effect', () =>
     const { code, stdout, stderr } = await gossip('study', file, '--results', join(folder, 'out'));
     assert.is(code, 0, stderr);
     assert.match(stdout, 'slow delay');
-    assert.match(stderr, 'faults.join lasts until 61s, but runs end at 13s');
-    assert.match(stderr, 'faults.join.contact has no effect');
+    assert.match(stderr, ' lasts until 61s, but runs end at 13s');
+    assert.match(stderr, /faults.join.contact.* has no effect/);
   }));
 
 test.run();

@@ -14,8 +14,20 @@ for (const [flags, message] of [
     '--protocol swim --fan-out 2',
     '--fan-out has no meaning for the broadcast protocol swim: remove it',
   ],
-  ['--crash 50@3', '--crash: "count" is 50, but the graph karate has only 34 nodes'],
-  ['--source 3', '--source is set to 3, but the setting "start" is "random": add --start source'],
+  [
+    '--crash 50@3',
+    '--crash: 50 nodes are selected, but the graph karate has only 34: choose fewer nodes',
+  ],
+  [
+    '--crash 0.001@3',
+    '--crash: a share of 0.001 of the 34 nodes of karate rounds to 0 nodes: use a share of 0.03 for one node',
+  ],
+  ['--pause 3@9-5', '--pause: the end, 5, must be after the start, 9'],
+  [
+    '--partition 1:inbound@5-9',
+    '--partition: this kind of partition has no meaning in a round-based simulation: make the simulation timed by adding --latency 50ms, or remove --partition',
+  ],
+  ['--source 3', '--source is set to 3, but --start is "random": add --start source'],
   [
     '--protocol flood --items 100 --duration 1s --item-interval 3s',
     'the last of 100 items is published at 297s, but the run ends at 1s: raise --duration, or lower --items or --item-interval',
@@ -38,7 +50,7 @@ test('a field of a file keeps its name, unless a flag overrides it', () => {
   return inFolder(
     { 'a.yaml': simulation(', fanOut: 2'), 'b.yaml': simulation('') },
     async (folder) => {
-      assert.match(await errorOf(join(folder, 'a.yaml')), /a\.yaml.*: fanOut has no meaning/);
+      assert.match(await errorOf(join(folder, 'a.yaml')), /a\.yaml.*: spec.fanOut has no meaning/);
       assert.match(
         await errorOf(join(folder, 'b.yaml'), '--fan-out', '2'),
         /^gossip: \S+b\.yaml, line 1: --fan-out has no/,

@@ -143,11 +143,11 @@ test('says which attributes are not used', async () => {
   assert.match(stderr, `groups.csv is called ${rows[0].node_table} in results`);
   assert.match(
     stderr,
-    "the node attribute upload is not used; to use it as each node's upload rate, pass --upload nodes",
+    "the node attribute upload is not used; to use it as each node's upload rate, set --upload nodes",
   );
   assert.match(
     stderr,
-    'but the latency setting "50ms" ignores them; to use the locations, pass --latency regions',
+    'but the latency 50ms ignores them; to use the locations, set --latency regions',
   );
 });
 

@@ -87,16 +87,22 @@ withFiles('plays the part of named sources', async ({ run }) => {
 withFiles('refusals name flags that work', async ({ run, said }) => {
   for (const [line, words] of [
     ['--start source --source ann,kim', /the sources ann and kim are in different components/],
-    ['--start source --sources 6', /has only 5 nodes\. Runs on islands use the largest of 3/],
+    [
+      '--start source --sources 6',
+      /has only 5 nodes: choose fewer nodes\. Runs on islands use the largest of 3/,
+    ],
     ['./crash.yaml', /zoe .* 5 of 10 nodes left out/],
   ]) {
     const { code, stderr } = await said(`run ./islands.txt ${line} --results ./none`);
     assert.is(code, 2);
     assert.match(stderr, words);
-    const ways = stderr.match(/--connect \w+/g);
+    const ways = stderr.match(/(?<=--connect |"connect: )\w+/g);
     assert.is(ways.length, 2);
     for (const way of ways)
-      assert.is((await run(`./islands.txt ${line} ${way} --max-rounds 20`)).row.nodes, '10');
+      assert.is(
+        (await run(`./islands.txt ${line} --connect ${way} --max-rounds 20`)).row.nodes,
+        '10',
+      );
   }
 });
 
@@ -115,11 +121,11 @@ withFiles('plays all parts with --max-rounds, with the id of earlier versions', 
   assert.equal([row.id, row.nodes, row.left_out_nodes], ['fa806ff3', '10', undefined]);
   assert.match(
     stderr,
-    'all 3 connected components of the graph are simulated because maxRounds is set',
+    'all 3 connected components of the graph are simulated because --max-rounds is set',
   );
   const asked = await run('./islands.txt --max-rounds 9 --connect none');
   assert.equal(asked.files, files);
-  assert.not.match(asked.stderr, 'simulated because maxRounds');
+  assert.not.match(asked.stderr, 'simulated because --max-rounds');
 });
 
 withFiles('--connect changes no byte of a connected graph', async ({ run }) => {

@@ -31,7 +31,7 @@ test('streams are tcp by default, and take a list', async () => {
 test('--uplink takes a list, and needs --upload to matter', async () => {
   const { runs, stderr } = await run('--protocol flood --uplink fair,fifo');
   assert.equal(runs.map(({ uplink }) => uplink).sort(), ['fair', 'fifo']);
-  assert.match(stderr, 'uplink" has no effect, since upload rates are unlimited');
+  assert.match(stderr, '--uplink has no effect, since upload rates are unlimited');
 });
 
 test('gossipsub and flood survive a cut of 15 s, and the answer says why plumtree does not', async () => {

@@ -95,13 +95,10 @@ test('reads communities from a named attribute, and says which attributes exist'
       for (const [flags, problem] of [
         [
           '--communities planted',
-          /--communities NAME\); the graph g has the node attributes side, age/,
+          /the graph g has the node attributes side, age; "gossip run --communities NAME"/,
         ],
         ['--communities sid', /no such file; .* the graph g has the node attributes side, age/],
-        [
-          '--start values',
-          /--values NAME\); the graph g has the numeric node attributes side, age/,
-        ],
+        ['--start values', /with --values; the graph g has the numeric node attributes side, age/],
         ['--values age', /node "2" of graph g has no value: set its attribute "age"/],
         ['--values side --start random', /--values cannot be combined with --start random/],
       ] as const) {

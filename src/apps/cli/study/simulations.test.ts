@@ -42,7 +42,7 @@ test('reports problems of form, of graphs and of planning at once, by line', () 
     /line 7: loss: this setting belongs under "faults": write "faults: \{loss: …\}"$/,
     /line 8: schedule: .* write a list as \[ascending, shuffled\]$/,
     /line 9: repetitions: it takes one value: /,
-    /line 10: sources: .* add start: source/,
+    /line 10: .*sources.* add "start: source"/,
     /line 11: baseline: other is not an algorithm of the study/,
     /line 12: until\.rounz: unknown field: did you mean rounds\?/,
     /line 12: until\.coverage: it must be a number above 0 and at most 1/,
@@ -60,9 +60,9 @@ test('reports a problem of many combinations once', () =>
       '  crash: {share: [0.4, 0.5]}',
       'clock: {rate: degree}',
     ],
-    /line 3: protocol: protocol push-sum cannot compute the minimum: set aggregate: mean/,
-    /line 6: faults\.crash: the crash time is missing/,
-    /line 7: clock: clock applies only to the asynchronous schedule/,
+    /line 3: protocol: protocol push-sum cannot compute the minimum: set "aggregate: mean"/,
+    /line 6: .*faults\.crash"?: the crash time is missing/,
+    /line 7: .*"clock" applies only to the asynchronous schedule/,
   ));
 
 test('reports no problem that only follows from another one', async () => {

@@ -4,7 +4,7 @@ import { parse } from 'yaml';
 import { filesBelow, gossip, graphYaml, inFolder } from '../../../apps/cli/command.fixture.ts';
 import { simulationSpec } from '../../../model/settings.ts';
 import type { Assignment } from '../../../simulation/manifests/assignment.ts';
-import { planSimulation } from '../../../simulation/plan/plan.ts';
+import { planOne } from '../../../simulation/plan/plan.fixture.ts';
 import { openStrategies } from '../../../simulation/plugins/index.ts';
 import { readResources } from '../../../simulation/requests/resources.ts';
 import { createDirectoryStorage } from '../../../simulation/storage/index.ts';
@@ -61,7 +61,7 @@ async function accept(more: object): Promise<Omit<Assignment, 'play'>> {
   return inFolder(filesOf(more), async (folder) => {
     const { graphs } = await readResources([join(folder, 'graphs.yaml')]);
     const simulation = { name: 'sim', spec, place: 'a test' };
-    const plan = await planSimulation(simulation, graphs, openStrategies(), spec.seed);
+    const plan = await planOne(simulation, graphs, openStrategies(), spec.seed);
     return {
       simulation: { name: 'sim', namespace: NAMESPACE, uid: '1-2-3' },
       spec,

@@ -1,6 +1,6 @@
 /** Derives latencies from the geographic distances between nodes. */
 
-import { type Message, quoted } from '../../../base/errors/index.ts';
+import { type Message, msg, quoted, setting } from '../../../base/errors/index.ts';
 import { isNumeric } from '../../../graph/formats/numeric-attributes.ts';
 import { MISSING } from '../../../graph/formats/tables/cells.ts';
 import { type Graph, type GraphSource, labelOf } from '../../../graph/index.ts';
@@ -75,7 +75,7 @@ function createCoordinateError(
 ): Error {
   return graphError(
     source.file,
-    `--latency distance needs the ${what} of each node, but node ${quoted(labelOf(source.graph, node))} of the graph ${source.name} has ${has}: set its attribute ${findAttribute(source, names)} to a number of degrees from -${max} to ${max}`,
+    msg`${setting({ latency: 'distance' })} needs the ${what} of each node, but node ${quoted(labelOf(source.graph, node))} of the graph ${source.name} has ${has}: set its attribute ${findAttribute(source, names)!} to a number of degrees from -${max} to ${max}`,
     FIELD,
   );
 }
@@ -86,7 +86,7 @@ function readDegrees(source: GraphSource, coordinate: Coordinate): Float64Array 
   if (name === undefined) {
     throw graphError(
       source.file,
-      `--latency distance needs the ${coordinate.what} of each node, but ${listAttributes(source, true)}: give the nodes the attributes "latitude" and "longitude" in degrees, or use another value for --latency`,
+      msg`${setting({ latency: 'distance' })} needs the ${coordinate.what} of each node, but ${listAttributes(source, true)}: give the nodes the attributes "latitude" and "longitude" in degrees, or use another value for ${setting('latency')}`,
       FIELD,
     );
   }

@@ -3,7 +3,7 @@
  * spec records their unit, and whether they are round-trip times.
  */
 
-import { inputError, type Message, quoted, shellWord } from '../../../base/errors/index.ts';
+import { inputError, type Message, msg, quoted, setting } from '../../../base/errors/index.ts';
 import {
   findLatencyNames,
   isOtherMeasure,
@@ -22,6 +22,7 @@ import { FIELD, parseForm } from './form.ts';
 import {
   delayRange,
   describeMeaning,
+  describeRange,
   findMeaning,
   type LatencyMeaning,
   type LatencyReading,
@@ -43,7 +44,7 @@ function listNumericAttributes({ listedEdges }: GraphSource): string[] {
   return [...new Set(names)];
 }
 
-const flagFor = (name: string): string => `--latency ${shellWord(`edges:${name}`)}`;
+const settingFor = (name: string): Message => setting({ latency: `edges:${name}` });
 
 /**
  * Returns the name of the edge attribute that holds the latencies.
@@ -57,13 +58,13 @@ export function findEdgeAttribute(spec: SimulationSpec, source: GraphSource): st
   if (found.length < 2) return found[0] ?? WEIGHTS[0];
   throw graphError(
     source.file,
-    `the edge latencies could be in any of the attributes ${found.map(quoted).join(', ')}: specify which one, as in ${flagFor(found[0])}`,
+    msg`the edge latencies could be in any of the attributes ${found.map(quoted).join(', ')}: specify which one, as in ${settingFor(found[0])}`,
     FIELD,
   );
 }
 
 /**
- * Returns the name that an edge attribute has in the file. For example, `--weight rtt_ms` copies the attribute `rtt_ms`
+ * Returns the name that an edge attribute has in the file. For example, `weight: rtt_ms` copies the attribute `rtt_ms`
  * to `weight`.
  */
 function findOriginalName({ listedEdges }: GraphSource, name: string): string {
@@ -120,7 +121,7 @@ function findEdgeMeaning(
   const latencyUnit = cells?.hasPlainNumbers === false ? cells.unit : given.latencyUnit;
   if (given.latencyUnit !== undefined && given.latencyUnit !== latencyUnit)
     warnings.push(
-      `${file}: --latency-unit has no effect: every value of ${quoted(name)} is written with its own unit`,
+      msg`${file}: ${setting('latencyUnit')} has no effect: every value of ${quoted(name)} is written with its own unit`,
     );
   const warn = (text: Message) => warnings.push(text);
   const meaning = findMeaning({ file, name, title }, { ...given, latencyUnit }, warn);
@@ -153,7 +154,7 @@ export function withStatedMeaning(
 }
 
 /**
- * Returns the latencies of a graph's edges, and a summary of how they were read.
+ * Returns the latencies of a graph's edges, a summary of how they were read, and their range as text.
  *
  * @throws GossipError `input` if an edge has no valid latency
  */
@@ -161,7 +162,7 @@ export function edgeLatency(
   spec: SimulationSpec,
   source: GraphSource,
   warnings: Message[],
-): { latency: Latency; summary: string } {
+): { latency: Latency; summary: Message; range: string } {
   const { graph, file, listedEdges } = source;
   const name = findEdgeAttribute(spec, source);
   const needs = `the latency is read from the edge attribute ${quoted(name)}`;
@@ -169,7 +170,7 @@ export function edgeLatency(
   if (!found)
     throw graphError(
       file,
-      `${needs}, but the edges of the graph ${source.name} have ${suggestOtherAttributes(source)}`,
+      msg`${needs}, but the edges of the graph ${source.name} have ${suggestOtherAttributes(source)}`,
       FIELD,
     );
   const { values, differing } = found;
@@ -181,7 +182,7 @@ export function edgeLatency(
     const has = Number.isNaN(values[invalidIndex]) ? 'none' : values[invalidIndex];
     throw graphError(
       file,
-      `${needs}, but ${edgeText(source, invalidIndex)} has ${has}: on every line that lists this edge, give it a latency between 0 and one hour. If the values are not in ${spec.latencyUnit ?? 'ms'}, use --latency-unit`,
+      msg`${needs}, but ${edgeText(source, invalidIndex)} has ${has}: on every line that lists this edge, give it a latency between 0 and one hour. If the values are not in ${spec.latencyUnit ?? 'ms'}, use ${setting('latencyUnit')}`,
       FIELD,
     );
   }
@@ -205,15 +206,15 @@ export function edgeLatency(
   const range = delayRange(delays);
   // Weights are not necessarily times, so large weights do not suggest that the values are round-trip times.
   if (original !== 'weight') warnings.push(...warnIfLikelyRoundTrip(file, meaning, range));
-  const summary = `latencies from ${quoted(original)} of each edge, ${describeMeaning(meaning, range)}`;
-  return { latency: { kind: 'edges', delays }, summary };
+  const summary = msg`latencies from ${quoted(original)} of each edge, ${describeMeaning(meaning)}`;
+  return { latency: { kind: 'edges', delays }, summary, range: describeRange(range) };
 }
 
 /**
  * Returns the end of the error message for a missing latency attribute. It lists the numeric attributes that the edges
  * do have, and suggests a fix.
  */
-function suggestOtherAttributes(source: GraphSource): string {
+function suggestOtherAttributes(source: GraphSource): Message {
   const names = listNumericAttributes(source);
   const [likely] = [...findLatencyNames(names), ...names.filter((name) => !isOtherMeasure(name))];
   const has =
@@ -221,8 +222,8 @@ function suggestOtherAttributes(source: GraphSource): string {
       ? 'no numeric attributes'
       : `only ${names.slice(0, 10).map(quoted).join(', ')}`;
   return likely === undefined
-    ? `${has}: add latencies to the graph file, or use another latency setting, such as 10ms..150ms`
-    : `${has}: if ${quoted(likely)} is the latency, use ${flagFor(likely)}`;
+    ? msg`${has}: add latencies to the graph file, or use another latency, such as ${setting({ latency: '10ms..150ms' })}`
+    : msg`${has}: if ${quoted(likely)} is the latency, use ${settingFor(likely)}`;
 }
 
 /** Returns warnings about unused edge attributes that users may expect to have an effect. */
@@ -230,15 +231,15 @@ function warnAboutUnusedAttributes(
   spec: SimulationSpec,
   source: GraphSource,
   used: string,
-): string[] {
+): Message[] {
   const isChosen = parseForm(spec).argument !== undefined;
   const [alternative] =
     used === 'weight' && !isChosen ? findLatencyNames(listNumericAttributes(source)) : [];
   const hasLoss = source.listedEdges!.attributes.get('packet_loss')?.some((loss) => loss > 0);
   return [
     alternative !== undefined &&
-      `${source.name}: the edge weights are used as latencies, although the edges also have ${quoted(alternative)}; to use that attribute, pass ${flagFor(alternative)}`,
+      msg`${source.name}: the edge weights are used as latencies, although the edges also have ${quoted(alternative)}; to use that attribute, set ${settingFor(alternative)}`,
     hasLoss &&
-      `${source.name}: the edge attribute packet_loss is not used; --loss sets one loss rate for all links`,
-  ].filter((warning) => typeof warning === 'string');
+      msg`${source.name}: the edge attribute packet_loss is not used; ${setting('faults.loss')} sets one loss rate for all links`,
+  ].flatMap((warning) => warning || []);
 }

@@ -5,11 +5,13 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { filesBelow, gossip, inFolder } from '../../../apps/cli/command.fixture.ts';
 import { simulate } from '../../../apps/library/index.ts';
+import { render, spellError } from '../../../base/errors/index.ts';
 import { simulationSpec } from '../../../model/settings.ts';
 import { SHIPPED_REGIONS } from '../../../model/time/regions.ts';
 import { planResources } from '../../plan/index.ts';
 import { openStrategies } from '../../plugins/index.ts';
 import { parseResources, plainSimulation } from '../../requests/index.ts';
+import { spellFlag } from '../../requests/to-flags.ts';
 
 /** Plans flooding on a file. Returns the plan, or throws its first problem. */
 async function planOf(name: string, text: string, fields: object) {
@@ -18,8 +20,9 @@ async function planOf(name: string, text: string, fields: object) {
   const spec = simulationSpec.parse({ ...plain.spec, protocol: 'flood', seed: 1, ...fields });
   const resources = { graphs, simulations: [{ ...plain, spec }] };
   const { planned, problems } = await planResources({ resources, strategies: openStrategies() });
-  if (problems.length > 0) throw problems[0].error;
-  return planned[0].plan;
+  if (problems.length > 0) throw spellError(problems[0].error, spellFlag);
+  const [{ plan }] = planned;
+  return { ...plan, warnings: plan.warnings.map((warning) => render(warning, spellFlag)) };
 }
 
 const problemOf = (work: Promise<unknown>) => work.then(() => 'no error', String);
@@ -139,10 +142,14 @@ test('says what it assumes about the numbers of edges, and only that', async () 
   const plan = (title: string) =>
     planOf('g.csv', `${title}source,target,latency\na,b,300\n`, { latency: 'edges' });
   const silent = await plan('');
-  assert.match(silent.graphs[0].latencySummary, 'taken as ms (--latency-unit), not halved (--');
+  assert.match(
+    render(silent.graphs[0].latencySummary, spellFlag),
+    'taken as ms (--latency-unit), not halved (--',
+  );
   assert.match(silent.warnings[0], 'long for a one-way latency');
   const stated = await plan('# one-way times in ms\n');
-  assert.match(stated.graphs[0].latencySummary, 'in ms, not halved; 300 ms one way');
+  assert.match(stated.graphs[0].latencySummary, 'in ms, not halved');
+  assert.is(stated.graphs[0].latencyRange, '300 ms one way');
   assert.equal([stated.warnings, stated.id], [[], silent.id]);
 });
 

@@ -4,7 +4,7 @@
  * results therefore include all data that the latencies depend on.
  */
 
-import { inputError, type Message, quoted } from '../../../base/errors/index.ts';
+import { inputError, type Message, msg, quoted, setting } from '../../../base/errors/index.ts';
 import type { GraphSource } from '../../../graph/index.ts';
 import { LATENCY_PREFIX } from '../../../graph/listed-edges.ts';
 import { findAttribute } from '../../../graph/node-data/attributes.ts';
@@ -12,7 +12,6 @@ import type { UsedAttributes } from '../../../graph/source.ts';
 import type { SimulationSpec } from '../../../model/settings.ts';
 import type { Latency } from '../../../model/time/settings.ts';
 import type { SimulationSource } from '../../requests/simulation.ts';
-import { toFlag } from '../../requests/to-flags.ts';
 import { COORDINATES, distanceLatency } from './coordinates.ts';
 import { edgeLatency, findEdgeAttribute, withEdgeMeaning } from './edges.ts';
 import { FIELD, parseForm, parseRange } from './form.ts';
@@ -38,7 +37,7 @@ export function withLatency(
   const { kind } = parseForm(spec);
   if (kind !== 'regions' && spec.regions !== undefined) {
     throw inputError(
-      `regions has no effect with the latency ${quoted(spec.latency!)}: remove either the setting "regions" or the setting "latency"`,
+      msg`${setting('regions')} has no effect with ${setting({ latency: spec.latency })}: remove one of the two`,
       { field: 'spec.regions' },
     );
   }
@@ -47,7 +46,7 @@ export function withLatency(
   for (const [field, value] of Object.entries(spec.regions ? { latencyColumn } : reading)) {
     if (value === undefined) continue;
     warnings.push(
-      `${field} (${toFlag(field)}) has no effect with ${spec.latency ? `the latency ${spec.latency}` : 'the default latency'}: it applies only to latencies that are read from a file`,
+      msg`${setting(field)} has no effect with ${spec.latency ? `the latency ${spec.latency}` : 'the default latency'}: it applies only to latencies that are read from a file`,
     );
   }
   return kind === 'regions' ? withRegions(spec, reading, graphs) : spec;
@@ -66,7 +65,8 @@ export function latencyAttributes(spec: SimulationSpec, source: GraphSource): Us
 }
 
 /**
- * Returns the latency model for a graph and, where applicable, a summary of which graph data it uses.
+ * Returns the latency model for a graph and, where applicable, a summary of which graph data it uses and the range of
+ * the latencies.
  *
  * @param spec a result of `withLatency`
  * @param warnings receives warnings about the latency values
@@ -76,7 +76,7 @@ export function planLatency(
   spec: SimulationSpec,
   source: GraphSource,
   warnings: Message[],
-): { readonly latency: Latency; readonly summary?: string } {
+): { readonly latency: Latency; readonly summary?: Message; readonly range?: string } {
   const { latency = '', regions } = spec;
   const { kind } = parseForm(spec);
   if (kind === 'edges') return edgeLatency(spec, source, warnings);
@@ -86,7 +86,7 @@ export function planLatency(
   const range = parseRange(latency);
   if (range === null) {
     throw inputError(
-      `latency: ${quoted(latency)} is not in one of the forms "50ms", "10ms..150ms", "edges", "edges:NAME", "distance", "regions" or "regions:A,B,C"; the path of a latency table is accepted only on the command line and in studies; elsewhere, put the table itself in the field "regions"`,
+      msg`${setting('latency')}: ${quoted(latency)} is not in one of the forms "50ms", "10ms..150ms", "edges", "edges:NAME", "distance", "regions" or "regions:A,B,C"; the path of a latency table is accepted only on the command line and in studies; elsewhere, put the table itself in ${setting('regions')}`,
       FIELD,
     );
   }

@@ -1,5 +1,5 @@
 /** Detects the layout of a latency table: one pair of sites per row, or a matrix. */
-import { quoted, shellWord } from '../../../base/errors/index.ts';
+import { msg, quoted, setting } from '../../../base/errors/index.ts';
 import {
   findLatencyNames,
   isOtherMeasure,
@@ -88,7 +88,7 @@ export function findLayout(table: Table, latencyColumn?: string): PairLayout | M
       : resolveColumn({ ...table, names: header }, latencyColumn, 'latencyColumn');
   if (latency === from || latency === to)
     throw table.error(
-      `--latency-column: ${quoted(latencyColumn!)} holds the site names: specify the column with the latencies`,
+      msg`${setting('latencyColumn')}: ${quoted(latencyColumn!)} holds the site names: specify the column with the latencies`,
     );
   return { kind: 'pairs', header, from, to, latency };
 }
@@ -300,6 +300,6 @@ function chooseLatency(
       ? `none of the columns ${quotedList(names)} looks like a latency`
       : `the latencies may be in any of the columns ${quotedList(found)}`;
   throw error(
-    `${problem}: specify the column, as in --latency-column ${shellWord(found[0] ?? names[0])}`,
+    msg`${problem}: specify the column, as in ${setting({ latencyColumn: found[0] ?? names[0] })}`,
   );
 }

@@ -1,5 +1,12 @@
 /** Determines how to convert the latencies in a file to one-way milliseconds. */
-import { inputError, type Message, quoted } from '../../../base/errors/index.ts';
+import {
+  inputError,
+  joinMessages,
+  type Message,
+  msg,
+  quoted,
+  setting,
+} from '../../../base/errors/index.ts';
 import {
   LATENCY_UNITS,
   roundTripMentions,
@@ -33,19 +40,20 @@ interface Description {
  * Returns the unit of latency values and whether they are round trips. The user's settings take precedence over what
  * the file says.
  *
- * @throws GossipError `input` if the file is ambiguous; the message names the flags that resolve the ambiguity
+ * @throws GossipError `input` if the file is ambiguous; the message names the settings that resolve the ambiguity
  */
 export function findMeaning(
   { file, name, title = '' }: Description,
   given: LatencyMeaning,
   warn: (text: Message) => void,
 ): LatencyMeaning {
-  const refuse = (problem: string) => inputError(problem, { place: file, field: 'spec.latency' });
+  const refuse = (problem: Message) => inputError(problem, { place: file, field: 'spec.latency' });
   const units = unitsInText(title);
   const latencyUnit = given.latencyUnit ?? unitInName(name);
   if (latencyUnit === undefined && units.length > 1) {
+    const choices = units.map((unit) => setting({ latencyUnit: unit }));
     throw refuse(
-      `the title mentions the units ${units.join(' and ')}: specify the unit of the latencies with ${units.map((unit) => `--latency-unit ${unit}`).join(' or ')}`,
+      msg`the title mentions the units ${units.join(' and ')}: specify the unit of the latencies with ${joinMessages(choices, ' or ')}`,
     );
   }
   const text = [name, title].find((candidate) => roundTripMentions(candidate).length > 0);
@@ -55,10 +63,10 @@ export function findMeaning(
     const both = `${quoted(text!)} mentions both round trips and one-way times`;
     if (roundTrip)
       throw refuse(
-        `${both}: use --round-trip true to halve the numbers, or --round-trip false to read them as one-way times`,
+        msg`${both}: use ${setting({ roundTrip: true })} to halve the numbers, or ${setting({ roundTrip: false })} to read them as one-way times`,
       );
     warn(
-      `${file}: ${both}. The numbers are read as one-way times; if they are round trips, add --round-trip to halve them.`,
+      msg`${file}: ${both}. The numbers are read as one-way times; if they are round trips, add ${setting({ roundTrip: true })} to halve them.`,
     );
   }
   return { roundTrip, latencyUnit: latencyUnit ?? units[0] };
@@ -69,19 +77,17 @@ export function oneWayFactor({ roundTrip, latencyUnit = 'ms' }: LatencyMeaning):
   return LATENCY_UNITS[latencyUnit] / (roundTrip ? 2 : 1);
 }
 
-/**
- * Describes how latencies were read, and their range: "in ms, round trips halved; 25 to 65 ms one way".
- *
- * @param range the smallest and largest one-way latency, in microseconds
- */
-export function describeMeaning(
-  { roundTrip, latencyUnit }: LatencyMeaning,
-  range: readonly [low: number, high: number],
-): string {
-  const unit = latencyUnit === undefined ? 'taken as ms (--latency-unit)' : `in ${latencyUnit}`;
-  const assumed = roundTrip === undefined ? ' (--round-trip)' : '';
-  const ends = [...new Set(range)].map((delay) => delay / 1000).join(' to ');
-  return `${unit}, ${roundTrip ? 'round trips halved' : `not halved${assumed}`}; ${ends} ms one way`;
+/** Describes how latencies were read: "in ms, round trips halved". */
+export function describeMeaning({ roundTrip, latencyUnit }: LatencyMeaning): Message {
+  const unit =
+    latencyUnit === undefined ? msg`taken as ms (${setting('latencyUnit')})` : `in ${latencyUnit}`;
+  const assumed = roundTrip === undefined ? msg` (${setting('roundTrip')})` : '';
+  return roundTrip ? msg`${unit}, round trips halved` : msg`${unit}, not halved${assumed}`;
+}
+
+/** Describes a range of one-way latencies, which is given in microseconds: "25 to 65 ms one way". */
+export function describeRange(range: readonly [low: number, high: number]): string {
+  return `${[...new Set(range)].map((delay) => delay / 1000).join(' to ')} ms one way`;
 }
 
 /**
@@ -95,7 +101,7 @@ export function warnIfLikelyRoundTrip(
   file: string,
   { roundTrip }: LatencyMeaning,
   [, high]: readonly number[],
-): string[] {
+): Message[] {
   if (roundTrip !== undefined) return [];
   const reason = roundTripMentions(file.replace(/.*[/\\]/s, ''))[0]
     ? 'its name suggests round trips'
@@ -103,7 +109,7 @@ export function warnIfLikelyRoundTrip(
       `its latencies reach ${high / 1000} ms, which is unusually long for a one-way latency`;
   return reason
     ? [
-        `${file}: ${reason}. If the latencies are round-trip times, use --round-trip; otherwise, use --round-trip false.`,
+        msg`${file}: ${reason}. If the latencies are round-trip times, use ${setting({ roundTrip: true })}; otherwise, use ${setting({ roundTrip: false })}.`,
       ]
     : [];
 }

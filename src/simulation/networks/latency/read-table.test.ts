@@ -3,21 +3,26 @@ import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { inFolder } from '../../../apps/cli/command.fixture.ts';
+import { type Message, render, spellError } from '../../../base/errors/index.ts';
 import { runsOf } from '../../../engine/theory.fixture.ts';
 import { regionDelays } from '../../../model/time/regions.ts';
+import { spellFlag } from '../../requests/to-flags.ts';
 import { readLatencyTables } from './read-table.ts';
 
 /** Returns the table of a text, with all that was said about it. */
 const read = (text: string, reading = {}, name = 't.csv') =>
   inFolder({ [name]: text }, async (folder) => {
     const said: string[] = [];
-    const say = (line: string) => void said.push(line.replace(folder, ''));
+    const say = (line: Message) => void said.push(render(line, spellFlag).replace(folder, ''));
     const context = { pathOf: (path: string) => join(folder, path), onRead: say, warn: say };
     const regions = (await readLatencyTables(name, reading, context)).get(name);
     return { ...regions, said: said.join('\n') };
   });
 const problemOf = (text: string, reading = {}) =>
-  read(text, reading).then(() => 'no error', String);
+  read(text, reading).then(
+    () => 'no error',
+    (error) => spellError(error, spellFlag).message,
+  );
 /** Returns the numbers of a table, with a bar between its rows. */
 const cellsOf = async (text: string, reading = {}) =>
   (await read(text, reading)).ms.map((row) => row.join(' ')).join('|');
@@ -146,7 +151,7 @@ test('an ambiguous table names a flag that works', async () => {
     ['from,to,ms,avg_queue_delay\na,b,4,1\n', '--latency-column ms', { latencyColumn: 'ms' }, 4],
     ['from,to,jitter_ms\na,b,4\n', '--latency-column jitter_ms', { latencyColumn: 'jitter_ms' }, 4],
     ['a,b,4,6\nb,a,4,6\n', '--latency-column 3', { latencyColumn: '3' }, 4],
-    ['# Round trips, not one-way\na,b,4\n', '--round-trip true', { roundTrip: true }, 2],
+    ['# Round trips, not one-way\na,b,4\n', '--round-trip to halve', { roundTrip: true }, 2],
     [
       '# In seconds (the old file was in ms)\na,b,4\n',
       '--latency-unit s',

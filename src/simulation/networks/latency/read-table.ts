@@ -4,9 +4,12 @@ import { existsSync } from 'node:fs';
 import {
   formatCount,
   inputError,
+  joinMessages,
   type Message,
+  msg,
   nearest,
   quoted,
+  setting,
 } from '../../../base/errors/index.ts';
 import { parseDecimal } from '../../../graph/formats/decimal.ts';
 import { LATENCY_UNITS, parseLatency } from '../../../graph/formats/latency-names.ts';
@@ -43,6 +46,7 @@ import {
 import {
   delayRange,
   describeMeaning,
+  describeRange,
   findMeaning,
   type LatencyMeaning,
   type LatencyReading,
@@ -75,7 +79,7 @@ export async function readLatencyTables(
     const file = context.pathOf(text);
     if (context.open === undefined && !existsSync(file)) {
       throw inputError(
-        `latency: ${quoted(text)} is not a file, and is not in one of the forms "50ms", "10ms..150ms", "edges", "edges:NAME", "distance", "regions" or "regions:A,B,C"`,
+        msg`${setting('latency')}: ${quoted(text)} is not a file, and is not in one of the forms "50ms", "10ms..150ms", "edges", "edges:NAME", "distance", "regions" or "regions:A,B,C"`,
         { field: 'spec.latency' },
       );
     }
@@ -109,12 +113,13 @@ async function readRegions(
   const clauses = [
     `latencies between ${formatCount(names.length, 'site')}`,
     `${describeLayout(layout)}${hasRepeats ? `, medians of ${samples.size()} samples` : ''}`,
-    describeMeaning(reader.hasOnlyUnits() ? { ...meaning, latencyUnit: 'ms' } : meaning, range),
+    describeMeaning(reader.hasOnlyUnits() ? { ...meaning, latencyUnit: 'ms' } : meaning),
+    describeRange(range),
     zeros > 0 && `${formatCount(zeros, 'zero')} read as missing`,
     leftOut.length > 0 && `skipped for lack of data: ${quotedList(leftOut)}`,
     `called ${regionTableName(regions)} in results`,
-  ];
-  onRead(`${file}: ${clauses.filter(Boolean).join('; ')}`);
+  ].filter((clause) => clause !== false);
+  onRead(msg`${file}: ${joinMessages(clauses, '; ')}`);
   for (const warning of warnings) table.warn(warning);
   const [rows, columns] = [columnless, rowless].map((some) =>
     some.filter((name) => !leftOut.includes(name)),
@@ -128,7 +133,7 @@ async function readRegions(
       `the matrix has ${unmatched.join(', and ')}. Each of these names is read as a site: remove rows and columns that are not sites, and spell each site consistently.`,
     );
   if (layout.kind === 'matrix' && reading.latencyColumn !== undefined)
-    table.warn('--latency-column has no effect: this table is a matrix.');
+    table.warn(msg`${setting('latencyColumn')} has no effect: this table is a matrix.`);
   for (const doubt of warnIfLikelyRoundTrip(file, meaning, range)) warn(doubt);
   return regions;
 }
@@ -202,7 +207,7 @@ function createCellReader(table: Table, meaning: LatencyMeaning) {
     const ms = value * factor;
     if (!(ms >= 0 && ms <= MAX_LATENCY_MS)) {
       throw error(
-        `the latency from ${quoted(sites.nameOf(from))} to ${quoted(sites.nameOf(to))} is ${quoted(textAt(row, cell))}: write a latency between 0 and one hour without thousands separators, such as 42.5. If the values are not in ${meaning.latencyUnit ?? 'ms'}, use --latency-unit`,
+        msg`the latency from ${quoted(sites.nameOf(from))} to ${quoted(sites.nameOf(to))} is ${quoted(textAt(row, cell))}: write a latency between 0 and one hour without thousands separators, such as 42.5. If the values are not in ${meaning.latencyUnit ?? 'ms'}, use ${setting('latencyUnit')}`,
         row.line,
       );
     }

@@ -1,6 +1,6 @@
 /** Latencies by region: the table that a simulation uses, and the region of each node. */
 
-import { inputError, quoted } from '../../../base/errors/index.ts';
+import { inputError, msg, quoted, setting } from '../../../base/errors/index.ts';
 import { type GraphSource, labelOf } from '../../../graph/index.ts';
 import { attributeTexts, findAttribute } from '../../../graph/node-data/attributes.ts';
 import { usedTexts } from '../../../graph/source.ts';
@@ -40,7 +40,7 @@ export function withRegions(
   const { argument } = parseForm(spec);
   if (custom === undefined && latency!.startsWith('table')) {
     throw inputError(
-      `the latency ${quoted(latency!)} refers to a table that was not provided: specify the table's file on the command line or in a study, or add the field "regions"`,
+      msg`the latency ${quoted(latency!)} refers to a table that was not provided: specify the table's file on the command line or in a study, or add ${setting('regions')}`,
       FIELD,
     );
   }
@@ -77,7 +77,8 @@ let unpacked: { readonly packed: string; readonly delays: WeakRef<Float64Array> 
 /** Returns the delays of a table in microseconds. Throws GossipError `input` if it is invalid. */
 function checkTable(regions: Regions): Float64Array {
   const { names, packed } = regions;
-  const refuse = (problem: string) => inputError(`regions: ${problem}`, { field: 'spec.regions' });
+  const refuse = (problem: string) =>
+    inputError(msg`${setting('regions')}: ${problem}`, { field: 'spec.regions' });
   const known = unpacked?.packed === packed ? unpacked?.delays.deref() : undefined;
   const delays = known ?? regionDelays(regions);
   if (delays?.length !== names.length ** 2)
@@ -107,21 +108,27 @@ function chooseRegions(table: Regions, list: string | undefined, factor: number)
     const region = find(name);
     if (region !== undefined) return region;
     throw inputError(
-      `latency: unknown region ${quoted(name.trim())}: choose from ${listRegions(names)}, or provide a custom table (--latency FILE.csv)`,
+      msg`${setting('latency')}: unknown region ${quoted(name.trim())}: choose from ${listRegions(names)}, or provide a custom latency table`,
       FIELD,
     );
   }) ?? [...names.keys()];
   const duplicate = chosen.find((region, at) => chosen.indexOf(region) < at);
   if (duplicate !== undefined)
-    throw inputError(`latency: ${names[duplicate]} is named twice: name each region once`, FIELD);
+    throw inputError(
+      msg`${setting('latency')}: ${names[duplicate]} is named twice: name each region once`,
+      FIELD,
+    );
   const delays = new Float64Array(chosen.length ** 2).map((_, cell) => {
     const [from, to] = [chosen[Math.floor(cell / chosen.length)], chosen[cell % chosen.length]];
     return Math.round(factor * (ms ? 1000 * ms[from][to] : all[from * names.length + to]));
   });
   if (delays.some((delay) => delay > 1000 * MAX_LATENCY_MS))
-    throw inputError('regions: a latency is longer than an hour: check latencyUnit', {
-      field: 'spec.regions',
-    });
+    throw inputError(
+      msg`${setting('regions')}: a latency is longer than an hour: check ${setting('latencyUnit')}`,
+      {
+        field: 'spec.regions',
+      },
+    );
   return createRegions(
     chosen.map((region) => names[region]),
     delays,
@@ -223,7 +230,7 @@ export function regionLatency(
         : `the unknown ${placement.attribute} ${quoted(text)}`;
     throw graphError(
       file,
-      `node ${quoted(labelOf(graph, node))} of the graph ${source.name} has ${has}: give each node one of the regions ${listRegions(names)}, or provide a latency table that includes this node's region (--latency FILE.csv)`,
+      `node ${quoted(labelOf(graph, node))} of the graph ${source.name} has ${has}: give each node one of the regions ${listRegions(names)}, or provide a latency table that includes this node's region`,
       FIELD,
     );
   });

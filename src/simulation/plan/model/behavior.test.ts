@@ -3,7 +3,7 @@ import * as assert from 'uvu/assert';
 import { GossipError } from '../../../base/errors/index.ts';
 import { openStrategies } from '../../plugins/index.ts';
 import { parseResources } from '../../requests/resources.ts';
-import { planSimulation } from '../plan.ts';
+import { planOne } from '../plan.fixture.ts';
 
 const strategies = openStrategies();
 
@@ -20,7 +20,7 @@ async function errorOf(fields: object): Promise<GossipError | null> {
   const content = new TextEncoder().encode(resources.join('\n---\n'));
   try {
     const { graphs, simulations } = await parseResources([{ name: 'a.yaml', content }], 1e6);
-    await planSimulation(simulations[0], graphs, strategies, 1);
+    await planOne(simulations[0], graphs, strategies, 1);
     return null;
   } catch (error) {
     if (error instanceof GossipError) return error;
@@ -43,15 +43,15 @@ const REFUSED: [fields: object, field: string, right: string][] = [
   [{ ...rumor, interest: { by: 'dice' } }, 'interest.by', 'counter'],
   [{ ...rumor, sources: 0 }, 'sources', '1'],
   [{ ...rumor, sources: 4 }, 'sources', '3 nodes'],
-  [{ ...rumor, sources: 2, source: '0' }, 'sources', 'remove either "source" or "sources"'],
-  [{ sources: 2 }, 'sources', 'start: source'],
+  [{ ...rumor, sources: 2, source: '0' }, 'sources', '"sources" is 2: remove one of the two'],
+  [{ sources: 2 }, 'sources', "{ start: 'source' }"],
   [{ ...asynchronous, clock: { rate: 2 } }, 'clock.rate', '1'],
   [{ ...asynchronous, clock: {} }, 'clock.rate', 'missing'],
-  [{ clock: { rate: 'degree' } }, 'clock', 'schedule: asynchronous'],
+  [{ clock: { rate: 'degree' } }, 'clock', "{ schedule: 'asynchronous' }"],
   [{ schedule: 'async' }, 'schedule', 'asynchronous'],
-  [{ protocol: 'push-sum' }, 'aggregate', 'aggregate: mean'],
-  [{ protocol: 'flow-updating', aggregate: 'maximum' }, 'aggregate', 'aggregate: mean'],
-  [{ protocol: 'push-sum', aggregate: 'mean', fanOut: 2 }, 'fanOut', 'remove fanOut'],
+  [{ protocol: 'push-sum' }, 'aggregate', "{ aggregate: 'mean' }"],
+  [{ protocol: 'flow-updating', aggregate: 'maximum' }, 'aggregate', "{ aggregate: 'mean' }"],
+  [{ protocol: 'push-sum', aggregate: 'mean', fanOut: 2 }, 'fanOut', 'remove "fanOut"'],
   [
     { protocol: 'flow-updating', aggregate: 'mean', schedule: 'synchronous' },
     'schedule',
@@ -62,8 +62,8 @@ const REFUSED: [fields: object, field: string, right: string][] = [
     'interest',
     'push-pull, push or pull',
   ],
-  [{ interest: {} }, 'interest', 'start: source'],
-  [{ ...rumor, aggregate: 'mean', interest: {} }, 'interest', 'aggregate: minimum'],
+  [{ interest: {} }, 'interest', "{ start: 'source' }"],
+  [{ ...rumor, aggregate: 'mean', interest: {} }, 'interest', "{ aggregate: 'minimum' }"],
 ];
 
 for (const [fields, field, right] of REFUSED) {

@@ -1,4 +1,4 @@
-import { inputError } from '../../../base/errors/index.ts';
+import { joinMessages, type Message, msg, setting } from '../../../base/errors/index.ts';
 import { fingerprint } from '../../../base/plugins/hashes.ts';
 import type { CodeOrigin } from '../../../base/plugins/registry.ts';
 import type { BehaviorOrigin } from '../../../model/index.ts';
@@ -10,6 +10,7 @@ import {
   type SimulationSpec,
   withoutDefaults,
 } from '../../../model/settings.ts';
+import { specError } from './workload.ts';
 
 /**
  * Returns the settings for non-default node behavior, such as a different protocol, a fan-out above 1, or nodes that
@@ -32,61 +33,50 @@ export function resolveBehavior(
   const settings = extractNodeSettings(spec);
   const { fanOut, interest } = settings;
   const { aggregates, supports } = protocol;
-  const refuse = (field: string, problem: string, fix: string) => {
-    throw inputError(`${problem}: ${fix}`, { field: `spec.${field}` });
-  };
+  const atSource = setting({ start: 'source' });
   if (!aggregates.some((supported) => supported === aggregate)) {
-    const possible = aggregates.join(' or ');
-    refuse(
+    const possible = aggregates.map((supported) => setting({ aggregate: supported }));
+    throw specError(
       'aggregate',
-      `protocol ${name} cannot compute the ${aggregate}`,
-      `set aggregate: ${possible} (--aggregate ${aggregates[0]})`,
+      msg`protocol ${name} cannot compute the ${aggregate}: set ${joinMessages(possible, ' or ')}`,
     );
   }
   if (schedule === 'synchronous' && !supports.synchronous) {
-    refuse(
+    throw specError(
       'schedule',
-      `protocol ${name} does not work with the schedule "synchronous"`,
-      'choose another schedule',
+      msg`protocol ${name} does not work with ${setting({ schedule })}: choose another schedule, such as ${setting({ schedule: 'shuffled' })}`,
     );
   }
   if (fanOut > 1 && !supports.fanOut) {
-    refuse('fanOut', `protocol ${name} supports only one partner per turn`, 'remove fanOut');
+    throw specError(
+      'fanOut',
+      msg`protocol ${name} supports only one partner per turn: remove ${setting('fanOut')}`,
+    );
   }
   if (clock !== undefined && schedule !== 'asynchronous') {
-    refuse(
+    throw specError(
       'clock',
-      'clock applies only to the asynchronous schedule',
-      'add schedule: asynchronous (--schedule asynchronous)',
+      msg`${setting('clock')} applies only to the asynchronous schedule: add ${setting({ schedule: 'asynchronous' })}`,
     );
   }
   if (sources !== undefined && start !== 'source') {
-    refuse(
+    throw specError(
       'sources',
-      'sources sets the number of initially informed nodes, so it applies only if a rumor starts at source nodes',
-      'add start: source (--start source)',
+      msg`${setting('sources')} sets the number of initially informed nodes, so it applies only if a rumor starts at source nodes: add ${atSource}`,
     );
   }
   if (interest !== null) {
-    if (!supports.interest) {
-      refuse(
-        'interest',
-        `protocol ${name} does not support the setting "interest"`,
-        'use push-pull, push or pull',
+    const refuse = (problem: Message) =>
+      specError('interest', msg`${setting('interest')} ${problem}`);
+    if (!supports.interest)
+      throw refuse(
+        msg`does not work with the protocol ${name}: set ${setting('protocol')} to push-pull, push or pull`,
       );
-    }
-    if (start !== 'source') {
-      refuse(
-        'interest',
-        'the setting "interest" applies only to simulations that spread a rumor',
-        'add start: source (--start source)',
-      );
-    }
+    if (start !== 'source')
+      throw refuse(msg`applies only to simulations that spread a rumor: add ${atSource}`);
     if (aggregate === 'mean') {
-      refuse(
-        'interest',
-        'the setting "interest" applies only to spreading a rumor, not to computing a mean',
-        'set aggregate: minimum',
+      throw refuse(
+        msg`applies only to spreading a rumor, not to computing a mean: set ${setting({ aggregate: 'minimum' })}`,
       );
     }
   }

@@ -2,7 +2,14 @@
  * Lists the executions of a simulation: all combinations of the parameter values of its strategy and its timed
  * protocol.
  */
-import { inputError, type Place, withErrorPlace } from '../../../base/errors/index.ts';
+import {
+  inputError,
+  type Message,
+  msg,
+  type Place,
+  setting,
+  withErrorPlace,
+} from '../../../base/errors/index.ts';
 import type { LoadedProtocol } from '../../../model/protocols/index.ts';
 import { timedExecutions } from '../../../model/protocols/timed-parameters.ts';
 import { isTimedProtocol, type TimedParameter } from '../../../model/protocols/timed-protocol.ts';
@@ -83,7 +90,7 @@ export function withoutAliases(
 export function describeUnknownParameter(
   unknownName: string,
   all: readonly SimulationCode[],
-): string {
+): Message {
   const noun = all.some((code) => isTimedProtocol(code.protocol.protocol))
     ? 'protocol'
     : 'algorithm';
@@ -94,7 +101,7 @@ export function describeUnknownParameter(
   );
   const name = names.length === 1 ? names[0] : `each of ${names.join(', ')}`;
   if (unknownName === 'preset' && noun === 'protocol') {
-    return 'preset is a setting, not a parameter: write preset: NAME (--preset NAME)';
+    return msg`preset is a setting, not a parameter: use ${setting('preset')} instead`;
   }
   return unknownParameter(unknownName, { name, parameters }, noun);
 }

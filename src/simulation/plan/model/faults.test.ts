@@ -112,41 +112,49 @@ test('rejects faults that make no sense, with the field and the fix', () => {
   const times = { from: 2, until: 4 };
   const session = { mean: 5 };
   const cases: [object, string, RegExp][] = [
-    [{ crash: { share: 0.1 } }, 'crash', /add the field "at" or the field "rate"/],
+    [{ crash: { share: 0.1 } }, 'crash', /add "faults.crash.at" or "faults.crash.rate"/],
     [{ crash: { share: 0.1, at: 1, rate: 0.1 } }, 'crash.rate', /remove one/],
-    [{ crash: { at: 1 } }, 'crash', /add one of the fields "share", "count", "nodes" or "where"/],
+    [{ crash: { at: 1 } }, 'crash', /add one of "faults.crash.share", "faults.crash.count"/],
     [{ crash: { at: 1, share: 1 } }, 'crash', /all nodes would be down permanently/],
-    [{ crash: { at: 1, count: 11 } }, 'crash.count', /has only 10 nodes/],
-    [{ crash: { at: 1, share: 0.01 } }, 'crash.share', /use "count: 1"/],
+    [{ crash: { at: 1, count: 11 } }, 'crash.count', /11 nodes .* has only 10: choose fewer/],
+    [{ crash: { at: 1, share: 0.01 } }, 'crash.share', /use a share of 0.10 for/],
     [{ crash: { at: 1, nodes: ['x'] } }, 'crash.nodes', /x is not a node/],
-    [{ crash: { at: 1, nodes: [1], count: 2 } }, 'crash.nodes', /remove all but one/],
-    [{ crash: { at: 1, count: 2, amnesia: true } }, 'crash.amnesia', /add the field "recover"/],
-    [{ churn: { session, pause: { mean: 5, shape: 2 } } }, 'churn.pause.shape', /remove "shape"/],
+    [
+      { crash: { at: 1, nodes: [1], count: 2 } },
+      'crash.nodes',
+      /"faults.crash.count" already selects/,
+    ],
+    [{ crash: { at: 1, count: 2, amnesia: true } }, 'crash.amnesia', /add "faults.crash.recover"/],
+    [{ churn: { session, pause: { mean: 5, shape: 2 } } }, 'churn.pause.shape', /remove it/],
     [{ churn: { session, pause: { mean: 5, distribution: 'weibull' } } }, 'churn.pause', /shape/],
     [
       { churn: { session, pause: { mean: 5, distribution: 'pareto', shape: 1 } } },
       ...(['churn.pause.shape', /at least 1.1/] as const),
     ],
-    [{ partition: { count: 2, from: 4, until: 4 } }, 'partition.until', /after from/],
+    [{ partition: { count: 2, from: 4, until: 4 } }, 'partition.until', /after the start/],
     [{ partition: { share: 1, ...times } }, 'partition', /choose fewer/],
     [{ partition: { community: 9, ...times } }, 'partition.community', /it has 7, 8/],
     [
       { partition: { community: 7, count: 1, ...times } },
       'partition.community',
-      /remove the fields "share"/,
+      /remove "faults.partition.count"$/,
     ],
-    [{ pause: times }, 'pause', /add one of the fields "share"/],
-    [{ pause: { count: 1 } }, 'pause', /add the missing field or fields \(from and until\)$/],
-    [{ pause: { count: 1, from: 2 } }, 'pause', /add the missing field or fields \(until\)$/],
+    [{ pause: times }, 'pause', /add one of "faults.pause.share"/],
+    [{ pause: { count: 1 } }, 'pause', /add "faults.pause.from" and "faults.pause.until"$/],
+    [{ pause: { count: 1, from: 2 } }, 'pause', /add "faults.pause.until"$/],
     [
       { pause: { count: 1, length: '1s', from: '1s', until: '2s' } },
       'pause',
-      /add the missing field or fields \(every\)$/,
+      /add "faults.pause.every"$/,
     ],
-    [{ pause: { count: 1, length: '1s', every: '2s', until: '0s' } }, 'pause.until', /after from/],
-    [{ restart: { count: 1, from: '2s', until: '1s' } }, 'restart.until', /after from/],
-    [{ slow: { delay: '1s' } }, 'slow', /add one of the fields "share"/],
-    [{ slow: { count: 1, delay: '1s', from: '2s', until: '2s' } }, 'slow.until', /after from/],
+    [
+      { pause: { count: 1, length: '1s', every: '2s', until: '0s' } },
+      'pause.until',
+      /after the start/,
+    ],
+    [{ restart: { count: 1, from: '2s', until: '1s' } }, 'restart.until', /after the start/],
+    [{ slow: { delay: '1s' } }, 'slow', /add one of "faults.slow.share"/],
+    [{ slow: { count: 1, delay: '1s', from: '2s', until: '2s' } }, 'slow.until', /after the start/],
     [{ join: { share: 1, at: '1s' } }, 'join', /choose fewer/],
     [{ join: { nodes: [1, 2], at: '1s', contact: 2 } }, 'join.contact', /one of the joining nodes/],
     [{ join: { count: 1, at: '1s', contact: 'x' } }, 'join.contact', /x is not a node/],
@@ -162,7 +170,7 @@ test('rejects faults that make no sense, with the field and the fix', () => {
     assert.match(error.message!, problem);
   }
   const byCommunity = faultSpec.parse({ partition: { community: 7, ...times } });
-  assert.throws(() => resolveFaults(source, byCommunity, null), /add communities: planted/);
+  assert.throws(() => resolveFaults(source, byCommunity, null), /add { communities: 'planted' }/);
 });
 
 test.run();

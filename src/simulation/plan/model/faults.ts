@@ -1,4 +1,11 @@
-import { type GossipError, inputError } from '../../../base/errors/index.ts';
+import {
+  type GossipError,
+  inputError,
+  joinMessages,
+  type Message,
+  msg,
+  setting,
+} from '../../../base/errors/index.ts';
 import { gamma, log } from '../../../base/random/index.ts';
 import { amountText, parseAmount } from '../../../base/schema/units.ts';
 import type { GraphSource } from '../../../graph/index.ts';
@@ -129,26 +136,26 @@ function resolveCrash(source: Selectable, { crash }: FaultSpec, isTimed: boolean
   if (at === undefined && rate === undefined) {
     throw createFieldError(
       field,
-      'the crash time is missing: add the field "at" or the field "rate"',
+      msg`the crash time is missing: add ${setting('faults.crash.at')} or ${setting('faults.crash.rate')}`,
     );
   }
   if (at !== undefined && rate !== undefined) {
     throw createFieldError(
       `${field}.rate`,
-      'the fields "at" and "rate" are both given: remove one of them',
+      msg`${setting('faults.crash.at')} is also given: remove one of the two`,
     );
   }
   if (amnesia && recover === undefined) {
     throw createFieldError(
       `${field}.amnesia`,
-      'this field applies only to nodes that recover: add the field "recover"',
+      msg`only nodes that recover can lose their state: add ${setting('faults.crash.recover')}`,
     );
   }
   const nodes = resolveSelection(source, crash, field, rate !== undefined);
   if (at !== undefined && recover === undefined && countSelected(nodes) >= source.graph.nodeCount) {
     throw createFieldError(
       field,
-      'all nodes would be down permanently: choose fewer nodes, or add the field "recover" (the mean time until a node is up again)',
+      msg`all nodes would be down permanently: choose fewer nodes, or set ${setting('faults.crash.recover')} (the mean time until a node is up again)`,
     );
   }
   // The random time until a node crashes. Its mean is chosen so that a running node crashes within one round with
@@ -182,7 +189,7 @@ function resolvePause(source: Selectable, pause: NonNullable<FaultSpec['pause']>
     );
     throw createFieldError(
       field,
-      `a single pause needs the fields "from" and "until", while repeated pauses (timed simulations only) need the fields "length" and "every": add the missing field or fields (${missing.join(' and ')})`,
+      msg`a single pause needs a start and an end, while repeated pauses (timed simulations only) need a length and a mean time between them: add ${joinFields(field, missing, ' and ')}`,
     );
   }
   const span = resolveSpan(pause, field);
@@ -246,7 +253,7 @@ function resolvePartition(
   if (isOneWay && inbound) {
     throw createFieldError(
       `${field}.inbound`,
-      '"oneWay" (drop only outgoing messages) and "inbound" (drop only incoming messages) cannot be combined: remove one, or remove both to drop all messages',
+      'a partition cannot be both one-way (drop only outgoing messages) and inbound (drop only incoming messages): remove one of the two options, or remove both to drop all messages',
     );
   }
   const span = resolveSpan(partition, field);
@@ -290,16 +297,17 @@ function selectCommunityMembers(
   communities: Uint32Array | null,
 ): Selection {
   const field = 'faults.partition.community';
-  if ((share ?? count ?? nodes ?? where) !== undefined) {
+  const others = listGivenFields({ share, count, nodes, where });
+  if (others.length > 0) {
     throw createFieldError(
       field,
-      'the field "community" already selects the nodes: remove the fields "share", "count", "nodes" and "where"',
+      msg`the community already selects the nodes: remove ${joinFields('faults.partition', others, ' and ')}`,
     );
   }
   if (communities === null) {
     throw createFieldError(
       field,
-      "a partition by community uses the graph's own communities: add communities: planted (--communities planted)",
+      msg`a partition by community uses the graph's own communities: add ${setting({ communities: 'planted' })}`,
     );
   }
   const members = Array.from(communities.keys()).filter(
@@ -319,7 +327,7 @@ function selectCommunityMembers(
 function resolveSpan({ from = '0ms', until }: { from?: Time; until?: Time }, field: string) {
   const span = { from: parseTime(from), until: parseTime(until ?? Infinity) };
   if (span.until > span.from) return span;
-  throw createFieldError(`${field}.until`, `${until} must be after from, ${from}`);
+  throw createFieldError(`${field}.until`, `the end, ${until}, must be after the start, ${from}`);
 }
 
 function resolveDuration(lengths: LengthsSpec, field: string): Duration {
@@ -329,10 +337,14 @@ function resolveDuration(lengths: LengthsSpec, field: string): Duration {
     if (shape === undefined) return { kind: 'exponential', mean };
     throw createFieldError(
       `${field}.shape`,
-      'an exponential distribution has no shape parameter: remove "shape", or set "distribution" to "weibull" or "pareto"',
+      msg`an exponential distribution has no shape parameter: remove it, or set ${setting(`${field}.distribution`)} to "weibull" or "pareto"`,
     );
   }
-  if (shape === undefined) throw createFieldError(field, `${distribution} requires shape`);
+  if (shape === undefined)
+    throw createFieldError(
+      field,
+      msg`a ${distribution} distribution needs a shape: add ${setting(`${field}.shape`)}`,
+    );
   if (distribution === 'weibull') {
     return { kind: 'weibull', shape, scale: mean / gamma(1 + 1 / shape) };
   }
@@ -350,8 +362,20 @@ function countSelected(selection: Selection): number {
 }
 
 /** Returns the error for a field of the spec, such as faults.crash. */
-export function createFieldError(field: string, problem: string): GossipError {
-  return inputError(`${field}: ${problem}`, { field: `spec.${field}` });
+export function createFieldError(field: string, problem: Message): GossipError {
+  return inputError(msg`${setting(field)}: ${problem}`, { field: `spec.${field}` });
+}
+
+function listGivenFields(fields: object): string[] {
+  return Object.entries(fields).flatMap(([name, value]) => (value === undefined ? [] : name));
+}
+
+/** Refers to several fields of the fault at `path`. */
+function joinFields(path: string, names: readonly string[], separator: string): Message {
+  return joinMessages(
+    names.map((name) => setting(`${path}.${name}`)),
+    separator,
+  );
 }
 
 /**
@@ -369,33 +393,37 @@ function resolveSelection(
 ): Selection {
   const { graph, name } = source;
   const { nodeCount } = graph;
-  const refuse = (which: string, problem: string) =>
-    createFieldError(which === '' ? field : `${field}.${which}`, problem);
   const selected = where === undefined ? undefined : selectNodes(source, where, `${field}.where`);
   const ways = { share, count: count === selected?.length ? undefined : count, nodes, where };
-  const given = Object.entries(ways).filter(([, value]) => value !== undefined);
-  if (given.length > 1) {
-    const names = given.map(([key]) => key).join(' and ');
-    throw refuse(given[1][0], `the fields ${names} cannot be combined: remove all but one`);
+  const [first, second] = listGivenFields(ways);
+  if (second !== undefined) {
+    throw createFieldError(
+      `${field}.${second}`,
+      msg`${setting(`${field}.${first}`)} already selects the nodes: remove one of the two`,
+    );
   }
-  if (given.length === 0 && !defaultsToAll) {
-    throw refuse(
-      '',
-      'no nodes are selected: add one of the fields "share", "count", "nodes" or "where"',
+  if (first === undefined && !defaultsToAll) {
+    throw createFieldError(
+      field,
+      msg`no nodes are selected: add one of ${joinFields(field, Object.keys(ways), ', ')}`,
     );
   }
   if (selected !== undefined) return { kind: 'nodes', nodes: selected };
   if (count !== undefined && count > nodeCount) {
-    throw refuse('count', `"count" is ${count}, but the graph ${name} has only ${nodeCount} nodes`);
+    throw createFieldError(
+      `${field}.count`,
+      `${count} nodes are selected, but the graph ${name} has only ${nodeCount}: choose fewer nodes`,
+    );
   }
   if (nodes !== undefined) {
     return { kind: 'nodes', nodes: nodes.map((text) => namedNode(source, text, `${field}.nodes`)) };
   }
   const chosen = count ?? Math.round((share ?? 1) * nodeCount);
   if (chosen === 0) {
-    throw refuse(
-      'share',
-      `a share of ${share} of the ${nodeCount} nodes of ${name} rounds to 0 nodes: use "count: 1" instead`,
+    const shareOfOne = (1 / nodeCount).toFixed(Math.ceil(Math.log10(nodeCount + 1)));
+    throw createFieldError(
+      `${field}.share`,
+      `a share of ${share} of the ${nodeCount} nodes of ${name} rounds to 0 nodes: use a share of ${shareOfOne} for one node`,
     );
   }
   return { kind: 'random', count: chosen };

@@ -1,5 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { render, spellOption } from '../../../base/errors/index.ts';
 import { createRegistry, registryOfValues } from '../../../base/plugins/registry.ts';
 import { createProtocols, PROTOCOL } from '../../../model/protocols/protocols.ts';
 import { settingValues } from '../../../model/setting-values.ts';
@@ -157,7 +158,10 @@ test('faults in time are microseconds, and a rate is per second', async () => {
     items: 20,
     faults: { crash: { count: 1, at: '70s' } },
   });
-  assert.match(late.warnings.join(), 'faults.crash.at is 70s, but runs end at 70s');
+  assert.match(
+    render(late.warnings[0], spellOption),
+    '"faults.crash" begins at 70s, but runs end at 70s',
+  );
 });
 
 test('parameters are typed and swept, replace a preset, and vary faster than those of the strategy', async () => {
@@ -222,7 +226,7 @@ test('each setting is refused by name wherever it has no meaning', async () => {
       const isForRounds = mode === 'exchanges' && !appliesIn(setting, 'broadcasts');
       let why = isForRounds ? 'applies only to round-based simulations' : 'has no meaning';
       if (name === 'measurement') why = 'applies only to live runs';
-      assert.match(problem, `spec.${name}: here: ${name} ${why}`);
+      assert.match(problem, `spec.${name}: here: "${name}" ${why}`);
     }
   }
 });
@@ -240,18 +244,18 @@ const REFUSED: readonly [fields: object, problem: RegExp][] = [
   [{ itemSize: '2GiB' }, /^itemSize: it must be from 1B to 1GiB/],
   [
     { period: '1s', schedule: 'synchronous' },
-    /schedule "synchronous" has no meaning in a timed simulation/,
+    /{ schedule: 'synchronous' } has no meaning in a timed simulation/,
   ],
-  [{ ...FLOOD, start: 'random' }, /start "random" has no meaning/],
-  [{ ...FLOOD, algorithm: 'default_memory' }, /algorithm has no meaning for flood/],
+  [{ ...FLOOD, start: 'random' }, /{ start: 'random' } has no meaning/],
+  [{ ...FLOOD, algorithm: 'default_memory' }, /"algorithm" has no meaning for flood/],
   [
     { protocol: 'picker', algorithm: 'community_label_propagation' },
     /learns from pairwise exchanges/,
   ],
   [{ ...FLOOD, items: 5, duration: '12s' }, /published at 12s, but the run ends at 12s/],
   [{ ...FLOOD, items: 1_000_000 }, /exceed the maximum run duration of 120h/],
-  [{ ...FLOOD, faults: { crash: { count: 1, at: 30 } } }, /crash.at: 30 has no unit.*30s/],
-  [{ faults: { crash: { count: 1, at: 3, recover: '1s' } } }, /recover: 1s is a duration/],
+  [{ ...FLOOD, faults: { crash: { count: 1, at: 30 } } }, /crash.at": 30 has no unit.*30s/],
+  [{ faults: { crash: { count: 1, at: 3, recover: '1s' } } }, /recover": 1s is a duration/],
   [{ ...FLOOD, faults: { pause: { count: 1, from: '1min', until: '9s' } } }, /must be after/],
   [{ ...FLOOD, preset: 'x' }, /^spec.preset: .*flood has no presets/],
   [{ protocol: 'gossipsub', preset: 'etherum' }, /did you mean ethereum\?/],

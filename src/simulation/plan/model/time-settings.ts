@@ -3,7 +3,7 @@
  * simulations.
  */
 
-import { inputError } from '../../../base/errors/index.ts';
+import { inputError, type Message, msg, setting } from '../../../base/errors/index.ts';
 import { toRecord } from '../../../base/schema/record.ts';
 import { amountText, durationText, microseconds, parseAmount } from '../../../base/schema/units.ts';
 import { TIMED_ONLY_FAULTS } from '../../../model/faults/fault-spec.ts';
@@ -33,7 +33,6 @@ import {
 import { isReservedColumn } from '../../record/describe-runs.ts';
 import { withAddedOutcomes } from '../../record/outcomes.ts';
 import type { TimedKind } from '../../record/timed-outcomes.ts';
-import { toFlag } from '../../requests/to-flags.ts';
 import { ADDED_PARAMETERS, hasUplinks } from '../rules.ts';
 import { toCodeOrigin } from './behavior.ts';
 import { faultTimes } from './faults.ts';
@@ -47,6 +46,7 @@ interface Planned {
 
 /** The default latency for a broadcast protocol, except in live runs. */
 export const DEFAULT_LATENCY = '50ms';
+const MAKE_TIMED = msg`make the simulation timed by adding ${setting({ latency: DEFAULT_LATENCY })}`;
 const DEFAULT_ITEM_SIZE = amountText(DEFAULT_ITEM_BYTES, 'size');
 /** Maximum item size in a live run, in bytes. It leaves room in a message for the protocol's overhead. */
 const MAX_LIVE_ITEM_BYTES = MAX_LIVE_MESSAGE_BYTES - 1024;
@@ -80,13 +80,13 @@ export function withTime(
   if (spec.measurement !== undefined && !spec.live) {
     throw specError(
       'measurement',
-      'measurement applies only to live runs: add live: true (--live), or remove the setting "measurement"',
+      msg`${setting('measurement')} applies only to live runs: add ${setting({ live: true })}, or remove it`,
     );
   }
-  for (const [field, setting] of settingsWhere((candidate) => !appliesIn(candidate, mode))) {
-    const defaultValue = setting.default ?? setting.schema.safeParse(undefined).data;
+  for (const [field, declared] of settingsWhere((candidate) => !appliesIn(candidate, mode))) {
+    const defaultValue = declared.default ?? declared.schema.safeParse(undefined).data;
     if (JSON.stringify(spec[field] ?? defaultValue) === JSON.stringify(defaultValue)) continue;
-    throw specError(field, describeInapplicableSetting(field, setting, mode, name));
+    throw specError(field, describeInapplicableSetting(field, declared, mode, name));
   }
   checkFaultUnits(spec, mode);
   if (mode === 'rounds') return spec;
@@ -99,7 +99,7 @@ export function withTime(
     const maxItemSize = amountText(MAX_LIVE_ITEM_BYTES, 'size');
     throw specError(
       'itemSize',
-      `itemSize is ${timed.itemSize}, but a message in a live run is limited to ${amountText(MAX_LIVE_MESSAGE_BYTES, 'size')}, including its header: lower the item size (--item-size ${maxItemSize}), or remove live (--live) to simulate in memory`,
+      msg`${setting('itemSize')} is ${timed.itemSize!}, but a message in a live run is limited to ${amountText(MAX_LIVE_MESSAGE_BYTES, 'size')}, including its header: lower the item size (${setting({ itemSize: maxItemSize })}), or remove ${setting('live')} to simulate in memory`,
     );
   }
   return timed;
@@ -107,20 +107,19 @@ export function withTime(
 
 function describeInapplicableSetting(
   field: string,
-  setting: Setting,
+  declared: Setting,
   mode: Mode,
   protocol: string,
-): string {
-  const remove = `remove it (${toFlag(field)})`;
-  if (mode === 'rounds' && appliesIn(setting, 'exchanges')) {
-    return `${field} has no meaning in a round-based simulation: make the simulation timed by adding latency (--latency ${DEFAULT_LATENCY}), or ${remove}`;
+): Message {
+  if (mode === 'rounds' && appliesIn(declared, 'exchanges')) {
+    return msg`${setting(field)} has no meaning in a round-based simulation: ${MAKE_TIMED}, or remove it`;
   }
-  if (appliesIn(setting, 'broadcasts')) {
-    return `${field} has no meaning for the exchange protocol ${protocol}: choose a broadcast protocol (--protocol ${TYPICAL_PROTOCOLS.broadcast}), or ${remove}`;
+  if (appliesIn(declared, 'broadcasts')) {
+    return msg`${setting(field)} has no meaning for the exchange protocol ${protocol}: choose a broadcast protocol (${setting({ protocol: TYPICAL_PROTOCOLS.broadcast })}), or remove it`;
   }
   return mode === 'broadcasts'
-    ? `${field} has no meaning for the broadcast protocol ${protocol}: ${remove}`
-    : `${field} applies only to round-based simulations, but this simulation is timed: ${remove}`;
+    ? msg`${setting(field)} has no meaning for the broadcast protocol ${protocol}: remove it`
+    : msg`${setting(field)} applies only to round-based simulations, but this simulation is timed: remove it`;
 }
 
 /**
@@ -132,9 +131,11 @@ export function checkFaultUnits({ faults }: SimulationSpec, mode: Mode): void {
     if (path.reduce<unknown>((fields, name) => toRecord(fields)[name], faults) === undefined)
       continue;
     const field = `faults.${path.join('.')}`;
+    // One flag sets all fields of a fault, so the field's name alone would rule out the whole fault.
+    const kind = path.length > 1 ? `: this kind of ${path[0]}` : '';
     throw specError(
       field,
-      `${field} has no meaning in a round-based simulation: make the simulation timed by adding latency (--latency ${DEFAULT_LATENCY}), or remove faults.${path[0]} (${toFlag(path[0])})`,
+      msg`${setting(field)}${kind} has no meaning in a round-based simulation: ${MAKE_TIMED}, or remove ${setting(`faults.${path[0]}`)}`,
     );
   }
   for (const { field, value } of faultTimes(faults)) {
@@ -142,8 +143,8 @@ export function checkFaultUnits({ faults }: SimulationSpec, mode: Mode): void {
     throw specError(
       field,
       mode === 'rounds'
-        ? `${field}: ${value} is a duration, but the simulation runs in rounds: write a number of rounds, or make the simulation timed by adding latency (--latency ${DEFAULT_LATENCY})`
-        : `${field}: ${value} has no unit, but the simulation is timed: add a unit, as in ${value}s`,
+        ? msg`${setting(field)}: ${value} is a duration, but the simulation runs in rounds: write a number of rounds, or ${MAKE_TIMED}`
+        : msg`${setting(field)}: ${value} has no unit, but the simulation is timed: add a unit, as in ${value}s`,
     );
   }
 }
@@ -158,19 +159,21 @@ function resolveBroadcastSettings(
   if (!picks && algorithm.name !== 'default') {
     throw specError(
       'algorithm',
-      `algorithm has no meaning for ${name}, which does not use a strategy to pick partners: remove it (--algorithm)`,
+      msg`${setting('algorithm')} has no meaning for ${name}, which does not use a strategy to pick partners: remove it`,
     );
   }
   if (algorithm.strategy.learning !== undefined) {
     throw specError(
       'algorithm',
-      `${algorithm.name} learns from pairwise exchanges, but the broadcast protocol ${name} has no exchanges: choose another algorithm (--algorithm)`,
+      msg`${algorithm.name} learns from pairwise exchanges, but the broadcast protocol ${name} has no exchanges: choose another algorithm, such as ${setting({ algorithm: 'default' })}`,
     );
   }
   if ((spec.start ?? 'source') !== 'source') {
+    // Start values imply `start: values`, so the user may not have written the setting.
+    const values = spec.start === 'values' ? ' and any start values' : '';
     throw specError(
       'start',
-      `start "${spec.start}" has no meaning for the broadcast protocol ${name}, whose nodes publish items: remove it (--start, --values); to select the publishing nodes, use source (--source)`,
+      msg`${setting({ start: spec.start })} has no meaning for the broadcast protocol ${name}, whose nodes publish items: remove it${values}; to select the publishing nodes, use ${setting('source')}`,
     );
   }
   if (isMembership(loaded.protocol)) rejectEdgeSettings(spec, name);
@@ -185,12 +188,13 @@ function resolveBroadcastSettings(
  * Checks a setting for a protocol that ignores the graph's edges. If the value depends on edges, returns the fix to
  * suggest in the error. Otherwise returns undefined.
  */
-function fixWithoutEdges(field: string, value: unknown): string | undefined {
-  if (field === 'peers' && value !== undefined) return 'remove it (--peers)';
-  if (field === 'connect' && value === 'edges') return 'remove it (--connect)';
-  if (field === 'source' && value === 'max-degree') return 'name a node, or use --source random';
+function fixWithoutEdges(field: string, value: unknown): Message | undefined {
+  if (field === 'peers' && value !== undefined) return 'remove it';
+  if (field === 'connect' && value === 'edges') return 'remove it';
+  if (field === 'source' && value === 'max-degree')
+    return msg`name a node, or use ${setting({ source: 'random' })}`;
   if (field !== 'latency' || !/^edges(:|$)/.test(`${value}`)) return undefined;
-  return 'use a latency that is defined for every pair of nodes, such as --latency 10ms..150ms or --latency regions';
+  return msg`use a latency that is defined for every pair of nodes, such as ${setting({ latency: '10ms..150ms' })} or ${setting({ latency: 'regions' })}`;
 }
 
 function rejectEdgeSettings(spec: SimulationSpec, protocol: string): void {
@@ -199,7 +203,7 @@ function rejectEdgeSettings(spec: SimulationSpec, protocol: string): void {
     if (fix === undefined) continue;
     throw specError(
       field,
-      `${field} ${value} has no meaning for ${protocol}, whose nodes find their peers themselves and ignore the graph's edges: ${fix}`,
+      msg`${setting({ [field]: value })} has no meaning for ${protocol}, whose nodes find their peers themselves and ignore the graph's edges: ${fix}`,
     );
   }
 }
@@ -209,7 +213,7 @@ function resolveExchangeSettings(spec: SimulationSpec): Partial<SimulationSpec> 
   if (schedule !== 'ascending' && schedule !== 'asynchronous') {
     throw specError(
       'schedule',
-      `schedule "${schedule}" has no meaning in a timed simulation: remove it to get one turn per period, or choose exponentially distributed times between turns (--schedule asynchronous)`,
+      msg`${setting({ schedule })} has no meaning in a timed simulation: remove it to get one turn per period, or choose exponentially distributed times between turns (${setting({ schedule: 'asynchronous' })})`,
     );
   }
   const limit = Math.min(

@@ -1,3 +1,4 @@
+import { joinMessages, msg, setting } from '../../../base/errors/index.ts';
 import type { Graph } from '../../../graph/index.ts';
 import type { Until } from '../../../model/index.ts';
 import { SETTINGS, type SimulationSpec } from '../../../model/settings.ts';
@@ -16,26 +17,23 @@ export function resolveUntil({
 }: Pick<SimulationSpec, 'until' | 'interest' | 'maxRounds'>): Until | null {
   const { among = 'up', rounds = 1, coverage, fixed } = until;
   const given = Object.entries(until).filter(([, value]) => value !== undefined);
-  const refuse = (problem: string, field: string) => {
-    throw createFieldError(`until${field}`, problem);
-  };
   if (given.length > 0 && interest !== undefined) {
-    refuse(
-      'if "interest" is set, a run always ends when no node spreads the rumor: remove "until"',
-      '',
+    throw createFieldError(
+      'until',
+      msg`with ${setting('interest')}, a run always ends when no node spreads the rumor: remove one of the two`,
     );
   }
   if ((coverage ?? fixed) !== undefined && given.length > 1) {
-    const names = given.map(([name]) => name).join(' and ');
-    refuse(
-      `the fields ${names} are given, but neither "coverage" nor "fixed" can be combined with another field: keep only one field`,
-      '',
+    const names = given.map(([name]) => setting(`until.${name}`));
+    throw createFieldError(
+      'until',
+      msg`${joinMessages(names, ' and ')} cannot be combined: keep only one of them`,
     );
   }
   if (fixed !== undefined && fixed > maxRounds) {
-    refuse(
-      `maxRounds stops runs after ${maxRounds} rounds, before round ${fixed}: raise maxRounds`,
-      '.fixed',
+    throw createFieldError(
+      'until.fixed',
+      msg`${setting('maxRounds')} stops runs after ${maxRounds} rounds, before round ${fixed}: set ${setting({ maxRounds: fixed })}`,
     );
   }
   if (coverage !== undefined) return { kind: 'coverage', share: coverage };

@@ -1,9 +1,11 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { render, spellError, spellOption } from '../../../base/errors/index.ts';
 import { registryOfValues } from '../../../base/plugins/registry.ts';
 import { createProtocols, PROTOCOL } from '../../../model/protocols/protocols.ts';
 import { simulationSpec } from '../../../model/settings.ts';
 import { createStrategies, STRATEGY } from '../../../model/strategies/algorithms.ts';
+import { spellFlag } from '../../requests/to-flags.ts';
 import { planResources } from '../index.ts';
 
 const SILENT = { summary: 'says nothing', publish() {}, receive() {} };
@@ -28,7 +30,7 @@ async function workOf(fields: object, protocols?: object) {
 const problemOf = (fields: object, protocols?: object) =>
   plan(fields, protocols).then(
     () => 'none',
-    (error) => error.message,
+    (error) => spellError(error, spellFlag).message,
   );
 
 test('swim publishes nothing, and its runs outlast their faults', async () => {
@@ -47,17 +49,20 @@ test('a source or an interval asks for items, and has no effect without any', as
   assert.is(await workOf({ itemInterval: '1s', duration: '5s' }), '5 8B 5s 10s');
   const [plain, other] = [await plan({}), await plan({ items: 0, source: 3, itemInterval: '1s' })];
   assert.is(other.id, plain.id);
-  assert.equal(other.warnings, [
-    's: source has no effect, since the number of items is 0',
-    's: itemInterval has no effect, since the number of items is 0',
-  ]);
+  assert.equal(
+    other.warnings.map((warning) => render(warning, spellOption)),
+    [
+      's: "source" has no effect, since the number of items is 0',
+      's: "itemInterval" has no effect, since the number of items is 0',
+    ],
+  );
 });
 
 test('a membership protocol gets no edges, and refuses what is about them', async () => {
   const { graphs, spec } = await plan({ protocol: 'plumtree+hyparview' });
   assert.equal([graphs[0].source.graph.edgeCount, spec.peers], [0, undefined]);
   for (const [fields, fix] of [
-    [{ peers: 4 }, 'remove it (--peers)'],
+    [{ peers: 4 }, /--peers 4 has no meaning .*: remove it/],
     [{ latency: 'edges:delay' }, '--latency 10ms..150ms'],
     [{ source: 'max-degree' }, '--source random'],
     [{ itemSize: '513B' }, '--item-size 512B'],

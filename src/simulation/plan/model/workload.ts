@@ -4,7 +4,13 @@
  */
 
 import * as z from 'zod';
-import { type GossipError, inputError } from '../../../base/errors/index.ts';
+import {
+  type GossipError,
+  inputError,
+  type Message,
+  msg,
+  setting,
+} from '../../../base/errors/index.ts';
 import { amountText, durationText, microseconds, parseAmount } from '../../../base/schema/units.ts';
 import type { LoadedProtocol, TimedProtocol } from '../../../model/protocols/index.ts';
 import { TYPICAL_PROTOCOLS } from '../../../model/protocols/protocols.ts';
@@ -35,7 +41,7 @@ const RECOVERIES = 3;
 const MAX_ITEMS_BEFORE_FAULT = 2000;
 
 /** Creates an error about a field of the spec. The field name is not prepended, so `message` must mention it. */
-export function specError(field: string, message: string): GossipError {
+export function specError(field: string, message: Message): GossipError {
   return inputError(message, { field: `spec.${field}` });
 }
 
@@ -134,7 +140,7 @@ export function resolveWorkload(
   if (items === 0 && !isMembership(protocol)) {
     throw specError(
       'items',
-      `items is 0, but ${name} does nothing but spread items: raise items (--items), or choose a membership protocol (--protocol ${TYPICAL_PROTOCOLS.fullViews})`,
+      msg`${setting('items')} is 0, but ${name} does nothing but spread items: raise it, or choose a membership protocol (${setting({ protocol: TYPICAL_PROTOCOLS.fullViews })})`,
     );
   }
   const { warmUp = 0 } = protocol as TimedProtocol;
@@ -143,13 +149,13 @@ export function resolveWorkload(
     const maxItemSize = amountText(Math.floor(mostItemBytes), 'size');
     throw specError(
       'itemSize',
-      `itemSize is ${itemSize}, but ${name} limits items to ${maxItemSize}: lower the item size (--item-size ${maxItemSize})`,
+      msg`${setting('itemSize')} is ${itemSize}, but ${name} limits items to ${maxItemSize}: lower the item size (${setting({ itemSize: maxItemSize })})`,
     );
   }
   if (items === 0 && spec.deadline !== undefined) {
     throw specError(
       'deadline',
-      `deadline applies to the delivery of items, but ${name} runs without items: add some (--items ${DEFAULTS.items}), or remove the deadline (--deadline)`,
+      msg`${setting('deadline')} applies to the delivery of items, but ${name} runs without items: add some (${setting({ items: DEFAULTS.items })}), or remove the deadline`,
     );
   }
   const tail = Math.max(DEFAULT_TAIL_MS * 1000, microseconds(spec.deadline ?? '0s'));
@@ -165,17 +171,17 @@ export function resolveWorkload(
     ? Math.max(0, ...faultChanges(spec)) + merged.afterFaults! * 1000
     : 0;
   const duration = given ?? Math.max(itemsDuration, Math.min(faultsDuration, MAX_TIME_MICROS));
-  const fewer = 'lower items (--items) or itemInterval (--item-interval)';
+  const fewer = msg`lower ${setting('items')} or ${setting('itemInterval')}`;
   if (duration > MAX_TIME_MICROS) {
     throw specError(
       'items',
-      `${items} items, one every ${itemInterval}, exceed the maximum run duration of ${MAX_TIME_MICROS / 3.6e9}h: ${fewer}`,
+      msg`${items} items, one every ${itemInterval}, exceed the maximum run duration of ${MAX_TIME_MICROS / 3.6e9}h: ${fewer}`,
     );
   }
   if ((items - 1) * interval >= duration) {
     throw specError(
       'duration',
-      `the last of ${items} items is published at ${durationText((items - 1) * interval)}, but the run ends at ${spec.duration}: raise duration (--duration), or ${fewer}`,
+      msg`the last of ${items} items is published at ${durationText((items - 1) * interval)}, but the run ends at ${spec.duration!}: raise ${setting('duration')}, or ${fewer}`,
     );
   }
   return {

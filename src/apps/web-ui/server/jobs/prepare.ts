@@ -111,14 +111,14 @@ export async function prepare(request: PrepareRequest): Promise<Preparation> {
     const { settings = '', tables = [] } = request;
     const strategies = openStrategies(request.strategies, openProtocols(request.protocols));
     const notices = new Set(warnings);
-    const readTables: string[] = [];
+    const readTables: Message[] = [];
     const planning = await planWithSettings(
       settings,
       { resources, strategies, maxBytes: MAX_UNPACKED_BYTES },
       {
         pathOf: (name) => name,
         open: openInMemory(tables, MAX_UNPACKED_BYTES),
-        onRead: (line) => readTables.push(render(line, spellLabel)),
+        onRead: (line) => readTables.push(line),
         warn: (text) => notices.add(text),
       },
     );
@@ -147,7 +147,9 @@ export async function prepare(request: PrepareRequest): Promise<Preparation> {
       };
     const uploaded = graphs.filter(({ file }) => request.files.some(({ name }) => name === file));
     const plans = planning.planned.map(({ plan }) => plan);
-    const read = [...summarizeReadGraphs(uploaded, plans), ...readTables];
+    const read = [...summarizeReadGraphs(uploaded, plans), ...readTables].map((line) =>
+      render(line, spellLabel),
+    );
     return {
       simulations: prepared,
       warnings: [...new Set(Array.from(notices, (text) => render(text, spellLabel)))],

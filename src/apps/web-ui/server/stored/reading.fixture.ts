@@ -16,7 +16,7 @@ import { simulationSpec } from '../../../../model/settings.ts';
 import type { Strategies } from '../../../../model/strategies/index.ts';
 import { createMeasurer, type FinishedSimulation } from '../../../../simulation/index.ts';
 import type { HistoryKind } from '../../../../simulation/manifests/create-manifest.ts';
-import { planSimulation } from '../../../../simulation/plan/index.ts';
+import { planOne } from '../../../../simulation/plan/plan.fixture.ts';
 import { openStrategies } from '../../../../simulation/plugins/index.ts';
 import { readResources } from '../../../../simulation/requests/index.ts';
 import { runSimulations } from '../../../../simulation/run/run.ts';
@@ -70,7 +70,7 @@ export async function playInto(
       ...spec,
     }),
   };
-  const plan = await planSimulation(simulation, graphs ?? [await karate()], strategies, seed);
+  const plan = await planOne(simulation, graphs ?? [await karate()], strategies, seed);
   const notice = () => {};
   const [finished] = await runSimulations([plan], {
     storage,

@@ -2,7 +2,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { parseGraphResource, unlistedGraph } from '../../../../graph/formats/index.ts';
 import { simulationSpec } from '../../../../model/settings.ts';
-import { planSimulation } from '../../../../simulation/plan/index.ts';
+import { planOne } from '../../../../simulation/plan/plan.fixture.ts';
 import { openStrategies } from '../../../../simulation/plugins/index.ts';
 import type { DeploymentSpec } from '../../../../simulation/requests/index.ts';
 import { accept } from './accept.ts';
@@ -59,7 +59,7 @@ test('accepts the same plan as gossip run, with the same hashes and folder', asy
   const spec = { repetitions: 3, algorithm: 'weighted_factor', factor: [1.5, 2] };
   const acceptance = await accepted(spec, graphs);
   const simulation = { name: 'sim', spec: specOf(spec), place: 'x' };
-  const plan = await planSimulation(simulation, graphs, openStrategies(), 42);
+  const plan = await planOne(simulation, graphs, openStrategies(), 42);
   assert.is(acceptance.folder?.(42), plan.folder);
   assert.equal(
     acceptance.graphs,

@@ -19,7 +19,12 @@ import {
   type Limits,
 } from '../../../../simulation/estimate/index.ts';
 import { listedEdges, nodesName, withNodes } from '../../../../simulation/networks/nodes-graph.ts';
-import { planResources, type SimulationPlan, withSeed } from '../../../../simulation/plan/index.ts';
+import {
+  fileOrderNotices,
+  planResources,
+  type SimulationPlan,
+  withSeed,
+} from '../../../../simulation/plan/index.ts';
 import { openStrategies } from '../../../../simulation/plugins/index.ts';
 import type { DeploymentSpec } from '../../../../simulation/requests/index.ts';
 import {
@@ -112,7 +117,13 @@ async function validate(request: AcceptRequest): Promise<Acceptance> {
     graphs: accepted,
     runs,
     folder: isFullyPlanned ? (seed) => withSeed(plan, seed).folder : null,
-    message: [summary, ...throttlingWarnings(request), ...warnings, ...plan.warnings]
+    message: [
+      summary,
+      ...throttlingWarnings(request),
+      ...warnings,
+      ...fileOrderNotices(plan),
+      ...plan.warnings,
+    ]
       .map((text) => render(text, spellResource))
       .join('; '),
   };

@@ -1,0 +1,18 @@
+import type { GraphSource } from '../../graph/index.ts';
+import type { Strategies } from '../../model/strategies/index.ts';
+import type { SimulationSource } from '../requests/simulation.ts';
+import type { SimulationPlan } from './plan.ts';
+import { planResources } from './plan-resources.ts';
+
+/** Plans one Simulation with `planResources`, and throws its first problem. A seed in the spec overrides `drawnSeed`. */
+export async function planOne(
+  simulation: SimulationSource,
+  graphs: readonly GraphSource[],
+  strategies: Strategies,
+  drawnSeed: number,
+): Promise<SimulationPlan> {
+  const resources = { graphs, simulations: [simulation] };
+  const { planned, problems } = await planResources({ resources, strategies, drawnSeed });
+  if (problems.length > 0) throw problems[0].error;
+  return planned[0].plan;
+}
