@@ -32,9 +32,9 @@ export const COMMAND_LINES = [
   'src/simulation/manifests/create-manifest.ts',
   'src/simulation/requests/to-flags.ts',
 ];
-/** The flags that any text may have: those after the start of a complete command, and Node's own. */
+/** The flags that any text may have: those after the start of a complete command, Node's own, and CSS variables. */
 export const ALLOWED_FLAGS =
-  /\b(gossip|kubectl|deno|cargo) [a-z].*|--(max-old-space-size|expose-gc|experimental-wasm-jspi)/gs;
+  /\b(gossip|kubectl|deno|cargo) [a-z].*|--(max-old-space-size|expose-gc|experimental-wasm-jspi)|var\(--…|--…:/gs;
 /** The functions that spell settings as flags. `toFlags` is not among them, because it builds a complete command. */
 export const FLAG_SPELLINGS = ['spellFlag', 'toFlag'];
 

@@ -141,12 +141,15 @@ function rejectTooMany(count: number, at: Position): void {
 
 /** Validates one value, and returns its canonical form. Throws GossipError `input` if it is invalid. */
 export function parseValue<T>(schema: z.ZodType<T>, given: unknown, at: Position): T {
-  const { data, error } = schema.safeParse(given, UNCOMPILED);
+  const { data, error } = schema.safeParse(given, {
+    ...UNCOMPILED,
+    // zod uses this only if the schema has no message of its own.
+    error: () => describeValues(schema, given),
+  });
   if (error === undefined) return data;
   if (given === undefined || given === null) throw settingError(at, 'a value is missing: add one');
   const [{ path, message }] = error.issues;
-  if (path.length === 0)
-    throw invalidValueError(at, given, describeValues(schema, given) ?? message);
+  if (path.length === 0) throw invalidValueError(at, given, message);
   const fields = path.every((key) => typeof key === 'string') ? path : [];
   throw settingError(fields.reduce(inside, at), message);
 }
@@ -159,15 +162,13 @@ function invalidValueError(at: Position, given: unknown, expected: string): Goss
   return settingError(at, `${shown} is not valid: ${expected}${asList}`);
 }
 
-/** Describes the values that a schema accepts. Returns null if the schema's own message is better. */
-function describeValues(schema: z.ZodType, given: unknown): string | null {
+/** Describes the values that a schema accepts. Returns undefined to leave that to zod. */
+function describeValues(schema: z.ZodType, given: unknown): string | undefined {
   if (schema instanceof z.ZodEnum) return `it must be one of ${schema.options.join(', ')}`;
   if (schema instanceof z.ZodBoolean) return 'it must be true or false';
   if (schema instanceof z.ZodString && typeof given !== 'string') return 'it must be a name';
-  // The message for round 0 explains how to refer to the start of a run.
-  const rounds = typeof given === 'number' && given !== 0 ? findRoundsSchema(schema) : undefined;
-  const numbers = rounds ?? schema;
-  if (!(numbers instanceof z.ZodNumber)) return null;
+  const numbers = (typeof given === 'number' && findRoundsSchema(schema)) || schema;
+  if (!(numbers instanceof z.ZodNumber)) return undefined;
   const { minValue: min, maxValue: max, isInt } = numbers;
   const [hasMin, hasMax] = [min, max].map((bound) => numbers.safeParse(bound).success);
   const kind = isInt ? 'an integer' : 'a number';

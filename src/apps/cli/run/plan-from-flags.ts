@@ -1,6 +1,13 @@
 import { statSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
-import { inputError, joinErrors, render, spellError } from '../../../base/errors/index.ts';
+import {
+  copyError,
+  type GossipError,
+  inputError,
+  joinErrors,
+  render,
+  spellError,
+} from '../../../base/errors/index.ts';
 import { nameFromFile, nameFromGraphFile, pickReading } from '../../../graph/formats/index.ts';
 import type { GraphSource } from '../../../graph/index.ts';
 import { readNodeData } from '../../../graph/node-data/index.ts';
@@ -13,6 +20,7 @@ import {
   summarizeReadGraphs,
 } from '../../../simulation/plan/index.ts';
 import { planResources } from '../../../simulation/plan/plan-resources.ts';
+import type { Problem } from '../../../simulation/requests/expand.ts';
 import {
   isYaml,
   parseRequest,
@@ -80,10 +88,7 @@ export async function planFromFlags(
     for (const warning of [...resources.warnings, ...(planning?.warnings ?? [])]) notice(warning);
   }
   const { planned, problems } = planning;
-  if (problems.length > 0)
-    throw joinErrors(
-      problems.map(({ error, simulation }) => spellError(error, spellFor(simulation, flags))),
-    );
+  if (problems.length > 0) throw joinErrors(problems.map((problem) => toError(problem, flags)));
   const plans = planned.map(({ plan }) => plan);
   checkExecutables(plans, flags);
   checkLivePlans(plans, flags);
@@ -91,6 +96,12 @@ export async function planFromFlags(
     const warnings = row.plan.warnings.map((text) => render(text, spellFor(row.simulation, flags)));
     return { ...row, plan: { ...row.plan, warnings } };
   });
+}
+
+/** Spells a problem for the user, and says which Simulation of a file has it. */
+function toError({ error, simulation }: Problem, flags: RunFlags): GossipError {
+  const place = error.place ?? (typeof simulation?.place === 'object' ? simulation.place : null);
+  return spellError(copyError(error, { place }), spellFor(simulation, flags));
 }
 
 /** If the files have no Simulation, adds one that runs on all graphs. */

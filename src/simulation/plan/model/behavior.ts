@@ -38,7 +38,7 @@ export function resolveBehavior(
     const possible = aggregates.map((supported) => setting({ aggregate: supported }));
     throw specError(
       'aggregate',
-      msg`protocol ${name} cannot compute the ${aggregate}: set ${joinMessages(possible, ' or ')}`,
+      msg`${setting({ protocol: name })} cannot compute the ${aggregate}: set ${joinMessages(possible, ' or ')}`,
     );
   }
   if (schedule === 'synchronous' && !supports.synchronous) {

@@ -155,7 +155,7 @@ export function resolveWorkload(
   if (items === 0 && spec.deadline !== undefined) {
     throw specError(
       'deadline',
-      msg`${setting('deadline')} applies to the delivery of items, but ${name} runs without items: add some (${setting({ items: DEFAULTS.items })}), or remove the deadline`,
+      msg`${setting('deadline')} applies to the delivery of items, but ${name} runs without items: add at least one (${setting({ items: 1 })}), or remove the deadline`,
     );
   }
   const tail = Math.max(DEFAULT_TAIL_MS * 1000, microseconds(spec.deadline ?? '0s'));
