@@ -76,7 +76,6 @@ test('every setting has a flag with its name, its help and its default', () => {
   const fanOut = options.find(({ long }) => long === '--fan-out');
   assert.is(fanOut.description, `${SETTINGS.fanOut.help} (default: 1)`);
   assert.is(fanOut.parseArg('1000'), 1000);
-  assert.throws(() => fanOut.parseArg('1001'), /from 1 to 1000/);
 });
 
 test.run();

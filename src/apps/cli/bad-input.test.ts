@@ -268,7 +268,7 @@ refusesFlags(
 refusesFlags('an empty algorithm', ['--algorithm', 'default,'], '--algorithm', 'empty item');
 refusesFlags('an algorithm twice', ['--algorithm', 'default,default'], 'graph-default', 'twice');
 refusesFlags('a factor of 0', ['--algorithm', 'weighted_factor', '--factor', '0'], '--factor', '0');
-refusesFlags('a factor that is a word', ['--factor', 'big'], '--factor', 'numbers');
+refusesFlags('a factor that is a word', ['--factor', 'big'], '--factor', 'a number above 0');
 refusesFlags('a share over 1', ['--weighting-param-a', '0.5,1.5'], '--weighting-param-a', '1.5');
 refusesFlags(
   'a prior partner factor below 0',
@@ -309,7 +309,7 @@ refusesFlags(
 refusesFlags(
   'a parameter given by two flags',
   ['--algorithm', 'weighted_factor', '--factor', '2', '--parameter', 'factor=3'],
-  'factor is given twice',
+  '--factor is also given under --parameter',
 );
 refusesFlags('a missing strategy folder', ['--strategies', 'missing'], 'missing', 'cannot be read');
 refusesFlags('a name too long for a file', ['--name', 'n'.repeat(240)], '--name', '248 characters');
@@ -423,7 +423,7 @@ refuses(
   'an unknown word in a flag with several parts',
   {},
   [KARATE, '--start', 'source', '--interest', 'sometimes,counter,2'],
-  '--interest: after: "sometimes": ',
+  '--interest: "sometimes" is not valid: it must be one of feedback, blind',
 );
 
 test.run();

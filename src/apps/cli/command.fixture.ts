@@ -70,7 +70,7 @@ async function run(args: readonly string[], atTerminal: boolean): Promise<Said> 
   try {
     const code = await main(args);
     const [stdout, stderr] = [said.stdout.join(''), said.stderr.join('')];
-    if (/\[object Object]|"parts":/.test(stdout + stderr))
+    if (/\[object Object]|"parts": ?\[/.test(stdout + stderr))
       throw new Error(`a message was printed without being rendered: ${stdout}${stderr}`);
     return { code, stdout, stderr };
   } finally {

@@ -114,7 +114,7 @@ repetitions: 5
     const louvain = await study(folder, `${text}communities: louvain\n`);
     assert.match(
       louvain.stderr,
-      /line 4: communities: .* but they are used only if the study has "communities: planted"/,
+      /line 4: communities: .* which is used only with "communities: planted"/,
     );
   }));
 
@@ -293,13 +293,19 @@ repetitions: 2
 test('reports errors of a study with line, field and fix', () =>
   inFolder({}, async (folder) => {
     const cases: [string, RegExp][] = [
-      ['algorithms: default', /line 2: algorithms: unknown field: did you mean algorithm\?/],
+      ['algorithms: default', /line 2: there is no setting "algorithms": did you mean algorithm\?/],
       ['algorithm: defualt', /algorithm: .*defualt.* did you mean default\?/],
-      ['algorithm: default\nschedule: [ascending, shufled]', /line 3: schedule\[1\]: .*shuffled/],
-      ['algorithm: default\nschedule: shufled', /line 3: schedule: .*shuffled/],
+      [
+        'algorithm: default\nschedule: [ascending, shufled]',
+        /line 3: "schedule": "shufled" .*shuffled/,
+      ],
+      ['algorithm: default\nschedule: shufled', /line 3: "schedule": .*shuffled/],
       ['algorithm: default\nmeasures: [densty]', /measures\[0\]: it must be one of the measures/],
-      ['algorithm: default\nfactor: 2', /factor: none of the algorithms has this parameter/],
-      ['algorithm: [{algorithm: default, factr: 2}]', /algorithm\[0\]\.factr: .*mean factor\?/],
+      ['algorithm: default\nfactor: 2', /line 3: "factor": default has no parameter "factor"/],
+      [
+        'algorithm: [{algorithm: default, factr: 2}]',
+        /line 2: "algorithm" has no field "factr": .*mean factor\?/,
+      ],
       ['algorithm: default\nuntil: {ratioCI: 2}', /until\.ratioCI: write it with %, such as 2 %/],
       [
         'algorithm: default\nrepetitions: 3\nuntil: {ratioCI: 2 %}',
@@ -310,7 +316,7 @@ test('reports errors of a study with line, field and fix', () =>
         /"source" is set to 3, but "start" is .*add "start: source"/,
       ],
       ['algorithm: [default, default]', /default is given twice/],
-      ['algorithm: default\nseed: [3, 3]', /club-seed-3-default is defined twice/],
+      ['algorithm: default\nseed: [3, 3]', /line 3: "seed: 3" is given twice/],
       ['algorithm: default\n---\na: 1', /the file has several YAML documents/],
     ];
     for (const [text, message] of cases) {

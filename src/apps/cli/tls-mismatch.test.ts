@@ -1,12 +1,14 @@
 import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { render } from '../../base/errors/index.ts';
 import { VERSION } from '../../base/runtime/version.ts';
 import { withHosts } from '../../cluster/host/server/host.fixture.ts';
 import type { Credentials } from '../../cluster/tls/credentials.ts';
 import { makeCertificates } from '../../cluster/tls/make-certificates.ts';
 import { findTlsMismatch } from '../../cluster/tls/mismatch.ts';
 import { timedTest } from '../../cluster/transport/within.fixture.ts';
+import { spellFlag } from '../../simulation/requests/to-flags.ts';
 import { gossip, inFolder, KARATE } from './command.fixture.ts';
 
 const soon = new Date(Date.now() + 3_600_000);
@@ -43,7 +45,7 @@ const CASES: Record<string, [host: Shown, caller: Shown, message: RegExp | null]
   'a caller from another authority': [
     ours.host,
     { ...other.runner, ca: ours.runner.ca },
-    /signed by the certificate authority that the host trusts \(its --tls-ca|issued by the authority that the server trusts \(--tls-ca/,
+    /signed by the certificate authority that the host trusts \(its --tls-ca|issued by the authority that the server trusts \(see gossip node --tls-ca/,
   ],
 };
 
@@ -83,12 +85,12 @@ timedTest("if a host only closes the connection, the caller's own certificate is
         findTlsMismatch(`127.0.0.1:${port}`, { ...caller, ca });
       assert.is(await cause(ours.runner), null);
       assert.match(
-        (await cause(other.runner))!,
+        render((await cause(other.runner))!, spellFlag),
         /--tls-cert must be currently valid, and signed by/,
       );
       const both = `${ours.runner.ca}\n${old.runner.ca}`;
       assert.match(
-        (await cause(old.runner, both))!,
+        render((await cause(old.runner, both))!, spellFlag),
         /--tls-cert must be currently valid, and signed by/,
       );
     },

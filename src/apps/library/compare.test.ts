@@ -106,8 +106,8 @@ test('an error names the option, before anything runs', async () => {
     [{ minimise: 'rounds' }, /did you mean minimize/],
     [{ rounds: true }, /^rounds: only simulate has this option/],
     [{ fanOut: [1, 0] }, /fanOut/],
-    [{ fanOut: [] }, /^fanOut: the list is empty/],
-    [{ faults: 'loss' }, /^faults: it must be an object/],
+    [{ fanOut: [] }, /^"fanOut": the list is empty/],
+    [{ faults: 'loss' }, /^"faults": "loss" is not valid: it must be an object/],
   ]) {
     const error = await compare(karate, { ...options, repetitions: 1_000_000 }).catch(
       (thrown) => thrown,
@@ -119,14 +119,14 @@ test('an error names the option, before anything runs', async () => {
 
 test('a fault that is unknown or has the wrong type is an error, not a run without it', async () => {
   for (const [faults, message] of [
-    [{ los: 0.3 }, /^faults: .*"los"/],
-    [{ los: 0 }, /^faults: .*"los"/],
-    [0.5, /^faults: .*object/],
-    [null, /^faults: .*object/],
-    [[], /^faults: .*object/],
-    [{ crash: 0.5 }, /^faults.crash: .*object/],
-    [{ crash: [null, { count: 1, at: 1 }] }, /^faults.crash: .*object/],
-    [{ crash: { share: 0, att: 1 } }, /^faults.crash: .*key: "att"/],
+    [{ los: 0.3 }, /^"faults" has no field "los"/],
+    [{ los: 0 }, /^"faults" has no field "los"/],
+    [0.5, /^"faults": .*object/],
+    [null, /^"faults": .*object/],
+    [[], /^"faults": the list is empty/],
+    [{ crash: 0.5 }, /^"faults.crash": .*object/],
+    [{ crash: [null, { count: 1, at: 1 }] }, /^"faults.crash": .*object/],
+    [{ crash: { share: 0, att: 1 } }, /^"faults.crash" has no field "att"/],
   ]) {
     for (const call of [compare, simulate]) {
       const error = await call(karate, { faults, repetitions: 1 }).catch((thrown) => thrown);

@@ -11,7 +11,7 @@ import { createMeasurer, simulateRows } from '../../simulation/index.ts';
 import { planResources } from '../../simulation/plan/index.ts';
 import { openStrategies } from '../../simulation/plugins/index.ts';
 import { formatStoredCsv } from '../../simulation/record/rows.ts';
-import { plainSimulation } from '../../simulation/requests/index.ts';
+import { parseRequest, plainSimulation } from '../../simulation/requests/index.ts';
 import { runsCsv } from '../../simulation/storage/index.ts';
 import { filesBelow, gossip, inFolder } from '../cli/command.fixture.ts';
 import { GossipError, type Row, readGraph, type SimulateOptions, simulate } from './index.ts';
@@ -43,7 +43,7 @@ test('rows are those that gossip run writes, for every built-in algorithm', asyn
   const { planned } = await planResources({
     resources: { graphs, simulations: [plainSimulation('karate', 'test')] },
     strategies: openStrategies(),
-    overrides: { algorithms: algorithm, fields, parameters: {}, written: (field) => field },
+    request: parseRequest({ ...fields, algorithm }),
   });
   const measurer = createMeasurer({ jobs: 1, exact: true, sample: null, notice });
   const plans = planned.map(({ plan }) => plan);
@@ -193,14 +193,14 @@ test('a name is kept as it is, also for a graph that has one', async () => {
 test('options of a wrong type are refused, also if nothing uses them', async () => {
   for (const [options, message] of [
     [null, /^the options must be an object/],
-    [{ algorithm: [] }, /^algorithm: it must name an algorithm/],
-    [{ algorithm: 5 }, /^algorithm: it must be a name/],
+    [{ algorithm: [] }, /^"algorithm": the list is empty/],
+    [{ algorithm: 5 }, /^"algorithm": 5 is not valid: it must be a name/],
     [{ sample: 0 }, /^sample: it must be at least 1/],
     [{ signal: {} }, /^signal: it must be an AbortSignal/],
     [{ rounds: 'yes' }, /^rounds: it must be true or false/],
-    [{ parameters: 5 }, /^parameters: it must be an object/],
-    [{ seed: 1n }, /^seed: "1": .* bigint/],
-    [{ maxRounds: Number.POSITIVE_INFINITY }, /^maxRounds: "Infinity": /],
+    [{ parameters: 5 }, /^"parameters": 5 is not valid: it must be an object/],
+    [{ seed: 1n }, /^"seed": 1n is not valid/],
+    [{ maxRounds: Number.POSITIVE_INFINITY }, /^"maxRounds": Infinity is not valid/],
   ] as const) {
     assert.match(await refusal(options as object), message);
   }
@@ -210,11 +210,14 @@ test('options of a wrong type are refused, also if nothing uses them', async () 
 });
 
 test('errors name the option, or the line of the graph', async () => {
-  assert.match(await refusal({ repetition: 3 }), /^repetition: .* did you mean repetitions\?/);
-  assert.match(await refusal({ repetitions: 0 }), /^repetitions: 0: /);
-  assert.match(await refusal({ factor: 0 }), /^factor: \[0\]: /);
+  assert.match(
+    await refusal({ repetition: 3 }),
+    /^there is no setting "repetition": did you mean repetitions\?/,
+  );
+  assert.match(await refusal({ repetitions: 0 }), /^"repetitions": 0 is not valid/);
+  assert.match(await refusal({ factor: 0 }), /^"factor": 0 is not valid/);
   assert.match(await refusal({ algorithm: 'defualt' }), /did you mean default\?/);
-  assert.match(await refusal({ name: 'A b' }), /^name: "A b" is not a valid name/);
+  assert.match(await refusal({ name: 'A b' }), /^"name": "A b" is not a valid name/);
   assert.match(
     await refusal({ strategies: { default: notice } }),
     /^strategies\.default: .*built-in/,

@@ -7,14 +7,14 @@ import { slow } from '../../base/slow.fixture.ts';
 import { components, degreeOf } from '../../graph/index.ts';
 import { plannedSetup, planResources, withSeed } from '../plan/index.ts';
 import { openStrategies } from '../plugins/index.ts';
-import { plainSimulation } from '../requests/index.ts';
+import { parseRequest, plainSimulation } from '../requests/index.ts';
 
 /** Returns the plan of these fields without a graph, or the message of its first problem. */
 async function planOf(fields: object, mostBytes?: number) {
   const { planned, problems } = await planResources({
     resources: { graphs: [], simulations: [plainSimulation('s', 'test')] },
     strategies: openStrategies(),
-    overrides: { fields: { seed: 1, ...fields }, parameters: {}, written: String },
+    request: parseRequest({ seed: 1, ...fields }),
     maxBytes: mostBytes,
   });
   return problems[0]?.error.message ?? planned[0].plan;

@@ -140,7 +140,11 @@ for (const [what, spec, words] of [
     { algorithm: 'weighted_factor', favor: 'inside', parameters: { factor: -1 } },
     /factor is -1/,
   ],
-  ['a parameter given twice', { factor: [2], parameters: { factor: 3 } }, /^factor is given twice/],
+  [
+    'a parameter given twice',
+    { factor: [2], parameters: { factor: 3 } },
+    /factor"? is also given under/,
+  ],
   ['a source without neighbors', { ...of('a'), start: 'source', source: 2 }, /no neighbors/],
   ['a valueList of the wrong length', of('w'), /has 1 values/],
   ['a source that is not a node', { start: 'source', source: 9 }, /source 9 is not a node/],

@@ -155,16 +155,21 @@ export function parseValue<T>(schema: z.ZodType<T>, given: unknown, at: Position
 }
 
 function invalidValueError(at: Position, given: unknown, expected: string): GossipError {
-  const shown =
-    typeof given === 'string' ? quoted(given) : isObject(given) ? 'this' : String(given);
   const isJoined = typeof given === 'string' && /^[^,]{1,40}(,[^,]{1,40}){1,9}$/.test(given);
   const asList = isJoined ? `; write a list as [${given.split(/ *, */).join(', ')}]` : '';
-  return settingError(at, `${shown} is not valid: ${expected}${asList}`);
+  return settingError(at, `${showValue(given)} is not valid: ${expected}${asList}`);
+}
+
+function showValue(value: unknown): string {
+  if (typeof value === 'string') return quoted(value);
+  if (typeof value === 'bigint') return `${value}n`;
+  return isObject(value) || typeof value === 'function' ? 'this value' : String(value);
 }
 
 /** Describes the values that a schema accepts. Returns undefined to leave that to zod. */
 function describeValues(schema: z.ZodType, given: unknown): string | undefined {
   if (schema instanceof z.ZodEnum) return `it must be one of ${schema.options.join(', ')}`;
+  if (schema instanceof z.ZodRecord) return 'it must be an object';
   if (schema instanceof z.ZodBoolean) return 'it must be true or false';
   if (schema instanceof z.ZodString && typeof given !== 'string') return 'it must be a name';
   const numbers = (typeof given === 'number' && findRoundsSchema(schema)) || schema;
@@ -172,7 +177,7 @@ function describeValues(schema: z.ZodType, given: unknown): string | undefined {
   const { minValue: min, maxValue: max, isInt } = numbers;
   const [hasMin, hasMax] = [min, max].map((bound) => numbers.safeParse(bound).success);
   const kind = isInt ? 'an integer' : 'a number';
-  const isBounded = max! < Number.MAX_SAFE_INTEGER;
+  const isBounded = max! < Number.MAX_SAFE_INTEGER || (typeof given === 'number' && given > max!);
   if (isBounded && hasMin && hasMax) return `it must be ${kind} from ${min} to ${max}`;
   const upper = isBounded ? ` and ${hasMax ? 'at most' : 'below'} ${max}` : '';
   return `it must be ${kind} ${hasMin ? 'of at least' : 'above'} ${min}${upper}`;

@@ -228,7 +228,7 @@ function parseParameterField(value: unknown, at: Position, { schema }: Setting):
 
 function parseNamedParameters(value: unknown, at: Position): Settings {
   const { schema } = SETTINGS.parameters;
-  const expanded = Object.entries(parseValue(schema, value, at)).map(([name, given]) => {
+  const expanded = Object.entries(parseValue(schema.unwrap(), value, at)).map(([name, given]) => {
     const values = [given].flat().flatMap((item) => listRange(item, inside(at, name)));
     // A single value stays one, because manifests record it as it was given.
     return [name, values[0] === given ? given : values];

@@ -25,7 +25,7 @@ test('a range and a list of regions are each one latency', async () => {
     ['50ms', 'regions:East US,West Europe', '10ms..150ms', 'regions'],
   );
   assert.is(await names('--period 1s --jitter 0,5ms'), 'jitter-0ms jitter-5ms');
-  assert.match(await problemOf('--latency 50'), /^--latency: "50": add a unit/);
+  assert.match(await problemOf('--latency 50'), /^"latency": "50" is not valid: add a unit/);
   assert.match(await problemOf('--latency 50ms,0.05s'), 'list each value only once');
 });
 
@@ -119,8 +119,8 @@ test('a study and a Simulation give the simulations of the same flags', () =>
     writeFileSync(file, `graphs: ${KARATE}\nlatency: 50\nfaults: {crash: {count: 1, at: 3x}}`);
     const error = await planStudy(file, {}).catch((thrown) => thrown);
     const messages = [error, ...error.others].map(({ message }) => message).join('\n');
-    assert.match(messages, /line 2: latency: add a unit/);
-    assert.match(messages, /line 3: faults.crash.at: it must be a number with a unit/);
+    assert.match(messages, /line 2: "latency": 50 is not valid: add a unit/);
+    assert.match(messages, /line 3: "faults.crash.at": .* it must be a number with a unit/);
 
     const spec = '{nodes: 30, repetitions: 30, items: 3, period: 1s, parameters: {d: 4}}';
     const resource = `{apiVersion: gossip.io/v1, kind: Simulation, metadata: {name: s}, spec: ${spec}}`;

@@ -10,7 +10,7 @@ import { plannedSetup } from '../plan/plan.ts';
 import { planResources } from '../plan/plan-resources.ts';
 import { loadWasmProtocol } from '../programs/index.ts';
 import { floodModule } from '../programs/programs.fixture.ts';
-import { plainSimulation } from '../requests/simulation.ts';
+import { parseRequest, plainSimulation } from '../requests/index.ts';
 import { createMeasurer } from './measures.ts';
 import { estimateTimedByPilot } from './pilot-run.ts';
 
@@ -29,7 +29,7 @@ async function planOf(mine, more = {}) {
   const { planned, problems } = await planResources({
     resources: { graphs: [], simulations: [plainSimulation('trial', 'test')] },
     strategies: strategiesWith({ protocols: { mine } }),
-    overrides: { algorithms: ['default'], fields, parameters: {}, written: (field) => field },
+    request: parseRequest(fields),
   });
   assert.equal(problems, []);
   return planned[0].plan;

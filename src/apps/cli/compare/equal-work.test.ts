@@ -83,7 +83,7 @@ test('the library shares the items too', async () => {
     rows.map(({ items }) => items),
     [42, 42],
   );
-  assert.match(warnings.join(), '--items 42');
+  assert.match(warnings.join(), '{ items: 42 }');
 });
 
 const runsIn = (folder) =>

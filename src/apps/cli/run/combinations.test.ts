@@ -206,20 +206,23 @@ test('refuses lists that make no sense, and stores nothing', () =>
     for (const [flags, message] of [
       [
         '--repetitions 5,10',
-        'It takes one value: raising the number of repetitions only adds runs and keeps the earlier runs the same',
+        '--repetitions: it takes one value: raising the number of repetitions only adds runs and keeps the earlier runs the same',
       ],
-      ['--visualize true,false', 'It takes one value: writing pictures does not affect the runs'],
-      ['--loss 0.1,0.10', 'A value is given twice'],
-      ['--fan-out 1..3,2', 'A value is given twice'],
+      [
+        '--visualize true,false',
+        '--visualize: it takes one value: writing pictures does not affect the runs',
+      ],
+      ['--loss 0.1,0.10', '--loss 0.1 is given twice'],
+      ['--fan-out 1..3,2', '--fan-out 2 is given twice'],
       ['--protocol push,', 'It has an empty item'],
-      ['--loss 0..0.3', 'for fractional values, use a comma-separated list'],
+      ['--loss 0..0.3', 'for fractional values, use a list'],
       ['--fan-out 1..3?', 'remove the "?"'],
       ['--fan-out 0..3', 'from 1 to 1000'],
-      ['--seed 1..1000000000000', 'at most 1000 values'],
+      ['--seed 1..1000000000000', 'more than 10000 values'],
       ['--interest blind,coin,1..4', 'To compare several rules'],
       [
         '--seed 1..1000 --fan-out 1..1000 --max-rounds 1..1000',
-        'more than 10000 simulations (--fan-out: 1000, --seed: 1000, --max-rounds: 1000)',
+        'more than 10000 simulations (--seed: 1000, --fan-out: 1000, --max-rounds: 1000)',
       ],
     ]) {
       const { code, stderr } = await gossip(

@@ -173,7 +173,7 @@ test('studies and simulate name the command that measures', () =>
   inFolder({ 's.yaml': 'nodes: 10\nlive: true\n' }, async (folder) => {
     const { code, stderr } = await gossip('study', join(folder, 's.yaml'));
     assert.is(code, 2);
-    assert.match(stderr, /line 2: live: .*gossip run --live/);
+    assert.match(stderr, /line 2: "live": .*gossip run --live/);
     assert.match(await simulate({ nodes: 10, live: true }).catch(String), 'gossip run --live');
   }));
 

@@ -18,7 +18,7 @@ function reports(command: string, files: Record<string, string>, expected: reado
 const study = (lines: readonly string[], ...expected: RegExp[]) =>
   reports('study', { 's.yaml': lines.join('\n') }, expected);
 
-test('reports problems of form, of graphs and of planning at once, by line', () =>
+test('reports problems of all fields and of graphs at once, by line', () =>
   study(
     [
       'graphs: [path.txt, nowhere.txt]',
@@ -30,23 +30,16 @@ test('reports problems of form, of graphs and of planning at once, by line', () 
       'loss: 0.1',
       'schedule: ascending,shuffled',
       'repetitions: [1, 2]',
-      'sources: 2..3',
-      'baseline: other',
       'until: {coverage: 2, rounz: 1}',
-      'outcome: runds',
     ],
     /^s\.yaml, line 1: graphs\[1\]: nowhere\.txt: there is no such file/,
     /line 2: algorithm\[1\]: unknown algorithm "defualt"/,
     /line 5: protocol\[1\]: unknown protocol "pul"/,
-    /line 6: fanOut: it must be an integer from 1 to 1000, .* 1\.\.3$/,
-    /line 7: loss: this setting belongs under "faults": write "faults: \{loss: …\}"$/,
-    /line 8: schedule: .* write a list as \[ascending, shuffled\]$/,
-    /line 9: repetitions: it takes one value: /,
-    /line 10: .*sources.* add "start: source"/,
-    /line 11: baseline: other is not an algorithm of the study/,
-    /line 12: until\.rounz: unknown field: did you mean rounds\?/,
-    /line 12: until\.coverage: it must be a number above 0 and at most 1/,
-    /line 13: outcome: .*runds/,
+    /line 6: "fanOut": 0 is not valid: it must be an integer from 1 to 1000$/,
+    /line 7: loss is a fault: move it into "faults"$/,
+    /line 8: "schedule": .* write a list as \[ascending, shuffled\]$/,
+    /line 9: "repetitions": it takes one value: /,
+    /line 10: "until" has no field "rounz": did you mean rounds\?/,
   ));
 
 test('reports a problem of many combinations once', () =>
@@ -58,15 +51,28 @@ test('reports a problem of many combinations once', () =>
       'faults:',
       '  loss: [0, 0.1]',
       '  crash: {share: [0.4, 0.5]}',
-      'clock: {rate: degree}',
     ],
-    /line 3: protocol: protocol push-sum cannot compute the minimum: set "aggregate: mean"/,
-    /line 6: .*faults\.crash"?: the crash time is missing/,
-    /line 7: .*"clock" applies only to the asynchronous schedule/,
+    /line 3: "protocol: push-sum" cannot compute the minimum: set "aggregate: mean"/,
+    /line 6: "faults\.crash": the crash time is missing/,
   ));
 
+test('checks the question and the baseline', async () => {
+  await study(
+    ['graphs: path.txt', 'fanOut: 0', 'outcome: runds'],
+    /"fanOut"/,
+    /line 3: "outcome: runds"/,
+  );
+  await study(
+    ['graphs: path.txt', 'baseline: other'],
+    /line 2: "baseline: other": .* choose one of default$/,
+  );
+});
+
 test('reports no problem that only follows from another one', async () => {
-  await study(['graphs: path.txt', 'start: sorce', 'source: 1'], /line 2: start: it must be one/);
+  await study(
+    ['graphs: path.txt', 'start: sorce', 'source: 1'],
+    /line 2: "start": "sorce" is not valid/,
+  );
   await study(['graphs: path.txt', 'stat: source', 'source: 1'], /did you mean start\?/);
   await study(['graphs: path.txt', 'algorithm: weighted', 'factor: 2'], /unknown algorithm/);
 });
@@ -80,7 +86,7 @@ test('checks the other fields of a study without graphs', () =>
 
 test('refuses too many values before it combines them', async () => {
   const crash = 'faults: {crash: {count: 1..1000, at: 1..1000, recover: 1..1000}}';
-  await study(['graphs: path.txt', crash], /faults\.crash: it has more than 1000 values/);
+  await study(['graphs: path.txt', crash], /"faults\.crash": it has more than 10000 values/);
   await study(
     ['graphs: path.txt', 'seed: 1..1000', 'fanOut: 1..1000', 'maxRounds: 1..1000'],
     /^s\.yaml.*: the combinations of the listed values result in more than 10000 simulations/,

@@ -135,7 +135,10 @@ test('without a Deployment, requires an image and plays all Simulations', async 
     await operate(cluster, controller.signal);
     assert.unreachable();
   } catch (error) {
-    assert.match((error as Error).message, /no Deployment gossip-operator .*--deployment.*--image/);
+    assert.match(
+      (error as Error).message,
+      /no Deployment gossip-operator .*"deployment" or "image"/,
+    );
   }
   const operated = operate(cluster, controller.signal, 'localhost/mine:1');
   await until(() => cluster.names(JOB).length === 2);

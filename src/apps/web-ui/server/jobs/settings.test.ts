@@ -73,8 +73,8 @@ test('names the setting that is wrong', async () => {
     [{ faults: [] }, 'spec.faults', /the list is empty/],
     [{ faults: { loss: 0.3 }, 'faults.crash': 0 }, 'spec.faults', /both given/],
     [{ protocol: './program.wasm' }, 'spec.protocol', /protocol/],
-    [{ name: '../x' }, 'metadata.name', /^the name /],
-    [{ speed: 3 }, '', /"speed" is not a setting/],
+    [{ name: '../x' }, 'metadata.name', /^"Name": "\.\.\/x" contains/],
+    [{ speed: 3 }, '', /there is no setting "speed"/],
     [{ seed: Array.from({ length: 257 }, (_, at) => at) }, '', /257 combinations: at most 256/],
   ] as const) {
     const [problem] = (await refused(check(settings))).problems;

@@ -57,7 +57,7 @@ test('a check lists the simulations of files, including compressed ones', async 
     ['', 'sweep', 'weighted_factor', ['triangle'], 10],
   );
   assert.match(folder, /^sweep-[0-9a-f]{8}$/);
-  assert.match(warnings.join(), /"Favored neighbors" is not set/);
+  assert.match(warnings.join(), /spec\.favor is not set/);
   const again = await check(started, ...files);
   assert.is(again.jobs[0].folder, folder);
 });
@@ -105,9 +105,9 @@ const onTriangle: [lines: string[], line: number, field: string, text: RegExp][]
     ['start: source', 'source: z'],
     6,
     'spec.source',
-    /"Informed node" z is not a node of the graph triangle/,
+    /spec\.source z is not a node of the graph triangle/,
   ],
-  [['source: a'], 6, 'spec.source', /"Start values" is "random": add "Start values: source"/],
+  [['source: a'], 6, 'spec.source', /spec\.start is "random": add "start: source"/],
   [['start: values'], 6, 'spec.start', /has no valueList/],
 ];
 for (const [lines, line, field, text] of onTriangle) {

@@ -6,7 +6,7 @@ import { createMeasurer, simulateRows } from '../../../../simulation/index.ts';
 import { planResources } from '../../../../simulation/plan/index.ts';
 import { openStrategies } from '../../../../simulation/plugins/index.ts';
 import { formatStoredCsv } from '../../../../simulation/record/rows.ts';
-import { plainSimulation } from '../../../../simulation/requests/index.ts';
+import { parseRequest, plainSimulation } from '../../../../simulation/requests/index.ts';
 import { runsCsv } from '../../../../simulation/storage/index.ts';
 import { createReplay } from '../../replay/index.ts';
 import type { ExperimentChoices } from './experiment.ts';
@@ -49,12 +49,7 @@ test('50 random games have the rows of gossip run', async () => {
     const { planned, problems } = await planResources({
       resources: { graphs: [source], simulations: [plainSimulation(name, 'test')] },
       strategies: openStrategies(),
-      overrides: {
-        algorithms: [algorithm],
-        fields: options,
-        parameters: {},
-        written: (field) => field,
-      },
+      request: parseRequest({ ...options, algorithm }),
     });
     assert.equal(problems, []);
     const measurer = createMeasurer({ jobs: 1, exact: true, sample: null, notice });

@@ -107,7 +107,7 @@ test('reports a port that is in use', async () => {
   const error = await serveMetrics(options).catch((error) => error);
   assert.match(
     error.message,
-    /cannot listen on 127\.0\.0\.1, port \d+: the port is in use; .*\(--port\)/,
+    /cannot listen on 127\.0\.0\.1, port \d+: the port is in use; .*\("port"\)/,
   );
   await new Promise((resolve) => other.close(resolve));
 });

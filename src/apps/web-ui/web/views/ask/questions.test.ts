@@ -55,7 +55,7 @@ test('a command names only the parameters that differ from the preset', () => {
   assert.equal(
     formatTrialCommands(trial(crash, 'preset=wan&loss=0.7&suspicionMult=6&probeInterval=2000')),
     [
-      'gossip run --protocol swim --nodes 100 --latency 1ms --preset wan --loss 0.007 --crash 1@10s --parameter probeInterval=2000ms --repetitions 20 --seed 1',
+      'gossip run --protocol swim --nodes 100 --latency 1ms --loss 0.007 --crash 1@10s --preset wan --parameter probeInterval=2000ms --repetitions 20 --seed 1',
     ],
   );
 });
