@@ -41,7 +41,9 @@ try {
   const commands = (await page.locator('pre').innerText()).split('\n');
   let printed = '';
   for (const command of commands) printed = await gossip(...command.split(' ').slice(1));
-  const means = await page.locator('.rounds-of-runs b').allInnerTexts();
+  const means = (await page.locator('.drawing text').allTextContents()).flatMap(
+    (text) => /(\S+) rounds$/.exec(text)?.[1] ?? [],
+  );
   assert.equal(means.length, 2);
   const shown = [...printed.matchAll(/ (\d+\.\d+) \(\d+\.\d+ to /g)].map(([, mean]) =>
     Number(mean),

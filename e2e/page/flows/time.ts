@@ -76,7 +76,7 @@ export async function timedItems(stage: Stage): Promise<string[]> {
     const { page } = tab;
     const link = page.getByRole('link', { name: `${NODES}-nodes-gossipsub`, exact: true });
     await link.waitFor();
-    await page.locator('.answered .ranking .mean').nth(1).waitFor();
+    await page.locator('.answered .ranking circle').nth(1).waitFor();
     await page.locator('.spark').nth(1).waitFor();
     const wrong = await lookAt(tab, 'time-overview');
     await press(page, link);

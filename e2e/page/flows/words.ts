@@ -87,11 +87,11 @@ async function overview(tab: Tab): Promise<string[]> {
 /** Runs in the page. The axis must give the mean of a dot, and the selection must not cover the list. */
 function measure(): string[] {
   const box = (selector: string) => document.querySelector(selector)!.getBoundingClientRect();
-  const [first, second] = [1, 2].map((mark) => `.ranking .axis > :nth-child(${mark})`);
+  const [first, second] = [1, 2].map((mark) => `.ranking tfoot text:nth-of-type(${mark})`);
   const middle = (selector: string) => box(selector).left + box(selector).width / 2;
   const number = (selector: string) => Number(document.querySelector(selector)!.textContent);
   const perPixel = (number(second) - number(first)) / (middle(second) - middle(first));
-  const read = number(first) + perPixel * (middle('.ranking .mean') - middle(first));
+  const read = number(first) + perPixel * (middle('.ranking circle') - middle(first));
   const isRight = Math.abs(read - number('.ranking .number b')) < 2 * perPixel;
   document.querySelector('.stored')!.scrollIntoView();
   const [list, chosen] = [box('.stored'), box('.chosen')];

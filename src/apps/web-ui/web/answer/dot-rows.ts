@@ -1,19 +1,6 @@
 import type { Cell, Column, Table } from '../../../../analysis/answer/answer.ts';
-import type { Interval } from '../../../../base/statistics/summary.ts';
+import type { DotRow } from '../charts/tracks.ts';
 import { humanizeText } from '../simulation-titles.ts';
-
-/** A row of a `DotChart`. */
-export interface DotRow {
-  readonly label: string;
-  readonly link?: string;
-  /** Undefined if the runs do not establish a value. The row then has no dot. */
-  readonly value: number | undefined;
-  readonly interval: Interval | undefined;
-  readonly color: string;
-  /** The value for reading, and a text beside it, which may be empty. */
-  readonly text: string;
-  readonly remark: string;
-}
 
 /** Returns the color of a dot, which highlights the rows that may have the first rank. */
 export function dotColor(bestRank: unknown): string {

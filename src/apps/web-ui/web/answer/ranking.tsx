@@ -1,7 +1,7 @@
 import type { Compared } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { DotChart } from '../charts/dot-chart.tsx';
 import { decimal } from '../format.ts';
 import { toShownExecutions } from '../views/compare/executions.ts';
-import { DotChart } from './dot-chart.tsx';
 import { dotColor } from './dot-rows.ts';
 
 const HEADS = { name: 'Strategy', axis: 'rounds', value: 'Mean', remark: 'Speed-up' };

@@ -1,6 +1,4 @@
 import './charts.css';
-import { h } from 'preact';
-import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { resolveColor } from './colors.ts';
 import {
   type DistributionRow,
@@ -9,8 +7,9 @@ import {
   distributionTable,
   distributionText,
 } from './distribution.ts';
+import { Drawing } from './drawing.tsx';
 import { ChartFrame } from './frame.tsx';
-import { PAGE_PALETTE, type SvgShape } from './svg.ts';
+import { PAGE_PALETTE } from './svg.ts';
 
 interface DistributionProps {
   title: string;
@@ -31,22 +30,14 @@ interface DistributionProps {
  * available width.
  */
 export function Distribution({ title, rows, marked = null, onPick, fileName }: DistributionProps) {
-  const box = useRef<HTMLDivElement>(null);
-  const [width, setWidth] = useState(0);
-  useLayoutEffect(() => {
-    const measure = () => setWidth(box.current!.clientWidth);
-    const observer = new ResizeObserver(measure);
-    observer.observe(box.current!);
-    measure();
-    return () => observer.disconnect();
-  }, []);
-  const picture = distributionPicture({
-    title,
-    rows,
-    marked,
-    palette: PAGE_PALETTE,
-    width: Math.max(200, width),
-  });
+  const draw = (width: number) =>
+    distributionPicture({
+      title,
+      rows,
+      marked,
+      palette: PAGE_PALETTE,
+      width: Math.max(200, width),
+    });
   const handleClick = ({ target }: MouseEvent) => {
     const { run, row } = target instanceof SVGElement ? target.dataset : {};
     if (run !== undefined) onPick?.(Number(run), Number(row));
@@ -65,24 +56,13 @@ export function Distribution({ title, rows, marked = null, onPick, fileName }: D
       }
       table={() => distributionTable(rows)}
     >
-      <div class="distribution" ref={box}>
-        {/* biome-ignore lint/a11y/useKeyWithClickEvents: the enclosing views provide a keyboard equivalent. */}
-        <svg
-          role="img"
-          aria-label={`${title}. ${distributionText(rows)}`}
-          width={picture.width}
-          height={picture.height}
-          class={onPick === undefined ? undefined : 'pickable'}
-          onClick={handleClick}
-        >
-          {picture.shapes.map(renderShape)}
-        </svg>
-      </div>
+      <Drawing
+        draw={draw}
+        role="img"
+        aria-label={`${title}. ${distributionText(rows)}`}
+        class={onPick === undefined ? undefined : 'pickable'}
+        onClick={handleClick}
+      />
     </ChartFrame>
   );
-}
-
-function renderShape({ tag, attributes, text }: SvgShape, index: number) {
-  const content = tag === 'text' || text === undefined ? text : h('title', {}, text);
-  return h(tag, { key: index, ...attributes }, content);
 }

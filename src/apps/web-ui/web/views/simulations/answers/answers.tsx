@@ -7,12 +7,12 @@ import type {
 } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { connectionNote } from '../../../../../../simulation/networks/connection.ts';
 import { AnswerLine } from '../../../answer/answer.tsx';
-import { DotChart } from '../../../answer/dot-chart.tsx';
 import { listDotRows } from '../../../answer/dot-rows.ts';
 import { Ranking } from '../../../answer/ranking.tsx';
 import { useClient } from '../../../calls/client.ts';
 import { useHistory } from '../../../calls/history.ts';
 import { useRequest } from '../../../calls/use-request.ts';
+import { DotChart } from '../../../charts/dot-chart.tsx';
 import { count } from '../../../format.ts';
 import { getRumorValue } from '../../../graph/paint.ts';
 import { placeLink } from '../../../place.ts';

@@ -1,0 +1,85 @@
+import './dot-chart.css';
+import { ALL_EQUAL_TEXT, capitalized, isZeroWidth } from '../../../../analysis/answer/format.ts';
+import { decimal } from '../format.ts';
+import { formatNumber } from './axis.ts';
+import { Drawing } from './drawing.tsx';
+import { computeAxisRange, type DotRow, drawAxis, drawTrack } from './tracks.ts';
+
+interface DotChartProps {
+  rows: readonly DotRow[];
+  label: string;
+  /** The headings of the columns. `axis` is the quantity with its unit. Without headings, `label` is shown. */
+  heads?: Readonly<Record<'name' | 'axis' | 'value' | 'remark', string>>;
+  /** Formats a position on the axis, if it needs a unit. */
+  format?: (value: number) => string;
+  startsAtZero?: boolean;
+}
+
+/**
+ * Draws a dot for the value of each row, and a bar for its 95 % confidence interval. Names and numbers are cells of a
+ * table, so that they wrap, and can be links.
+ */
+export function DotChart({ rows, label, heads, format, startsAtZero = false }: DotChartProps) {
+  const span = computeAxisRange(rows, startsAtZero);
+  const hasRemarks = rows.some(({ remark }) => remark !== '');
+  const hasDots = rows.some(({ value }) => value !== undefined);
+  return (
+    <table class="ranking">
+      <caption class={heads && 'unseen'}>{label}</caption>
+      {heads && (
+        <thead>
+          <tr>
+            <th scope="col">{heads.name}</th>
+            <th scope="col" class="track">
+              {capitalized(heads.axis)}
+              {rows.some(({ interval }) => interval) && ', with 95 % interval'}
+            </th>
+            <th scope="col" class="number">
+              {heads.value}
+            </th>
+            {hasRemarks && (
+              <th scope="col" class="number">
+                {heads.remark}
+              </th>
+            )}
+          </tr>
+        </thead>
+      )}
+      <tbody>
+        {rows.map((row) => (
+          <tr key={row.label}>
+            <th scope="row">
+              <a href={row.link}>
+                <bdi>{row.label}</bdi>
+              </a>
+            </th>
+            <td class="track">
+              <Drawing draw={(width) => drawTrack(row, span, width)} />
+              <span class="unseen">{intervalText(row, format)}</span>
+            </td>
+            <td class="number">
+              <b>{row.text}</b>
+            </td>
+            {hasRemarks && <td class="number quiet">{row.remark}</td>}
+          </tr>
+        ))}
+      </tbody>
+      {/* Hide the axis from screen readers, because each row already states its interval in numbers. */}
+      <tfoot aria-hidden="true">
+        <tr>
+          <td />
+          <td class={hasDots ? 'track' : 'track empty'}>
+            <Drawing draw={(width) => drawAxis(span, width, format ?? formatNumber)} />
+            <span class="unit">{heads?.axis}</span>
+          </td>
+        </tr>
+      </tfoot>
+    </table>
+  );
+}
+
+function intervalText({ interval }: DotRow, format: (value: number) => string = decimal): string {
+  if (interval === undefined) return '';
+  if (isZeroWidth(interval)) return ALL_EQUAL_TEXT;
+  return `${format(interval.low)} to ${format(interval.high)}`;
+}
