@@ -1,6 +1,11 @@
-/** Compares the bars of an answer in time with what its commands print. */
+/** Compares the charts of an answer in time with what its commands print. */
 import type { Page } from 'playwright-core';
-import { TIMED_OUTCOME_LIST } from '../../src/simulation/record/outcomes.ts';
+import {
+  BROADCAST_CHARTS,
+  CRASH_CHARTS,
+  CRASH_COMPARED,
+} from '../../src/apps/web-ui/web/views/ask/outcome-charts.ts';
+import { OUTCOME } from '../../src/simulation/record/outcomes.ts';
 
 /**
  * Runs the commands that a page shows, and returns the numbers of the page that they do not print.
@@ -17,15 +22,23 @@ export async function unprinted(
   }
   const wrong: string[] = [];
   let compared = 0;
-  for (const { name: outcome, heading: head } of TIMED_OUTCOME_LIST) {
-    const cells = await page.locator(`.bars [data-outcome=${outcome}] .number`).all();
-    for (const [side, cell] of cells.entries()) {
-      const shown = await cell.locator('b').innerText();
-      const { [head]: printed = '', delivered = '100 %' } = rows[side] ?? {};
+  for (const { title, outcomes } of [...BROADCAST_CHARTS, ...CRASH_CHARTS, ...CRASH_COMPARED]) {
+    const lines = await page
+      .getByRole('table', { name: title, exact: true })
+      .locator('tbody tr')
+      .all();
+    for (const [at, line] of lines.entries()) {
+      const [{ name: outcome }, side] = [
+        outcomes[at % outcomes.length],
+        Math.floor(at / outcomes.length),
+      ];
+      const shown = (await line.locator('.number').allInnerTexts()).join('\n');
+      const { [OUTCOME[outcome].heading]: printed = '', delivered = '100 %' } = rows[side] ?? {};
       // The terminal leaves out narrow intervals.
-      if (printed !== shown && printed !== shown.replace(/ ±\S+| \(.*\)/, ''))
+      const [margin = ''] = /±\S+|(?<=\().*(?=\))/.exec(printed) ?? [];
+      if (printed.replace(/ ±\S+| \(.*\)/, '') !== shown.split('\n')[0] || !shown.includes(margin))
         wrong.push(`${outcome} of row ${side + 1}: the page has ${shown}, the terminal ${printed}`);
-      if (delivered !== '100 %' && !(await cell.innerText()).includes(`${delivered} delivered`))
+      if (delivered !== '100 %' && !shown.includes(`${delivered} delivered`))
         wrong.push(
           `${outcome} of row ${side + 1}: it does not say that ${delivered} were delivered`,
         );

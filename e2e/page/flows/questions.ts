@@ -7,7 +7,9 @@ import { serve } from '../served.ts';
 import { gossip, inTab, type Stage } from '../stage.ts';
 
 /** Maximum number of bytes of the worker, with compression. */
-const MAX_WORKER = 200_000;
+const MAX_WORKER = 250_000;
+
+const CRASH = /^On average, a crashed node is suspected after/;
 
 /** By keyboard alone, and without the token that starting a simulation needs. */
 export async function crashQuestion(stage: Stage): Promise<string[]> {
@@ -20,22 +22,23 @@ export async function crashQuestion(stage: Stage): Promise<string[]> {
       const wrong: string[] = [];
       await tabTo(page, page.getByRole('link', { name: /notice a crash/ }));
       await page.keyboard.press('Enter');
-      await answer(page, /^Among 100 nodes/);
+      const first = await answer(page, CRASH);
       await tabTo(page, page.getByRole('spinbutton', { name: 'Nodes' }));
       await page.keyboard.type('5000');
       await page
         .getByText('Enter a whole number from 5 to 2,000. The answer shown is for 500.')
         .waitFor();
-      if ((await page.locator('.headline').innerText()).includes('100 nodes'))
+      if ((await page.locator('.headline').innerText()).includes(first))
         wrong.push('the answer for 100 nodes stays');
       await page.keyboard.press('Backspace');
       await page.getByText(/^From \d+ of 20 runs so far/).waitFor();
-      await answer(page, /^Among 500 nodes, every node knows of a crash after/);
+      await answer(page, CRASH);
+      await page.getByText(/among 500 nodes/).waitFor();
       await page.waitForURL(/nodes=500$/);
       wrong.push(...(await differences(stage, page)), ...(await lookAt(tab, 'question-crash')));
       await page.keyboard.press('Shift+Tab');
       await page.keyboard.press('Home');
-      await answer(page, /^Among 5 nodes/);
+      await page.getByText(/among 5 nodes/).waitFor();
       await page.goto(`${served.url}#/ask?nodes=20&loss=30&preset=local&suspicionMult=4,1`);
       await answer(page, /^With a suspicion multiplier of 1 instead of 4/);
       wrong.push(...(await differences(stage, page)));
@@ -63,7 +66,7 @@ export function broadcastQuestion(stage: Stage): Promise<string[]> {
       one.url().includes('ask.worker'),
     );
     await page.getByRole('link', { name: /Which broadcast protocol/ }).click();
-    await answer(page, /is fastest .* sends least/);
+    await answer(page, /flooding is fastest.* Plumtree sends the fewest bytes/s);
     const wrong = [
       ...(await differences(stage, page)),
       ...(await lookAt(tab, 'question-broadcast')),
@@ -82,8 +85,7 @@ export function broadcastQuestion(stage: Stage): Promise<string[]> {
     await page.getByRole('spinbutton', { name: 'Mesh size' }).fill('8');
     await page.getByRole('button', { name: /^Compare .* Mesh size/ }).press('Space');
     await page.getByRole('spinbutton', { name: 'Compared with' }).fill('4');
-    const mesh =
-      /^With a mesh of 4 instead of 8, nodes send \d+\s% less, but items take \d+\s% longer/;
+    const mesh = /^With a mesh of 4 instead of 8, items take .*up from.* a node sends .*down from/;
     const said = await answer(page, mesh);
     wrong.push(...(await differences(stage, page)), ...(await lookAt(tab, 'question-mesh')));
     await page.waitForURL(/mesh=8%2C4/);
@@ -91,7 +93,7 @@ export function broadcastQuestion(stage: Stage): Promise<string[]> {
     if ((await answer(page, mesh)) !== said) wrong.push('its link shows another answer');
 
     await page.goto(`${stage.url}#/ask?question=broadcast&nodes=30&size=200&upload=2&loss=5`);
-    await answer(page, /No protocol kept up with the load/);
+    await answer(page, /^With flooding, gossipsub and Plumtree, the network did not keep up/);
     return [...wrong, ...(await differences(stage, page))];
   });
 }

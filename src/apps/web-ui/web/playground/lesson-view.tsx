@@ -1,8 +1,8 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import { Bars } from '../views/ask/bars.tsx';
 import { Commands } from '../views/ask/commands.tsx';
 import { FirstRun } from '../views/ask/first-run.tsx';
+import { TrialCharts } from '../views/ask/trial-charts.tsx';
 import { useAnswer } from '../views/ask/use-answer.ts';
 import { Figure } from './figure.tsx';
 import { type Lesson, ROUND_LESSONS } from './lessons.tsx';
@@ -44,7 +44,15 @@ function RoundLessonView({ lesson }: { lesson: Lesson }) {
 function TimedLessonView({ lesson }: { lesson: TimedLesson }) {
   const [chosen, choose] = useState(0);
   const { trial } = lesson.variants[chosen];
-  const { played, headline, basis, isOver, problem } = useAnswer(startWorker, lesson.words, trial);
+  const {
+    played,
+    headline,
+    warnings = [],
+    cells,
+    basis,
+    isOver,
+    problem,
+  } = useAnswer(startWorker, trial);
   const text = lesson.paragraphs.map((paragraph) => <p key={paragraph}>{paragraph}</p>);
   return (
     <div class="lesson">
@@ -53,10 +61,10 @@ function TimedLessonView({ lesson }: { lesson: TimedLesson }) {
           {headline ?? 'Simulating…'}
         </p>
         {problem !== undefined && <p class="wrong">{problem}</p>}
-        {lesson.charts.map((chart) => (
-          <Bars key={chart.title} chart={chart} played={played} />
-        ))}
-        <p class="quiet">{headline !== null && `${basis} Means with 95 % intervals.`}</p>
+        <TrialCharts trial={trial} cells={cells} />
+        <p class="quiet">
+          {headline && [basis, 'Means with 95 % intervals.', ...warnings].join(' ')}
+        </p>
         <details>
           <summary>The same numbers in a terminal</summary>
           <Commands trial={trial} />

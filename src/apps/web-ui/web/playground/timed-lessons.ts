@@ -1,4 +1,4 @@
-import { BROADCAST_CHARTS, type Chart, CRASH_COMPARED } from '../views/ask/measures.ts';
+import { BROADCAST_CHARTS, CRASH_COMPARED } from '../views/ask/outcome-charts.ts';
 import { parseQuestionInput } from '../views/ask/question-input.ts';
 import { createTrial, QUESTIONS, type Question, type Trial } from '../views/ask/questions.ts';
 import type { Side } from '../views/ask/run-timed.ts';
@@ -18,8 +18,6 @@ export interface TimedLesson {
   /** The question above the variants that the reader can choose from. */
   readonly question: string;
   readonly variants: readonly { readonly label: string; readonly trial: Trial }[];
-  readonly words: Question['words'];
-  readonly charts: readonly Chart[];
 }
 
 const { broadcast, crash } = QUESTIONS;
@@ -60,12 +58,13 @@ export const TIMED_LESSONS: readonly TimedLesson[] = [
     question: 'How many messages are lost?',
     variants: [20, 35, 50].map((loss) => ({
       label: `${loss} %`,
-      trial: createLessonTrial(broadcast, `protocol=push-pull&nodes=50&loss=0,${loss}`, {
-        repetitions: 30,
-      }),
+      trial: {
+        ...createLessonTrial(broadcast, `protocol=push-pull&nodes=50&loss=0,${loss}`, {
+          repetitions: 30,
+        }),
+        charts: BROADCAST_CHARTS.slice(0, 1),
+      },
     })),
-    words: broadcast.words,
-    charts: BROADCAST_CHARTS.slice(0, 1),
   },
   {
     name: 'broadcast',
@@ -77,12 +76,10 @@ export const TIMED_LESSONS: readonly TimedLesson[] = [
     ],
     question: 'Which protocols?',
     variants: [
-      { label: 'Flood and mesh', trial: { sides: [FLOOD, GOSSIPSUB] } },
-      { label: 'Flood and tree', trial: { sides: [FLOOD, PLUMTREE] } },
-      { label: 'Mesh and tree', trial: { sides: [GOSSIPSUB, PLUMTREE] } },
+      { label: 'Flood and mesh', trial: { sides: [FLOOD, GOSSIPSUB], charts: BROADCAST_CHARTS } },
+      { label: 'Flood and tree', trial: { sides: [FLOOD, PLUMTREE], charts: BROADCAST_CHARTS } },
+      { label: 'Mesh and tree', trial: { sides: [GOSSIPSUB, PLUMTREE], charts: BROADCAST_CHARTS } },
     ],
-    words: broadcast.words,
-    charts: BROADCAST_CHARTS,
   },
   {
     name: 'crash',
@@ -102,11 +99,10 @@ export const TIMED_LESSONS: readonly TimedLesson[] = [
         label: loss === 0 ? 'None' : `${loss} %`,
         trial: {
           sides: sides.map((side, at) => ({ ...side, label: ['patient', 'hasty'][at] })),
+          charts: CRASH_COMPARED.slice(0, 2),
           change: 'hasty nodes instead of patient ones',
         },
       };
     }),
-    words: crash.words,
-    charts: CRASH_COMPARED.slice(0, 2),
   },
 ];

@@ -12,10 +12,10 @@ export interface Progress<Found> {
 /**
  * Makes the current worker handle the requests sent by `useWork`.
  *
- * @param work resolves to the final result. Before that, it may report partial results through its callback.
+ * @param work returns or resolves to the final result. Before that, it may report partial results through its callback.
  */
 export function answerRequests<Request>(
-  work: (request: Request, report: (found: unknown) => void) => Promise<unknown>,
+  work: (request: Request, report: (found: unknown) => void) => unknown,
 ): void {
   const post: (progress: Progress<unknown>) => void = (progress) => postMessage(progress);
   addEventListener('message', async ({ data }: MessageEvent<Request>) => {

@@ -4,7 +4,8 @@ import type { Progress } from './answer-requests.ts';
 /** The debounce delay before work starts, in milliseconds. Moving a slider changes the requests rapidly. */
 const DEBOUNCE_MS = 150;
 
-const NO_WORKER =
+/** The problem of a worker whose script did not load. */
+export const NO_WORKER =
   'The simulator could not be started. The server may be unreachable, or it may have been updated since this page was loaded: reload the page.';
 
 /**

@@ -1,4 +1,7 @@
 import { answerRequests } from '../../work/answer-requests.ts';
-import { runTimedRequest } from './run-timed.ts';
+import { analyzeTrial, type TrialRuns } from './findings.ts';
+import { runTimedRequest, type TimedRequest } from './run-timed.ts';
 
-answerRequests(runTimedRequest);
+answerRequests<TimedRequest | TrialRuns>((request, report) =>
+  'trial' in request ? analyzeTrial(request) : runTimedRequest(request, report),
+);

@@ -7,7 +7,7 @@ import type { RecordingFields } from '../../../replay/time/recorder.ts';
 import { useWork } from '../../work/use-work.ts';
 import { TimedFigure } from '../time/figure.tsx';
 import type { TimedRequest } from './run-timed.ts';
-import type { SideResults } from './words.ts';
+import type { SideResults } from './use-answer.ts';
 
 /** How long the animation continues after all nodes know of a crash, in milliseconds. */
 const AFTER_CRASH_MS = 3000;
@@ -23,7 +23,7 @@ export function FirstRun({
   start: () => Worker;
   played: readonly SideResults[];
 }) {
-  const requests = played.every(({ rows }) => rows.length > 0)
+  const requests = played.every(({ runs }) => runs.length > 0)
     ? createRecordingRequests(played)
     : [];
   const all = useWork<RecordingFields>(start, requests);
@@ -65,14 +65,14 @@ export function FirstRun({
  * The recording omits that uneventful tail, so that the interesting part can be played back more slowly.
  */
 function createRecordingRequests(results: readonly SideResults[]): TimedRequest[] {
-  const ends = results.map(({ options, rows: [{ all_dead_ms, duration_ms }] }) =>
+  const ends = results.map(({ options, runs: [{ all_dead_ms, duration_ms }] }) =>
     typeof all_dead_ms === 'number'
       ? microseconds(options.faults!.crash!.at!) / 1000 + all_dead_ms + AFTER_CRASH_MS
-      : duration_ms,
+      : duration_ms!,
   );
   const end = Math.ceil(Math.max(...ends));
-  return results.map(({ options, rows: [{ duration_ms }] }) => ({
-    options: end < duration_ms ? { ...options, duration: `${end}ms` } : options,
+  return results.map(({ options, runs: [{ duration_ms }] }) => ({
+    options: end < duration_ms! ? { ...options, duration: `${end}ms` } : options,
     isRecorded: true,
   }));
 }

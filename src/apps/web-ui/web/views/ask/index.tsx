@@ -3,7 +3,6 @@ import { CopyButton } from '../../copy.tsx';
 import { goTo, linkWith, type PageView, placeLink, useInUrl } from '../../place.ts';
 import { Select } from '../../select.tsx';
 import { useTitle } from '../../title.ts';
-import { Bars } from './bars.tsx';
 import { formatTrialCommands, listFormLinks } from './command-lines.ts';
 import { Commands } from './commands.tsx';
 import { Controls } from './controls.tsx';
@@ -11,8 +10,8 @@ import { FirstRun } from './first-run.tsx';
 import { parseQuestionInput, toUrlParams } from './question-input.ts';
 import { createTrial, QUESTIONS } from './questions.ts';
 import { TITLES } from './titles.ts';
-import { useAnswer } from './use-answer.ts';
-import type { SideResults } from './words.ts';
+import { TrialCharts } from './trial-charts.tsx';
+import { type SideResults, useAnswer } from './use-answer.ts';
 import './ask.css';
 
 type Name = keyof typeof QUESTIONS;
@@ -60,9 +59,8 @@ function QuestionView({ name, params }: { name: Name; params: URLSearchParams })
     ...toUrlParams(settings, nextInput),
   }));
   const trial = createTrial(question, input);
-  const { played, headline, details, basis, isOver, problem } = useAnswer(
+  const { played, headline, details, warnings, cells, basis, isOver, problem } = useAnswer(
     startWorker,
-    question.words,
     trial,
   );
   const commands = formatTrialCommands(trial).join('\n');
@@ -70,7 +68,7 @@ function QuestionView({ name, params }: { name: Name; params: URLSearchParams })
     <>
       <div class="headline" role="status" aria-busy={!isOver}>
         {problem !== undefined && <p class="wrong">{problem}</p>}
-        {headline !== null && (
+        {headline !== undefined && (
           <p class={headline.length > LONG_ANSWER_LENGTH ? 'answer-text long' : 'answer-text'}>
             {headline}
           </p>
@@ -89,15 +87,15 @@ function QuestionView({ name, params }: { name: Name; params: URLSearchParams })
         </ul>
       </div>
       <section class="findings" aria-label="Runs">
-        <p class="details">{details}</p>
+        <p class="details">
+          {details?.join(' ')} <span class="quiet">{warnings?.join(' ')}</span>
+        </p>
         <div class="charts">
-          {question.charts(trial.sides).map((chart) => (
-            <Bars key={chart.title} chart={chart} played={played} />
-          ))}
+          <TrialCharts trial={trial} cells={cells} />
         </div>
         <p class="quiet">
-          Bars show means over the runs, unless they cover all deliveries. If there are enough runs,
-          the bars also show 95 % confidence intervals. {question.notes(trial.sides).join(' ')}
+          Dots show means over the runs, unless they cover all deliveries. If there are enough runs,
+          lines show 95 % confidence intervals. {question.notes(trial.sides).join(' ')}
         </p>
         <p class="row">
           {listFormLinks(trial).map((link, at, { length }) => (

@@ -1,10 +1,10 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import type { TimedRow } from '../../../../library/simulation.ts';
 import { formatTrialCommands } from './command-lines.ts';
 import { parseQuestionInput, toUrlParams } from './question-input.ts';
 import { createTrial, QUESTIONS, type Question } from './questions.ts';
 import { runTimedRequest } from './run-timed.ts';
+import { runTrial } from './trial.fixture.ts';
 
 const { crash, broadcast } = QUESTIONS;
 const askedOf = ({ settings }: Question, query: string) =>
@@ -72,24 +72,18 @@ test('presets are compared as they are', () => {
   );
 });
 
-test('each end of each control can be played and put in words', async () => {
+test('each end of each control can be played and put in words, also compared with the other', async () => {
   for (const question of [crash, broadcast]) {
     for (const setting of question.settings) {
       const ends =
         'stops' in setting
           ? [setting.stops[0], setting.stops.at(-1)]
           : Object.keys(setting.choices);
-      for (const end of setting.name === 'nodes' ? ends.slice(0, 1) : ends) {
-        const query = `${setting.name}=${end}&nodes=8`;
-        const played = [];
-        for (const side of trial(question, query).sides) {
-          const options = { ...side.options, repetitions: 1 };
-          played.push({
-            ...side,
-            rows: (await runTimedRequest({ options }, () => {})) as TimedRow[],
-          });
-        }
-        assert.not.match(JSON.stringify(question.words(played)), /undefined|NaN|null|_/, query);
+      const values = setting.name === 'nodes' ? [ends[0], `${ends[0]},6`] : [...ends, `${ends}`];
+      for (const value of values) {
+        const query = `${setting.name}=${value}&nodes=8`;
+        const { headline, details, warnings } = await runTrial(trial(question, query), 1);
+        assert.not.match(`${headline} ${details} ${warnings}`, /undefined|NaN|null/, query);
       }
     }
   }
@@ -99,21 +93,18 @@ test('a shorter run, as the picture shows it, is the beginning of the whole one'
   const [{ options }] = trial(crash, 'nodes=20&loss=20').sides;
   const [whole, short] = await Promise.all(
     [undefined, '30s'].map(async (duration) => {
-      const rows = await runTimedRequest(
-        { options: { ...options, duration, repetitions: 1 } },
-        () => {},
-      );
-      return (rows as TimedRow[])[0].all_dead_ms;
+      const request = { options: { ...options, duration, repetitions: 1 } };
+      return (await runTimedRequest(request, () => {})).runs[0].all_dead_ms;
     }),
   );
   assert.type(whole, 'number');
   assert.is(short, whole);
 });
 
-test('the rows so far are told after each run', async () => {
+test('the runs so far are told after each run', async () => {
   const told: number[] = [];
   const options = { protocol: 'flood', nodes: 8, repetitions: 3, seed: 1 };
-  await runTimedRequest({ options }, (rows) => told.push((rows as TimedRow[]).length));
+  await runTimedRequest({ options }, ({ runs }) => told.push(runs.length));
   assert.equal(told, [1, 2, 3]);
 });
 

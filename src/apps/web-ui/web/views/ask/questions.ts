@@ -2,7 +2,7 @@
 import type { UnknownRecord } from '../../../../../base/schema/record.ts';
 import { SETTINGS as SWIM } from '../../../../../model/protocols/builtin/swim/parameters.ts';
 import type { TimedOptions } from '../../../../library/options.ts';
-import { BROADCAST_CHARTS, type Chart, CRASH_CHARTS, CRASH_COMPARED } from './measures.ts';
+import { BROADCAST_CHARTS, type Chart, CRASH_CHARTS, CRASH_COMPARED } from './outcome-charts.ts';
 import {
   type QuestionInput,
   resolveValues,
@@ -11,11 +11,11 @@ import {
   valueText,
 } from './question-input.ts';
 import type { Side } from './run-timed.ts';
-import { type AnswerText, broadcastWords, crashWords, type SideResults } from './words.ts';
 
 /** The simulations to run for the settings that the user has chosen. */
 export interface Trial {
   readonly sides: readonly Side[];
+  readonly charts: readonly Chart[];
   /**
    * Describes how the second simulation differs from the first, such as "a mesh of 4 instead of 8". Set only if two
    * values of a setting are compared.
@@ -30,12 +30,8 @@ export interface Question {
   readonly examples: Readonly<Record<string, string>>;
   /** Returns the simulations (sides) to run for these setting values, one per protocol. */
   sides(values: Values, isCompared: boolean): Side[];
-  /**
-   * Describes the results in words. Every entry of `results` must have the same number of runs, and that number must be
-   * at least 1.
-   */
-  words(results: readonly SideResults[], change?: string): AnswerText;
-  charts(sides: readonly Side[]): readonly Chart[];
+  /** Returns the charts for one value of each setting, or for two values of one. */
+  charts(hasChange: boolean): readonly Chart[];
   /** Returns notes on what is simulated, and on what the results do not account for. */
   notes(sides: readonly Side[]): string[];
 }
@@ -145,8 +141,7 @@ const CRASH: Question = {
     const options = { protocol: 'swim', ...network, preset, parameters, repetitions: 20, seed: 1 };
     return [{ label: 'SWIM', options }];
   },
-  words: crashWords,
-  charts: (sides) => (sides.length > 1 ? CRASH_COMPARED : CRASH_CHARTS),
+  charts: (hasChange) => (hasChange ? CRASH_COMPARED : CRASH_CHARTS),
   notes: () => [
     'The nodes run SWIM as implemented in the memberlist library. In each run, one node crashes.',
     'Each message is lost independently. In a real network, bursts of loss and overloaded nodes cause more false alarms. Byte counts exclude transport headers and assume no compression.',
@@ -210,6 +205,7 @@ const BROADCAST: Question = {
       .filter(([protocol]) => !isCompared || protocol === values.protocol)
       .map(([protocol, label]) => ({
         label,
+        isUnranked: !isCompared && protocol === 'push-pull',
         options: {
           protocol,
           ...toNetworkOptions(values),
@@ -223,7 +219,6 @@ const BROADCAST: Question = {
           seed: 1,
         },
       })),
-  words: broadcastWords,
   charts: () => BROADCAST_CHARTS,
   notes(sides) {
     const protocols = sides.map(({ options }) => options.protocol);
@@ -251,18 +246,19 @@ export const QUESTIONS = { crash: CRASH, broadcast: BROADCAST } as const;
  * Returns the simulations to run. Normally there is one for each protocol of the question. If the user compares two
  * values of a setting, there is one for each value, both with the same protocol.
  */
-export function createTrial({ settings, sides }: Question, input: QuestionInput): Trial {
+export function createTrial({ settings, sides, charts }: Question, input: QuestionInput): Trial {
   const both = [resolveValues(settings, input), resolveValues(settings, input, true)];
   const setting = settings.find(({ name }) => name === input.other?.name);
-  if (setting === undefined) return { sides: sides(both[0], false) };
+  if (setting === undefined) return { sides: sides(both[0], false), charts: charts(false) };
   const texts = both.map((values) => valueText(setting, values[setting.name]));
-  if (texts[0] === texts[1]) return { sides: sides(both[0], true) };
+  if (texts[0] === texts[1]) return { sides: sides(both[0], true), charts: charts(false) };
   const phrases = texts.map((text) => setting.phrase!.replace('#', text));
   return {
     sides: both.map((values, at) => ({
       ...sides(values, true)[0],
       label: phrases[at].replace(/^(an?|the) /, ''),
     })),
+    charts: charts(true),
     change: `${phrases[1]} instead of ${texts[0]}`,
   };
 }

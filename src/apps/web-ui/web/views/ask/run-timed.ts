@@ -1,3 +1,4 @@
+import { buildCompletedSamples, type Sample } from '../../../../../analysis/compare/samples.ts';
 import type { HostConfiguration } from '../../../../../model/index.ts';
 import type { TimedOptions } from '../../../../library/options.ts';
 import { simulateNodes } from '../../../../library/simulate-with.ts';
@@ -12,28 +13,38 @@ export interface Side {
    */
   readonly label: string;
   readonly options: TimedOptions & { readonly nodes: number };
+  /** Whether the side is only shown in the charts, because its workload is not that of the others. */
+  readonly isUnranked?: boolean;
 }
 
 /** A request for a worker to run a timed simulation. */
 export interface TimedRequest {
   readonly options: Side['options'];
-  /** Whether to return a recording of the first run instead of result rows. */
+  /** Whether to return a recording of the first run instead of the results. */
   readonly isRecorded?: boolean;
 }
 
 /**
- * Runs a request with the simulation library. Resolves to the result rows, which are the same as those of the command
- * `gossip run`. If `isRecorded` is set, resolves to a recording instead. After each run, it calls `onProgress` with the
- * rows so far.
+ * Runs a request with the simulation library. Resolves to the runs, which are the same as those of the command
+ * `gossip run`, or to a recording if `isRecorded` is set. After each run, it calls `onProgress` with the runs so far.
  *
  * @throws GossipError if an option is invalid
  */
 export async function runTimedRequest(
   { options, isRecorded }: TimedRequest,
-  onProgress: (rows: unknown) => void,
-): Promise<unknown> {
+  onProgress: (sample: Sample) => void,
+): Promise<Sample | RecordingFields> {
   if (isRecorded) return recordFirst(options);
-  return (await simulateNodes(options, () => {}, onProgress)).rows;
+  let sample: Sample;
+  await simulateNodes(
+    options,
+    () => {},
+    (played) => {
+      [sample] = buildCompletedSamples(played);
+      onProgress(sample);
+    },
+  );
+  return sample!;
 }
 
 async function recordFirst(options: Side['options']): Promise<RecordingFields> {

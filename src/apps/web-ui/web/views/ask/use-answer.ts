@@ -1,57 +1,74 @@
+import { useMemo } from 'preact/hooks';
+import { capitalized } from '../../../../../analysis/answer/format.ts';
+import type { Sample } from '../../../../../analysis/compare/samples.ts';
 import { formatCount } from '../../../../../base/errors/index.ts';
-import type { TimedRow } from '../../../../library/simulation.ts';
 import { count } from '../../format.ts';
+import { useLatest } from '../../work/use-latest.ts';
 import { useWork } from '../../work/use-work.ts';
-import type { Question, Trial } from './questions.ts';
-import type { SideResults } from './words.ts';
+import type { Findings, TrialRuns } from './findings.ts';
+import type { Trial } from './questions.ts';
+import type { Side } from './run-timed.ts';
 
-/** A cache of the result rows of each simulation whose runs have all finished. */
-const completedRows = new Map<string, readonly TimedRow[]>();
+/** A cache of the runs of each simulation that has finished. */
+const completed = new Map<string, Sample>();
+
+/** A side with its finished runs. */
+export interface SideResults extends Side {
+  readonly runs: Sample['runs'];
+}
 
 /** The answer to a question, based on the runs that have finished so far. */
-export interface Answer {
-  /** The sides with their results. Every side has the same number of runs. */
+export interface AnswerSoFar extends Partial<Findings> {
+  /** Every side has the same number of runs. There are no findings until that number is 1. */
   readonly played: readonly SideResults[];
-  /** The main sentence of the answer, or null until every side has a finished run. */
-  readonly headline: string | null;
-  readonly details: string;
-  /** A sentence that says how many runs the answer is based on. */
+  /** Says which runs the answer is based on. */
   readonly basis: string;
   readonly isOver: boolean;
   readonly problem?: string;
 }
 
 /**
- * Runs each simulation of a trial in its own worker, and returns the answer so far. The calling component rerenders
- * whenever a run finishes.
+ * Runs each simulation of a trial in its own worker, compares their runs in another, and returns the answer so far. The
+ * calling component rerenders whenever a run finishes.
  */
-export function useAnswer(
-  start: () => Worker,
-  describeResults: Question['words'],
-  { sides, change }: Trial,
-): Answer {
-  const all = useWork(
-    start,
-    sides.map(({ options }) => ({ options })),
-    completedRows,
-  );
-  const runs = Math.min(...all.map(({ found }) => found?.length ?? 0));
-  const results = sides.map((side, at) => ({ ...side, rows: all[at].found?.slice(0, runs) ?? [] }));
-  const words = runs === 0 ? null : describeResults(results, change);
-  const repetitions = sides[0].options.repetitions!;
-  const runsText = `${runs < repetitions ? `${count(runs)} of ` : ''}${formatCount(repetitions, 'run')}`;
-  const each = sides.length > 1 ? ' each' : '';
+export function useAnswer(start: () => Worker, trial: Trial): AnswerSoFar {
+  const { sides } = trial;
+  const requests = sides.map(({ options }) => ({ options }));
+  const all = useWork(start, requests, completed);
+  const runs = Math.min(...all.map(({ found }) => found?.runs.length ?? 0));
+  const played = sides.map((side, at) => ({
+    ...side,
+    runs: all[at].found?.runs.slice(0, runs) ?? [],
+  }));
+  const request = useMemo(() => {
+    const samples = all.map(({ found }, at) => ({ ...found!, runs: played[at].runs }));
+    return runs === 0 ? null : { trial, samples };
+  }, [JSON.stringify(trial), runs]);
+  const latest = useLatest<TrialRuns, Findings>(start, request);
+  const isCurrent = JSON.stringify(latest.request?.trial) === JSON.stringify(trial);
+  const findings = isCurrent ? latest.found : undefined;
+  const problem = [...all, latest].find((work) => work.problem !== undefined)?.problem;
   return {
-    played: results,
-    headline: words && withNonBreakingUnits(words.headline),
-    details: withNonBreakingUnits(words?.details.join(' ') ?? ''),
-    basis:
-      runs === 0
-        ? 'Simulating the first run…'
-        : `From ${runsText}${each}${runs < repetitions ? ' so far' : ''}.`,
-    isOver: all.every(({ isOver }) => isOver),
-    problem: all.find(({ problem }) => problem !== undefined)?.problem,
+    ...findings,
+    played,
+    headline: findings && withNonBreakingUnits(findings.headline),
+    details: findings?.details.map(withNonBreakingUnits),
+    basis: findings ? describeBasis(latest.request!) : 'Simulating the first run…',
+    isOver:
+      problem !== undefined || (all.every(({ isOver }) => isOver) && latest.request === request),
+    problem,
   };
+}
+
+function describeBasis({ trial: { sides }, samples }: TrialRuns): string {
+  const runs = samples[0].runs.length;
+  const repetitions = sides[0].options.repetitions!;
+  const all = `${formatCount(repetitions, 'run')}${sides.length > 1 ? ' each' : ''}`;
+  const unranked = sides.filter(({ isUnranked }) => isUnranked);
+  return [
+    runs < repetitions ? `From ${count(runs)} of ${all} so far.` : `From ${all}.`,
+    ...unranked.map(({ label }) => `${capitalized(label)} is not ranked.`),
+  ].join(' ');
 }
 
 function withNonBreakingUnits(text: string): string {

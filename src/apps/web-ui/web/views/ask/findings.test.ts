@@ -1,0 +1,77 @@
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { compare } from '../../../../library/compare.ts';
+import { analyzeTrial } from './findings.ts';
+import { parseQuestionInput } from './question-input.ts';
+import { createTrial, QUESTIONS, type Question } from './questions.ts';
+import { runTrial } from './trial.fixture.ts';
+
+const { crash, broadcast } = QUESTIONS;
+
+async function ask(question: Question, query: string, repetitions = 5) {
+  const input = parseQuestionInput(question.settings, new URLSearchParams(query));
+  const trial = createTrial(question, input);
+  const options = { ...trial.sides[0].options, repetitions };
+  return { trial, options, ...(await runTrial(trial, repetitions)) };
+}
+
+test('protocols get the headline of compare, under the names on the page', async () => {
+  const { options, headline, cells } = await ask(broadcast, 'nodes=12');
+  const answer = await compare({ ...options, protocol: ['flood', 'gossipsub', 'plumtree'] });
+  assert.match(headline, /flooding is fastest.*\n.* Plumtree sends the fewest bytes/);
+  assert.is(
+    headline,
+    answer.headline.join('\n').replace('flood', 'flooding').replace('plumtree', 'Plumtree'),
+  );
+  // The fourth side, push-pull, is only in the charts.
+  const [{ columns, rows }] = answer.tables;
+  const column = columns.findIndex(({ id }) => id === 'mean_ms');
+  assert.equal(
+    cells.mean_ms.slice(0, -1),
+    rows.map((row) => row[column]),
+  );
+});
+
+test('a crash gets the conclusions of compare', async () => {
+  const { options, headline, details } = await ask(crash, 'nodes=8');
+  assert.equal([headline, details[0]], (await compare(options)).headline);
+});
+
+test('two values get the estimates of compare in one sentence, and then its conclusions', async () => {
+  const { options, headline, details } = await ask(broadcast, 'nodes=15&mesh=8,4');
+  const [{ columns, rows }] = (await compare({ ...options, parameters: { d: [8, 4] } })).tables;
+  const [times, bytes] = ['mean_ms', 'bytes_per_item'].map((name) =>
+    rows.map((cells) => cells[columns.findIndex(({ id }) => id === name)].lines[0]),
+  );
+  assert.is(
+    headline,
+    `With a mesh of 4 instead of 8, items take ${times[1]} on average (up from ${times[0]}), and a node sends ${bytes[1]} per item (down from ${bytes[0]}).`,
+  );
+  assert.is(details[0], `On 15 nodes, mesh of 8 is fastest: a mean time of ${times[0]}.`);
+});
+
+test('a difference that may be chance gets no sentence of its own', async () => {
+  const tie = await ask(crash, 'nodes=10&probeTimeout=500,100');
+  assert.match(tie.headline, 'no significant difference');
+  const few = await ask(broadcast, 'nodes=15&mesh=8,4', 4);
+  assert.match(few.headline, 'too few for a significance test');
+});
+
+test('runs that ended with a backlog are not compared', async () => {
+  const { headline, details } = await ask(broadcast, 'nodes=8&size=1000&upload=1000,1');
+  assert.is(headline, 'With upload of 1 Mbit/s, the network did not keep up with the load.');
+  assert.match(details[0], /^No conclusion for upload 1Mbit.* backlog/);
+});
+
+test('a time that leaves out missing deliveries gets no sentence of its own', async () => {
+  const { trial, samples } = await ask(broadcast, 'nodes=15&mesh=8,4');
+  const runs = samples[0].runs.map((run) => ({ ...run, delivered: 0.6, converged: false }));
+  const { headline, cells } = analyzeTrial({
+    trial,
+    samples: [{ ...samples[0], runs }, samples[1]],
+  });
+  assert.not.match(headline, 'items take');
+  assert.is(cells.mean_ms[0].lines.at(-1), '60 % delivered');
+});
+
+test.run();

@@ -1,0 +1,113 @@
+/** Selects what a question shows of the analysis of its runs. All tests and verdicts are those of `gossip compare`. */
+import { type Cell, listNoteTexts } from '../../../../../analysis/answer/answer.ts';
+import { formatValue, listText } from '../../../../../analysis/answer/format.ts';
+import { outcomeColumn } from '../../../../../analysis/compare/answers/columns.ts';
+import { createComparisonAnswer } from '../../../../../analysis/compare/answers/comparison.ts';
+import { rowsIn } from '../../../../../analysis/compare/answers/ranking.ts';
+import { type Comparison, compare } from '../../../../../analysis/compare/comparison.ts';
+import { bonferroniLevel } from '../../../../../analysis/compare/contrast.ts';
+import type { Sample } from '../../../../../analysis/compare/samples.ts';
+import { differs } from '../../../../../analysis/compare/significance.ts';
+import { defaultStatistic } from '../../../../../analysis/compare/statistic.ts';
+import { estimateIn } from '../../../../../analysis/compare/summarize.ts';
+import { OUTCOME, type OutcomeName } from '../../../../../simulation/record/outcomes.ts';
+import type { Trial } from './questions.ts';
+
+/** A trial with the runs of each side, of which there is at least one. */
+export interface TrialRuns {
+  readonly trial: Trial;
+  readonly samples: readonly Sample[];
+}
+
+/** What the runs of a trial show. */
+export interface Findings {
+  /** One or two sentences, each on its own line. */
+  readonly headline: string;
+  readonly details: readonly string[];
+  readonly warnings: readonly string[];
+  /** For each outcome of the charts, the estimate of each side. */
+  readonly cells: Readonly<Record<string, readonly Cell[]>>;
+}
+
+type RankedRow = ReturnType<typeof rowsIn>[number];
+
+/** The headline takes the second sentence of the answer too, if both together have at most this many characters. */
+const MAX_HEADLINE_LENGTH = 150;
+const MAX_DETAILS = 3;
+const MAX_CLAUSES = 2;
+
+/** Compares the runs of a trial. */
+export function analyzeTrial({ trial, samples }: TrialRuns): Findings {
+  const all = compare(samples).graphs.flatMap(rowsIn);
+  const rows = samples.map(({ folder }) => all.find((row) => row.folder === folder)!);
+  const labels = new Map(samples.map(({ folder }, at) => [folder, trial.sides[at].label]));
+  const ranked = samples.filter((_, at) => !trial.sides[at].isUnranked);
+  const answer = createComparisonAnswer(withLabels(compare(ranked), labels));
+  const sentences = [...answer.headline, ...listNoteTexts(answer, 'finding')];
+  const fitting = answer.headline.join(' ').length > MAX_HEADLINE_LENGTH ? 1 : 2;
+  const plain = describeBacklog(trial, rows) ?? describeChange({ trial, samples }, rows);
+  const names = trial.charts.flatMap(({ outcomes }) => outcomes.map(({ name }) => name));
+  // The page says itself how many runs have finished.
+  const notes = answer.notes.filter(({ id }) => id !== 'unfinished');
+  return {
+    headline: plain ?? sentences.slice(0, fitting).join('\n'),
+    details: sentences.slice(plain === null ? fitting : 0).slice(0, MAX_DETAILS),
+    warnings: listNoteTexts({ notes }, 'warning'),
+    cells: Object.fromEntries(names.map((name) => [name, rows.map((row) => toCell(row, name))])),
+  };
+}
+
+/** Returns an outcome's cell in the answer's table. Charts have no column "delivered", so it gets that as a line. */
+function toCell(row: RankedRow, name: OutcomeName): Cell {
+  const cell = outcomeColumn(OUTCOME[name]).cell(row);
+  if (estimateIn(row, name)?.delivered === undefined) return cell;
+  const [share] = outcomeColumn(OUTCOME.delivered).cell(row).lines;
+  return { ...cell, lines: [...cell.lines, `${share} delivered`] };
+}
+
+/** Names the rows of a ranking as the page does: "mesh of 4" instead of "gossipsub (d 4)". */
+function withLabels(comparison: Comparison, labels: ReadonlyMap<string, string>): Comparison {
+  const [graph, ...others] = comparison.graphs;
+  if (others.length > 0) return comparison;
+  const rows = graph.rows.map((row) => ({ ...row, name: labels.get(row.folder) }));
+  const baseline = rows.find(({ isBaseline }) => isBaseline)?.name ?? comparison.baseline;
+  return { ...comparison, baseline, graphs: [{ ...graph, rows }] };
+}
+
+/** Says in plain words that the analysis withholds a conclusion because of a backlog. Null if it does not. */
+function describeBacklog({ sides }: Trial, rows: readonly RankedRow[]): string | null {
+  const jammed = sides.filter((_, at) => {
+    const { objection, estimates } = rows[at];
+    return objection && estimates.bytes_per_s?.isLowerBound && estimates.backlog_bytes?.value;
+  });
+  if (jammed.length === 0) return null;
+  return `With ${listText(jammed.map(({ label }) => label))}, the network did not keep up with the load.`;
+}
+
+/**
+ * Puts the estimates for two values of a setting into one plain sentence, because the answer of `gossip compare` has
+ * the terms of its flags, and often only the time. Null if the runs show no difference, or if the analysis qualifies
+ * one of the estimates.
+ */
+function describeChange(
+  { trial: { change, charts }, samples: [first, second] }: TrialRuns,
+  rows: readonly RankedRow[],
+): string | null {
+  if (change === undefined) return null;
+  const outcomes = charts.flatMap((chart) => chart.outcomes).filter(({ phrase }) => phrase);
+  if (!rows.every((row) => outcomes.every(({ name }) => isUnqualified(row, name)))) return null;
+  const clauses = outcomes.flatMap(({ name, phrase }) => {
+    const statistic = defaultStatistic(OUTCOME[name]);
+    const values = rows.map((row) => estimateIn(row, name)!.value!);
+    const [before, after] = values.map((value) => formatValue(value, statistic));
+    if (before === after || !differs([first], [second], statistic, bonferroniLevel(1))) return [];
+    return `${phrase!.replace('#', after)} (${values[1] > values[0] ? 'up' : 'down'} from ${before})`;
+  });
+  if (clauses.length === 0) return null;
+  return `With ${change}, ${clauses.slice(0, MAX_CLAUSES).join(', and ')}.`;
+}
+
+function isUnqualified(row: RankedRow, name: OutcomeName): boolean {
+  const { value = null, isLowerBound, delivered, detected } = estimateIn(row, name) ?? {};
+  return value !== null && !row.objection && !isLowerBound && (delivered ?? detected) === undefined;
+}
