@@ -338,7 +338,7 @@ test('reports errors of a study with line, field and fix', () =>
       ],
       [
         '[{generate: {family: ring, nodeCount: 9, name: a b}}]',
-        /graphs\[0\]\.generate: name "a b" /,
+        /graphs\[0\]\.generate: "name": "a b" /,
       ],
       ['[{generate: {family: ring}}]', /nodeCount: this field is missing/],
       ['[]', /graphs: the list is empty/],

@@ -152,7 +152,7 @@ export function validateGraphName(name: string | undefined): void {
   if (name === undefined) return;
   const problem = nameProblem(name);
   if (problem !== null)
-    throw inputError(msg`${setting('name')} ${JSON.stringify(name)} ${problem}`);
+    throw inputError(msg`${setting('name')}: ${JSON.stringify(name)} ${problem}`);
   if (name.length > MAX_NAME_LENGTH)
     throw inputError(
       msg`${setting('name')} has ${name.length} characters: use at most ${MAX_NAME_LENGTH}`,

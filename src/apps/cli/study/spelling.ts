@@ -1,22 +1,10 @@
 import { type Spelling, spellYaml } from '../../../base/errors/index.ts';
-import { readingSpec } from '../../../graph/formats/index.ts';
-import { SETTINGS } from '../../../model/settings.ts';
+import { READING_FIELDS } from '../../../graph/formats/index.ts';
 import { spellFlag } from '../../../simulation/requests/to-flags.ts';
-import { OUTPUT_FILE_FLAGS } from '../compare/output-files.ts';
-import { QUESTION_FLAGS } from '../compare/question.ts';
+import { STUDY_FIELDS } from './spec.ts';
 
 /** The fields of a study file, and of its entries in `graphs`. */
-const FIELDS = new Set<string>([
-  ...Object.keys({ ...SETTINGS, ...readingSpec.shape }),
-  ...QUESTION_FLAGS,
-  ...OUTPUT_FILE_FLAGS,
-  'name',
-  'graphs',
-  'values',
-  'baseline',
-  'measures',
-  'history',
-]);
+const FIELDS = new Set([...STUDY_FIELDS, ...READING_FIELDS, 'values']);
 
 /** Like `spellStudy`, but spells the given fields as flags, because a flag overrides the file. */
 export function spellStudyWith(flags: readonly string[]): Spelling {

@@ -40,7 +40,7 @@ function parametersOfProtocol({
  * combined, a parameter name in one protocol may equal an alias in the other protocol. The parameter name then takes
  * precedence over the alias.
  */
-export function parameterNames(protocol: LoadedProtocol): Map<string, string> {
+function parameterNames(protocol: LoadedProtocol): Map<string, string> {
   const parameters = Object.entries(parametersOfProtocol(protocol));
   return new Map([
     ...parameters.flatMap(([name, { aliases = [] }]) =>

@@ -1,7 +1,6 @@
-import { shellWord } from '../../../../base/errors/index.ts';
 import { BUILTIN_STRATEGIES } from '../../../../model/strategies/builtin-strategies.gen.ts';
 import { parseAlgorithmName } from '../../../../model/strategies/name.ts';
-import { toFlag } from '../../../../simulation/requests/to-flags.ts';
+import { spellFlag } from '../../../../simulation/requests/to-flags.ts';
 import { strategiesWith } from '../../../library/plugins.ts';
 import { nameText } from '../simulation-titles.ts';
 import type { ExperimentChoices, GraphChoices } from './experiment.ts';
@@ -90,13 +89,7 @@ export function formatCommands({ graph, sides }: ExperimentChoices): string {
   const algorithms = sides.map((side) => side.options.algorithm).join(',');
   const all = { algorithm: algorithms, ...options, repetitions, seed };
   return [
-    `gossip generate ${graph.family}${flags(graph.parameters)} --seed ${graph.seed} --output graph.yaml`,
-    `gossip run graph.yaml${flags(all)}`,
+    `gossip generate ${graph.family} ${spellFlag({ ...graph.parameters, seed: graph.seed })} --output graph.yaml`,
+    `gossip run graph.yaml ${spellFlag(all)}`,
   ].join('\n');
-}
-
-function flags(values: Readonly<Record<string, unknown>>): string {
-  return Object.entries(values)
-    .map(([name, value]) => ` ${toFlag(name)} ${shellWord(`${value}`)}`)
-    .join('');
 }

@@ -11,6 +11,7 @@ import { differs } from '../../../../../analysis/compare/significance.ts';
 import { defaultStatistic } from '../../../../../analysis/compare/statistic.ts';
 import { estimateIn } from '../../../../../analysis/compare/summarize.ts';
 import { OUTCOME, type OutcomeName } from '../../../../../simulation/record/outcomes.ts';
+import { spellFlag } from '../../../../../simulation/requests/to-flags.ts';
 import type { Trial } from './questions.ts';
 
 /** A trial with the runs of each side, of which there is at least one. */
@@ -42,7 +43,8 @@ export function analyzeTrial({ trial, samples }: TrialRuns): Findings {
   const rows = samples.map(({ folder }) => all.find((row) => row.folder === folder)!);
   const labels = new Map(samples.map(({ folder }, at) => [folder, trial.sides[at].label]));
   const ranked = samples.filter((_, at) => !trial.sides[at].isUnranked);
-  const answer = createComparisonAnswer(withLabels(compare(ranked), labels));
+  // The page has no controls for most settings, but it shows the commands.
+  const answer = createComparisonAnswer(withLabels(compare(ranked), labels), spellFlag);
   const sentences = [...answer.headline, ...listNoteTexts(answer, 'finding')];
   const fitting = answer.headline.join(' ').length > MAX_HEADLINE_LENGTH ? 1 : 2;
   const plain = describeBacklog(trial, rows) ?? describeChange({ trial, samples }, rows);
