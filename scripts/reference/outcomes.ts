@@ -1,10 +1,13 @@
 /** The reference of outcomes, from their declarations. */
+import { render, type Spelling, spellYaml } from '../../src/base/errors/index.ts';
 import {
   OUTCOMES,
   type RunOutcome,
   TIMED_OUTCOME_LIST,
 } from '../../src/simulation/record/outcomes.ts';
 import { code, table, text } from './markdown.ts';
+
+const spellCode: Spelling = (setting) => spellYaml(setting).replaceAll('"', '`');
 
 const SUMMARIES = {
   mean: 'mean',
@@ -40,7 +43,7 @@ function outcomesTable(outcomes: readonly RunOutcome[]): string {
       unit,
       lessIsBetter === null ? '-' : lessIsBetter ? 'less' : 'more',
       summary ? SUMMARIES[summary.kind] : '-',
-      existsWith ?? 'always',
+      render(existsWith ?? 'always', spellCode),
     ]),
   );
 }

@@ -17,8 +17,8 @@ import { simulate } from './library/simulate.ts';
 import { prepare } from './web-ui/server/jobs/prepare.ts';
 import { reader } from './web-ui/server/stored/reading.fixture.ts';
 import { findApplicable, parseOffer } from './web-ui/web/views/start/applicable.ts';
-import { parseForm } from './web-ui/web/views/start/form.ts';
-import { createFormSettings, FORM_FILE } from './web-ui/web/views/start/settings.ts';
+import { FORM_FILE, parseForm } from './web-ui/web/views/start/form.ts';
+import { createFormSettings } from './web-ui/web/views/start/settings.ts';
 
 /** A problem as an interface reports it. `field` and `reason` are undefined if the interface does not tell them. */
 export interface Reported {
@@ -87,7 +87,7 @@ export const INTERFACES: Readonly<Record<string, (settings: Settings) => Promise
     if (!isShown) return null;
     const made = createFormSettings(form, applicable);
     if (made.problems.length === 0) return planOnServer(made.settings, made.yaml);
-    return { problems: made.problems.map(({ text }) => ({ text })) };
+    return { problems: made.problems.map(({ text, field }) => ({ text, field: field || null })) };
   },
 };
 

@@ -101,12 +101,10 @@ for (const [name, [spell, foreign]] of Object.entries(LANGUAGES)) {
       const result = await INTERFACES[name](settings);
       // The form hides the fields that do not apply, so it prevents some mistakes.
       if (result === null && name === 'form') continue;
-      const [{ text, field }] = result.problems;
+      const [{ text }] = result.problems;
       const shown = text.replace(/^.*\.yaml/, '');
       assert.not.match(shown, foreign, shown);
-      // The form shows its own checks beside the field, so those do not name it.
-      if (field !== undefined)
-        assert.ok(shown.includes(spell(fix.use ?? fix.remove ?? fix.change)), shown);
+      assert.ok(shown.includes(spell(fix.use ?? fix.remove ?? fix.change)), shown);
       const fixed = await INTERFACES[name](applyFix(settings, fix));
       assert.ok(fixed.ids, `${shown}: ${JSON.stringify(fixed)}`);
       count++;

@@ -1,7 +1,10 @@
 /**
  * The simulation layer: turns a user's request into stored results.
  *
- * - plan/ validates Simulation resources and graphs, and turns them into plans.
+ * - requests/ reads resources, validates a request, expands its lists, and writes it as flags or YAML.
+ * - networks/ resolves the graphs, nodes and latencies that a Simulation runs on.
+ * - plan/ turns each Simulation into a plan, with all defaults resolved.
+ * - manifests/ stores plans with their results, and rebuilds them from there.
  * - plugins/ loads the code that plans refer to.
  * - estimate/ predicts the time, memory and disk space that a plan needs.
  * - run/ splits a plan into runs and hands them to executors. Executors work in this thread, in worker threads, or on

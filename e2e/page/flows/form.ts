@@ -18,7 +18,7 @@ export function form(stage: Stage): Promise<string[]> {
     const repetitions = page.getByLabel('Repetitions', { exact: true });
     await repetitions.fill('a few');
     await page.getByLabel('Seed', { exact: true }).fill('1');
-    const wrong = await refused(repetitions, 'Must be a whole number, at least 1');
+    const wrong = await refused(repetitions, 'it must be an integer from 1 to');
     await page.getByText('More settings', { exact: true }).click();
     const name = page.getByLabel('Name', { exact: true });
     await name.fill('a_name');

@@ -7,7 +7,6 @@ import {
   excerpt,
   type GossipError,
   inputError,
-  joinMessages,
   type Message,
   msg,
   nearest,
@@ -15,7 +14,6 @@ import {
   splitCamelCase,
   visibleLine,
 } from '../../base/errors/index.ts';
-import { HAS_FLAG } from '../../model/setting-defaults.gen.ts';
 import type {
   MissingValues,
   OutcomeDeclaration,
@@ -460,17 +458,5 @@ export function explainMissingOutcome(statistic: Statistic, kinds: Kinds): Messa
   if (outcome === 'delivered_in_time' && hasItems)
     return msg`these runs have no deadline: add one, such as ${setting({ deadline: '4s' })}`;
   const needed = OUTCOME[outcome as OutcomeName]?.existsWith;
-  return msg`these runs do not have this outcome${needed ? msg`, which needs ${withSettings(needed)}` : ''}`;
-}
-
-/** Converts Markdown from the table of outcomes, in which settings are code: "`items` above 0". */
-function withSettings(markdown: string): Message {
-  const pieces = markdown.split('`').map((piece, index) => {
-    const [name, value] = piece.split(': ');
-    if (index % 2 === 0) return piece;
-    // Each fault has its own flag and its own controls.
-    if (!HAS_FLAG[name] || name === 'faults') return `"${piece}"`;
-    return setting(value === undefined ? name : { [name]: value });
-  });
-  return joinMessages(pieces, '');
+  return msg`these runs do not have this outcome${needed ? msg`, which needs ${needed}` : ''}`;
 }

@@ -1,3 +1,5 @@
+import type { Message } from '../../base/errors/index.ts';
+
 /**
  * The kind of quantity that an outcome measures. It determines how values are formatted, and which units users can
  * write in a limit for the outcome.
@@ -104,10 +106,10 @@ export interface OutcomeDeclaration {
   /** Whether the outcome appears only in files, and not in the web UI's runs table. */
   readonly isDetail?: true;
   /**
-   * Which simulations have this outcome, as Markdown for the docs. If absent, all simulations of its kind (round-based
+   * Which simulations have this outcome, for the docs and for errors. If absent, all simulations of its kind (round-based
    * or timed) have it.
    */
-  readonly existsWith?: string;
+  readonly existsWith?: Message;
   /**
    * How several runs are summarized in tables, JSON and CSV. If absent, the outcome is summarized only when requested
    * with `--outcome`.

@@ -3,6 +3,7 @@
  * web UI are all derived from this table and from the table in timed-outcomes.ts. Browsers load both modules, so their
  * imports must stay small.
  */
+import { msg, setting } from '../../base/errors/index.ts';
 import type { Counts } from '../../model/node/counters.ts';
 import type { Protocol } from '../../model/protocols/index.ts';
 import type { SimulationSpec } from '../../model/settings.ts';
@@ -113,7 +114,7 @@ const isAllReached = ({ converged, t99, exchanges }: ImplyingRow) =>
 
 const WITH_INTEREST = {
   exists: (spec: SimulationSpec) => spec.interest !== undefined,
-  existsWith: '`interest`',
+  existsWith: setting('interest'),
 };
 
 const roundUntil = (percent: 50 | 90 | 99) => {
@@ -137,7 +138,7 @@ const timeUntil = (percent: number, index: number) =>
     definition: `time, in rounds, at which ${percent} % of nodes hold the final value`,
     isDetail: true,
     exists: (spec: SimulationSpec) => spec.schedule === 'asynchronous' && spec.aggregate !== 'mean',
-    existsWith: '`schedule: asynchronous`, except for `mean`',
+    existsWith: msg`${setting({ schedule: 'asynchronous' })}, except with ${setting({ aggregate: 'mean' })}`,
     of: (run: Measurements) => run.times?.[index] ?? null,
   }) as const;
 
@@ -156,8 +157,7 @@ const partOfSum = (part: 'up' | 'down' | 'missing', definition: string) =>
     isDetail: true,
     exists: (spec: SimulationSpec, builtIn: Protocol | undefined) =>
       spec.faults !== undefined && spec.aggregate === 'mean' && builtIn?.sum !== undefined,
-    existsWith:
-      '`faults`, `aggregate: mean` and a built-in protocol that conserves the sum of all values',
+    existsWith: msg`${setting('faults')}, ${setting({ aggregate: 'mean' })} and a built-in protocol that conserves the sum of all values`,
     of: (run: Measurements) => run.sums![part],
   }) as const;
 
@@ -212,7 +212,7 @@ const TABLE = {
     unit: 'messages',
     definition: 'all requests and replies, including those without a value',
     exists: (spec, _, isPlain) => !isPlain || spec.faults !== undefined,
-    existsWith: '`protocol`, `fanOut`, `interest` or `faults`',
+    existsWith: msg`${setting('protocol')}, ${setting('fanOut')}, ${setting('interest')} or ${setting('faults')}`,
     of: (run) => run.counts.messages,
     // With the default protocol, each exchange consists of one request and one reply.
     implied: ({ exchanges }) => (typeof exchanges === 'number' ? 2 * exchanges : null),
@@ -278,7 +278,7 @@ const TABLE = {
     unit: 'messages',
     definition: 'messages that were lost to simulated faults',
     exists: (spec) => spec.faults !== undefined,
-    existsWith: '`faults`',
+    existsWith: setting('faults'),
     of: (run) => run.counts.lost,
     implied: () => 0,
   },
@@ -290,7 +290,7 @@ const TABLE = {
     definition: 'share of all nodes that hold the final value at the end',
     lessIsBetter: false,
     exists: (spec) => (spec.faults ?? spec.until?.coverage ?? spec.until?.fixed) !== undefined,
-    existsWith: '`faults`, or `until` with `coverage` or `fixed`',
+    existsWith: msg`${setting('faults')}, ${setting('until.coverage')} or ${setting('until.fixed')}`,
     of: (run) => run.holding / run.nodes,
     implied: (row) => complement(row.residue) ?? (isAllReached(row) ? 1 : null),
     summary: { kind: 'mean', decimals: 1 },
@@ -311,8 +311,7 @@ const TABLE = {
     // Keep enough decimal places that a single node in a million is not rounded to 0.
     storedDecimals: 12,
     exists: (_spec, _builtIn, _isPlain, endsCutOff) => endsCutOff,
-    existsWith:
-      'a `crash` without the field `recover`, or a disconnected graph that is simulated unchanged and with the default `maxRounds`; in both cases, `until.fixed` must not be set',
+    existsWith: msg`${setting('faults.crash')} without ${setting('faults.crash.recover')}, or a disconnected graph that is simulated unchanged and with the default ${setting('maxRounds')}; in both cases, ${setting('until.fixed')} must not be set`,
     of: (run) => run.cutOff / run.nodes,
     implied: ({ converged }) => (converged ? 0 : null),
   },

@@ -1,4 +1,5 @@
 /** Declares each outcome of a timed run once. As in outcomes.ts, imports must stay small. */
+import { msg, setting } from '../../base/errors/index.ts';
 import { countDelays, delayQuantile } from '../../base/statistics/delays.ts';
 import type {
   Membership,
@@ -74,15 +75,15 @@ const interval = (decimals: number) => ({ kind: 'interval', decimals }) as const
 
 const WITH_ITEMS = {
   exists: ({ isWithoutItems }: TimedKind) => !isWithoutItems,
-  existsWith: '`items` above 0',
+  existsWith: msg`${setting('items')} above 0`,
 };
 const WITH_BROADCASTS = {
   exists: (kind: TimedKind) => kind.isBroadcast && WITH_ITEMS.exists(kind),
-  existsWith: 'a timed protocol and `items` above 0',
+  existsWith: msg`a timed protocol and ${setting('items')} above 0`,
 };
 const WITH_COPIES = {
   exists: (kind: TimedKind) => !kind.isMean && WITH_ITEMS.exists(kind),
-  existsWith: '`items` above 0, and an aggregate other than `mean`',
+  existsWith: msg`${setting('items')} above 0, and not ${setting({ aggregate: 'mean' })}`,
 };
 const WITH_MEMBERSHIP = {
   exists: ({ views }: TimedKind) => views !== undefined,
@@ -197,7 +198,7 @@ const LIVE_OUTCOME = {
   ...AMOUNT,
   isDetail: true,
   exists: ({ isLive }: TimedKind) => isLive === true,
-  existsWith: '`live`',
+  existsWith: setting('live'),
 } as const;
 const timekeeping = (
   name: Exclude<keyof Timekeeping, 'isLate'>,
@@ -395,7 +396,7 @@ export const TIMED_OUTCOMES = {
     label: 'bytes per second between regions',
     priority: 4,
     exists: ({ hasRegions }) => hasRegions,
-    existsWith: '`latency` by regions',
+    existsWith: msg`${setting('latency')} by regions`,
   },
   mean_error: {
     ...AMOUNT,
@@ -408,7 +409,7 @@ export const TIMED_OUTCOMES = {
       'absolute difference between the mean of the start values and the mean over the nodes that are up at the end, as a share of the range of the start values (max - min)',
     storedDecimals: 12,
     exists: ({ isMean }) => isMean,
-    existsWith: '`aggregate: mean`',
+    existsWith: setting({ aggregate: 'mean' }),
     of: (run) => run.meanError,
     summary: interval(5),
   },
@@ -590,8 +591,7 @@ export const TIMED_OUTCOMES = {
     definition:
       'bytes that a surviving node has not yet sent when the run ends, because they are waiting for the uplink or for room in a congestion window',
     exists: ({ hasBacklog }) => hasBacklog === true,
-    existsWith:
-      'the setting `upload`, or the setting `streams` with the value `tcp` or `quic`; the runs must not be live',
+    existsWith: msg`${setting('upload')}, or ${setting({ streams: 'tcp' })} or ${setting({ streams: 'quic' })}; the runs must not be live`,
     of: (run) => perNode(run, run.traffic.backlogBytes ?? 0),
     summary: interval(0),
   },
@@ -641,7 +641,7 @@ export const TIMED_OUTCOMES = {
       'share of the expected deliveries of the published items that happened within the deadline',
     lessIsBetter: false,
     exists: (kind) => kind.hasDeadline === true && POOLED.exists(kind),
-    existsWith: '`items` above 0, and a `deadline`',
+    existsWith: msg`${setting('items')} above 0, and ${setting('deadline')}`,
     of({ spread: { delays, inTime } }) {
       const expected = countDelays(delays);
       return expected === 0 ? null : inTime / expected;

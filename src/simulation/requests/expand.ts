@@ -13,6 +13,7 @@ import {
 } from '../../base/errors/index.ts';
 import { createSha256 } from '../../base/runtime/sha256.ts';
 import { isObject } from '../../base/schema/record.ts';
+import { PARAMETER_FIELDS } from '../../model/setting-defaults.gen.ts';
 import { appliesIn, describeFields, SETTINGS, type SettingName } from '../../model/settings.ts';
 import type { Strategies } from '../../model/strategies/index.ts';
 import { describeUnknownParameter, hasParameter } from '../plan/model/executions.ts';
@@ -25,7 +26,7 @@ import {
   withOverrides,
   withUsedParameters,
 } from './overrides.ts';
-import type { GivenParameters, Request } from './parse-request.ts';
+import type { Request } from './parse-request.ts';
 import { divideAmongProtocols } from './protocol-lists.ts';
 import { findOwnWork, type SharedWork, shareWork } from './shared-work.ts';
 import { MAX_SIMULATION_NAME_LENGTH, type SimulationSource } from './simulation.ts';
@@ -79,73 +80,84 @@ export async function expand(
   simulations: readonly SimulationSource[],
   strategies: Strategies,
 ): Promise<Expansion> {
-  const { lists, parameters } = request;
   rejectTooMany(request, simulations.length);
-  const groups = request.groups.map(
-    ({ algorithms, parameters: own }): Overrides => ({
-      algorithms,
-      fields: { ...request.fields, ...parameters.fields, ...own.fields },
-      parameters: { ...parameters.named, ...own.named },
-    }),
-  );
   const rows: Row[] = [];
   const warnings: Message[] = [];
   const problems: Problem[] = [];
-  const specs = simulations.map(({ spec }) => spec);
-  for (const share of await divideAmongProtocols(lists, groups, specs, strategies)) {
-    for (const combination of listEffectiveCombinations(share.lists)) {
-      const words = Object.entries(combination)
-        .filter(([field]) => lists[field].length > 1)
-        .map(([field, value]) => nameWord(field, value));
-      for (const group of share.groups) {
-        const overrides = { ...group, fields: { ...combination, ...group.fields } };
-        const variants: Row[] = [];
-        for (const origin of simulations) {
-          const name = nameWith(
-            request.name ?? origin.name,
-            words,
-            group.algorithms ?? (origin.isPlain && [origin.spec.algorithm]),
-          );
-          const spec = share.specFor(origin.spec, overrides.fields);
-          for (const simulation of withOverrides({ ...origin, name, spec }, overrides)) {
-            const loaded = await attempt(problems, simulation, () =>
-              loadSimulation(simulation, strategies),
-            );
-            if (loaded !== undefined) variants.push({ ...loaded, origin, shared: {} });
-          }
-        }
-        for (const same of Map.groupBy(variants, ({ origin }) => origin).values())
-          warnings.push(...describeUnusedFields(same, overrides));
-        rows.push(...withUsedParameters(variants, overrides));
+  for (const { overrides, words, specFor } of await listCombinations(
+    request,
+    simulations,
+    strategies,
+  )) {
+    const variants: Row[] = [];
+    for (const origin of simulations) {
+      const spec = specFor(origin.spec, overrides.fields);
+      const { algorithms = origin.isPlain && [spec.algorithm] } = overrides;
+      const name = nameWith(request.name ?? origin.name, words, algorithms);
+      for (const simulation of withOverrides(
+        { ...origin, name, spec },
+        { ...overrides, algorithms },
+      )) {
+        const loaded = await attempt(problems, simulation, () =>
+          loadSimulation(simulation, strategies),
+        );
+        if (loaded !== undefined) variants.push({ ...loaded, origin, shared: {} });
       }
     }
+    for (const same of Map.groupBy(variants, ({ origin }) => origin).values())
+      warnings.push(...describeUnusedFields(same, overrides));
+    rows.push(...withUsedParameters(variants, overrides));
   }
-  // An algorithm that did not load might have had the parameters.
+  // An algorithm that did not load might have the parameters that seem unused.
   if (problems.length > 0)
     return { rows: await withSharedWork(rows, problems), warnings: [], problems };
-  problems.push(...findUnusedParameters(parameters, rows));
-  for (const { algorithms, parameters: own } of request.groups) {
-    const ofGroup = rows.filter(({ simulation }) =>
-      algorithms?.includes(simulation.spec.algorithm),
-    );
-    problems.push(...findUnusedParameters(own, ofGroup));
-  }
+  problems.push(
+    ...[request, ...request.groups].flatMap((group) => findUnusedParameters(group, rows)),
+  );
   return { rows: await withSharedWork(rows, problems), warnings, problems };
 }
 
-function findUnusedParameters({ fields, named }: GivenParameters, rows: readonly Row[]): Problem[] {
-  const given = [
-    ...Object.keys(fields).map((name) => [name, name]),
-    ...Object.keys(named).map((name) => [name, 'parameters']),
-  ];
-  return given
-    .filter(([name]) => !rows.some((row) => hasParameter(row, name)))
-    .map(([name, field]) => ({
-      error: inputError(msg`${setting(field)}: ${describeUnknownParameter(name, rows)}`, {
-        field: `spec.${field}`,
-      }),
-      simulation: null,
-    }));
+/** Lists the overrides of each combination and each group of algorithms, with the words that tell them apart. */
+async function listCombinations(
+  { lists, groups, fields, parameters }: Request,
+  simulations: readonly SimulationSource[],
+  strategies: Strategies,
+) {
+  const complete = groups.map((group) => ({
+    ...group,
+    fields: { ...fields, ...group.fields },
+    parameters: { ...parameters, ...group.parameters },
+  }));
+  const specs = simulations.map(({ spec }) => spec);
+  const shares = await divideAmongProtocols(lists, complete, specs, strategies);
+  return shares.flatMap((share) =>
+    listEffectiveCombinations(share.lists).flatMap((combination) => {
+      const words = Object.entries(combination)
+        .filter(([field]) => lists[field].length > 1)
+        .map(([field, value]) => nameWord(field, value));
+      return share.groups.map((group) => ({
+        overrides: { ...group, fields: { ...combination, ...group.fields } },
+        words,
+        specFor: share.specFor,
+      }));
+    }),
+  );
+}
+
+function findUnusedParameters(
+  { algorithms, fields, parameters }: Overrides,
+  all: readonly Row[],
+): Problem[] {
+  const rows = all.filter(
+    ({ simulation }) => algorithms?.includes(simulation.spec.algorithm) ?? true,
+  );
+  return [...PARAMETER_FIELDS.filter((name) => name in fields), ...Object.keys(parameters)]
+    .filter((name) => !rows.some((row) => hasParameter(row, name)))
+    .map((name) => {
+      const field = Object.hasOwn(parameters, name) ? 'parameters' : name;
+      const text = msg`${setting(field)}: ${describeUnknownParameter(name, rows)}`;
+      return { error: inputError(text, { field: `spec.${field}` }), simulation: null };
+    });
 }
 
 /** Gives the rows of each Simulation the same work, and leaves out the rows whose work is invalid. */

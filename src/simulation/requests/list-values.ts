@@ -88,8 +88,14 @@ function expandItem(schema: z.ZodType, given: unknown, at: Position): unknown[] 
   const isNumber = (findRoundsSchema(schema) ?? schema) instanceof z.ZodNumber;
   const isAmount = at.name.startsWith('faults.') && AMOUNTS.includes(at.name.split('.')[2]);
   return (isNumber ? listRange(given, at) : [given]).map((value) =>
-    isAmount && value === 0 ? 0 : parseValue(schema, value, at),
+    isAmount && value === 0 ? 0 : parseValue(schema, value, at, describeList(value)),
   );
+}
+
+/** Says how to write a list, if a value looks like the comma-separated one of a flag. Otherwise returns ''. */
+export function describeList(value: unknown): string {
+  const isJoined = typeof value === 'string' && /^[^,]{1,40}(,[^,]{1,40}){1,9}$/.test(value);
+  return isJoined ? `; write a list as [${value.split(/ *, */).join(', ')}]` : '';
 }
 
 /** Returns the integers of a range such as 1..3. Any other value is returned as a list of one. */
@@ -140,7 +146,7 @@ function rejectTooMany(count: number, at: Position): void {
 }
 
 /** Validates one value, and returns its canonical form. Throws GossipError `input` if it is invalid. */
-export function parseValue<T>(schema: z.ZodType<T>, given: unknown, at: Position): T {
+export function parseValue<T>(schema: z.ZodType<T>, given: unknown, at: Position, hint = ''): T {
   const { data, error } = schema.safeParse(given, {
     ...UNCOMPILED,
     // zod uses this only if the schema has no message of its own.
@@ -149,15 +155,13 @@ export function parseValue<T>(schema: z.ZodType<T>, given: unknown, at: Position
   if (error === undefined) return data;
   if (given === undefined || given === null) throw settingError(at, 'a value is missing: add one');
   const [{ path, message }] = error.issues;
-  if (path.length === 0) throw invalidValueError(at, given, message);
+  if (path.length === 0) throw invalidValueError(at, given, message + hint);
   const fields = path.every((key) => typeof key === 'string') ? path : [];
   throw settingError(fields.reduce(inside, at), message);
 }
 
 function invalidValueError(at: Position, given: unknown, expected: string): GossipError {
-  const isJoined = typeof given === 'string' && /^[^,]{1,40}(,[^,]{1,40}){1,9}$/.test(given);
-  const asList = isJoined ? `; write a list as [${given.split(/ *, */).join(', ')}]` : '';
-  return settingError(at, `${showValue(given)} is not valid: ${expected}${asList}`);
+  return settingError(at, `${showValue(given)} is not valid: ${expected}`);
 }
 
 function showValue(value: unknown): string {

@@ -37,8 +37,8 @@ export function withOverrides(
   simulation: SimulationSource,
   overrides: Overrides,
 ): SimulationSource[] {
-  const { name, hasDefaultRepetitions, isPlain } = simulation;
-  const { algorithms = isPlain && [simulation.spec.algorithm] } = overrides;
+  const { name, hasDefaultRepetitions } = simulation;
+  const { algorithms } = overrides;
   const spec =
     hasDefaultRepetitions && overrides.fields.live === true
       ? { ...simulation.spec, repetitions: LIVE_REPETITIONS }

@@ -37,34 +37,16 @@ import {
   settingError,
 } from './list-values.ts';
 import { expandRange, type Lists } from './lists.ts';
+import type { Overrides } from './overrides.ts';
 
-/** A valid request. */
-export interface Request {
+/** A valid request. Its `fields` are the settings that have one value, and the parameters that are fields of a spec. */
+export interface Request extends Omit<Overrides, 'algorithms'> {
   /** Replaces the names of the Simulations. */
   readonly name?: string;
   /** The values of the settings in `LISTABLE_SETTINGS`, in that order. Each combination is a simulation. */
   readonly lists: Lists;
-  /** The settings that have one value. */
-  readonly fields: Settings;
-  /** The parameters for every algorithm and protocol that has them. */
-  readonly parameters: GivenParameters;
-  /** Has at least one group. */
-  readonly groups: readonly AlgorithmGroup[];
-}
-
-/** Parameters with their values. */
-export interface GivenParameters {
-  /** Those that are fields of a spec, such as `factor`. Each has a list. */
-  readonly fields: Lists;
-  /** Those that a spec has under `parameters`. */
-  readonly named: Settings;
-}
-
-/** Algorithms that have the same parameters of their own. */
-export interface AlgorithmGroup {
-  /** Absent if each Simulation keeps its algorithm. */
-  readonly algorithms?: readonly string[];
-  readonly parameters: GivenParameters;
+  /** The algorithms, grouped by the parameters that only they get. There is at least one group. */
+  readonly groups: readonly Overrides[];
 }
 
 /** How an interface differs from the plain request. */
@@ -98,6 +80,7 @@ export const LISTABLE_SETTINGS = [
 ] as Exclude<SettingName, NamesWith<{ role: 'parameter' } | { singleValueReason: string }>>[];
 
 const SINGLE_SETTINGS = namesWhere(({ singleValueReason }) => singleValueReason);
+const NO_OVERRIDES: Overrides = { fields: {}, parameters: {} };
 const GROUP_FIELDS = ['algorithm', 'parameters', ...PARAMETER_FIELDS];
 
 /**
@@ -110,8 +93,9 @@ const GROUP_FIELDS = ['algorithm', 'parameters', ...PARAMETER_FIELDS];
 export function parseRequest(given: Settings, syntax: RequestSyntax = {}): Request {
   const { known = ['name', ...Object.keys(SETTINGS)], locate = () => undefined } = syntax;
   const top = { path: [], name: '', locate };
-  const errors = findUnknownFields(given, [...known, 'live'], top);
-  if (given.live !== undefined && !known.includes('live')) errors.push(liveError(top));
+  const { live, ...others } = given;
+  const errors = findUnknownFields(others, known, top);
+  if (live !== undefined && !known.includes('live')) errors.push(liveError(top));
 
   /** Parses those of the settings that are given, and collects their errors. */
   function parseEach<T>(
@@ -122,13 +106,10 @@ export function parseRequest(given: Settings, syntax: RequestSyntax = {}): Reque
   ): Record<string, T> {
     const parsed: Record<string, T> = {};
     for (const name of names.filter((name) => from[name] !== undefined && known.includes(name))) {
+      // A parameter of a group has the same name as the one for all algorithms.
+      const position = { ...inside(at, name), name };
       try {
-        // A parameter of a group has the same name as the one for all algorithms.
-        parsed[name] = parse(
-          from[name],
-          { ...inside(at, name), name },
-          SETTINGS[name as SettingName],
-        );
+        parsed[name] = parse(from[name], position, SETTINGS[name as SettingName]);
       } catch (error) {
         if (!(error instanceof GossipError)) throw error;
         errors.push(error);
@@ -137,45 +118,39 @@ export function parseRequest(given: Settings, syntax: RequestSyntax = {}): Reque
     return parsed;
   }
 
-  const parseParameters = (from: Settings, at: Position): GivenParameters => ({
+  const parseParameters = (from: Settings, at: Position): Overrides => ({
     fields: parseEach(PARAMETER_FIELDS, parseParameterField, from, at),
-    named: parseEach(['parameters'], parseNamedParameters, from, at).parameters ?? {},
+    parameters: parseEach(['parameters'], parseNamedParameters, from, at).parameters ?? {},
   });
 
-  function parseGroups(value: unknown, at: Position): AlgorithmGroup[] {
-    const items = [value].flat();
-    const positionOf = (index: number) => (Array.isArray(value) ? inside(at, index) : at);
+  function parseGroups(value: unknown, at: Position): Overrides[] {
+    // An empty list is one item, so that it is reported.
+    const items = Array.isArray(value) && value.length > 0 ? value : [value];
+    const positionOf = (index: number) => (items === value ? inside(at, index) : at);
     const plain: string[] = [];
-    const groups: AlgorithmGroup[] = [];
-    if (items.length === 0) listAlgorithms(items, at);
+    const groups: Overrides[] = [];
     for (const [index, item] of items.entries()) {
       const position = positionOf(index);
       const entry = isRecord(item) ? item : { algorithm: item };
       errors.push(...findUnknownFields(entry, GROUP_FIELDS, position));
       const algorithms = listAlgorithms(entry.algorithm, position);
-      const parameters = parseParameters(entry, position);
-      if (listParameterNames(parameters).length === 0) plain.push(...algorithms);
-      else groups.push({ algorithms, parameters });
+      const own = parseParameters(entry, position);
+      if (Object.keys({ ...own.fields, ...own.parameters }).length === 0) plain.push(...algorithms);
+      else groups.push({ algorithms, ...own });
     }
-    return plain.length === 0 ? groups : [{ algorithms: plain, parameters: NONE }, ...groups];
+    return plain.length === 0 ? groups : [{ algorithms: plain, ...NO_OVERRIDES }, ...groups];
   }
 
+  const { fields, parameters } = parseParameters(given, top);
   const request = {
     ...parseEach(['name'], parseName),
-    groups: parseEach(['algorithm'], parseGroups).algorithm ?? [{ parameters: NONE }],
-    parameters: parseParameters(given, top),
-    fields: parseEach(SINGLE_SETTINGS, parseSingle),
+    groups: parseEach(['algorithm'], parseGroups).algorithm ?? [NO_OVERRIDES],
+    parameters,
+    fields: { ...fields, ...parseEach(SINGLE_SETTINGS, parseSingle) },
     lists: parseEach(LISTABLE_SETTINGS, parseList),
   };
   if (errors.length > 0) throw joinErrors(errors);
   return request;
-}
-
-const NONE: GivenParameters = { fields: {}, named: {} };
-
-/** Returns the names of the parameters that have values. */
-function listParameterNames({ fields, named }: GivenParameters): string[] {
-  return [...Object.keys(fields), ...Object.keys(named)];
 }
 
 function liveError({ locate }: Position): GossipError {
@@ -210,13 +185,8 @@ function parseList(given: unknown, at: Position, declared: Setting): unknown[] {
     const isNew = seen.size < seen.add(JSON.stringify(value)).size;
     // A fault of size 0 is the control of a sweep. Its other fields do not matter, so it may occur several times.
     if (isNew || (at.name === 'faults' && Object.values(others).includes(0))) return isNew;
-    throw inputError(
-      msg`${setting({ [at.name]: value })} is given twice: list each value only once`,
-      {
-        place: at.locate(at.path),
-        field: `spec.${at.name}`,
-      },
-    );
+    const text = msg`${setting({ [at.name]: value })} is given twice: list each value only once`;
+    throw inputError(text, { place: at.locate(at.path), field: `spec.${at.name}` });
   });
 }
 

@@ -18,12 +18,17 @@ export interface NamedSpec {
  */
 export function toYaml(simulations: readonly NamedSpec[], others: readonly object[] = []): string {
   const resources = simulations.map(({ name, spec, graph }) => {
+    const { graphSelector: _, ...settings } = spec;
     const graphSelector = graph === undefined ? undefined : { matchLabels: { name: graph } };
     // A resource has no fault of size 0. A loss of 0 is kept, because it is part of the id.
     const faults = Object.entries(toRecord(spec.faults)).filter(
       ([kind, fault]) => kind === 'loss' || !isControl(fault),
     );
-    const fields = Object.entries({ ...spec, faults: Object.fromEntries(faults), graphSelector });
+    const fields = Object.entries({
+      graphSelector,
+      ...settings,
+      faults: Object.fromEntries(faults),
+    });
     return {
       apiVersion: 'gossip.io/v1',
       kind: 'Simulation',

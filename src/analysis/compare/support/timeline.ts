@@ -83,5 +83,5 @@ export function startEarlyText(
   const moments = (until < Infinity ? [0, until - from] : [0]).map((time) =>
     timedKind ? (time === 0 ? '0s' : timeText(time)) : time + 1,
   );
-  return msg`start the fault at the beginning of the run, by changing the time in ${setting(`faults.${fault}`)} to @${moments.join('-')}`;
+  return msg`start the fault at the beginning of the run, by changing the time in ${setting(`faults.${fault}`)} to ${moments.join('-')}`;
 }

@@ -22,9 +22,9 @@ import {
   summarizeReadGraphs,
 } from '../../../simulation/plan/index.ts';
 import { plainSimulation, type Request, readTables } from '../../../simulation/requests/index.ts';
+import { describeList } from '../../../simulation/requests/list-values.ts';
 import { checkAnswerable, checkQuestion, type QuestionFlags } from '../compare/question.ts';
 import type { CodeFlags } from '../flags/code-folders.ts';
-import { listFlag } from '../flags/flags.ts';
 import { fileContext, notice, printRead } from '../terminal/print.ts';
 import { openStudyCode } from './code.ts';
 import { loadStudyGraphs, pathFrom } from './graphs.ts';
@@ -112,8 +112,7 @@ async function checkEach(
       const found: GossipError[] = [];
       await collectErrors(found, () => test(value, name));
       const place = locateField(file, Array.isArray(fields[name]) ? [name, index] : [name], locate);
-      const mayBeList = value.includes(',') && !ONE_VALUE.includes(name);
-      const hint = mayBeList ? `; write a list as [${listFlag(value).join(', ')}]` : '';
+      const hint = ONE_VALUE.includes(name) ? '' : describeList(value);
       for (const error of found)
         errors.push(inputError(msg`${withPlace(error)}${hint}`, { place, field: `spec.${name}` }));
     }

@@ -1,9 +1,9 @@
 import { readFile } from 'node:fs/promises';
 import type { MessageInitShape } from '@bufbuild/protobuf';
-import { stringify } from 'yaml';
 import type { ExampleSchema } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { resolveProgramFile } from '../../../../base/runtime/index.ts';
 import type { NamedBytes } from '../../../../simulation/requests/index.ts';
+import { toYaml } from '../../../../simulation/requests/to-yaml.ts';
 
 interface Example {
   readonly name: string;
@@ -64,10 +64,9 @@ export function examples(): MessageInitShape<typeof ExampleSchema>[] {
     summary,
     nodes,
     edges,
-    simulations: example.algorithms.map((algorithm) => ({
-      name: `${name}-${algorithm.replaceAll('_', '-')}.yaml`,
-      content: new TextEncoder().encode(simulation(name, algorithm, example)),
-    })),
+    simulations: example.algorithms.map((algorithm) =>
+      createSimulationFile(name, algorithm, example),
+    ),
   }));
 }
 
@@ -78,23 +77,16 @@ export async function exampleFile(name: string): Promise<NamedBytes | null> {
   return { name: file, content: await readFile(resolveProgramFile(file)) };
 }
 
-function simulation(
+function createSimulationFile(
   graph: string,
   algorithm: string,
   { repetitions, source }: Pick<Example, 'repetitions' | 'source'>,
-): string {
-  return stringify({
-    apiVersion: 'gossip.io/v1',
-    kind: 'Simulation',
-    metadata: { name: `${graph}-${algorithm.replaceAll('_', '-')}` },
-    spec: {
-      graphSelector: { matchLabels: { name: graph } },
-      algorithm,
-      ...(algorithm.includes('weighted') && { weightingParamA: [0] }),
-      repetitions,
-      start: 'source',
-      source,
-      seed: 1,
-    },
-  });
+): { name: string; content: Uint8Array } {
+  const name = `${graph}-${algorithm.replaceAll('_', '-')}`;
+  const weighting = algorithm.includes('weighted') && { weightingParamA: [0] };
+  const spec = { algorithm, ...weighting, repetitions, start: 'source', source, seed: 1 };
+  return {
+    name: `${name}.yaml`,
+    content: new TextEncoder().encode(toYaml([{ name, graph, spec }])),
+  };
 }

@@ -7,6 +7,7 @@ import type {
 import type { GraphSource } from '../../../../graph/index.ts';
 import { timestamp } from '../../../../simulation/manifests/index.ts';
 import type { RunInProgress } from '../../../../simulation/record/live-feed.ts';
+import { toYaml } from '../../../../simulation/requests/to-yaml.ts';
 import {
   accepted,
   checkedFiles,
@@ -331,15 +332,9 @@ async function readGraph(
   preparing: PreparePool,
   limits: JobLimits,
 ): Promise<GraphSource> {
-  const resource = {
-    apiVersion: 'gossip.io/v1',
-    kind: 'Simulation',
-    metadata: { name: 'preview' },
-    spec: { graphSelector: { matchLabels: { name: graph } }, algorithm: 'default', repetitions: 1 },
-  };
-  const content = new TextEncoder().encode(JSON.stringify(resource));
+  const content = new TextEncoder().encode(toYaml([{ name: 'preview', graph, spec: {} }]));
   const prepared = await preparing.prepare({
-    files: [...checkedFiles(files), { name: 'preview of a graph.json', content }],
+    files: [...checkedFiles(files), { name: 'preview of a graph.yaml', content }],
     examples,
     graphs: [],
     strategies: [],

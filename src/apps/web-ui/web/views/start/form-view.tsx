@@ -5,7 +5,7 @@ import { findApplicable, listProtocols, type Offer, parseOffer } from './applica
 import { type RequestFile, type StartRequest, useSubmission } from './check.ts';
 import { formatRunCommand, graphFile } from './command.ts';
 import { Equivalent } from './equivalent.tsx';
-import { type Form, type GraphChoice, NO_GRAPH, splitList } from './form.ts';
+import { FORM_FILE, type Form, type GraphChoice, NO_GRAPH, splitList } from './form.ts';
 import { GraphField, Sliders } from './graph/graph-field.tsx';
 import { type GraphOptions, graphOrFirst } from './graph/graph-options.ts';
 import { GraphPreview, usePreview } from './graph/preview.tsx';
@@ -14,7 +14,7 @@ import { StartButton } from './outcome.tsx';
 import { partitionProblems } from './problems.ts';
 import { Protocols } from './protocols.tsx';
 import { SettingFields } from './setting-fields.tsx';
-import { createFormSettings, FORM_FILE, type FormSettings } from './settings.ts';
+import { createFormSettings, type FormSettings } from './settings.ts';
 import type { OpenedFile } from './use-contents.ts';
 
 /** The tables that were uploaded since the page was loaded. Later forms can name them again. */
@@ -67,11 +67,10 @@ export function FormView({
     ...parameters,
   ];
   const { beside, others } = partitionProblems(
-    shown.problems,
+    [...made.problems, ...shown.problems],
     Object.fromEntries(fields.map((field) => [field, typed.fields[field] ?? ''])),
   );
-  const problemOf = (field: string) =>
-    [...made.problems, ...beside].find((problem) => problem.field === field)?.text;
+  const problemOf = (field: string) => beside.find((problem) => problem.field === field)?.text;
   function keep(table: RequestFile) {
     uploaded = [...uploaded.filter(({ name }) => name !== table.name), table];
     setTables(uploaded);
@@ -126,7 +125,7 @@ export function FormView({
           <StartButton
             submission={submission}
             problems={others}
-            unfinished={made.problems.length + beside.length > 0}
+            unfinished={beside.length > 0}
             canStart={isFilledIn}
           />
           {isFilledIn && beside.length === 0 && (

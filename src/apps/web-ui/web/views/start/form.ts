@@ -33,6 +33,8 @@ export interface Form {
  * each simulation that has faults is also run without faults, as a control.
  */
 export const CONTROL = 'control';
+/** The name of the form's YAML file. */
+export const FORM_FILE = 'form.yaml';
 const PARAMETER = 'parameter.';
 /** Matches the URL parameters that are not fields of the spec. */
 const NON_SPEC_PARAM = /^(graph|name|algorithm|parameter\..*)$/s;

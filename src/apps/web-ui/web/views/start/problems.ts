@@ -2,10 +2,16 @@ import { ConnectError } from '@connectrpc/connect';
 import { type Problem, ProblemSchema } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { PARAMETER_FIELDS } from '../../../../../model/setting-defaults.gen.ts';
 import { errorText } from '../../calls/use-request.ts';
-import { splitList } from './form.ts';
-import { type FieldProblem, FORM_FILE } from './settings.ts';
+import { FORM_FILE, splitList } from './form.ts';
 
-/** A problem that the server found. */
+/** A problem to show beside a form field. */
+interface FieldProblem {
+  /** `graph`, `name`, `algorithm`, a field of the Simulation spec, or `parameter.<name>`. */
+  readonly field: string;
+  readonly text: string;
+}
+
+/** A problem of a request, as the server reports it. */
 export type ServerProblem = Omit<Problem, '$typeName' | '$unknown'>;
 
 /** Returns the problems in an error's details, or the error's message if it has no details. */

@@ -10,9 +10,10 @@ import { file, openJobs } from '../../../server/jobs/jobs.fixture.ts';
 import { reader } from '../../../server/stored/reading.fixture.ts';
 import { findApplicable, parseOffer } from './applicable.ts';
 import { formatRunCommand } from './command.ts';
-import { parseForm } from './form.ts';
+import { FORM_FILE, parseForm } from './form.ts';
 import { INTENTS, withIntent } from './intents.ts';
-import { createFormSettings, FORM_FILE } from './settings.ts';
+import { findFormField } from './problems.ts';
+import { createFormSettings } from './settings.ts';
 
 const offer = parseOffer(await reader(memoryStorage().storage).listStrategies({}));
 const started = openJobs();
@@ -122,7 +123,7 @@ test('omits values that have no effect', () => {
 });
 
 test('assigns problems to fields', () => {
-  const problemsOf = (query: string) => made(formOf(query)).problems.map(({ field }) => field);
+  const problemsOf = (query: string) => made(formOf(query)).problems.map(findFormField);
   assert.equal(problemsOf('algorithm=default'), ['graph']);
   assert.equal(problemsOf('graph=file/g&repetitions=0&seed=-1&start=middle'), [
     'repetitions',
@@ -130,13 +131,13 @@ test('assigns problems to fields', () => {
     'seed',
   ]);
   assert.equal(problemsOf('graph=file/g&name=Not a name'), ['name']);
-  assert.equal(problemsOf('graph=file/g&faults.crash.at=10s'), ['faults.crash.at']);
+  assert.equal(problemsOf('graph=file/g&faults.crash.at=soon'), ['faults.crash.at']);
   assert.equal(
     problemsOf('graph=file/g&algorithm=weighted_factor&parameter.factor=0&parameter.favor=x'),
     ['parameter.factor', 'parameter.favor'],
   );
   const list = Array.from({ length: 17 }, (_, at) => at + 1);
-  assert.equal(problemsOf(`graph=file/g&fanOut=${list}&seed=${list}`), ['seed']);
+  assert.equal(problemsOf(`graph=file/g&fanOut=${list}&seed=${list}`), ['fanOut']);
 });
 
 test('escapes hostile names in YAML and in commands', () => {

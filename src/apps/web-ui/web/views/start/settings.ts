@@ -2,8 +2,7 @@
  * Turns a form into the settings of a request, and into the command with the same effect. What no flag can
  * express goes into a YAML file that both use.
  */
-import type { Settings } from '../../../../../base/errors/index.ts';
-import { nameProblem } from '../../../../../graph/formats/name.ts';
+import { GossipError, type Settings, spellError } from '../../../../../base/errors/index.ts';
 import { PARAMETER_FIELDS } from '../../../../../model/setting-defaults.gen.ts';
 import { splitLatencies } from '../../../../../model/time/latency-list.ts';
 import {
@@ -12,19 +11,15 @@ import {
   listAlternatives,
   nestPaths,
 } from '../../../../../simulation/requests/lists.ts';
+import { parseRequest } from '../../../../../simulation/requests/parse-request.ts';
 import { toFlags } from '../../../../../simulation/requests/to-flags.ts';
 import { toYaml } from '../../../../../simulation/requests/to-yaml.ts';
+import { spellLabel } from '../../labels.ts';
 import type { Applicable } from './applicable.ts';
 import { CONTROL, type Form, splitList } from './form.ts';
 import { generatedResource } from './graph/generated.ts';
-import { type FieldSchema, parseList, parseValue, type Value } from './schema.ts';
-
-/** A validation error in a form field. */
-export interface FieldProblem {
-  /** `graph`, `name`, `algorithm`, a field of the Simulation spec, or `parameter.<name>`. */
-  readonly field: string;
-  readonly text: string;
-}
+import type { ServerProblem } from './problems.ts';
+import { type FieldSchema, parseValues } from './schema.ts';
 
 /** What a form starts. */
 export interface FormSettings {
@@ -34,11 +29,9 @@ export interface FormSettings {
   readonly flags: readonly string[];
   /** The content of `FORM_FILE`, or an empty string if no file is needed. */
   readonly yaml: string;
-  readonly problems: readonly FieldProblem[];
+  readonly problems: readonly ServerProblem[];
 }
 
-/** The name of the form's YAML file. */
-export const FORM_FILE = 'form.yaml';
 /** The server's limit on the combinations of listed values. */
 const MAX_COMBINATIONS = 256;
 
@@ -52,92 +45,85 @@ export function createFormSettings(
   applicable: Applicable,
   graphsInFile = 1,
 ): FormSettings {
-  const problems = checkChoices(form, applicable);
-  const parse = (field: string, schema: FieldSchema, text = '') => {
-    const parsed = text.trim() === '' ? { value: [] } : parseField(field, schema, text);
-    if ('problem' in parsed) problems.push({ field, text: parsed.problem });
-    return 'value' in parsed ? parsed.value : [];
-  };
-  const given = Object.entries(applicable.fields)
-    .map(([field, schema]) => [field, parse(field, schema, form.fields[field])] as const)
-    .filter(([, values]) => values.length > 0);
-  const count = countCombinations(Object.fromEntries(given));
-  if (count > MAX_COMBINATIONS) {
-    const [field] = given.findLast(([, { length }]) => length > 1)!;
-    const text = `The lists have ${count} combinations. Enter at most ${MAX_COMBINATIONS}, or use the command gossip run.`;
-    return { settings: {}, flags: [], yaml: '', problems: [...problems, { field, text }] };
-  }
-  const toSettings = (entries: typeof given = []) =>
-    nestPaths(
-      Object.fromEntries(
-        entries.map(([path, values]) => [path, values.length > 1 ? values : values[0]]),
-      ),
-    );
-  const withoutFlag = flattenPaths(toFlags(toSettings(given)).rest);
-  // A flag would add its fault to the control too.
-  const { inFile, inFlags } = Object.groupBy(given, ([path]) =>
-    path in withoutFlag || (form.fields[CONTROL] && path.startsWith('faults.'))
-      ? 'inFile'
-      : 'inFlags',
-  );
-  const { fields = [], named = [] } = Object.groupBy(
-    Array.from(
-      applicable.parameters,
-      ([name, { schema }]) =>
-        [name, parse(`parameter.${name}`, schema, form.parameters[name])] as const,
-    ).filter(([, values]) => values.length > 0),
-    ([name]) => (PARAMETER_FIELDS.includes(name) ? 'fields' : 'named'),
-  );
-  const needsFile = inFile !== undefined || graphsInFile > 1 || form.graph?.kind === 'generated';
-  const settings: Settings = {
-    ...toSettings(inFlags),
+  const given = Object.entries(applicable.fields).flatMap(([path, schema]) => {
+    const values = parseField(path, schema, form.fields[path]);
+    return values.length === 0 ? [] : [[path, values.length > 1 ? values : values[0]] as const];
+  });
+  const toSettings = (entries: typeof given = []) => nestPaths(Object.fromEntries(entries));
+  const all = toSettings(given);
+  const name = form.name.trim() || undefined;
+  const algorithms = {
     ...(applicable.usesAlgorithm && { algorithm: form.algorithms }),
-    ...Object.fromEntries(fields),
-    parameters: Object.fromEntries(named),
-    ...(!needsFile && form.name.trim() !== '' && { name: form.name.trim() }),
+    ...readParameters(form, applicable),
   };
-  const [nodes] = [settings.nodes].flat();
-  if (needsFile && 'nodes' in applicable.fields && nodes === undefined)
-    problems.push({
-      field: 'nodes',
-      text: "With these faults, also enter the table's number of nodes.",
-    });
-  const yaml = needsFile ? formatFile(form, toSettings(inFile), nodes) : '';
+  const problems = [
+    ...(form.graph === null ? [createProblem('spec.graphSelector', 'Choose a graph.')] : []),
+    ...checkRequest({ ...all, ...algorithms, name }),
+  ];
+  if (problems.length > 0) return { settings: {}, flags: [], yaml: '', problems };
+
+  const withoutFlag = flattenPaths(toFlags(all).rest);
+  // A flag would add its fault to the control too.
+  const needsFile = (path: string) =>
+    path in withoutFlag || (form.fields[CONTROL] && path.startsWith('faults.'));
+  const { inFile, inFlags } = Object.groupBy(given, ([path]) =>
+    needsFile(path) ? 'inFile' : 'inFlags',
+  );
+  const hasFile = inFile !== undefined || graphsInFile > 1 || form.graph?.kind === 'generated';
+  const settings = { ...toSettings(inFlags), ...algorithms, name: hasFile ? undefined : name };
+  const [nodes] = listAlternatives(all.nodes);
+  if (hasFile && 'nodes' in applicable.fields && nodes === undefined)
+    problems.push(
+      createProblem('spec.nodes', "With these faults, also enter the table's number of nodes."),
+    );
+  const yaml = hasFile ? formatFile(form, toSettings(inFile), nodes) : '';
   return { settings, flags: toFlags(settings).flags, yaml, problems };
 }
 
-function checkChoices(
-  { graph, name, algorithms }: Form,
-  { usesAlgorithm }: Applicable,
-): FieldProblem[] {
-  const wrongName = name.trim() && nameProblem(name.trim());
-  return [
-    { field: 'graph', text: graph === null && 'Choose a graph.' },
-    {
-      field: 'algorithm',
-      text: usesAlgorithm && algorithms.length === 0 && 'Choose at least one strategy.',
-    },
-    { field: 'name', text: wrongName && `The name ${wrongName}.` },
-  ].filter((problem): problem is FieldProblem => Boolean(problem.text));
+function readParameters(form: Form, { parameters }: Applicable): Settings {
+  const given = Array.from(parameters, ([name, { schema }]): [string, unknown[]] => [
+    name,
+    parseField(`parameter.${name}`, schema, form.parameters[name]),
+  ]).filter(([, values]) => values.length > 0);
+  const { fields = [], named = [] } = Object.groupBy(given, ([name]) =>
+    PARAMETER_FIELDS.includes(name) ? 'fields' : 'named',
+  );
+  return { ...Object.fromEntries(fields), parameters: Object.fromEntries(named) };
+}
+
+/** Finds the problems that need no server. */
+function checkRequest(settings: Settings): ServerProblem[] {
+  try {
+    const { lists } = parseRequest(settings);
+    const count = countCombinations(lists);
+    if (count <= MAX_COMBINATIONS) return [];
+    const field = Object.keys(lists).findLast((name) => lists[name].length > 1);
+    const text = `The lists have ${count} combinations. Enter at most ${MAX_COMBINATIONS}, or use the command gossip run.`;
+    return [createProblem(`spec.${field}`, text)];
+  } catch (error) {
+    if (!(error instanceof GossipError)) throw error;
+    const spelled = spellError(error, spellLabel);
+    return [spelled, ...spelled.others].map(({ field, words }) =>
+      createProblem(field ?? '', words),
+    );
+  }
+}
+
+function createProblem(field: string, text: string): ServerProblem {
+  return { file: '', line: 0, field, text };
 }
 
 /** Parses the values of a field in the same way as its flag does. */
-function parseField(
-  field: string,
-  schema: FieldSchema,
-  text: string,
-): ReturnType<typeof parseList> {
-  if (field === 'latency') return { value: splitLatencies(text).filter(Boolean) };
+function parseField(field: string, schema: FieldSchema, text = ''): unknown[] {
+  if (field === 'latency') return splitLatencies(text).filter(Boolean);
   // Commas separate the names of several sources, unless each item is a selection such as class=home.
   const isList =
     field === 'source' ? splitList(text).every((item) => item.includes('=')) : schema['x-list'];
-  const parsed = isList ? parseList(schema, text) : parseValue(schema, text);
-  if ('problem' in parsed) return parsed;
   // Times of faults, node ids and parameters are numbers or text.
   const mayBeNumber = schema.type === undefined && field.includes('.');
-  const toValue = (value: Value) =>
-    mayBeNumber && `${Number(value)}` === value ? Number(value) : value;
-  return { value: [parsed.value].flat().map(toValue) };
+  return parseValues({ ...schema, 'x-list': isList }, text).map((value) =>
+    mayBeNumber && `${Number(value)}` === value ? Number(value) : value,
+  );
 }
 
 /** Returns a YAML file with a generated graph, the control, and one Simulation for each combination. */
