@@ -143,7 +143,7 @@ test('creates names that are valid for resources', async () => {
   assert.match(stdout, /^ {2}name: stochastic-block-9-9.5.1.1.5$/m);
   const ring = ['generate', 'ring', '--node-count', '5'];
   const refused = await gossip(...ring, '--name', 'My Graph', '--output', join(folder, 'new'));
-  assert.match(refused.stderr, /--name "My Graph" is not a valid name: use lowercase letters/);
+  assert.match(refused.stderr, /--name: "My Graph" is not a valid name: use lowercase letters/);
   assert.equal(readdirSync(folder), []);
 });
 

@@ -155,7 +155,7 @@ export function parseRequest(given: Settings, syntax: RequestSyntax = {}): Reque
 
 function liveError({ locate }: Position): GossipError {
   return inputError(
-    msg`${setting('live')}: live runs need hosts, and cannot be reproduced from a seed: remove it, or use gossip run --live --on processes`,
+    '"live": live runs need hosts, and cannot be reproduced from a seed: remove it, or use gossip run --live --on processes',
     { place: locate(['live']) },
   );
 }

@@ -95,7 +95,7 @@ test('reads communities from a named attribute, and says which attributes exist'
       for (const [flags, problem] of [
         [
           '--communities planted',
-          /the graph g has the node attributes side, age; "gossip run --communities NAME"/,
+          /the graph g has the node attributes side, age; gossip run --communities NAME/,
         ],
         ['--communities sid', /no such file; .* the graph g has the node attributes side, age/],
         ['--start values', /with --values; the graph g has the numeric node attributes side, age/],

@@ -110,7 +110,7 @@ export async function prepare(request: PrepareRequest): Promise<Preparation> {
     rejectDuplicateNames(resources.graphs);
     const { settings = '', tables = [] } = request;
     const strategies = openStrategies(request.strategies, openProtocols(request.protocols));
-    const notices = new Set(warnings);
+    const notices = [...warnings];
     const readTables: Message[] = [];
     const planning = await planWithSettings(
       settings,
@@ -119,7 +119,7 @@ export async function prepare(request: PrepareRequest): Promise<Preparation> {
         pathOf: (name) => name,
         open: openInMemory(tables, MAX_UNPACKED_BYTES),
         onRead: (line) => readTables.push(line),
-        warn: (text) => notices.add(text),
+        warn: (text) => notices.push(text),
       },
     );
     // Only the form sends settings. Without them, the user wrote the Simulations.
@@ -127,16 +127,16 @@ export async function prepare(request: PrepareRequest): Promise<Preparation> {
     const problems = planning.problems.flatMap(({ error, simulation }) =>
       toProblems(error, simulation?.place ?? SETTINGS_PLACE, spell),
     );
-    for (const warning of planning.warnings) notices.add(render(warning, spell));
+    notices.push(...planning.warnings.map((text) => render(text, spell)));
     const prepared = planning.planned.map((planned) => {
       const { simulation, plan } = planned;
       const sizes = computeSimulationSizes(plan);
       const needs = estimateNeeds(sizes, { on: 'memory', jobs: 1 }, getMemoryLimits());
       const error =
         checkTimed(plan, needs) ??
-        checkMeasureDuration(plan, request.jobs, (text) => notices.add(text));
+        checkMeasureDuration(plan, request.jobs, (text) => notices.push(text));
       if (error !== null) problems.push(...toProblems(error, simulation.place, spell));
-      for (const warning of plan.warnings) notices.add(render(warning, spell));
+      notices.push(...plan.warnings.map((text) => render(text, spell)));
       return toPreparedSimulation(planned, needs);
     });
     if (problems.length > 0)
@@ -152,7 +152,7 @@ export async function prepare(request: PrepareRequest): Promise<Preparation> {
     );
     return {
       simulations: prepared,
-      warnings: [...new Set(Array.from(notices, (text) => render(text, spellLabel)))],
+      warnings: [...new Set(notices.map((text) => render(text, spellLabel)))],
       read,
     };
   } catch (error) {

@@ -86,7 +86,7 @@ function isOffered(name: string): boolean {
 /** Returns the shell commands that reproduce an experiment. Its sides may differ only in their algorithm. */
 export function formatCommands({ graph, sides }: ExperimentChoices): string {
   const { seed, repetitions, algorithm: _, ...options } = sides[0].options;
-  const algorithms = sides.map((side) => side.options.algorithm).join(',');
+  const algorithms = sides.map((side) => side.options.algorithm);
   const all = { algorithm: algorithms, ...options, repetitions, seed };
   return [
     `gossip generate ${graph.family} ${spellFlag({ ...graph.parameters, seed: graph.seed })} --output graph.yaml`,
