@@ -173,7 +173,7 @@ test('healthy time around a fault does not meet a limit', async () => {
   ]) {
     const [{ objection }] = await candidates(`--nodes 10 --protocol ${question}${late}`);
     assert.is(objection?.reason, 'diluted', question);
-    assert.match(objection.fix, new RegExp(early.replace(' ', '.*')));
+    assert.match(objection.fix, new RegExp(early.replace(' ', '.*').replace('@', 'to ')));
     assert.is(
       (await candidates(`--nodes 10 --protocol ${question}${early}`))[0].verdict,
       'fails',

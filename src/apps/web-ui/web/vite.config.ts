@@ -6,6 +6,9 @@ import { defineConfig } from 'vite';
  */
 const server = 'http://localhost:8080';
 
+/** Small modules that several views need. They share a chunk, because each file costs almost 1 kB of headers. */
+const SHARED = /[\\/]web[\\/](.*[\\/])?(download|format|place|svg|table|titles|token-field)\.tsx?$/;
+
 /**
  * The Vite configuration of the web UI. `npm run page` builds the web UI into src/apps/web-ui/web/dist, and the `gossip
  * serve` command serves that folder. `npm run dev` serves the web UI with live reload.
@@ -47,5 +50,6 @@ export default defineConfig({
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
     chunkSizeWarningLimit: 300,
+    rolldownOptions: { output: { codeSplitting: { groups: [{ name: 'shared', test: SHARED }] } } },
   },
 });
