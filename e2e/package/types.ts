@@ -34,6 +34,11 @@ const inRounds = [
 ];
 export const counts: number[] = inRounds.map(({ rows }) => rows[0].num_rounds);
 
+const swept = await simulate({ nodes: [10, 20], faults: { crash: { count: [0, 1], at: 2 } } });
+export const runs: number[] = swept.rows.map(({ run }) => run);
+// @ts-expect-error There is no such fault.
+await simulate('0 1', { faults: { los: [0, 0.1] } });
+
 export const uniform: Strategy = {
   summary: 'every neighbor alike',
   parameters: {},

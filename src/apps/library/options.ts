@@ -86,7 +86,10 @@ type ListedOptions = { readonly [Name in ListedOption]?: Listed<NonNullable<Time
  * Options in which settings may have lists of values, as in `{ faults: { loss: [0, 0.1] } }`. Every combination is
  * simulated.
  */
-export interface SweepOptions extends Omit<TimedOptions, ListedOption>, ListedOptions {}
+export interface SweepOptions extends Omit<TimedOptions, ListedOption | 'source'>, ListedOptions {
+  /** The nodes that know the rumor first. A list of such lists is several simulations. */
+  readonly source?: TimedOptions['source'] | readonly (readonly (number | string)[])[];
+}
 
 // biome-ignore lint/suspicious/noExplicitAny: each protocol has its own state, messages, timers and parameters
 type AnyTimed = TimedProtocol<any, any, any, any> | MembershipProtocol<any, any, any, any>;

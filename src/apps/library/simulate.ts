@@ -39,9 +39,9 @@ export function simulate(
 export function simulate(...given: Arguments<SimulateOptions>): Promise<Simulation>;
 /** The overload for a custom timed protocol. Options that contain such a protocol match none of the overloads above. */
 export function simulate(...given: Arguments<TimedOptions>): Promise<TimedSimulation>;
-export function simulate(graph: GraphInput, options?: SimulateOptions): Promise<Simulation>;
 /** The overload for lists of values, whose rows may be of both kinds. */
 export function simulate(...given: Arguments<SweepOptions>): Promise<Simulation | TimedSimulation>;
+export function simulate(graph: GraphInput, options?: SimulateOptions): Promise<Simulation>;
 export function simulate(
   first: GraphInput | SweepOptions,
   options?: SweepOptions,
