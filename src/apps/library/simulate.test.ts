@@ -199,6 +199,7 @@ test('options of a wrong type are refused, also if nothing uses them', async () 
     [{ signal: {} }, /^signal: it must be an AbortSignal/],
     [{ rounds: 'yes' }, /^rounds: it must be true or false/],
     [{ parameters: 5 }, /^"parameters": 5 is not valid: it must be an object/],
+    [{ fanOut: '2' }, /^"fanOut": "2" is not valid: .* remove the quotes/],
     [{ seed: 1n }, /^"seed": 1n is not valid/],
     [{ maxRounds: Number.POSITIVE_INFINITY }, /^"maxRounds": Infinity is not valid/],
   ] as const) {

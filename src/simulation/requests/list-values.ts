@@ -178,6 +178,8 @@ function describeValues(schema: z.ZodType, given: unknown): string | undefined {
   if (schema instanceof z.ZodString && typeof given !== 'string') return 'it must be a name';
   const numbers = (typeof given === 'number' && findRoundsSchema(schema)) || schema;
   if (!(numbers instanceof z.ZodNumber)) return undefined;
+  if (typeof given === 'string' && numbers.safeParse(Number(given)).success)
+    return 'it must be a number, not text: remove the quotes';
   const { minValue: min, maxValue: max, isInt } = numbers;
   const [hasMin, hasMax] = [min, max].map((bound) => numbers.safeParse(bound).success);
   const kind = isInt ? 'an integer' : 'a number';
