@@ -1,5 +1,5 @@
 import { type Spelling, spellResource } from '../../../base/errors/index.ts';
-import { SETTINGS } from '../../../model/settings.ts';
+import { HAS_FLAG } from '../../../model/setting-defaults.gen.ts';
 import type { SimulationSource } from '../../../simulation/requests/index.ts';
 import { flattenPaths } from '../../../simulation/requests/lists.ts';
 import { spellFlag, toFlag } from '../../../simulation/requests/to-flags.ts';
@@ -14,10 +14,16 @@ export const COMMAND_LINE = '';
 export function spellFor(simulation: SimulationSource | null, flags: object): Spelling {
   if (simulation === null || simulation.place === COMMAND_LINE) return spellFlag;
   const given = Object.keys(flags).map(toFlag);
-  const isInFile = (path: string) =>
-    Object.hasOwn(SETTINGS, path.split('.')[0]) && !given.includes(toFlag(path));
+  return spellFieldsOrFlags(
+    (path) => Object.hasOwn(HAS_FLAG, path.split('.')[0]) && !given.includes(toFlag(path)),
+    spellResource,
+  );
+}
+
+/** Spells the settings that belong in a file with `spell`, and all others as flags. */
+export function spellFieldsOrFlags(isField: (path: string) => boolean, spell: Spelling): Spelling {
   return (setting) => {
     const paths = typeof setting === 'string' ? [setting] : Object.keys(flattenPaths(setting));
-    return paths.every(isInFile) ? spellResource(setting) : spellFlag(setting);
+    return paths.every(isField) ? spell(setting) : spellFlag(setting);
   };
 }

@@ -1,6 +1,6 @@
 import { type Spelling, spellYaml } from '../../../base/errors/index.ts';
 import { READING_FIELDS } from '../../../graph/formats/index.ts';
-import { spellFlag } from '../../../simulation/requests/to-flags.ts';
+import { spellFieldsOrFlags } from '../flags/spelling.ts';
 import { STUDY_FIELDS } from './spec.ts';
 
 /** The fields of a study file, and of its entries in `graphs`. */
@@ -8,11 +8,8 @@ const FIELDS = new Set([...STUDY_FIELDS, ...READING_FIELDS, 'values']);
 
 /** Like `spellStudy`, but spells the given fields as flags, because a flag overrides the file. */
 export function spellStudyWith(flags: readonly string[]): Spelling {
-  const isInFile = (name: string) => FIELDS.has(name) && !flags.includes(name);
-  return (setting) => {
-    const names = typeof setting === 'string' ? [setting.split('.')[0]] : Object.keys(setting);
-    return names.every(isInFile) ? spellYaml(setting) : spellFlag(setting);
-  };
+  const inFile = FIELDS.difference(new Set(flags));
+  return spellFieldsOrFlags((path) => inFile.has(path.split('.')[0]), spellYaml);
 }
 
 /** Spells the fields of a study file as YAML, and the other options of `gossip study`, such as `jobs`, as flags. */
