@@ -1,4 +1,4 @@
-/** Writes settings as flags of `gossip run`. The web UI's first chunk has this file, so it must not import zod. */
+/** Writes settings as flags of `gossip run`. The web UI's questions use this file, and must not load zod. */
 import {
   type Settings,
   type Spelling,
