@@ -7,7 +7,6 @@ import {
   setting,
   withErrorPlace,
 } from '../../base/errors/index.ts';
-import { UNCOMPILED } from '../../base/schema/index.ts';
 import { toRecord } from '../../base/schema/record.ts';
 import { PARAMETER_FIELDS } from '../../model/setting-defaults.gen.ts';
 import {
@@ -18,6 +17,7 @@ import {
 } from '../../model/settings.ts';
 import type { Strategies } from '../../model/strategies/index.ts';
 import { hasParameter, type SimulationCode } from '../plan/model/executions.ts';
+import { parseValue } from './list-values.ts';
 import type { SimulationSource } from './simulation.ts';
 
 /** Values that override the fields of Simulations. */
@@ -65,8 +65,8 @@ function applyOverrides(spec: SimulationSpec, { fields, parameters }: Overrides)
     }),
     parameters: { ...spec.parameters, ...parameters },
   };
-  // Parsing puts the fields into the order of the schema.
-  return simulationSpec.parse(given, UNCOMPILED);
+  // Parsing puts the fields into the order of the schema, and rejects too many merged parameters.
+  return parseValue(simulationSpec, given, { path: [], name: '', locate: () => undefined });
 }
 
 /** Each override replaces only the fault of the same kind. A loss of 0 is kept, because it is part of the id. */

@@ -83,4 +83,13 @@ test('names the setting that is wrong', async () => {
   }
 });
 
+test('rejects parameters that exceed the limit only when they are merged', async () => {
+  const named = (prefix) =>
+    Object.fromEntries(Array.from({ length: 60 }, (_, at) => [`${prefix}${at}`, 1]));
+  const algorithm = [{ algorithm: 'default', parameters: named('own') }];
+  const [problem] = (await refused(check({ algorithm, parameters: named('shared') }))).problems;
+  assert.is(problem.field, 'spec.parameters');
+  assert.match(problem.text, 'more than 100 entries');
+});
+
 test.run();
