@@ -115,8 +115,13 @@ export interface Setting {
 }
 
 const text = z.string().max(1000);
-const list = <T extends z.ZodType>(item: T) => z.array(item).min(1).max(1000);
+const MAX_SWEEP_LENGTH = 1000;
+const list = <T extends z.ZodType>(item: T) => z.array(item).min(1).max(MAX_SWEEP_LENGTH);
 const parameter = z.union([z.number(), text, z.boolean().transform(String)]);
+const parameterValues = z.union(
+  [...parameter.options, list(parameter)],
+  `it must be a number, a text, or a list of 1 to ${MAX_SWEEP_LENGTH} of them`,
+);
 /** The maximum length of a Kubernetes label key, which consists of a prefix, a slash and a name. */
 const MAX_LABEL_KEY_LENGTH = 317;
 
@@ -281,9 +286,7 @@ export const SETTINGS = {
     flag: 'side',
   },
   parameters: {
-    schema: createMapSchema(1000, z.union([...parameter.options, list(parameter)]), 100).default(
-      {},
-    ),
+    schema: createMapSchema(1000, parameterValues, 100).default({}),
     help: 'parameters of a custom strategy or of a broadcast or membership protocol, by name; each parameter takes one value, or a list of values to sweep',
     role: 'parameter',
     isInId: false,

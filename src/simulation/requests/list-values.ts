@@ -74,9 +74,18 @@ export function listValues(schema: z.ZodType, given: unknown, at: Position): unk
   if (!Array.isArray(given) || (isList(schema) && !given.some(Array.isArray)))
     return expandItem(schema, given, at);
   if (given.length === 0) throw settingError(at, 'the list is empty: give at least one value');
+  return expandEach(given, at, (item, index) => expandItem(schema, item, inside(at, index)));
+}
+
+/** Like `flatMap`, but throws as soon as there are too many values: a short list of ranges can stand for millions. */
+export function expandEach(
+  items: readonly unknown[],
+  at: Position,
+  expand: (item: unknown, index: number) => unknown[],
+): unknown[] {
   const values: unknown[] = [];
-  for (const [index, item] of given.entries()) {
-    values.push(...expandItem(schema, item, inside(at, index)));
+  for (const [index, item] of items.entries()) {
+    values.push(...expand(item, index));
     rejectTooMany(values.length, at);
   }
   return values;

@@ -28,6 +28,7 @@ import {
   unwrapSchema,
 } from '../../model/settings.ts';
 import {
+  expandEach,
   findUnknownFields,
   inside,
   listRange,
@@ -198,12 +199,13 @@ function parseParameterField(value: unknown, at: Position, { schema }: Setting):
 
 function parseNamedParameters(value: unknown, at: Position): Settings {
   const { schema } = SETTINGS.parameters;
-  const expanded = Object.entries(parseValue(schema.unwrap(), value, at)).map(([name, given]) => {
-    const values = [given].flat().flatMap((item) => listRange(item, inside(at, name)));
+  const parsed = Object.entries(parseValue(schema.unwrap(), value, at)).map(([name, given]) => {
+    const position = inside(at, name);
+    const values = expandEach([given].flat(), position, (item) => listRange(item, position));
     // A single value stays one, because manifests record it as it was given.
-    return [name, values[0] === given ? given : values];
+    return parseValue(schema, { [name]: values[0] === given ? given : values }, at);
   });
-  return parseValue(schema, Object.fromEntries(expanded), at);
+  return Object.assign({}, ...parsed);
 }
 
 /**

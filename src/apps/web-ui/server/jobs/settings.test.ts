@@ -92,4 +92,14 @@ test('rejects parameters that exceed the limit only when they are merged', async
   assert.match(problem.text, 'more than 100 entries');
 });
 
+test('rejects too many ranges and algorithms before it has expanded all of them', async () => {
+  for (const [settings, text] of [
+    [{ parameters: { a: Array(1000).fill('1..10000') } }, 'more than 10000 values'],
+    [{ parameters: { a: '1..1001', b: '1.5..2' } }, 'a list of 1 to 1000'],
+    [{ algorithm: Array(257).fill({ algorithm: 'default', factor: '1.5..2' }) }, 'at most 256'],
+  ]) {
+    assert.match((await refused(check(settings))).text, text);
+  }
+});
+
 test.run();

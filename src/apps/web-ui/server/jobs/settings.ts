@@ -28,16 +28,12 @@ export async function planWithSettings(
   input: Pick<PlanInput, 'resources' | 'strategies' | 'maxBytes'>,
   files: FileContext,
 ): Promise<Planning> {
-  const request = parseRequest(parseSettings(text), {
-    locate: () => ({ file: SETTINGS_PLACE }),
-  });
+  const given = parseSettings(text);
+  // Each item can have ranges of its own, which parsing expands.
+  rejectTooMany([given.algorithm].flat().length);
+  const request = parseRequest(given, { locate: () => ({ file: SETTINGS_PLACE }) });
   const algorithms = request.groups.flatMap((group) => group.algorithms ?? []).length;
-  const count = Math.max(countCombinations(request.lists), algorithms);
-  if (count > MAX_COMBINATIONS) {
-    throw inputError(
-      `the listed values have ${count} combinations: at most ${MAX_COMBINATIONS} are accepted at once; for more, use the command gossip run`,
-    );
-  }
+  rejectTooMany(Math.max(countCombinations(request.lists), algorithms));
   const { graphs, simulations } = input.resources;
   if (simulations.length === 0 && text === '')
     throw inputError('these files contain no Simulation resource, so there is nothing to run');
@@ -48,6 +44,13 @@ export async function planWithSettings(
     resources: { graphs, simulations: simulations.length > 0 ? simulations : [plain] },
     request,
   });
+}
+
+function rejectTooMany(count: number): void {
+  if (count <= MAX_COMBINATIONS) return;
+  throw inputError(
+    `the listed values have ${count} combinations: at most ${MAX_COMBINATIONS} are accepted at once; for more, use the command gossip run`,
+  );
 }
 
 /** Parses the JSON, in which each fault may have its own field, such as "faults.loss". */
