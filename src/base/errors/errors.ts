@@ -1,4 +1,4 @@
-import { type Message, msg, partsOf, render, type Spelling } from './message.ts';
+import { type Message, msg, partsOf, render, type Spelling, setting } from './message.ts';
 import { visible } from './quote.ts';
 import { spellOption } from './spelling.ts';
 
@@ -64,6 +64,15 @@ export class GossipError extends Error {
 /** Creates an error for invalid input, such as a file, a field or a flag. */
 export function inputError(text: Message, options?: GossipErrorOptions): GossipError {
   return new GossipError('input', text, options);
+}
+
+/**
+ * Creates the error for a field of a Simulation's spec. Its message starts with the setting.
+ *
+ * @param field the path below `spec`, such as faults.crash.at
+ */
+export function fieldError(field: string, problem: Message, place?: Place | string): GossipError {
+  return inputError(msg`${setting(field)}: ${problem}`, { place, field: `spec.${field}` });
 }
 
 /** Returns an error's `message` with its settings as data, to show it or to quote it in another message. */

@@ -5,6 +5,7 @@ export {
   copyError,
   type ErrorCode,
   errorText,
+  fieldError,
   GossipError,
   inputError,
   joinErrors,

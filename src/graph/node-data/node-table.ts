@@ -3,7 +3,7 @@
  * affects the simulation's id and results, but not the graph's hash, which seeds the random draws. Simulations on the
  * same graph with different tables therefore use the same random draws.
  */
-import { excerpt, formatCount, inputError, msg, quoted, setting } from '../../base/errors/index.ts';
+import { excerpt, fieldError, formatCount, inputError, quoted } from '../../base/errors/index.ts';
 import { checkLabel } from '../formats/label.ts';
 import { findNumericAttributes, isNumeric } from '../formats/numeric-attributes.ts';
 import type { Columns } from '../formats/tables/cells.ts';
@@ -110,9 +110,9 @@ export function createNodeTable({
 export function parseNodeTable(text: string): NodeTable {
   const file = 'nodeTable';
   if (!/[\r\n]/.test(text.trim())) {
-    throw inputError(
-      msg`${setting('nodeTable')}: ${quoted(text)} is not a table: only the command line and studies accept a file name; elsewhere, write the table itself as CSV with a header`,
-      { field: 'spec.nodeTable' },
+    throw fieldError(
+      'nodeTable',
+      `${quoted(text)} is not a table: only the command line and studies accept a file name; elsewhere, write the table itself as CSV with a header`,
     );
   }
   const columns: string[][] = [];
@@ -219,8 +219,7 @@ export function withNamedRows(
   isSubgraph: boolean,
 ): GraphSource {
   const { name, graph } = source;
-  const tableError = (problem: string) =>
-    inputError(msg`${setting('nodeTable')}: ${problem}`, { field: 'spec.nodeTable' });
+  const tableError = (problem: string) => fieldError('nodeTable', problem);
   const names = createNodeNames(source);
   const hasNodes = ([column, cells]: [string, readonly string[]]) =>
     column !== table.countColumn && cells.every((cell) => findCell(names, cell).length === 1);

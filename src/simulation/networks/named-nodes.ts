@@ -2,6 +2,7 @@
 
 import {
   excerpt,
+  fieldError,
   inputError,
   type Message,
   msg,
@@ -37,8 +38,7 @@ export function namedNode(
   const nodes = names.find(text);
   if (nodes.length === 1) return nodes[0];
   const problem = `${excerpt(text) || '""'} ${names.findProblem(text)}`;
-  if (field !== 'source')
-    throw inputError(msg`${setting(field)}: ${problem}`, { place, field: `spec.${field}` });
+  if (field !== 'source') throw fieldError(field, problem, place);
   const keywords =
     nodes.length === 0
       ? '. Use node ids or names, a selection (such as class=home), or one of the keywords "random" and "max-degree"'
@@ -196,10 +196,7 @@ function withSelectionLabels(
       others.length > 0
         ? 'names nodes whose ids differ between the graphs: simulate each graph separately'
         : `names nodes whose ids have more than ${MAX_SELECTION_LENGTH} characters in total: select the nodes by an attribute instead`;
-    throw inputError(msg`${setting(field)}: ${excerpt(selection)} ${problem}`, {
-      place,
-      field: `spec.${field}`,
-    });
+    throw fieldError(field, `${excerpt(selection)} ${problem}`, place);
   }
   const source = sourceSelection(graphs[0], spec);
   const labeled = { ...spec, ...(source && { source: relabel(source, 'source') }) };

@@ -2,7 +2,7 @@
  * Evaluates node selections for sources and faults, such as `class=home`, `region=east-us+west-europe` and
  * `name=ann+bob`. With `!=` in place of `=`, a selection contains the nodes that do not match.
  */
-import { inputError, type Message, msg, quoted, setting } from '../../base/errors/index.ts';
+import { fieldError, type Message, msg, quoted, setting } from '../../base/errors/index.ts';
 import { isNumeric } from '../../graph/formats/numeric-attributes.ts';
 import { type GraphSource, labelOf } from '../../graph/index.ts';
 import { attributeTexts, findAttribute, listAttributes } from '../../graph/node-data/attributes.ts';
@@ -44,8 +44,7 @@ export function selectedAttribute(source: GraphSource, selection: string): strin
  * selected
  */
 export function selectNodes(source: Selectable, selection: string, field: string): number[] {
-  const createError = (problem: Message) =>
-    inputError(msg`${setting(field)}: ${problem}`, { field: `spec.${field}` });
+  const createError = (problem: Message) => fieldError(field, problem);
   const { attribute, values, isNegated } = parseSelection(selection)!;
   const find =
     attribute === 'name' ? nameSearch(source) : attributeSearch(source, selection, createError);

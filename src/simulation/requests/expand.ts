@@ -2,6 +2,7 @@
 
 import { bytesToHex } from '@noble/hashes/utils.js';
 import {
+  fieldError,
   GossipError,
   inputError,
   joinMessages,
@@ -155,8 +156,7 @@ function findUnusedParameters(
     .filter((name) => !rows.some((row) => hasParameter(row, name)))
     .map((name) => {
       const field = Object.hasOwn(parameters, name) ? 'parameters' : name;
-      const text = msg`${setting(field)}: ${describeUnknownParameter(name, rows)}`;
-      return { error: inputError(text, { field: `spec.${field}` }), simulation: null };
+      return { error: fieldError(field, describeUnknownParameter(name, rows)), simulation: null };
     });
 }
 

@@ -4,7 +4,14 @@
  * results therefore include all data that the latencies depend on.
  */
 
-import { inputError, type Message, msg, quoted, setting } from '../../../base/errors/index.ts';
+import {
+  fieldError,
+  inputError,
+  type Message,
+  msg,
+  quoted,
+  setting,
+} from '../../../base/errors/index.ts';
 import type { GraphSource } from '../../../graph/index.ts';
 import { LATENCY_PREFIX } from '../../../graph/listed-edges.ts';
 import { findAttribute } from '../../../graph/node-data/attributes.ts';
@@ -14,7 +21,7 @@ import type { Latency } from '../../../model/time/settings.ts';
 import type { SimulationSource } from '../../requests/simulation.ts';
 import { COORDINATES, distanceLatency } from './coordinates.ts';
 import { edgeLatency, findEdgeAttribute, withEdgeMeaning } from './edges.ts';
-import { FIELD, parseForm, parseRange } from './form.ts';
+import { parseForm, parseRange } from './form.ts';
 import { findPlacement, regionLatency, withRegions } from './regions.ts';
 
 /**
@@ -85,9 +92,9 @@ export function planLatency(
   if (kind === 'regions' && regions !== undefined) return regionLatency(source, regions);
   const range = parseRange(latency);
   if (range === null) {
-    throw inputError(
-      msg`${setting('latency')}: ${quoted(latency)} is not in one of the forms "50ms", "10ms..150ms", "edges", "edges:NAME", "distance", "regions" or "regions:A,B,C"; the path of a latency table is accepted only on the command line and in studies; elsewhere, put the table itself in ${setting('regions')}`,
-      FIELD,
+    throw fieldError(
+      'latency',
+      msg`${quoted(latency)} is not in one of the forms "50ms", "10ms..150ms", "edges", "edges:NAME", "distance", "regions" or "regions:A,B,C"; the path of a latency table is accepted only on the command line and in studies; elsewhere, put the table itself in ${setting('regions')}`,
     );
   }
   const [low, high] = range;

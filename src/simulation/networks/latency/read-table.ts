@@ -2,6 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import {
+  fieldError,
   formatCount,
   inputError,
   joinMessages,
@@ -78,9 +79,9 @@ export async function readLatencyTables(
     if (!SETTINGS.latency.schema.safeParse(text).success) continue;
     const file = context.pathOf(text);
     if (context.open === undefined && !existsSync(file)) {
-      throw inputError(
-        msg`${setting('latency')}: ${quoted(text)} is not a file, and is not in one of the forms "50ms", "10ms..150ms", "edges", "edges:NAME", "distance", "regions" or "regions:A,B,C"`,
-        { field: 'spec.latency' },
+      throw fieldError(
+        'latency',
+        `${quoted(text)} is not a file, and is not in one of the forms "50ms", "10ms..150ms", "edges", "edges:NAME", "distance", "regions" or "regions:A,B,C"`,
       );
     }
     const read = (table: Table) => readRegions(table, reading, context);

@@ -1,6 +1,6 @@
 /** Latencies by region: the table that a simulation uses, and the region of each node. */
 
-import { inputError, msg, quoted, setting } from '../../../base/errors/index.ts';
+import { fieldError, inputError, msg, quoted, setting } from '../../../base/errors/index.ts';
 import { type GraphSource, labelOf } from '../../../graph/index.ts';
 import { attributeTexts, findAttribute } from '../../../graph/node-data/attributes.ts';
 import { usedTexts } from '../../../graph/source.ts';
@@ -77,12 +77,11 @@ let unpacked: { readonly packed: string; readonly delays: WeakRef<Float64Array> 
 /** Returns the delays of a table in microseconds. Throws GossipError `input` if it is invalid. */
 function checkTable(regions: Regions): Float64Array {
   const { names, packed } = regions;
-  const refuse = (problem: string) =>
-    inputError(msg`${setting('regions')}: ${problem}`, { field: 'spec.regions' });
   const known = unpacked?.packed === packed ? unpacked?.delays.deref() : undefined;
   const delays = known ?? regionDelays(regions);
   if (delays?.length !== names.length ** 2)
-    throw refuse(
+    throw fieldError(
+      'regions',
       `the matrix "ms" must have ${names.length} rows of ${names.length} numbers: one row and one column for each region name`,
     );
   if (packed !== undefined) unpacked = { packed, delays: new WeakRef(delays) };
@@ -91,7 +90,8 @@ function checkTable(regions: Regions): Float64Array {
     (name, region) => regionKey(name) === '' || find(name) !== region,
   );
   if (invalidIndex === -1) return delays;
-  throw refuse(
+  throw fieldError(
+    'regions',
     `${quoted(names[invalidIndex])} is not a valid, unique name: names must contain letters or digits, and two names must not differ only in case`,
   );
 }
@@ -107,27 +107,22 @@ function chooseRegions(table: Regions, list: string | undefined, factor: number)
   const chosen = list?.split(',').map((name) => {
     const region = find(name);
     if (region !== undefined) return region;
-    throw inputError(
-      msg`${setting('latency')}: unknown region ${quoted(name.trim())}: choose from ${listRegions(names)}, or provide a custom latency table`,
-      FIELD,
+    throw fieldError(
+      'latency',
+      `unknown region ${quoted(name.trim())}: choose from ${listRegions(names)}, or provide a custom latency table`,
     );
   }) ?? [...names.keys()];
   const duplicate = chosen.find((region, at) => chosen.indexOf(region) < at);
   if (duplicate !== undefined)
-    throw inputError(
-      msg`${setting('latency')}: ${names[duplicate]} is named twice: name each region once`,
-      FIELD,
-    );
+    throw fieldError('latency', `${names[duplicate]} is named twice: name each region once`);
   const delays = new Float64Array(chosen.length ** 2).map((_, cell) => {
     const [from, to] = [chosen[Math.floor(cell / chosen.length)], chosen[cell % chosen.length]];
     return Math.round(factor * (ms ? 1000 * ms[from][to] : all[from * names.length + to]));
   });
   if (delays.some((delay) => delay > 1000 * MAX_LATENCY_MS))
-    throw inputError(
-      msg`${setting('regions')}: a latency is longer than an hour: check ${setting('latencyUnit')}`,
-      {
-        field: 'spec.regions',
-      },
+    throw fieldError(
+      'regions',
+      msg`a latency is longer than an hour: check ${setting('latencyUnit')}`,
     );
   return createRegions(
     chosen.map((region) => names[region]),

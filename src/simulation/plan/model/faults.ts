@@ -1,6 +1,5 @@
 import {
-  type GossipError,
-  inputError,
+  fieldError,
   joinMessages,
   type Message,
   msg,
@@ -134,26 +133,26 @@ function resolveCrash(source: Selectable, { crash }: FaultSpec, isTimed: boolean
   const field = 'faults.crash';
   const { at, rate, recover, amnesia } = crash;
   if (at === undefined && rate === undefined) {
-    throw createFieldError(
+    throw fieldError(
       field,
       msg`the crash time is missing: add ${setting('faults.crash.at')} or ${setting('faults.crash.rate')}`,
     );
   }
   if (at !== undefined && rate !== undefined) {
-    throw createFieldError(
+    throw fieldError(
       `${field}.rate`,
       msg`${setting('faults.crash.at')} is also given: remove one of the two`,
     );
   }
   if (amnesia && recover === undefined) {
-    throw createFieldError(
+    throw fieldError(
       `${field}.amnesia`,
       msg`only nodes that recover can lose their state: add ${setting('faults.crash.recover')}`,
     );
   }
   const nodes = resolveSelection(source, crash, field, rate !== undefined);
   if (at !== undefined && recover === undefined && countSelected(nodes) >= source.graph.nodeCount) {
-    throw createFieldError(
+    throw fieldError(
       field,
       msg`all nodes would be down permanently: choose fewer nodes, or set ${setting('faults.crash.recover')} (the mean time until a node is up again)`,
     );
@@ -187,7 +186,7 @@ function resolvePause(source: Selectable, pause: NonNullable<FaultSpec['pause']>
     const missing = Object.entries(pair).flatMap(([name, value]) =>
       value === undefined ? name : [],
     );
-    throw createFieldError(
+    throw fieldError(
       field,
       msg`a single pause needs a start and an end, while repeated pauses (timed simulations only) need a length and a mean time between them: add ${joinFields(field, missing, ' and ')}`,
     );
@@ -226,7 +225,7 @@ function resolveJoin(source: Selectable, join: NonNullable<FaultSpec['join']>): 
   const field = 'faults.join';
   const nodes = resolveSelection(source, join, field, false);
   if (countSelected(nodes) >= source.graph.nodeCount) {
-    throw createFieldError(
+    throw fieldError(
       field,
       'all nodes would join late, leaving no node for them to contact: choose fewer nodes',
     );
@@ -234,7 +233,7 @@ function resolveJoin(source: Selectable, join: NonNullable<FaultSpec['join']>): 
   const contact =
     join.contact === undefined ? null : namedNode(source, join.contact, `${field}.contact`);
   if (nodes.kind === 'nodes' && nodes.nodes.some((node) => node === contact)) {
-    throw createFieldError(
+    throw fieldError(
       `${field}.contact`,
       'the contact is one of the joining nodes: choose a node that is present from the start',
     );
@@ -251,7 +250,7 @@ function resolvePartition(
   const { community, oneWay: isOneWay, inbound, datagrams, peers } = partition;
   const { nodeCount } = source.graph;
   if (isOneWay && inbound) {
-    throw createFieldError(
+    throw fieldError(
       `${field}.inbound`,
       'a partition cannot be both one-way (drop only outgoing messages) and inbound (drop only incoming messages): remove one of the two options, or remove both to drop all messages',
     );
@@ -262,7 +261,7 @@ function resolvePartition(
       ? resolveSelection(source, partition, field, false)
       : selectCommunityMembers(source, partition, communities);
   if (peers === undefined && countSelected(nodes) >= nodeCount) {
-    throw createFieldError(
+    throw fieldError(
       field,
       'all nodes are on one side of the partition, so no link would fail: choose fewer nodes',
     );
@@ -276,7 +275,7 @@ function resolvePartition(
     nodes.kind === 'nodes' &&
     nodes.nodes.every((node) => node === otherSide[0])
   ) {
-    throw createFieldError(
+    throw fieldError(
       `${field}.peers`,
       'both sides of the partition consist of the same node, so no link would fail: select other nodes',
     );
@@ -299,13 +298,13 @@ function selectCommunityMembers(
   const field = 'faults.partition.community';
   const others = listGivenFields({ share, count, nodes, where });
   if (others.length > 0) {
-    throw createFieldError(
+    throw fieldError(
       field,
       msg`the community already selects the nodes: remove ${joinFields('faults.partition', others, ' and ')}`,
     );
   }
   if (communities === null) {
-    throw createFieldError(
+    throw fieldError(
       field,
       msg`a partition by community uses the graph's own communities: add ${setting({ communities: 'planted' })}`,
     );
@@ -315,7 +314,7 @@ function selectCommunityMembers(
   );
   if (members.length > 0) return { kind: 'nodes', nodes: members };
   const known = [...new Set(communities)].sort((a, b) => a - b).slice(0, 10);
-  throw createFieldError(
+  throw fieldError(
     field,
     `the graph ${name} has no community ${community}: it has ${known.join(', ')}`,
   );
@@ -327,7 +326,7 @@ function selectCommunityMembers(
 function resolveSpan({ from = '0ms', until }: { from?: Time; until?: Time }, field: string) {
   const span = { from: parseTime(from), until: parseTime(until ?? Infinity) };
   if (span.until > span.from) return span;
-  throw createFieldError(`${field}.until`, `the end, ${until}, must be after the start, ${from}`);
+  throw fieldError(`${field}.until`, `the end, ${until}, must be after the start, ${from}`);
 }
 
 function resolveDuration(lengths: LengthsSpec, field: string): Duration {
@@ -335,13 +334,13 @@ function resolveDuration(lengths: LengthsSpec, field: string): Duration {
   const mean = parseTime(lengths.mean);
   if (distribution === 'exponential') {
     if (shape === undefined) return { kind: 'exponential', mean };
-    throw createFieldError(
+    throw fieldError(
       `${field}.shape`,
       msg`an exponential distribution has no shape parameter: remove it, or set ${setting(`${field}.distribution`)} to "weibull" or "pareto"`,
     );
   }
   if (shape === undefined)
-    throw createFieldError(
+    throw fieldError(
       field,
       msg`a ${distribution} distribution needs a shape: add ${setting(`${field}.shape`)}`,
     );
@@ -350,7 +349,7 @@ function resolveDuration(lengths: LengthsSpec, field: string): Duration {
   }
   if (shape >= MIN_PARETO_SHAPE)
     return { kind: 'pareto', shape, minimum: (mean * (shape - 1)) / shape };
-  throw createFieldError(
+  throw fieldError(
     `${field}.shape`,
     `the shape is ${shape}, but it must be at least ${MIN_PARETO_SHAPE}, since a Pareto distribution has no finite mean if its shape is 1 or less`,
   );
@@ -359,11 +358,6 @@ function resolveDuration(lengths: LengthsSpec, field: string): Duration {
 /** Returns the number of distinct nodes in a selection. */
 function countSelected(selection: Selection): number {
   return selection.kind === 'random' ? selection.count : new Set(selection.nodes).size;
-}
-
-/** Returns the error for a field of the spec, such as faults.crash. */
-export function createFieldError(field: string, problem: Message): GossipError {
-  return inputError(msg`${setting(field)}: ${problem}`, { field: `spec.${field}` });
 }
 
 function listGivenFields(fields: object): string[] {
@@ -397,20 +391,20 @@ function resolveSelection(
   const ways = { share, count: count === selected?.length ? undefined : count, nodes, where };
   const [first, second] = listGivenFields(ways);
   if (second !== undefined) {
-    throw createFieldError(
+    throw fieldError(
       `${field}.${second}`,
       msg`${setting(`${field}.${first}`)} already selects the nodes: remove one of the two`,
     );
   }
   if (first === undefined && !defaultsToAll) {
-    throw createFieldError(
+    throw fieldError(
       field,
       msg`no nodes are selected: add one of ${joinFields(field, Object.keys(ways), ', ')}`,
     );
   }
   if (selected !== undefined) return { kind: 'nodes', nodes: selected };
   if (count !== undefined && count > nodeCount) {
-    throw createFieldError(
+    throw fieldError(
       `${field}.count`,
       `${count} nodes are selected, but the graph ${name} has only ${nodeCount}: choose fewer nodes`,
     );
@@ -421,7 +415,7 @@ function resolveSelection(
   const chosen = count ?? Math.round((share ?? 1) * nodeCount);
   if (chosen === 0) {
     const shareOfOne = (1 / nodeCount).toFixed(Math.ceil(Math.log10(nodeCount + 1)));
-    throw createFieldError(
+    throw fieldError(
       `${field}.share`,
       `a share of ${share} of the ${nodeCount} nodes of ${name} rounds to 0 nodes: use a share of ${shareOfOne} for one node`,
     );

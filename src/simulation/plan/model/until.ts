@@ -1,9 +1,8 @@
-import { joinMessages, msg, setting } from '../../../base/errors/index.ts';
+import { fieldError, joinMessages, msg, setting } from '../../../base/errors/index.ts';
 import type { Graph } from '../../../graph/index.ts';
 import type { Until } from '../../../model/index.ts';
 import { SETTINGS, type SimulationSpec } from '../../../model/settings.ts';
 import { getComponents } from '../../networks/connected-graph.ts';
-import { createFieldError } from './faults.ts';
 
 /**
  * Returns the condition that ends a run. Null means the default: all running nodes agree.
@@ -18,20 +17,20 @@ export function resolveUntil({
   const { among = 'up', rounds = 1, coverage, fixed } = until;
   const given = Object.entries(until).filter(([, value]) => value !== undefined);
   if (given.length > 0 && interest !== undefined) {
-    throw createFieldError(
+    throw fieldError(
       'until',
       msg`with ${setting('interest')}, a run always ends when no node spreads the rumor: remove one of the two`,
     );
   }
   if ((coverage ?? fixed) !== undefined && given.length > 1) {
     const names = given.map(([name]) => setting(`until.${name}`));
-    throw createFieldError(
+    throw fieldError(
       'until',
       msg`${joinMessages(names, ' and ')} cannot be combined: keep only one of them`,
     );
   }
   if (fixed !== undefined && fixed > maxRounds) {
-    throw createFieldError(
+    throw fieldError(
       'until.fixed',
       msg`${setting('maxRounds')} stops runs after ${maxRounds} rounds, before round ${fixed}: set ${setting({ maxRounds: fixed })}`,
     );
