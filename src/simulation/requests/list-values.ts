@@ -158,8 +158,8 @@ function rejectTooMany(count: number, at: Position): void {
 export function parseValue<T>(schema: z.ZodType<T>, given: unknown, at: Position, hint = ''): T {
   const { data, error } = schema.safeParse(given, {
     ...UNCOMPILED,
-    // zod uses this only if the schema has no message of its own.
-    error: () => describeValues(schema, given),
+    // zod uses this only if the schema has no message of its own. It says nothing about the value's fields.
+    error: ({ path }) => (path?.length ? undefined : describeValues(schema, given)),
   });
   if (error === undefined) return data;
   if (given === undefined || given === null) throw settingError(at, 'a value is missing: add one');

@@ -73,6 +73,7 @@ test('names the setting that is wrong', async () => {
     [{ faults: [] }, 'spec.faults', /the list is empty/],
     [{ faults: { loss: 0.3 }, 'faults.crash': 0 }, 'spec.faults', /both given/],
     [{ protocol: './program.wasm' }, 'spec.protocol', /protocol/],
+    [{ parameters: { a: [] } }, 'spec.parameters.a', />=1 items/],
     [{ name: '../x' }, 'metadata.name', /^"Name": "\.\.\/x" contains/],
     [{ speed: 3 }, '', /there is no setting "speed"/],
     [{ seed: Array.from({ length: 257 }, (_, at) => at) }, '', /257 combinations: at most 256/],
