@@ -697,9 +697,10 @@ export function toNumericColumn(
   return [column ?? `${splitCamelCase(name, '_')}_${unit}`, amount / factor];
 }
 
-/** Returns a setting's schema without its zod default. */
-export function unwrapSchema({ schema }: Setting): z.ZodType {
-  return schema instanceof z.ZodDefault ? (schema.unwrap() as z.ZodType) : schema;
+/** Returns the schema of a setting, or of one of its fields, without `.default()` or `.optional()`. */
+export function unwrapSchema({ schema }: Pick<Setting, 'schema'>): z.ZodType {
+  const isWrapped = schema instanceof z.ZodOptional || schema instanceof z.ZodDefault;
+  return isWrapped ? (schema.unwrap() as z.ZodType) : schema;
 }
 
 /** Returns whether a setting only accepts integers. */

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Command } from 'commander';
-import { GossipError, inputError } from '../../base/errors/index.ts';
+import { GossipError, inputError, withoutRepeats } from '../../base/errors/index.ts';
 import {
   type Cluster,
   connectKubernetes,
@@ -168,7 +168,7 @@ function createLogReader(cluster: Cluster, { print, gone }: Printer): LogReader 
    * only to the second, so it may return lines that were already printed.
    */
   const printed = new Map<string, string>();
-  const reported = new Set<string>();
+  const report = withoutRepeats(notice);
   const failed = new Set<string>();
 
   return {
@@ -191,8 +191,7 @@ function createLogReader(cluster: Cluster, { print, gone }: Printer): LogReader 
         if (gone.aborted) return;
         if (!(error instanceof KubernetesError) || FATAL_STATUSES.includes(error.status))
           throw error;
-        if (!reported.has(error.message)) notice(error.message);
-        reported.add(error.message);
+        report(error.message);
         failed.add(name);
       }
     },

@@ -37,8 +37,8 @@ export function splitArguments<Options extends object>(
   options: Options | undefined,
 ): [graph: GraphInput | typeof NO_GRAPH, options: Options] {
   const { nodes, nodeTable, latency, period, protocol } = toRecord(first);
-  // The first argument is an options object if its `nodes` is a number or a range. Graphs can have `nodes` too: it is a function
-  // in a graphology Graph, and an array of objects in graphology JSON.
+  // The first argument is an options object if its `nodes` is a number or a range. Graphs can have `nodes` too:
+  // it is a function in a graphology Graph, and an array of objects in graphology JSON.
   const hasOption =
     ['number', 'string'].includes(typeof [nodes].flat()[0]) ||
     (nodeTable ?? latency ?? period ?? protocol) !== undefined;

@@ -1,4 +1,4 @@
-import { formatCount, joinMessages, type Message, msg, setting } from '../../base/errors/index.ts';
+import { formatCount, type Message, msg, setting } from '../../base/errors/index.ts';
 import { microseconds, parseAmount } from '../../base/schema/units.ts';
 import type { GraphSource } from '../../graph/index.ts';
 import type { Start } from '../../model/index.ts';
@@ -40,7 +40,7 @@ export function collectNotices(plan: Planned): Message[] {
     ...unusedOrder(plan),
     ...unusedEdges(plan),
     ...unusedAttributes(plan),
-    ...specNotices.map((text) => joinMessages([`${plan.name}: `, text], '')),
+    ...specNotices.map((text) => msg`${plan.name}: ${text}`),
   ];
 }
 

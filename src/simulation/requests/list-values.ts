@@ -15,6 +15,7 @@ import { isList, UNCOMPILED } from '../../base/schema/index.ts';
 import { isObject, isRecord } from '../../base/schema/record.ts';
 import { AMOUNTS, isControl } from '../../model/faults/amounts.ts';
 import { faultSpec, findRoundsSchema } from '../../model/faults/fault-spec.ts';
+import { unwrapSchema } from '../../model/settings.ts';
 import { cartesianProduct, countCombinations, expandRange, MAX_VALUES } from './lists.ts';
 
 /** A position in a request. */
@@ -127,7 +128,10 @@ function listMaps(
   const lists = Object.fromEntries(
     names
       .filter((name) => given[name] !== undefined)
-      .map((name) => [name, listValues(unwrap(shape[name]), given[name], inside(at, name))]),
+      .map((name) => [
+        name,
+        listValues(unwrapSchema({ schema: shape[name] }), given[name], inside(at, name)),
+      ]),
   );
   rejectTooMany(countCombinations(lists), at);
   return cartesianProduct(lists).map((fields) => {
@@ -142,11 +146,6 @@ function listMaps(
 
 function isFault({ name }: Position): boolean {
   return /^faults\.\w+$/.test(name);
-}
-
-function unwrap(schema: z.ZodType): z.ZodType {
-  const isWrapped = schema instanceof z.ZodOptional || schema instanceof z.ZodDefault;
-  return isWrapped ? (schema.unwrap() as z.ZodType) : schema;
 }
 
 function rejectTooMany(count: number, at: Position): void {

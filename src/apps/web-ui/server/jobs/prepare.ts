@@ -111,14 +111,14 @@ export async function prepare(request: PrepareRequest): Promise<Preparation> {
     const { settings = '', tables = [] } = request;
     const strategies = openStrategies(request.strategies, openProtocols(request.protocols));
     const notices = [...warnings];
-    const readTables: Message[] = [];
+    const tableSummaries: Message[] = [];
     const planning = await planWithSettings(
       settings,
       { resources, strategies, maxBytes: MAX_UNPACKED_BYTES },
       {
         pathOf: (name) => name,
         open: openInMemory(tables, MAX_UNPACKED_BYTES),
-        onRead: (line) => readTables.push(line),
+        onRead: (line) => tableSummaries.push(line),
         warn: (text) => notices.push(text),
       },
     );
@@ -147,7 +147,7 @@ export async function prepare(request: PrepareRequest): Promise<Preparation> {
       };
     const uploaded = graphs.filter(({ file }) => request.files.some(({ name }) => name === file));
     const plans = planning.planned.map(({ plan }) => plan);
-    const read = [...summarizeReadGraphs(uploaded, plans), ...readTables].map((line) =>
+    const read = [...summarizeReadGraphs(uploaded, plans), ...tableSummaries].map((line) =>
       render(line, spellLabel),
     );
     return {
