@@ -23,6 +23,16 @@ export const WITHOUT_HISTOGRAMS: Readonly<Record<string, string>> = {
   exchange: `${COMMON} --latency 50ms`,
 };
 
+/** The same for commit 53cdb3ab, whose small messages bypass the congestion window, and whose QUIC has TCP's rules. */
+export const FORMER_STREAMS: Readonly<Record<string, string>> = {
+  steady: `${COMMON} --protocol flood --peers 3 --source 0 --items 60 --item-interval 5ms --loss 0.05`,
+  cut: `${COMMON} --protocol flood --items 1 --partition 0.5@0s-25s --duration 2min`,
+  quic: `${COMMON} --protocol gossipsub --streams quic --item-size 16KiB --items 60 --item-interval 10ms --upload 5Mbit --loss 0.01`,
+  dialed: `${COMMON} --protocol swim --loss 0.2 --upload 1Mbit --crash 1@4s`,
+  overlay: `${COMMON} --protocol plumtree+hyparview --items 5 --crash 2@4s --loss 0.02`,
+  windowless: `${COMMON} --protocol hyparview --streams retransmitted --crash 1@4s`,
+};
+
 /** The flags of sweeps in which commit b7a8d986 gave each row its own number of items, by the name of their fixture. */
 export const UNEQUAL_SWEEPS: Readonly<Record<string, string>> = {
   pauses: `${COMMON} --protocol flood --pause 2@0s-55s,2@0s-65s`,
