@@ -59,6 +59,19 @@ export function createUplinks(
   const { event } = scheduler.queue;
   /** The uplinks that are in use. */
   const uplinks = new Map<number, Uplink<Entry>>();
+  /** For each uplink in use, the number of whole messages on the persistent stream to each peer. */
+  const backlogs = new Map<number, Map<number, number>>();
+
+  function countOnStream({ from, to, transport }: Outgoing, change: number): void {
+    if (transport !== 'stream') return;
+    const counts = backlogs.get(from) ?? new Map<number, number>();
+    backlogs.set(from, counts.set(to, (counts.get(to) ?? 0) + change));
+  }
+
+  function remove(node: number): void {
+    uplinks.delete(node);
+    backlogs.delete(node);
+  }
 
   /**
    * Releases the entries that have left a node's uplink by now. Does nothing if the next departure has moved to a later
@@ -71,9 +84,12 @@ export function createUplinks(
       hold(scheduler, -1);
       const entry = uplink.take();
       if (typeof entry === 'function') entry();
-      else onLeave(entry);
+      else {
+        countOnStream(entry, -1);
+        onLeave(entry);
+      }
     }
-    if (uplink.size() === 0) uplinks.delete(node);
+    if (uplink.size() === 0) remove(node);
     else scheduleAction(scheduler, uplink.nextTime(), drain, node);
   }
 
@@ -83,17 +99,19 @@ export function createUplinks(
       uplinks.get(from) ?? createUplink(typeof upload === 'number' ? upload : upload![from]);
     uplinks.set(from, uplink);
     const before = uplink.nextTime();
-    const overtaken =
-      typeof entry === 'object' && entry.isUrgent ? findOvertaken(uplink, to) : undefined;
+    const flow = discipline === 'fifo' ? 0 : to;
+    const isWhole = typeof entry === 'object';
+    const overtaken = isWhole && entry.isUrgent ? findOvertaken(uplink, flow, to) : undefined;
+    if (isWhole) countOnStream(entry, 1);
     hold(scheduler, 1);
-    uplink.add(event.time, discipline === 'fifo' ? 0 : to, bytes, entry, overtaken);
+    uplink.add(event.time, flow, bytes, entry, overtaken);
     if (uplink.nextTime() !== before) scheduleAction(scheduler, uplink.nextTime(), drain, from);
   }
 
   return {
     add: (outgoing) => enqueue(outgoing.from, outgoing.to, outgoing.bytes, outgoing),
     addFlight: enqueue,
-    backlog: (from, to) => uplinks.get(from)?.count((entry) => isOnStream(entry, to)) ?? 0,
+    backlog: (from, to) => backlogs.get(from)?.get(to) ?? 0,
     backlogBytes() {
       let bytes = 0;
       for (const uplink of uplinks.values()) {
@@ -103,7 +121,7 @@ export function createUplinks(
     },
     discard(node) {
       hold(scheduler, -(uplinks.get(node)?.size() ?? 0));
-      uplinks.delete(node);
+      remove(node);
     },
   };
 }
@@ -112,7 +130,7 @@ export function createUplinks(
  * Returns the queued message before which an urgent message must be inserted, or undefined if it goes at the end. An
  * urgent message never overtakes the first message of the stream, because that message is already being sent.
  */
-function findOvertaken(uplink: Uplink<Entry>, to: number): Outgoing | undefined {
-  const stream = uplink.backlog().filter((entry) => isOnStream(entry, to));
-  return stream.find(({ isUrgent }, index) => index > 0 && !isUrgent);
+function findOvertaken(uplink: Uplink<Entry>, flow: number, to: number): Entry | undefined {
+  let position = 0;
+  return uplink.find(flow, (entry) => isOnStream(entry, to) && position++ > 0 && !entry.isUrgent);
 }

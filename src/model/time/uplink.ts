@@ -8,7 +8,8 @@ export interface Uplink<Message> {
    * Queues a message. Times are in microseconds, and must not decrease between calls.
    *
    * @param overtaken a message that is already queued. If given, the new message is inserted in front of `overtaken`
-   * instead of at the end. `overtaken` must belong to the same flow, and must not be the flow's first message.
+   * instead of at the end, which takes time in proportion to the flow's length. `overtaken` must belong to the same
+   * flow, and must not be the flow's first message.
    */
   add(time: number, flow: number, bytes: number, message: Message, overtaken?: Message): void;
   /**
@@ -18,10 +19,10 @@ export interface Uplink<Message> {
   nextTime(): number;
   /** Returns the number of messages that have not finished sending. */
   size(): number;
-  /** Returns the messages that have not finished sending. */
+  /** Returns the messages that have not finished sending, in the order in which they will finish. */
   backlog(): Message[];
-  /** Counts the queued messages that satisfy `test`. */
-  count(test: (message: Message) => boolean): number;
+  /** Returns the first message of a flow that satisfies `test`. */
+  find(flow: number, test: (message: Message) => boolean): Message | undefined;
   /**
    * Removes and returns the next message. Call this at `nextTime`. Messages that finish at the same time are returned
    * in the order in which they were added.
@@ -34,25 +35,38 @@ export interface Uplink<Message> {
  * (`served`) reaches this value.
  */
 interface QueuedMessage<Message> {
-  readonly finish: number;
-  readonly flow: number;
+  finish: number;
+  /** Counts up as messages are added. A message that is overtaken counts as added again. */
+  order: number;
   readonly message: Message;
+  next: QueuedMessage<Message> | null;
+}
+
+/** A flow with queued messages. */
+interface Flow<Message> {
+  readonly id: number;
+  first: QueuedMessage<Message>;
+  last: QueuedMessage<Message>;
 }
 
 /**
- * Sent messages stay in the queue's array until at least this many have accumulated. Most uplinks are discarded before
+ * Served flows stay in the queue's array until at least this many have accumulated. Most uplinks are discarded before
  * they have sent this many messages, so compacting the array earlier would be wasted work.
  */
 const MIN_COMPACTION = 32;
 
+const compareFinish = <Message>(a: QueuedMessage<Message>, b: QueuedMessage<Message>): number =>
+  a.finish - b.finish || a.order - b.order;
+
 /** Creates an empty uplink. */
 export function createUplink<Message>(bitsPerSecond: number): Uplink<Message> {
   const timePerByte = 8e6 / bitsPerSecond;
-  /** Sorted by `finish`. The entries before index `first` have already been sent. */
-  const waiting: QueuedMessage<Message>[] = [];
+  const flows = new Map<number, Flow<Message>>();
+  /** The flows, sorted by when their first messages finish. The entries before index `first` are obsolete. */
+  const waiting: Flow<Message>[] = [];
   let first = 0;
-  /** The last message of each active flow. */
-  const last = new Map<number, QueuedMessage<Message>>();
+  let size = 0;
+  let added = 0;
   /**
    * `served` is the virtual time: how many bytes a continuously active flow would have sent so far. `updated` is the
    * simulation time, in fractional microseconds, at which `served` was last computed.
@@ -61,53 +75,68 @@ export function createUplink<Message>(bitsPerSecond: number): Uplink<Message> {
   let updated = 0;
 
   const leavesAt = () =>
-    updated + Math.max(0, waiting[first].finish - served) * last.size * timePerByte;
+    updated + Math.max(0, waiting[first].first.finish - served) * flows.size * timePerByte;
 
-  function insert(added: QueuedMessage<Message>): void {
+  function insert(flow: Flow<Message>): void {
     let place = waiting.length;
-    while (place > first && waiting[place - 1].finish > added.finish) place--;
-    if (place === waiting.length) waiting.push(added);
-    else waiting.splice(place, 0, added);
-    last.set(added.flow, added);
-  }
-
-  /** Removes and returns `message` and all later messages of its flow. */
-  function withdraw(flow: number, message: Message): QueuedMessage<Message>[] {
-    const rest = waiting.splice(waiting.findLastIndex((entry) => entry.message === message));
-    for (const entry of rest) if (entry.flow !== flow) waiting.push(entry);
-    last.set(flow, waiting.findLast((entry) => entry.flow === flow)!);
-    return rest.filter((entry) => entry.flow === flow);
+    for (; place > first && compareFinish(waiting[place - 1].first, flow.first) > 0; place--)
+      waiting[place] = waiting[place - 1];
+    waiting[place] = flow;
   }
 
   return {
-    add(time, flow, bytes, message, overtaken) {
-      served = last.size === 0 ? 0 : served + (time - updated) / (last.size * timePerByte);
+    add(time, id, bytes, message, overtaken) {
+      served = size === 0 ? 0 : served + (time - updated) / (flows.size * timePerByte);
       updated = time;
-      const later = overtaken === undefined ? null : withdraw(flow, overtaken);
-      insert({ finish: Math.max(served, last.get(flow)?.finish ?? 0) + bytes, flow, message });
-      if (later !== null)
-        for (const entry of later) insert({ ...entry, finish: entry.finish + bytes });
+      size++;
+      const flow = flows.get(id);
+      if (flow === undefined) {
+        const only = { finish: served + bytes, order: added++, message, next: null };
+        flows.set(id, { id, first: only, last: only });
+        insert(flows.get(id)!);
+        return;
+      }
+      let previous = overtaken === undefined ? flow.last : flow.first;
+      while (previous.next !== null && previous.next.message !== overtaken)
+        previous = previous.next;
+      const finish = Math.max(served, previous.finish) + bytes;
+      previous.next = { finish, order: added++, message, next: previous.next };
+      if (previous === flow.last) flow.last = previous.next;
+      for (let later = previous.next.next; later !== null; later = later.next) {
+        later.finish += bytes;
+        later.order = added++;
+      }
     },
     // Without the epsilon, floating-point error would make some messages one microsecond late.
-    nextTime: () => (last.size === 0 ? Infinity : Math.ceil(leavesAt() - 1e-3)),
-    size: () => waiting.length - first,
-    backlog: () => waiting.slice(first).map(({ message }) => message),
-    count(test) {
-      let count = 0;
-      for (let place = first; place < waiting.length; place++)
-        if (test(waiting[place].message)) count++;
-      return count;
+    nextTime: () => (size === 0 ? Infinity : Math.ceil(leavesAt() - 1e-3)),
+    size: () => size,
+    backlog() {
+      const entries: QueuedMessage<Message>[] = [];
+      for (const flow of flows.values()) entries.push(flow.first);
+      for (const { next } of entries) if (next !== null) entries.push(next);
+      return entries.sort(compareFinish).map(({ message }) => message);
+    },
+    find(id, test) {
+      let entry = flows.get(id)?.first ?? null;
+      while (entry !== null && !test(entry.message)) entry = entry.next;
+      return entry?.message;
     },
     take() {
       updated = leavesAt();
-      const next = waiting[first++];
-      served = Math.max(served, next.finish);
-      if (last.get(next.flow) === next) last.delete(next.flow);
+      const flow = waiting[first++];
+      const { finish, message, next } = flow.first;
+      served = Math.max(served, finish);
+      size--;
+      if (next === null) flows.delete(flow.id);
+      else {
+        flow.first = next;
+        insert(flow);
+      }
       if (first >= MIN_COMPACTION && 2 * first >= waiting.length) {
         waiting.splice(0, first);
         first = 0;
       }
-      return next.message;
+      return message;
     },
   };
 }
