@@ -58,10 +58,9 @@ export interface Queue {
   /**
    * Payloads that do not fit into a word. The event's payload word then holds the bitwise complement of the index into
    * this array. Consecutive events with the same payload, such as one message to many peers, share the box
-   * `latestBox`. `boxUsers` counts the events of each box.
+   * `latestBox`. The entry after a box counts its events, which saves a cache miss over a second array.
    */
   readonly boxes: unknown[];
-  readonly boxUsers: number[];
   readonly freeBoxes: number[];
   latestBox: number;
 }
@@ -105,8 +104,7 @@ export function createQueue(): Queue {
     tails,
     filled: new Int32Array((4 * BUCKETS) / 32),
     filledWords: new Int32Array(4),
-    boxes: [null],
-    boxUsers: [0],
+    boxes: [null, 0],
     freeBoxes: [0],
     latestBox: 0,
   };
@@ -313,24 +311,27 @@ function release(pool: Pool, block: number): void {
 }
 
 function box(queue: Queue, payload: unknown): number {
-  const { boxes, boxUsers, freeBoxes, latestBox } = queue;
+  const { boxes, freeBoxes, latestBox } = queue;
   queue.weight += OBJECT_WEIGHT - 1;
-  if (boxUsers[latestBox] > 0 && boxes[latestBox] === payload) {
-    boxUsers[latestBox]++;
+  const users = boxes[latestBox + 1] as number;
+  if (users > 0 && boxes[latestBox] === payload) {
+    boxes[latestBox + 1] = users + 1;
     return ~latestBox;
   }
   const index = freeBoxes.pop() ?? boxes.length;
   boxes[index] = payload;
-  boxUsers[index] = 1;
+  boxes[index + 1] = 1;
   queue.latestBox = index;
   return ~index;
 }
 
 function unbox(queue: Queue, index: number): unknown {
-  const { boxes, boxUsers, freeBoxes } = queue;
+  const { boxes, freeBoxes } = queue;
   queue.weight -= OBJECT_WEIGHT - 1;
   const payload = boxes[index];
-  if (--boxUsers[index] > 0) return payload;
+  const users = (boxes[index + 1] as number) - 1;
+  boxes[index + 1] = users;
+  if (users > 0) return payload;
   boxes[index] = null;
   freeBoxes.push(index);
   return payload;

@@ -72,6 +72,8 @@ interface State {
   /** The message cache of recent items, oldest first, and the window in which each of them was cached. */
   readonly cache: Item[];
   readonly cachedIn: number[];
+  /** The window of the latest cached item. With it, an idle heartbeat need not read the cache, which is slow. */
+  lastCachedIn: number;
   /** For each cached item that peers have pulled with IWANT, those peers, with one entry per pull. */
   readonly pulls: Map<Item, number[]>;
   /** For each item that is being validated, the peers that have sent a copy. */
@@ -224,6 +226,7 @@ export default {
       backoff: new Map(),
       cache: [],
       cachedIn: [],
+      lastCachedIn: -1 - node.parameters.windows,
       pulls: new Map(),
       validating: new Map(),
       unwanted: new Map(),
@@ -367,6 +370,7 @@ function forward(node: Node, item: Item, peers: readonly number[], from: number)
   if (!cache.includes(item)) {
     cache.push(item);
     cachedIn.push(window);
+    node.state.lastCachedIn = window;
   }
   const unwilling = usesIDontWant(node) ? unwanted.get(item) : undefined;
   const bytes = messageBytes(node.itemBytes);
@@ -388,7 +392,8 @@ function countOlder({ cachedIn, window }: State, age: number): number {
 }
 
 function emitGossip(node: Node): void {
-  const { peers, mesh, cache } = node.state;
+  const { peers, mesh, cache, window, lastCachedIn } = node.state;
+  if (window - lastCachedIn >= GOSSIP_WINDOWS) return;
   const first = countOlder(node.state, GOSSIP_WINDOWS);
   if (first === cache.length) return;
   const items = cache.slice(first);
@@ -508,10 +513,12 @@ function openWindow(node: Node): void {
   const { state, parameters } = node;
   const { cache, cachedIn, pulls, unwanted } = state;
   const window = ++state.window;
-  const expired = countOlder(state, parameters.windows);
+  const isEmpty = window - state.lastCachedIn > parameters.windows;
+  const expired = isEmpty ? 0 : countOlder(state, parameters.windows);
   if (expired > 0) {
     cachedIn.splice(0, expired);
-    for (const item of cache.splice(0, expired)) pulls.delete(item);
+    const items = cache.splice(0, expired);
+    if (pulls.size > 0) for (const item of items) pulls.delete(item);
   }
   if (!usesIDontWant(node)) return;
   for (const [item, peers] of unwanted) {

@@ -188,10 +188,13 @@ function onGossip(node: Node, from: number, { item, hop }: Copy): void {
 function spread(node: Node, copy: Copy, from: number): void {
   const { eager, lazy, unsent } = node.state;
   push(node, eager, copy, from);
-  const peers = lazy.filter((peer) => peer !== from);
+  const peers = lazy.slice();
+  remove(peers, from);
   if (peers.length === 0) return;
-  if (unsent.length === 0) node.setTimer(node.parameters.dispatchTimeout, 'dispatch');
-  unsent.push({ copy, peers });
+  if (unsent.length > 0) return void unsent.push({ copy, peers });
+  node.setTimer(node.parameters.dispatchTimeout, 'dispatch');
+  // Pushing to an empty array would reserve room for 17 entries, and most dispatches have one.
+  node.state.unsent = [{ copy, peers }];
 }
 
 function push(node: Node, peers: readonly number[], { item, hop }: Copy, except = node.id): void {
