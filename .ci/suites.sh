@@ -98,7 +98,7 @@ suite_theory() {
   check 'the event engine equals a naive one in thousands of random runs' env GOSSIP_RUNS=full node src/engine/events/naive.test.ts
   check 'the outcomes of membership equal a count of all pairs' env GOSSIP_RUNS=full node src/engine/events/views.test.ts
   check "swim's views agree after a thousand random faults" env GOSSIP_RUNS=full node src/model/protocols/builtin/swim/swim.test.ts
-  check "hyparview's views are symmetric after thousands of random faults" env GOSSIP_RUNS=full node src/model/protocols/builtin/hyparview.test.ts
+  check "hyparview's views are symmetric after thousands of random faults" env GOSSIP_RUNS=full node src/model/protocols/builtin/hyparview/hyparview.test.ts
   check 'verdicts of random commands hold in other lists and longer runs' env GOSSIP_RUNS=full node src/apps/cli/compare/metamorphic.test.ts
   check 'a changed input file never yields a skipped run' env GOSSIP_RUNS=full node src/apps/cli/changed-input.test.ts
   check 'the measured heap of timed runs is within its estimate' env GOSSIP_RUNS=full node src/simulation/estimate/heap.test.ts

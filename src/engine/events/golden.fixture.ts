@@ -5,7 +5,7 @@ import { graphFromEdges } from '../../graph/index.ts';
 import { randomWeights } from '../../model/configuration.fixture.ts';
 import flood from '../../model/protocols/builtin/flood.ts';
 import gossipsub from '../../model/protocols/builtin/gossipsub.ts';
-import hyparview from '../../model/protocols/builtin/hyparview.ts';
+import hyparview from '../../model/protocols/builtin/hyparview/hyparview.ts';
 import plumtree from '../../model/protocols/builtin/plumtree.ts';
 import swim from '../../model/protocols/builtin/swim/swim.ts';
 import { onMembership } from '../../model/protocols/on-membership.ts';

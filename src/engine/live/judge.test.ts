@@ -4,7 +4,7 @@ import * as assert from 'uvu/assert';
 import { complete, ring } from '../../graph/generators/index.ts';
 import flood from '../../model/protocols/builtin/flood.ts';
 import gossipsub from '../../model/protocols/builtin/gossipsub.ts';
-import hyparview from '../../model/protocols/builtin/hyparview.ts';
+import hyparview from '../../model/protocols/builtin/hyparview/hyparview.ts';
 import plumtree from '../../model/protocols/builtin/plumtree.ts';
 import swim from '../../model/protocols/builtin/swim/swim.ts';
 import { withFlooding } from '../../model/protocols/protocols.ts';

@@ -7,7 +7,7 @@ import { PARAMETER_FIELDS } from '../setting-defaults.gen.ts';
 import { MAX_TIME_MICROS } from '../time/settings.ts';
 import flood from './builtin/flood.ts';
 import gossipsub from './builtin/gossipsub.ts';
-import hyparview from './builtin/hyparview.ts';
+import hyparview from './builtin/hyparview/hyparview.ts';
 import plumtree from './builtin/plumtree.ts';
 import swim from './builtin/swim/swim.ts';
 import { descriptionSchema, findDescription } from './stored-description.ts';

@@ -63,7 +63,11 @@ export const CORRECTIONS = {
  * The parameters that were added to built-in protocols in later versions. Each entry gives the value to assume for
  * executions that were stored before the parameter existed.
  */
-export const ADDED_PARAMETERS: Parameters = { outboundQueue: 0, coordinates: 'false' };
+export const ADDED_PARAMETERS: Parameters = {
+  outboundQueue: 0,
+  coordinates: 'false',
+  irohRules: 'false',
+};
 
 /**
  * Returns a plan's executions without the parameters that did not exist yet when the simulation was stored. A parameter

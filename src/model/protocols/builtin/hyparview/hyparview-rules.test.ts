@@ -1,8 +1,8 @@
 /** The rules of HyParView, with the defaults of iroh-gossip: an active view of 5 and a passive view of 30. */
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { messages, ofKind, range, recipients, startNode, times } from '../single-node.fixture.ts';
 import hyparview from './hyparview.ts';
-import { messages, ofKind, range, recipients, startNode, times } from './single-node.fixture.ts';
 
 const NEWCOMER = 99;
 const ORIGIN = 98;
@@ -193,6 +193,57 @@ test('shuffle: the last node stores the addresses, and returns as many to the or
   assert.is(peers.length, 2);
   assert.ok(peers.every((peer) => passive.includes(peer)));
   assert.equal(probePassiveView(node), [...passive, 50, 51]);
+});
+
+/** Starts a node with iroh's rules. It has answered the requests of `answered`, and had its own accepted by `asked`. */
+function startIroh(asked: number[], answered: number[], passive: number[] = []) {
+  const node = startNode(hyparview, { parameters: { irohRules: true } });
+  for (const peer of asked) {
+    node.receive(ORIGIN, { kind: 'forward_join', newcomer: peer, ttl: 0 });
+    node.receive(peer, HIGH_PRIORITY);
+  }
+  for (const peer of answered) node.receive(peer, LOW_PRIORITY);
+  return { node, sent: node.receive(ORIGIN, shuffleReply(passive)) };
+}
+
+test('iroh: a lost neighbor triggers one request, and a refusal no other', () => {
+  const { node } = startIroh(FULL, [], [10, 11, 12]);
+  const asked = recipients('neighbor', node.unreachable(1));
+  assert.is(asked.length, 1);
+  assert.equal(node.receive(asked[0], DISCONNECT), []);
+  assert.equal(ofKind('neighbor', node.advance(100_000)), []);
+});
+
+test('iroh: a shuffle reply and an expired request each trigger one request', () => {
+  const { node, sent } = startIroh([1], [], [10, 11]);
+  const [silent, ...others] = recipients('neighbor', sent);
+  assert.equal(others, []);
+  assert.equal(recipients('neighbor', node.advance(500)), [silent === 10 ? 11 : 10]);
+});
+
+test('iroh: a neighbor whose request was answered counts twice, until it is lost', () => {
+  assert.is(startIroh([1, 2], [3], [10]).sent.length, 1);
+  const { node, sent } = startIroh([1], [2, 3], [10]);
+  assert.equal(sent, []);
+  assert.equal(recipients('neighbor', node.unreachable(2)), [10]);
+});
+
+test('iroh: a contact asks the newcomer for an answer, and does not answer that', () => {
+  const { node } = startIroh([], []);
+  assert.equal(messages(node.receive(NEWCOMER, JOIN)), [[NEWCOMER, HIGH_PRIORITY]]);
+  assert.equal(activeView(node), [NEWCOMER]);
+  assert.equal(node.receive(NEWCOMER, HIGH_PRIORITY), []);
+});
+
+test("iroh: a join's walk ends at a neighbor of the newcomer", () => {
+  const { node } = startIroh([1, 2, NEWCOMER], []);
+  assert.equal(messages(node.receive(1, forwardJoin(5))), [[NEWCOMER, HIGH_PRIORITY]]);
+});
+
+test('iroh: an isolated node does not join again', () => {
+  const node = startNode(hyparview, { parameters: { irohRules: true }, contact: 1 });
+  assert.equal(recipients('join', node.advance(0)), [1]);
+  assert.equal([...node.unreachable(1), ...node.advance(200_000)], []);
 });
 
 test.run();

@@ -2,11 +2,11 @@
 import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { type BroadcastChanges, broadcastOf } from '../../../engine/events/run.fixture.ts';
-import { createTimedRun } from '../../../engine/events/run.ts';
-import { graphFromEdges } from '../../../graph/index.ts';
-import { onMembership } from '../on-membership.ts';
-import { TIMED_PROTOCOLS } from '../timed-protocols.ts';
+import { type BroadcastChanges, broadcastOf } from '../../../../engine/events/run.fixture.ts';
+import { createTimedRun } from '../../../../engine/events/run.ts';
+import { graphFromEdges } from '../../../../graph/index.ts';
+import { onMembership } from '../../on-membership.ts';
+import { TIMED_PROTOCOLS } from '../../timed-protocols.ts';
 import hyparview from './hyparview.ts';
 
 const numRuns = process.env.GOSSIP_RUNS === 'full' ? 2000 : 100;
@@ -196,6 +196,7 @@ const networks = {
     { kind: 'uniform', low: 1000, high: 400_000 },
   ),
   jitter: fc.constantFrom(0, 50_000),
+  streams: fc.constantFrom('retransmitted', 'tcp', 'quic'),
   warmUp: fc.constantFrom(0, SECOND, 20 * SECOND),
   parameters: fc.record({
     activeView: fc.integer({ min: 2, max: 5 }),
@@ -204,6 +205,7 @@ const networks = {
     shuffleActive: fc.constantFrom(0, 3),
     shufflePassive: fc.constantFrom(0, 4),
     shuffleInterval: fc.constant(5000),
+    irohRules: fc.boolean(),
   }),
 };
 
@@ -235,9 +237,9 @@ test('after any faults, views are symmetric and without the dead once each neigh
     ...delays,
   });
   // Loss has no end, so it must not make writes time out forever.
-  const streams = fc.constantFrom([0, 0.3], [0, 2], [0, 10], [0.1, 30]);
+  const lossy = fc.constantFrom([0, 0.3], [0, 2], [0, 10], [0.1, 30]);
   assertSettles(
-    fc.record({ ...networks, faults, streams }).map(({ streams: [loss, timeout], ...run }) => ({
+    fc.record({ ...networks, faults, lossy }).map(({ lossy: [loss, timeout], ...run }) => ({
       ...run,
       faults: { ...run.faults, loss },
       streamTimeout: timeout * SECOND,

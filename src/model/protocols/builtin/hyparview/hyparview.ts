@@ -11,25 +11,18 @@
  * - A node that drops a neighbor for any reason sends DISCONNECT.
  * - A node that receives a random walk from a non-neighbor also sends DISCONNECT.
  * - Shuffles go to the neighbors round-robin, so that every link is eventually written to.
+ *
+ * With `irohRules`, a node also follows iroh-gossip 0.101.0 where that library departs from the paper:
+ * - A lost neighbor, a shuffle reply or an expired request triggers at most one NEIGHBOR request, and only if the
+ *   neighbors and the pending requests do not fill the view. An isolated node does not join again.
+ * - Any NEIGHBOR counts as the reply to a pending request. A node's own answer is recorded as pending too, without a
+ *   timer, so that neighbor counts twice. This may be unintended in iroh.
+ * - A newcomer answers its contact's NEIGHBOR, and a join's walk ends at any neighbor of the newcomer.
  */
-import type { Belief, MembershipNode, MembershipProtocol } from '../protocol.ts';
-import { varint } from './frames.ts';
-import { remove } from './peer-list.ts';
-
-type Values = Readonly<
-  Record<
-    | 'activeView'
-    | 'passiveView'
-    | 'activeWalk'
-    | 'passiveWalk'
-    | 'shuffleWalk'
-    | 'shuffleActive'
-    | 'shufflePassive'
-    | 'shuffleInterval'
-    | 'neighborTimeout',
-    number
-  >
->;
+import type { Belief, MembershipNode, MembershipProtocol } from '../../protocol.ts';
+import { varint } from '../frames.ts';
+import { remove } from '../peer-list.ts';
+import { PARAMETERS, type Values } from './parameters.ts';
 
 interface State {
   /** The neighbors, in the order in which they will receive shuffles. */
@@ -48,6 +41,8 @@ interface State {
    */
   asked: number | undefined;
   requests: number;
+  /** With `irohRules`, this replaces `asked`: the peers that were sent NEIGHBOR, and have sent none since. */
+  readonly pending: number[];
   /** The node through which this node is currently trying to join; undefined if no join is in progress. */
   contact: number | undefined;
   /** The peers that the node offered in its latest shuffle. */
@@ -85,7 +80,7 @@ type Message =
   | { readonly kind: 'disconnect'; readonly isReply: boolean }
   | { readonly kind: 'shuffle_reply'; readonly peers: readonly number[] };
 
-/** A numeric timer is the timeout of the NEIGHBOR request with that sequence number. */
+/** A numeric timer is the timeout of the NEIGHBOR request with that sequence number or, with `irohRules`, to that peer. */
 type Timer = 'join' | 'shuffle' | number;
 
 type Node = MembershipNode<State, Message, Timer, Values>;
@@ -109,11 +104,6 @@ const DISCONNECT_BYTES = 4;
  */
 const MAX_REPAIRS = 100;
 
-const count = (description: string, value: number, minimum: number, maximum = 100) =>
-  ({ description, type: 'integer', default: value, minimum, maximum }) as const;
-const duration = (description: string, value: number) =>
-  ({ description, type: 'duration', default: value, minimum: 1 }) as const;
-
 const KINDS = ['join', 'forward_join', 'neighbor', 'disconnect', 'shuffle', 'shuffle_reply'];
 /** The warm-up in milliseconds: five minutes for the joins, plus time for five shuffles per node. */
 const WARM_UP = 600_000;
@@ -121,79 +111,8 @@ const WARM_UP = 600_000;
 export default {
   summary:
     'HyParView: a node keeps a few neighbors, and replaces a lost neighbor from a larger list of backup peers',
-  parameters: {
-    activeView: {
-      ...count(
-        'the maximum number of neighbors of a node (paper: active view size, fanout + 1; iroh: active_view_capacity)',
-        5,
-        2,
-      ),
-      aliases: ['active_view_capacity'],
-    },
-    passiveView: {
-      ...count(
-        'the maximum number of backup peers of a node (paper: passive view size; iroh: passive_view_capacity)',
-        30,
-        1,
-        1000,
-      ),
-      aliases: ['passive_view_capacity'],
-    },
-    activeWalk: {
-      ...count(
-        'the number of hops for which a join request is forwarded before the receiver adds the joining node as a neighbor (paper: ARWL; iroh: active_random_walk_length)',
-        6,
-        0,
-      ),
-      aliases: ['active_random_walk_length'],
-    },
-    passiveWalk: {
-      ...count(
-        'if a join request has this many hops left, the node that receives it adds the joining node to its backup peers (paper: PRWL; iroh: passive_random_walk_length)',
-        3,
-        0,
-      ),
-      aliases: ['passive_random_walk_length'],
-    },
-    shuffleWalk: {
-      ...count(
-        'the number of hops for which a shuffle message is forwarded (paper: time to live; iroh: shuffle_random_walk_length)',
-        6,
-        0,
-      ),
-      aliases: ['shuffle_random_walk_length'],
-    },
-    shuffleActive: {
-      ...count(
-        'the number of neighbors sent in a shuffle (paper: ka; iroh: shuffle_active_view_count)',
-        3,
-        0,
-      ),
-      aliases: ['shuffle_active_view_count'],
-    },
-    shufflePassive: {
-      ...count(
-        'the number of backup peers sent in a shuffle (paper: kp; iroh: shuffle_passive_view_count)',
-        4,
-        0,
-      ),
-      aliases: ['shuffle_passive_view_count'],
-    },
-    shuffleInterval: {
-      ...duration(
-        'the time between two shuffles of a node (paper: a cycle; iroh: shuffle_interval)',
-        60_000,
-      ),
-      aliases: ['shuffle_interval'],
-    },
-    neighborTimeout: {
-      ...duration(
-        'how long to wait for the reply to a neighbor request before asking the next peer (iroh: neighbor_request_timeout)',
-        500,
-      ),
-      aliases: ['neighbor_request_timeout'],
-    },
-  },
+  parameters: PARAMETERS,
+  presets: { default: {}, iroh: { irohRules: true } },
   membership: { views: 'partial' },
   kinds: KINDS,
   immutableMessages: true,
@@ -203,6 +122,10 @@ export default {
     citation: 'Leitão, Pereira and Rodrigues 2007',
     methods: [
       'In HyParView, each node has a small symmetric active view (its neighbors) and a larger passive view from which it replaces lost neighbors. A node notices a failure only when a write times out. For details that the paper does not specify, the model follows iroh-gossip.',
+      {
+        text: 'By the rules of iroh-gossip 0.101.0, a node asks one backup peer at a time to replace a neighbor, counts its answers to requests as pending, and does not join again if it is isolated.',
+        when: { irohRules: true },
+      },
     ],
     caveats: [
       {
@@ -232,6 +155,7 @@ export default {
       offered: [],
       asked: undefined,
       requests: 0,
+      pending: [],
       repairs: 0,
       contact: node.contact(),
     };
@@ -250,14 +174,15 @@ export default {
       case 'shuffle':
         return onShuffle(node, from, message);
       case 'shuffle_reply':
-        return addPassive(node, message.peers, node.state.offered);
+        return onShuffleReply(node, message.peers);
     }
   },
 
   timeout(node, timer) {
-    const { contact, asked, requests } = node.state;
+    const { contact, asked, requests, pending } = node.state;
     if (timer === 'shuffle') shuffle(node);
     else if (timer === 'join') join(node, contact);
+    else if (remove(pending, timer)) onOverdue(node, timer);
     else if (timer === requests && asked !== undefined) onOverdue(node, asked);
   },
 
@@ -292,7 +217,11 @@ function join(node: Node, contact: number | undefined): void {
 }
 
 function onJoin(node: Node, newcomer: number): void {
-  onNeighbor(node, newcomer, { isUrgent: true, isReply: false });
+  if (node.parameters.irohRules) {
+    addActive(node, newcomer);
+    remove(node.state.pending, newcomer);
+    sendNeighbor(node, newcomer, true, false);
+  } else onNeighbor(node, newcomer, { isUrgent: true, isReply: false });
   for (const peer of node.state.active) {
     if (peer !== newcomer) forwardJoin(node, peer, newcomer, node.parameters.activeWalk);
   }
@@ -304,7 +233,8 @@ function forwardJoin(node: Node, peer: number, newcomer: number, ttl: number): v
 
 /** As in iroh, the node at the end of the walk adds the newcomer only after the newcomer has replied. */
 function onForwardJoin(node: Node, from: number, { newcomer, ttl }: ForwardJoin): void {
-  const next = walk(node, from, newcomer, ttl);
+  const isEnd = node.parameters.irohRules && node.state.active.includes(newcomer);
+  const next = walk(node, from, newcomer, isEnd ? 0 : ttl);
   if (next === undefined) {
     if (newcomer !== node.id) sendNeighbor(node, newcomer, true, false);
     return;
@@ -325,15 +255,19 @@ function walk(node: Node, from: number, origin: number, ttl: number): number | u
 // The active view
 
 function sendNeighbor(node: Node, peer: number, isUrgent: boolean, isReply: boolean): void {
+  const { pending } = node.state;
+  if (pending.includes(peer) && !isReply) return;
+  if (node.parameters.irohRules && !pending.includes(peer)) pending.push(peer);
   node.send(peer, { kind: 'neighbor', isUrgent, isReply }, NEIGHBOR_BYTES);
 }
 
 function onNeighbor(node: Node, peer: number, { isUrgent, isReply }: Omit<Neighbor, 'kind'>): void {
   const { state } = node;
+  const wasPending = remove(state.pending, peer);
   const isAccepted = isUrgent || !isFull(node) || state.active.includes(peer);
   if (isAccepted) addActive(node, peer);
   if (!isAccepted) turnAway(node, peer);
-  else if (!isReply) sendNeighbor(node, peer, isUrgent, true);
+  else if (!isReply && !wasPending) sendNeighbor(node, peer, isUrgent, true);
   if (peer === state.asked) askNext(node);
 }
 
@@ -383,13 +317,16 @@ function onDisconnect(node: Node, peer: number, isReply: boolean): void {
 function onGone(node: Node, peer: number, belief: Belief): void {
   const { state } = node;
   const wasNeighbor = remove(state.active, peer);
+  remove(state.pending, peer);
   if (belief === 'dead') remove(state.passive, peer);
   else addPassive(node, [peer]);
   if (wasNeighbor) {
     node.believe(peer, belief);
     disconnect(node, peer, belief !== 'dead');
-    repair(node, peer);
+    if (node.parameters.irohRules) askOne(node, peer);
+    else repair(node, peer);
   }
+  if (node.parameters.irohRules) return;
   if (peer === state.asked || peer === state.contact) askNext(node);
 }
 
@@ -419,9 +356,22 @@ function askNext(node: Node): void {
   } else if (isAlone) join(node, node.contact());
 }
 
+/** iroh's repair: sends NEIGHBOR to one random passive peer other than `lost`, if there is room. */
+function askOne(node: Node, lost?: number): void {
+  const { state, parameters } = node;
+  const { active, passive, pending } = state;
+  if (active.length + pending.length >= parameters.activeView) return;
+  const candidates = passive.filter((peer) => peer !== lost && !pending.includes(peer));
+  if (candidates.length === 0 || ++state.repairs > MAX_REPAIRS) return;
+  const peer = candidates[randomIndex(node, candidates)];
+  sendNeighbor(node, peer, active.length === 0, false);
+  node.setTimer(parameters.neighborTimeout, peer);
+}
+
 function onOverdue(node: Node, peer: number): void {
   remove(node.state.passive, peer);
-  askNext(node);
+  if (node.parameters.irohRules) askOne(node);
+  else askNext(node);
 }
 
 // The passive view
@@ -430,7 +380,7 @@ function shuffle(node: Node): void {
   const { state, parameters } = node;
   node.setTimer(parameters.shuffleInterval, 'shuffle');
   state.repairs = 0;
-  repair(node);
+  if (!parameters.irohRules) repair(node);
   const first = state.active.shift();
   if (first === undefined) return;
   state.offered = [
@@ -456,6 +406,11 @@ function onShuffle(node: Node, from: number, { origin, peers, ttl }: Shuffle): v
   const next = walk(node, from, origin, ttl);
   if (next !== undefined) sendShuffle(node, next, origin, peers, ttl - 1);
   else addPassive(node, peers, shuffleReply(node, 'dial', origin, peers.length));
+}
+
+function onShuffleReply(node: Node, peers: readonly number[]): void {
+  addPassive(node, peers, node.state.offered);
+  if (node.parameters.irohRules) askOne(node);
 }
 
 /**
