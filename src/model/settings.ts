@@ -515,7 +515,7 @@ export const SETTINGS = {
   },
   streams: {
     schema: z.enum(STREAMS),
-    help: 'the transport model for streams: "tcp" and "quic" have a congestion window, and loss affects individual segments; "retransmitted" has no window, and resends the whole message after a loss; "reliable" has no window and no random loss',
+    help: 'the transport model for streams: "tcp" (Linux), "tcp-no-idle-restart" (the same with tcp_slow_start_after_idle=0) and "quic" (quic-go) have a congestion window, and loss affects individual segments; "retransmitted" has no window, and resends the whole message after a loss; "reliable" has no window and no random loss',
     // `default` only applies to stored specs that lack this setting. For a new simulation, the planner always records
     // an explicit value (`assumed`, unless the user sets another).
     default: 'retransmitted',

@@ -261,6 +261,7 @@ const time = z.strictObject({
     uplink: word(UPLINKS).optional(),
     streams: word(STREAMS),
     streamTimeout: delay,
+    hasFormerWindows: z.literal(true).optional(),
   }),
   workload: z.discriminatedUnion('kind', [
     kind('broadcast', {

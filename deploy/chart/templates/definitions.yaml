@@ -1421,9 +1421,10 @@ spec:
                   minimum: -9007199254740991
                   x-kubernetes-int-or-string: true
                 streams:
-                  description: 'the transport model for streams: "tcp" and "quic" have a congestion window, and loss affects individual segments; "retransmitted" has no window, and resends the whole message after a loss; "reliable" has no window and no random loss (default: tcp)'
+                  description: 'the transport model for streams: "tcp" (Linux), "tcp-no-idle-restart" (the same with tcp_slow_start_after_idle=0) and "quic" (quic-go) have a congestion window, and loss affects individual segments; "retransmitted" has no window, and resends the whole message after a loss; "reliable" has no window and no random loss (default: tcp)'
                   enum:
                     - tcp
+                    - tcp-no-idle-restart
                     - quic
                     - retransmitted
                     - reliable

@@ -4,7 +4,12 @@ import { fileURLToPath } from 'node:url';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { filesBelow, gossip, inFolder } from './command.fixture.ts';
-import { CORRECTED, CORRECTED_STREAMS, WITHOUT_HISTOGRAMS } from './corrected.fixture.ts';
+import {
+  CORRECTED,
+  CORRECTED_STREAMS,
+  FORMER_STREAMS,
+  WITHOUT_HISTOGRAMS,
+} from './corrected.fixture.ts';
 
 // The results were written by earlier versions and committed (testing/results/make.ts).
 const TESTING = fileURLToPath(new URL('../../../testing/results', import.meta.url));
@@ -157,6 +162,7 @@ const OUTDATED = Object.entries({
   'no-window': CORRECTED_STREAMS,
   window: CORRECTED_STREAMS,
   means: WITHOUT_HISTOGRAMS,
+  bypass: FORMER_STREAMS,
 }).flatMap(([group, commands]) =>
   Object.entries(commands).map(([name, flags]) => [`${group}-${name}`, flags]),
 );
@@ -220,13 +226,47 @@ test('runs without histograms meet no bare limit on a mean over items, until the
     assert.match(await ask('--require', 'max_ms:mean<1s'), /^With 95 % confidence, .* meets/);
     const flags = [...WITHOUT_HISTOGRAMS.flood.split(' '), '--seed', '7', '--results', folder];
     await gossip('run', ...flags.map((flag) => (flag === 'flood' ? 'plumtree' : flag)));
-    // The added outcomes change no other number, so earlier and later runs share a table.
-    assert.match(await ask(), /^On 10 nodes, flood is fastest.*^rank .* mean p99 /ms);
     await gossip('run', ...flags);
     const { choice } = JSON.parse(await ask('--require', 'max_ms<1s', '--format', 'json'));
     assert.equal(
       choice.cases[0].candidates.map(({ name, verdict }) => `${name} ${verdict}`).sort(),
       ['flood meets', 'plumtree meets'],
+    );
+  }));
+
+test('runs with and without histograms share a table, since no other number has changed', () =>
+  inFolder({}, async (folder) => {
+    cpSync(join(TESTING, 'format-2/time-means-exchange'), folder, { recursive: true });
+    const flags = [...WITHOUT_HISTOGRAMS.exchange.split(' '), '--seed', '7', '--results', folder];
+    await gossip('run', ...flags, '--protocol', 'push');
+    const { stdout } = await gossip('compare', folder, '--format', 'json');
+    assert.equal(
+      JSON.parse(stdout).graphs.map(({ rows }) => rows.length),
+      [2],
+    );
+  }));
+
+test('a study whose small messages bypass the window continues as it began, and is then run anew', () =>
+  inFolder({}, async (folder) => {
+    const whole = join(TESTING, 'study-bypass');
+    copyInterrupted(whole, folder);
+    const study = () => gossip('study', join(INPUTS, 'blocks.yaml'), '--results', folder);
+    assert.match((await study()).stderr, /an earlier version of Gossip.*2 of 6 runs/s);
+    assert.equal(outcomesIn(folder), outcomesIn(whole));
+    // The exchange protocol has no streams, so its runs still hold.
+    assert.match((await study()).stderr, '2 of 6 runs');
+    assert.is((await gossip('verify', folder)).stdout, '10 of 10 equal\n');
+  }));
+
+test('results whose small messages bypass the window say so, and share no table with new ones', () =>
+  inFolder({}, async (folder) => {
+    cpSync(join(TESTING, 'format-2/time-bypass-cut'), folder, { recursive: true });
+    await gossip('run', ...FORMER_STREAMS.cut.split(' '), '--seed', '7', '--results', folder);
+    const { stdout, stderr } = await gossip('compare', folder, '--format', 'json');
+    assert.match(stderr, 'was recorded with rules 3: its streams follow an earlier model');
+    assert.equal(
+      JSON.parse(stdout).graphs.map(({ rows }) => rows.length),
+      [1, 1],
     );
   }));
 
@@ -242,23 +282,24 @@ test('a study from before the window continues as it began, and is then run anew
     assert.match((await study()).stdout, 'streams tcp');
   }));
 
-test('--resume gives the simulations that never began the model of the others', () =>
-  inFolder({}, async (folder) => {
-    const whole = join(TESTING, 'study-no-window');
-    const [flood, gossipsub] = readdirSync(whole).filter((name) => /flood|gossipsub/.test(name));
-    cpSync(join(whole, flood), join(folder, flood), { recursive: true });
-    const flags =
-      '--name blocks --nodes 6 --protocol flood,gossipsub --item-size 16KiB --items 2 --repetitions 2';
-    const { code, stderr } = await gossip(
-      'run',
-      ...flags.split(' '),
-      '--resume',
-      '--results',
-      folder,
-    );
-    assert.is(code, 0, stderr);
-    assert.equal(readdirSync(folder), [flood, gossipsub]);
-  }));
+for (const study of ['study-no-window', 'study-bypass'])
+  test(`${study}: --resume gives the simulations that never began the model of the others`, () =>
+    inFolder({}, async (folder) => {
+      const whole = join(TESTING, study);
+      const [flood, gossipsub] = readdirSync(whole).filter((name) => /flood|gossipsub/.test(name));
+      cpSync(join(whole, flood), join(folder, flood), { recursive: true });
+      const flags =
+        '--name blocks --nodes 6 --protocol flood,gossipsub --item-size 16KiB --items 2 --repetitions 2';
+      const { code, stderr } = await gossip(
+        'run',
+        ...flags.split(' '),
+        '--resume',
+        '--results',
+        folder,
+      );
+      assert.is(code, 0, stderr);
+      assert.equal(readdirSync(folder), [flood, gossipsub]);
+    }));
 
 test('a comparison with results from before the window names all that differs', async () => {
   const folders = ['no-window', 'window'].map((group) =>

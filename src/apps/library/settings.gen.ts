@@ -246,8 +246,8 @@ export interface SettingOptions {
   readonly upload?: number | string;
   /** how a node shares its limited upload bandwidth: "fair" gives each peer an equal share, and "fifo" sends one message at a time (default: fair) */
   readonly uplink?: "fair" | "fifo";
-  /** the transport model for streams: "tcp" and "quic" have a congestion window, and loss affects individual segments; "retransmitted" has no window, and resends the whole message after a loss; "reliable" has no window and no random loss (default: tcp) */
-  readonly streams?: "tcp" | "quic" | "retransmitted" | "reliable";
+  /** the transport model for streams: "tcp" (Linux), "tcp-no-idle-restart" (the same with tcp_slow_start_after_idle=0) and "quic" (quic-go) have a congestion window, and loss affects individual segments; "retransmitted" has no window, and resends the whole message after a loss; "reliable" has no window and no random loss (default: tcp) */
+  readonly streams?: "tcp" | "tcp-no-idle-restart" | "quic" | "retransmitted" | "reliable";
   /** how long a sender keeps retransmitting a message on a stream before it gives up (default: 30s for the protocols gossipsub and flood; otherwise the protocol's own default, or 10s if it has none) */
   readonly streamTimeout?: number | string;
   /** number of items that are published in a run; 0 is only allowed with a membership protocol (default: 20, or as many as fit into the duration; 0 with the protocol swim) */

@@ -109,13 +109,30 @@ export const SCENARIOS = {
   'gossipsub over tcp': broadcastOf(gossipsub, {
     ...BLOCKS,
     streams: 'tcp',
+    hasFormerWindows: true,
     interval: 300_000,
     parameters: { outboundQueue: 3 },
   }),
   'plumtree over quic and fifo': broadcastOf(plumtree, {
     ...BLOCKS,
     streams: 'quic',
+    hasFormerWindows: true,
     uplink: 'fifo',
+  }),
+  'gossipsub over tcp, rules 4': broadcastOf(gossipsub, {
+    ...BLOCKS,
+    streams: 'tcp',
+    interval: 300_000,
+    parameters: { outboundQueue: 3 },
+  }),
+  'small items over quic, rules 4': broadcastOf(plumtree, {
+    ...ITEMS,
+    ...ROUGH,
+    latency: LATENCIES.uniform,
+    upload: null,
+    streams: 'quic',
+    items: 60,
+    interval: 5000,
   }),
   'push-pull among all': exchangesOf({
     graph: graphFromEdges(NODES, new Uint32Array(0), new Uint32Array(0)),

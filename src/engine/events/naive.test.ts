@@ -11,6 +11,7 @@ import { configurations } from '../../model/configuration.fixture.ts';
 import flood from '../../model/protocols/builtin/flood.ts';
 import gossipsub from '../../model/protocols/builtin/gossipsub.ts';
 import plumtree from '../../model/protocols/builtin/plumtree.ts';
+import { hasWindow, STREAMS } from '../../model/time/settings.ts';
 import { naiveBroadcast } from '../testing/naive-events.ts';
 import { naiveExchanges } from '../testing/naive-turns.ts';
 import { runsOf } from '../theory.fixture.ts';
@@ -62,12 +63,13 @@ const join = fc.record({
   over: one(0, 0, 1, 1e6, 10e6),
   contact: one(null, 0),
 });
+const windowed = one(...STREAMS.filter(hasWindow));
 const networks = fc.record({
   latency: one('zero', 'constant', 'uniform', 'edges', 'distance', 'regions'),
   jitter: one(0, 0, 1, 30_000),
   upload: one(null, null, 8000, 77_777, 8e6, 1e9, 'nodes'),
   uplink: one('fair', 'fifo'),
-  streams: one('tcp', 'quic', 'retransmitted', 'reliable'),
+  streams: one(...STREAMS),
   streamTimeout: one(1, 300_000, 1e6, 3e6, 10e6),
   warmUp: one(0, 0, 1, 1e6),
   faults: fc.option(
@@ -290,10 +292,10 @@ for (const [name, protocol] of Object.entries({ flood, gossipsub, plumtree })) {
 
 test('messages that overlap in congestion windows and bounded queues', () => {
   const loads = fc.record({
-    streams: one('tcp', 'quic'),
+    streams: windowed,
     streamTimeout: one(300_000, 1e6, 10e6),
     upload: one(null, 7_777_777, 1e8),
-    itemBytes: one(1500, 20_000, 100_000),
+    itemBytes: one(200, 1500, 20_000, 100_000),
     interval: one(1, 30_000, 500_000),
     parameters: fc.record({ outboundQueue: one(0, 2, 32), heartbeat: one(300) }),
   });
@@ -315,6 +317,63 @@ test('messages that overlap in congestion windows and bounded queues', () => {
       });
     }),
     { seed: 5, numRuns: runsOf(40, 600) },
+  );
+});
+
+// The naive engine sends every message through a window, so this proves that the shortcut changes nothing.
+test('small messages around the limits of the shortcut for quiet connections', () => {
+  const bursts = fc.record({
+    // Round trips take 0 to 300 ms.
+    wait: one(0, 0, 0.001, 20, 50, 99.999, 100, 100.001, 300, 700),
+    from: one(0, 0, 0, 1),
+    peers: one(
+      [2],
+      [2],
+      [3, 2],
+      [2, 34],
+      [...Array(38).keys()].map((index) => index + 2),
+    ),
+    copies: one(1, 1, 1, 1, 2, 4, 5, 6, 11, 16, 17, 33),
+    bytes: one(0, 200, 200, 200, 200, 1448, 1449, 20_000),
+    does: one('send', 'send', 'send', 'send', 'sendUrgent', 'dial'),
+  });
+  const scripts = fc.array(bursts, { minLength: 1, maxLength: 25, size: 'max' });
+  const graph = complete(40);
+  fc.assert(
+    fc.property(scripts, networks, windowed, one(0, 0, 0.03), (script, network, streams, loss) => {
+      const protocol = (note) => ({
+        start(node) {
+          let time = 0;
+          for (const [index, { wait, from }] of script.entries()) {
+            time += wait;
+            if (from === node.id) node.setTimer(time, index);
+          }
+        },
+        timeout(node, index) {
+          const { peers, copies, bytes, does } = script[index];
+          for (let copy = 0; copy < (peers.length > 2 ? 1 : copies); copy++)
+            for (const peer of peers) node[does](peer, index, bytes);
+          note(node.backlog(2));
+        },
+        publish() {},
+        receive: (node, from, index) => note([node.id, node.now, from, index]),
+      });
+      compare(protocol, {
+        ...network,
+        graph,
+        streams,
+        latency: latencyOf(network.latency, { graph, seed: script.length }),
+        upload: null,
+        faults: (network.faults || loss || undefined) && {
+          outages: [],
+          partitions: [],
+          ...network.faults,
+          loss,
+        },
+        duration: 6e6,
+      });
+    }),
+    { seed: 6, numRuns: runsOf(300, 5000) },
   );
 });
 

@@ -4,14 +4,13 @@
  */
 import type { HostConfiguration } from '../../model/index.ts';
 import type { TimedProtocol } from '../../model/protocols/timed-protocol.ts';
-import { SEGMENT_BYTES } from '../../model/time/congestion.ts';
 import { copyMessage } from '../../model/time/copy-message.ts';
 import type { TimedFaults } from '../../model/time/faults.ts';
 import { createNetwork, TIMED_OUT, type Transport } from '../../model/time/network.ts';
-import { hasWindow, type TimeSettings } from '../../model/time/settings.ts';
-import { createConnections } from './connections.ts';
+import type { TimeSettings } from '../../model/time/settings.ts';
 import type { LogEntry, TracedMessage, Traffic } from './measurements.ts';
 import { RECEIVE, type Scheduler, schedule, UNREACHABLE } from './scheduler.ts';
+import { createConnections } from './streams/connections.ts';
 import { createTrafficMeter } from './traffic.ts';
 import { createUplinks, type Outgoing } from './uplinks.ts';
 import { listNetworkWaits, type Wait } from './waits.ts';
@@ -95,14 +94,14 @@ export function createPost(
   const { event } = scheduler.queue;
   const { nodeCount } = configuration.graph;
   const { warmUp } = time;
-  const { streams, streamTimeout } = time.network;
+  const { streamTimeout } = time.network;
   const network = createNetwork(configuration, time, faults, repetition, hosting !== undefined);
-  const { travel } = network;
+  const { travel, complete } = network;
   const { add: count, end } = createTrafficMeter(faults, time, kinds);
   const uplinks = createUplinks(time.network, scheduler, (outgoing) =>
     onSent(outgoing, travel(outgoing.from, outgoing.to, outgoing.transport, event.time)),
   );
-  const connections = createConnections({
+  const connections = createConnections(nodeCount, {
     settings: time.network,
     scheduler,
     network,
@@ -111,8 +110,7 @@ export function createPost(
     onSent,
     onTimeout,
   });
-  /** Stream messages larger than this are split into segments. */
-  const maxWholeBytes = hasWindow(streams) ? SEGMENT_BYTES : Infinity;
+  const sendAtOnce = connections?.sendAtOnce;
   let isOver = false;
   /** The waits of the message that is leaving, if they were measured on its connection. */
   let connectionWaits: readonly Wait[] | undefined;
@@ -192,34 +190,28 @@ export function createPost(
       const kind = typeof original === 'number' ? 0 : findKindIndex(original, kinds);
       if (isOver) return;
       const sent = event.time;
-      const needsWindow =
-        bytes > maxWholeBytes
-          ? transport !== 'datagram'
-          : transport === 'stream' && connections.isBusy(from, to);
-      if (!needsWindow && uplinks === null) {
-        return leave(
-          travel(from, to, transport, sent),
-          from,
-          to,
-          transport,
-          message,
-          bytes,
-          kind,
-          sent,
-        );
+      if (transport === 'stream' && sendAtOnce?.(from, to, bytes)) {
+        const arrival = complete(from, to, transport, sent);
+        return leave(arrival, from, to, transport, message, bytes, kind, sent);
+      }
+      const isWindowed = connections?.carries(from, to, transport, bytes);
+      if (!isWindowed && uplinks === null) {
+        const arrival = travel(from, to, transport, sent);
+        return leave(arrival, from, to, transport, message, bytes, kind, sent);
       }
       const outgoing = { from, to, transport, message, bytes, kind, sent, isUrgent };
-      if (needsWindow) connections.write(outgoing);
+      if (isWindowed) connections!.write(outgoing);
       else uplinks!.add(outgoing);
     },
-    backlog: (from, to) => connections.backlog(from, to) + (uplinks?.backlog(from, to) ?? 0),
+    backlog: (from, to) =>
+      (connections?.backlog(from, to) ?? 0) + (uplinks?.backlog(from, to) ?? 0),
     discard(node) {
-      connections.discard(node);
+      connections?.discard(node);
       uplinks?.discard(node);
     },
     end(when) {
       isOver = true;
-      const backlogBytes = connections.backlogBytes() + (uplinks?.backlogBytes() ?? 0);
+      const backlogBytes = (connections?.backlogBytes() ?? 0) + (uplinks?.backlogBytes() ?? 0);
       return { ...end(when), ...(backlogBytes > 0 && { backlogBytes }) };
     },
   };

@@ -27,6 +27,7 @@ export function broadcastOf(code: object, changes: BroadcastChanges = {}): HostC
     uplink,
     streams = 'retransmitted',
     streamTimeout = 10e6,
+    hasFormerWindows,
     parameters,
     items = 1,
     interval = 3e6,
@@ -45,7 +46,15 @@ export function broadcastOf(code: object, changes: BroadcastChanges = {}): HostC
     ...others,
     timedProtocol: protocol,
     time: {
-      network: { latency, jitter, upload, ...(uplink && { uplink }), streams, streamTimeout },
+      network: {
+        latency,
+        jitter,
+        upload,
+        ...(uplink && { uplink }),
+        streams,
+        streamTimeout,
+        ...(hasFormerWindows && { hasFormerWindows }),
+      },
       workload: {
         kind: 'broadcast',
         items,

@@ -1,8 +1,8 @@
 /** For tests: one direction of a connection, which keeps each segment and each flight. Times are in microseconds. */
 
 /** Returns a congestion window, with the letters of RFC 9438. */
-function naiveWindow(rtt: number) {
-  const state = { w: 10, threshold: Infinity };
+function naiveWindow(rtt: number, isQuic: boolean) {
+  const state = { w: isQuic ? 32 : 10, threshold: Infinity };
   let [W, K, t, e, isNewEpoch] = [0, 0, 0, 0, true];
   return {
     state,
@@ -14,7 +14,8 @@ function naiveWindow(rtt: number) {
     grow(n: number, a: number, used: number): void {
       const { w, threshold } = state;
       if (w < threshold) state.w = Math.max(w, Math.min(w + a, 2 * used, threshold));
-      if (w < threshold || used < Math.floor(w)) return;
+      else if (isQuic && Math.floor(w) - used <= 3) state.w += a / Math.floor(w);
+      if (isQuic || w < threshold || used < Math.floor(w)) return;
       if (isNewEpoch) {
         W = Math.max(W, w);
         [K, t, e, isNewEpoch] = [Math.cbrt((W - w) / 0.4), 0, w, false];
@@ -33,28 +34,26 @@ function naiveWindow(rtt: number) {
 /** Returns a connection. `link` has the clock, the network between its two nodes, and what takes its messages. */
 export function naiveConnection(link) {
   const { clock, rtt } = link;
-  const rto = rtt + 200_000;
-  const window = naiveWindow(rtt);
+  const isQuic = link.streams === 'quic';
+  const rto = rtt + (isQuic ? 26_000 : 200_000);
+  const window = naiveWindow(rtt, isQuic);
   /** Each message has the segments that begin in it. A segment is unsent, or else in flight or through. */
   const messages = [];
   /** All flights so far. */
   const flights = [];
-  let [reducedAfter, timeouts, isClosed] = [0, 0, false];
+  let [reducedAfter, timeouts, isClosed, timer] = [0, 0, false, -1];
   const outstanding = () => flights.filter((flight) => !flight.isSettled);
   const inFlight = () => outstanding().flatMap((flight) => flight.segments).length;
   const room = () => Math.floor(window.state.w) - inFlight();
   const unsentOf = (message) => message.segments.filter((segment) => segment === 'unsent').length;
   const next = () => messages.find((message) => unsentOf(message) > 0);
   const isInUplink = () => outstanding().some(({ left }) => left === undefined);
+  const nextDue = () => Math.min(...outstanding().map(({ due = Infinity }) => due));
   const flightsOf = (message) => flights.filter((flight) => flight.message === message);
-  const hasLeft = (message) =>
-    messages
-      .slice(0, messages.indexOf(message) + 1)
-      .every(
-        (each) =>
-          each.segments.length === 0 ||
-          flightsOf(each).some(({ isLast, left }) => isLast && left >= 0),
-      );
+  const isWaiting = (message) =>
+    message.segments.length > 0 &&
+    !flightsOf(message).some(({ isLast, left }) => isLast && left >= 0);
+  const hasLeft = (message) => !messages.slice(0, messages.indexOf(message) + 1).some(isWaiting);
 
   function start(): void {
     while (room() > 0 && !isInUplink() && next()) {
@@ -76,9 +75,25 @@ export function naiveConnection(link) {
       else
         link.transmit(1500 * segments.length - (isLast ? message.spare : 0), () => {
           leave(flight);
-          if (room() > 0 && next()) link.at(clock.now, wake);
+          setTimer();
+          if (room() > 0 && next()) wakeAt(clock.now);
         });
     }
+    setTimer();
+  }
+
+  function setTimer(): void {
+    if (messages.length === 0 || nextDue() === timer || nextDue() === Infinity) return;
+    timer = nextDue();
+    wakeAt(timer);
+  }
+
+  function wakeAt(time: number): void {
+    link.at(time, () => {
+      if (timer === time) timer = -1;
+      while (nextDue() <= time) settle(nextDue());
+      start();
+    });
   }
 
   function leave(flight): void {
@@ -88,7 +103,8 @@ export function naiveConnection(link) {
     for (const [place, index] of flight.segments.entries())
       if (!losses[place]) flight.message.segments[index] = 'through';
     flight.due = Math.max(now, flight.began + rtt);
-    if (losses.includes(true) && !next()) flight.due = now + rtt + (losses.at(-1) ? rto : 0);
+    if (losses.includes(true) && !next())
+      flight.due = now + (losses.at(-1) ? rto + (isQuic ? 0 : rtt) : rtt);
     if (flight.isLost) {
       const deadline =
         flights[flights.findLastIndex(({ isLost }) => !isLost) + 1].left + link.streamTimeout;
@@ -100,13 +116,12 @@ export function naiveConnection(link) {
     } else timeouts = 0;
     while (messages[0]?.segments.every((segment) => segment === 'through'))
       link.complete(messages.shift().sent);
-    link.at(flight.due, wake);
   }
 
-  function wake(): void {
+  function settle(time: number): void {
     const [open, used] = [outstanding().filter(({ left }) => left >= 0), inFlight()];
-    const latest = open.findLast(({ due }) => due <= clock.now);
-    for (const flight of latest?.isLost ? open : open.slice(0, open.indexOf(latest) + 1)) {
+    const latest = open.findLast(({ due }) => due <= time);
+    for (const flight of latest.isLost ? open : open.slice(0, open.indexOf(latest) + 1)) {
       const { message, segments, losses } = flight;
       flight.isSettled = true;
       for (const [place, index] of segments.entries())
@@ -117,12 +132,13 @@ export function naiveConnection(link) {
       window.reduce();
       reducedAfter = flights.length;
     }
-    if (latest?.isLost) [window.state.w, timeouts] = [1, timeouts + 1];
-    start();
+    if (latest.isLost) timeouts++;
+    if (latest.isLost && !isQuic) window.state.w = 1;
   }
 
   function add(sent): void {
-    if (link.restarts && flights.length > 0 && outstanding().length === 0)
+    while (nextDue() < clock.now) settle(nextDue());
+    if (link.streams === 'tcp' && flights.length > 0 && outstanding().length === 0)
       window.idle((clock.now - flights.at(-1).left) / rto);
     const staysAhead = (message) =>
       !sent.isUrgent || message.sent.isUrgent || flightsOf(message).length > 0;
@@ -146,5 +162,5 @@ export function naiveConnection(link) {
     messages.length = 0;
   }
 
-  return { messages, add, start, close, hasLeft, isInUplink, isClosed: () => isClosed };
+  return { messages, add, start, close, isWaiting, isInUplink, isClosed: () => isClosed };
 }

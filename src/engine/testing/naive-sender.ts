@@ -42,7 +42,7 @@ export function naiveSender(
       at,
       streamTimeout,
       rtt: links.delay(from, to) + links.delay(to, from),
-      restarts: streams === 'tcp',
+      streams,
       transmit: upload && ((bytes: number, onLeave) => useUplink({ to, bytes, onLeave })),
       loses: () => links.isBlocked(from, to, clock.now) || links.losesSegment(from, clock.now),
       complete: (sent) => leave(sent, links.complete(from, to, transport, clock.now)),
@@ -56,16 +56,16 @@ export function naiveSender(
   }
 
   function send(sent): void {
-    const { to, transport, bytes } = sent;
-    const isLarge = bytes > 1448 && (streams === 'tcp' || streams === 'quic');
-    if (transport === 'dialed' && isLarge) {
+    const { to, transport } = sent;
+    const hasWindow = streams !== 'retransmitted' && streams !== 'reliable';
+    if (transport === 'dialed' && hasWindow) {
       const opened = links.travel(from, to, 'handshake', clock.now);
       if (opened === 'timed out') timeOut(to, clock.now + streamTimeout);
       if (typeof opened !== 'number') return;
       const connection = connect(sent);
       connection.add(sent);
       at(opened, connection.start);
-    } else if (transport === 'stream' && (isLarge || streamTo(to)?.messages.length > 0)) {
+    } else if (transport === 'stream' && hasWindow) {
       const connection = streamTo(to) ?? connect(sent);
       connection.add(sent);
       connection.start();
@@ -76,11 +76,11 @@ export function naiveSender(
   return {
     send,
     backlog(peer: number): number {
-      const { messages = [], hasLeft } = streamTo(peer) ?? {};
+      const { messages = [], isWaiting } = streamTo(peer) ?? {};
       const whole = uplink
         .messages()
         .filter(({ to, transport }) => to === peer && transport === 'stream');
-      return whole.length + messages.filter((message) => !hasLeft(message)).length;
+      return whole.length + messages.filter((message) => isWaiting(message)).length;
     },
     /** Returns the messages that count as the backlog at the end. */
     unsent: () => [

@@ -1,9 +1,3 @@
-/**
- * A timed protocol is a state machine that performs no I/O. A driver (the code that runs the protocol) calls the
- * protocol's handlers one at a time, and no simulated time passes during a handler. Handlers act only through their
- * `node` argument. They also use `node` to report events, such as the delivery of an item. The driver computes all
- * outcomes of a run from these events.
- */
 import { toRecord } from '../../base/schema/record.ts';
 import type { ProtocolCost } from './cost.ts';
 import type { ProtocolDescription } from './description.ts';
@@ -68,7 +62,8 @@ export interface TimedNode<State = unknown, Message = unknown, Timer = unknown, 
   /**
    * Returns how many messages are queued on the persistent stream to a peer, including the message being transmitted.
    * Messages queue up when the uplink or the congestion window is full. To model a bounded queue, drop messages when
-   * this number is too high.
+   * this number is too high. Under a congestion window, a message that fits into the rest of a waiting segment is not
+   * counted, since a socket's buffer would take it.
    */
   backlog(peer: number): number;
   /**

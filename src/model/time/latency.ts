@@ -39,6 +39,21 @@ export function createDelay(
   }
 }
 
+/** Returns an upper bound on the one-way delay between any two nodes, in microseconds. */
+export function maxDelay(latency: Latency): number {
+  switch (latency.kind) {
+    case 'constant':
+      return latency.delay;
+    case 'uniform':
+      return latency.high;
+    case 'edges':
+    case 'regions':
+      return latency.delays.reduce((max, delay) => Math.max(max, delay), 0);
+    case 'distance':
+      return Math.ceil(Math.PI * RADIUS);
+  }
+}
+
 /** The microseconds that a signal needs to travel the Earth's mean radius (6,371 km), at 200 km per millisecond. */
 const RADIUS = 6371 * 5;
 

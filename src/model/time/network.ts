@@ -1,7 +1,7 @@
 /**
  * Models what happens to a message after it leaves its sender. Faults are known in advance, so a message's arrival time
- * is normally computed as soon as it is sent, including all retransmissions. Streams with a congestion window are the
- * exception. Times are in microseconds since the nodes started.
+ * is computed as soon as it is sent, including all retransmissions. Streams with a congestion window are the exception.
+ * Times are in microseconds since the nodes started.
  */
 import { deriveStreamKey, type Key, log, Purpose, unit } from '../../base/random/index.ts';
 import { slotOf } from '../../graph/index.ts';
@@ -9,7 +9,7 @@ import type { HostConfiguration } from '../configuration.ts';
 import { hasFullViews } from '../protocols/timed-protocol.ts';
 import { retransmissionTimeout } from './congestion.ts';
 import type { TimedFaults } from './faults.ts';
-import { createDelay, type Delay } from './latency.ts';
+import { createDelay, type Delay, maxDelay } from './latency.ts';
 import type { TimeSettings } from './settings.ts';
 
 /**
@@ -62,12 +62,18 @@ export interface Network {
   retrace(from: number, to: number, time: number, hasHandshake: boolean): Passage;
   /** Returns the round-trip time between two nodes, for use in modeling their congestion window. */
   roundTrip(from: number, to: number): number;
+  /** An upper bound on `roundTrip` for all pairs of nodes. */
+  readonly maxRoundTrip: number;
   /** Whether a packet sent at `time` is lost because of a partition or a crashed receiver. */
   isBlocked(from: number, to: number, time: number): boolean;
   /** Whether random segment loss applies at `time`. */
   isLossy(time: number): boolean;
   /** Draws whether a node's next segment is lost. */
   losesSegment(from: number): boolean;
+  /** Whether a segment that is sent now would be blocked or lost. This does not use up the draw of `losesSegment`. */
+  isNextLost(from: number, to: number, time: number): boolean;
+  /** Uses up the draw that `isNextLost` has looked at. */
+  skipDraw(from: number, time: number): void;
 }
 
 /** Linux's initial timeout for the reply to a handshake, in microseconds. It doubles with each retry. */
@@ -114,14 +120,16 @@ function createLinks(
   const loss = configuration.faults?.loss ?? 0;
   const paced = isEmulated ? modeled : delay;
   const roundTrip: Delay = (from, to) => paced(from, to) + paced(to, from);
+  const maxRoundTrip = 2 * (maxDelay(network.latency) + (real ? maxDelay(network.measured!) : 0));
   const hasFaults = faults.hasOutages || faults.hasPartitions;
-  if (loss === 0 && jitter === 0 && !hasFaults) return createIdealLinks(delay, roundTrip);
+  if (loss === 0 && jitter === 0 && !hasFaults)
+    return createIdealLinks(delay, roundTrip, maxRoundTrip);
   const streamLoss = network.streams === 'reliable' ? 0 : loss;
   const lossFrom = hasFullViews(configuration.timedProtocol) ? 0 : warmUp;
-  const drawLoss = createDraws(
-    deriveStreamKey(configuration, Purpose.loss, repetition),
-    graph.nodeCount,
-  );
+  const lossKey = deriveStreamKey(configuration, Purpose.loss, repetition);
+  const lossDraws = new Uint32Array(graph.nodeCount);
+  const peekLoss = (node: number) => unit(lossKey.k0, lossKey.k1, node, lossDraws[node]);
+  const drawLoss = (node: number) => unit(lossKey.k0, lossKey.k1, node, lossDraws[node]++);
   const drawJitter = createDraws(
     deriveStreamKey(configuration, Purpose.jitter, repetition),
     graph.nodeCount,
@@ -205,6 +213,10 @@ function createLinks(
     return arrival < 0 ? arrival : inOrder(from, to, arrival);
   }
 
+  const isBlocked: Network['isBlocked'] = (from, to, time) =>
+    faults.isCut(from, to, time, false) || faults.isCrashed(to, time + delay(from, to));
+  const isLossy = (time: number) => loss > 0 && time >= lossFrom;
+
   return {
     travel,
     complete(from, to, transport, time) {
@@ -220,15 +232,20 @@ function createLinks(
       released: latest[RELEASED],
     }),
     roundTrip,
-    isBlocked: (from, to, time) =>
-      faults.isCut(from, to, time, false) || faults.isCrashed(to, time + delay(from, to)),
-    isLossy: (time) => loss > 0 && time >= lossFrom,
+    maxRoundTrip,
+    isBlocked,
+    isLossy,
     losesSegment: (from) => drawLoss(from) < loss,
+    isNextLost: (from, to, time) =>
+      (hasFaults && isBlocked(from, to, time)) || (isLossy(time) && peekLoss(from) < loss),
+    skipDraw(from, time) {
+      if (isLossy(time)) lossDraws[from]++;
+    },
   };
 }
 
 /** Creates links without loss, jitter or faults. Their streams stay in order, so they need no per-link state. */
-function createIdealLinks(delay: Delay, roundTrip: Delay): Network {
+function createIdealLinks(delay: Delay, roundTrip: Delay, maxRoundTrip: number): Network {
   const handshake: Network['handshake'] = (from, to, time) =>
     time + delay(from, to) + delay(to, from);
   return {
@@ -242,9 +259,12 @@ function createIdealLinks(delay: Delay, roundTrip: Delay): Network {
       return { opened: sent, sent, latency, arrived: sent + latency, released: sent + latency };
     },
     roundTrip,
+    maxRoundTrip,
     isBlocked: () => false,
     isLossy: () => false,
     losesSegment: () => false,
+    isNextLost: () => false,
+    skipDraw() {},
   };
 }
 

@@ -31,19 +31,24 @@ export interface RegionLatency {
   readonly regionOf: Uint32Array;
 }
 
+/** The stream models that have a congestion window. Loss affects their individual segments. */
+const WINDOWED_STREAMS = ['tcp', 'tcp-no-idle-restart', 'quic'] as const;
+
+/** A stream model that has a congestion window. */
+export type WindowedStreams = (typeof WINDOWED_STREAMS)[number];
+
 /**
- * The transport models for streams. `tcp` and `quic` have a congestion window, and loss affects individual segments.
- * `retransmitted` has no window, and a loss delays the whole message. `reliable` has no window, and is not affected by
- * random loss at all.
+ * The transport models for streams. `retransmitted` has no window, and a loss delays the whole message. `reliable` has
+ * no window, and is not affected by random loss at all.
  */
-export const STREAMS = ['tcp', 'quic', 'retransmitted', 'reliable'] as const;
+export const STREAMS = [...WINDOWED_STREAMS, 'retransmitted', 'reliable'] as const;
 
 /** The stream model for a new simulation that does not specify one. */
 export const DEFAULT_STREAMS = 'tcp';
 
 /** Returns whether a stream model has a congestion window. */
-export function hasWindow(streams: unknown): boolean {
-  return streams === 'tcp' || streams === 'quic';
+export function hasWindow(streams: unknown): streams is WindowedStreams {
+  return WINDOWED_STREAMS.includes(streams as WindowedStreams);
 }
 
 /** The maximum upload rate, in bits per second. At this rate, sending 1 kB takes less than a nanosecond. */
@@ -75,6 +80,12 @@ export interface NetworkSettings {
   readonly streams: (typeof STREAMS)[number];
   /** How long a sender keeps retransmitting a message on a stream before the message times out. */
   readonly streamTimeout: number;
+  /**
+   * Set only to repeat results that were stored before revision 4 of the rules. A message of one segment then bypasses
+   * the window of an idle connection, and `quic` has the rules of `tcp-no-idle-restart`. Events of the same instant and
+   * the `backlog` of a stream also keep their former order and count.
+   */
+  readonly hasFormerWindows?: true;
 }
 
 /**

@@ -243,9 +243,9 @@ export const HEAP = {
   exchanges: { min: 40, max: 200 },
   /**
    * The maximum bytes per link if streams have a congestion window: `connection` once, plus `write` for each item in
-   * flight on the link.
+   * flight on the link. Unless an uplink delays it, a small item is assumed to be in flight for one long round trip.
    */
-  window: { connection: 800, write: 300 },
+  window: { connection: 800, write: 300, roundTripMicroseconds: 300_000 },
   /**
    * The assumed number of neighbors per node when a broadcast protocol runs on top of a membership protocol with
    * partial views.

@@ -4,7 +4,12 @@
  */
 import { joinMessages, type Message, msg, setting } from '../../base/errors/index.ts';
 import { HEAP_VARIABLE, type MemoryLimits, oldSpaceLimit } from '../../base/runtime/memory.ts';
-import { SEGMENT_BYTES } from '../../model/time/congestion.ts';
+import type { Setup } from '../../model/setup.ts';
+import {
+  CONGESTION_CONTROLS,
+  maxQuietSegments,
+  SEGMENT_BYTES,
+} from '../../model/time/congestion.ts';
 import { hasWindow } from '../../model/time/settings.ts';
 import { type PlannedGraph, plannedSetup, type SimulationPlan } from '../plan/plan.ts';
 import { HEAP } from './costs.ts';
@@ -56,7 +61,8 @@ export function estimateHeap(plan: SimulationPlan, updateBytes: number): HeapEst
 }
 
 function estimateNode(plan: SimulationPlan, planned: PlannedGraph, execution: number) {
-  const { graph, time } = plannedSetup(plan, planned, execution);
+  const setup = plannedSetup(plan, planned, execution);
+  const { graph, time } = setup;
   const { workload, duration, network, itemBytes } = time!;
   if (workload.kind === 'exchanges') return HEAP.exchanges;
   const { nodes, faults, upload } = plan.spec;
@@ -73,7 +79,7 @@ function estimateNode(plan: SimulationPlan, planned: PlannedGraph, execution: nu
       workload.items,
       Math.ceil(Math.min(microseconds, duration) / Math.max(1, workload.interval)),
     );
-  const { heap, cacheTime = 0, maxCopies = Infinity } = declaredCost(plan, execution);
+  const { heap, cacheTime = 0, maxCopies = Infinity, onFullViews } = declaredCost(plan, execution);
   const cached = countItems(cacheTime * 1000);
   // Some protocols flood the first item and announce later items. The later items then need twice as much memory per
   // link as the first item.
@@ -87,6 +93,13 @@ function estimateNode(plan: SimulationPlan, planned: PlannedGraph, execution: nu
   if (hasWindow(network.streams) && itemBytes > SEGMENT_BYTES) {
     const links = Math.min(degree, maxCopies);
     burst += links * (HEAP.window.connection + HEAP.window.write * (1 + overlapping));
+  } else if (hasWindow(network.streams) && (plan.timedKind!.views !== 'full' || onFullViews)) {
+    const { connection, write, roundTripMicroseconds } = HEAP.window;
+    const writes = upload === undefined ? countItems(roundTripMicroseconds) : 1 + overlapping;
+    const isBusy =
+      upload !== undefined || writes > maxQuietSegments(CONGESTION_CONTROLS[network.streams]);
+    const share = isBusy ? 1 : estimateFaultyShare(setup, workload.items);
+    burst += share * degree * (connection + write * writes);
   }
   // The memory for traffic only counts toward the lower bound if nothing slows the items down or blocks them.
   // Otherwise, only a few nodes may be handling an item at any one time.
@@ -99,6 +112,16 @@ function estimateNode(plan: SimulationPlan, planned: PlannedGraph, execution: nu
     min: state + (spreadsFreely ? traffic : 0),
     max: HEAP.margin * (state + traffic) + burst,
   };
+}
+
+/** Estimates the share of links that lose a segment. Without a loss, a link of small messages needs no connection. */
+function estimateFaultyShare({ graph, faults }: Setup, items: number): number {
+  const { loss = 0, outages = [], partitions = [] } = faults ?? {};
+  const affected = [...outages, ...partitions].reduce(
+    (sum, { nodes }) => sum + (nodes.kind === 'random' ? nodes.count : nodes.nodes.length),
+    0,
+  );
+  return Math.min(1, loss * items + (2 * affected) / graph.nodeCount);
 }
 
 /** Returns the heap limit that is expected to be enough for a run, in bytes. */

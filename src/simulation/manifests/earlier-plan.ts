@@ -73,7 +73,8 @@ export function findEarlierPlan(
 export function planWithRules(plan: SimulationPlan, latestRules: number): SimulationPlan {
   const rules = currentRules(plan, latestRules);
   if (rules >= plan.rules) return plan;
-  const { addedOutcomes: _, ...timedKind } = plan.timedKind!;
+  const { addedOutcomes: _, ...withoutTails } = plan.timedKind!;
+  const timedKind = rules < CORRECTIONS.tails.revision ? withoutTails : plan.timedKind;
   const id = simulationId(plan.spec, plan.executions, { ...plan, rules }, plan.graphs);
   return { ...plan, rules, timedKind, id, folder: simulationFolder(plan.name, id) };
 }

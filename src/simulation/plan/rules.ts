@@ -10,6 +10,7 @@
  */
 import type { SimulationSpec } from '../../model/settings.ts';
 import type { Parameters } from '../../model/strategies/index.ts';
+import { hasWindow } from '../../model/time/settings.ts';
 import type { TimedKind } from '../record/timed-outcomes.ts';
 
 /**
@@ -56,6 +57,12 @@ export const CORRECTIONS = {
     problem: 'its runs lack the newer outcomes, such as delivery_p99_ms and load_bytes_per_s',
     onlyAdds: true,
     affects: ({ timedKind }) => timedKind !== undefined,
+  },
+  windows: {
+    revision: 4,
+    problem:
+      'its streams follow an earlier model, in which small messages bypass the congestion window and QUIC behaves like TCP',
+    affects: ({ spec }) => hasWindow(spec.streams),
   },
 } as const satisfies Record<string, Correction>;
 

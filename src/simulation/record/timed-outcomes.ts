@@ -591,7 +591,7 @@ export const TIMED_OUTCOMES = {
     definition:
       'bytes that a surviving node has not yet sent when the run ends, because they are waiting for the uplink or for room in a congestion window',
     exists: ({ hasBacklog }) => hasBacklog === true,
-    existsWith: msg`${setting('upload')}, or ${setting({ streams: 'tcp' })} or ${setting({ streams: 'quic' })}; the runs must not be live`,
+    existsWith: msg`${setting('upload')}, or streams with a congestion window, such as ${setting({ streams: 'tcp' })}; the runs must not be live`,
     of: (run) => perNode(run, run.traffic.backlogBytes ?? 0),
     summary: interval(0),
   },

@@ -8,6 +8,7 @@ import { hasWindow } from '../../../model/time/settings.ts';
 import type { OutcomeName } from '../../../simulation/record/outcomes.ts';
 import { capitalized, listText, percentText, settingAmount } from '../../answer/format.ts';
 import { hasFault } from '../../results/faults.ts';
+import { hasFormerWindows } from '../kinds/timed-levels.ts';
 import type { Sample } from '../samples.ts';
 import type { RunsSummary } from '../summarize.ts';
 
@@ -93,13 +94,14 @@ function hasOutage(row: Row): boolean {
  * window, a whole item is sent to such a peer. With one, only the first flight of segments is sent.
  */
 function stalledSentences(rows: readonly Row[]): string[] {
-  const windowedSizes = rows
-    .filter(hasOutage)
-    .map(({ settings }) => (hasWindow(settings.streams) ? Number(settings.item_bytes) : 0))
-    .map((bytes) => (bytes > SEGMENT_BYTES ? bytes : 0));
-  if (new Set(windowedSizes).size < 2) return [];
+  const windowedSegments = rows.filter(hasOutage).map(({ settings }) => {
+    const segments = Math.ceil(Number(settings.item_bytes) / SEGMENT_BYTES);
+    const isWhole = !hasWindow(settings.streams) || (hasFormerWindows(settings) && segments === 1);
+    return isWhole ? 0 : segments;
+  });
+  if (new Set(windowedSegments).size < 2) return [];
   return [
-    'Under this fault, do not compare bytes across item sizes or stream types: a copy sent to an unreachable peer counts at its full size, unless a congestion window holds part of it back.',
+    'Under this fault, do not compare bytes across item sizes or stream types: a copy sent to an unreachable peer counts at its full size, unless a congestion window holds it back.',
   ];
 }
 

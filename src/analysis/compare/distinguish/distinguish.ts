@@ -139,27 +139,27 @@ function compareLevels(level: Level, other: Level): number {
 
 /**
  * Removes each sample whose runs are a prefix of another sample's runs. This happens when a study is rerun with more
- * repetitions, or by a version that records more outcomes.
+ * repetitions, by a version that records more outcomes, or under corrected rules that leave its runs unchanged.
  */
 export function withoutContained(samples: readonly Sample[]): Sample[] {
-  const sampleKey = ({ conditions, algorithm, parameters, settings, seed, correctedIn }: Sample) =>
+  const sampleKey = ({ conditions, algorithm, parameters, settings, seed }: Sample) =>
     JSON.stringify([
-      conditionsKey({ ...conditions, fields: { ...conditions.fields, rules: `${correctedIn}` } }),
+      conditionsKey({ ...conditions, fields: { ...conditions.fields, rules: '' } }),
       algorithm,
       parameters,
-      { ...settings, rules: correctedIn },
+      { ...settings, rules: undefined },
       seed,
     ]);
   const rulesOf = ({ settings }: Sample) => Number(settings.rules ?? 1);
-  const kept = [...Map.groupBy(samples, sampleKey).values()].flatMap((same) => {
-    const [largest, ...others] = same.toSorted(
-      (a, b) => b.runs.length - a.runs.length || rulesOf(b) - rulesOf(a),
-    );
-    const isContained = (sample: Sample) =>
-      haveSameDraws(sample, largest) &&
-      sample.runs.every((run, at) => isSameRun(run, largest.runs[at]));
-    return [largest, ...others.filter((sample) => !isContained(sample))];
-  });
+  const contains = (larger: Sample, sample: Sample) =>
+    (larger.correctedIn ?? Infinity) >= (sample.correctedIn ?? Infinity) &&
+    haveSameDraws(sample, larger) &&
+    sample.runs.every((run, at) => isSameRun(run, larger.runs[at]));
+  const kept = [...Map.groupBy(samples, sampleKey).values()].flatMap((same) =>
+    same
+      .toSorted((a, b) => b.runs.length - a.runs.length || rulesOf(b) - rulesOf(a))
+      .filter((sample, at, all) => !all.slice(0, at).some((larger) => contains(larger, sample))),
+  );
   const isKept = new Set(kept);
   return samples.filter((sample) => isKept.has(sample));
 }

@@ -3,8 +3,8 @@
  * dependencies between them.
  */
 import { SETTINGS, toNumericColumn } from '../../../model/settings.ts';
-import { DEFAULT_PERIODS, DEFAULT_TAIL_MS } from '../../../model/time/settings.ts';
-import { ADDED_PARAMETERS } from '../../../simulation/plan/rules.ts';
+import { DEFAULT_PERIODS, DEFAULT_TAIL_MS, hasWindow } from '../../../model/time/settings.ts';
+import { ADDED_PARAMETERS, CORRECTIONS } from '../../../simulation/plan/rules.ts';
 import { settingAmount } from '../../answer/format.ts';
 import { FAULTS } from '../../results/faults.ts';
 import {
@@ -86,6 +86,11 @@ function readTimedSettings(samples: readonly Sample[]): Record<string, Level>[] 
       ...(hasLive && { measurement: timedKind?.isLive ? measurementOf({ settings }) : 'none' }),
     };
   });
+}
+
+/** Whether runs have a congestion window that their small messages bypass, because they predate its correction. */
+export function hasFormerWindows({ streams, rules = 1 }: Levels): boolean {
+  return hasWindow(streams) && Number(rules) < CORRECTIONS.windows.revision;
 }
 
 const haveViews = (samples: readonly Sample[]) => samples.some(({ timedKind }) => timedKind?.views);

@@ -56,8 +56,11 @@ export const TIMED: Kind = {
     )
       ? ['item_bytes']
       : []),
-    // The congestion window does not affect items that fit in one segment.
-    ...(samples.some(({ settings }) => Number(settings.item_bytes) > SEGMENT_BYTES)
+    // Without loss, the congestion window rarely delays items that fit in one segment.
+    ...(samples.some(
+      ({ settings: { item_bytes, items, loss } }) =>
+        Number(item_bytes) > SEGMENT_BYTES || (Number(items) > 0 && Number(loss) > 0),
+    )
       ? ['streams']
       : []),
   ],

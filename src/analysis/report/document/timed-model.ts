@@ -1,7 +1,9 @@
 import { citeProtocol } from '../../../model/protocols/join-declarations.ts';
 import { REGIONS_CREDIT } from '../../../model/time/regions.ts';
 import { hasWindow } from '../../../model/time/settings.ts';
+import { CORRECTIONS } from '../../../simulation/plan/rules.ts';
 import { hasOutcome } from '../../../simulation/record/outcomes.ts';
+import { hasFormerWindows } from '../../compare/kinds/timed-levels.ts';
 import { methodSentences } from '../../compare/protocol-descriptions.ts';
 import { describeMembershipModel, type ModeledRow } from './membership-model.ts';
 
@@ -89,8 +91,7 @@ export function describeTimedModel(rows: readonly ModeledRow[]): (string | false
         'With a "fair" uplink (the default), a node divides its bandwidth equally among the peers that it is sending to. Messages to the same peer are sent first in, first out.',
       has(/^uplink$/, limited) &&
         'A "fifo" uplink sends one message at a time, in order. If there is a congestion window, the uplink sends one flight (the segments that the window releases together) at a time.',
-      windowed.length > 0 &&
-        'On streams of the types "tcp" and "quic", a message of more than 1,448 bytes is split into segments of that size. Sending is limited by a CUBIC congestion window (RFC 9438), which starts at 10 segments and is updated once per flight (the segments that the window releases together). After an idle period, the window restarts for "tcp" (RFC 2861), but not for "quic".',
+      ...describeWindows(windowed),
       windowed.length < broadcasts.length &&
         'Streams of the types "retransmitted" and "reliable" have no congestion window.',
       has(/^loss$/) &&
@@ -100,7 +101,7 @@ export function describeTimedModel(rows: readonly ModeledRow[]): (string | false
       has(/^loss$/, exchanges) &&
         'Exchange protocols use datagrams, which are not retransmitted if they are lost.',
       (has(/^loss$/, retransmitted) || has(/^(partition|crash|churn|restart|join)_/, broadcasts)) &&
-        'Streams deliver messages in order. If a whole message is lost, it is retransmitted after 200 ms plus one round-trip time. This wait doubles with each attempt, until the stream timeout is reached.',
+        `Streams deliver messages in order. If a whole message is lost, it is retransmitted after ${windowed.some(isQuic) ? '200 ms (26 ms with "quic")' : '200 ms'} plus one round-trip time${windowed.length > 0 ? ', or earlier if the acknowledgment of a later segment reveals the loss' : ''}. This wait doubles with each attempt, until the stream timeout is reached.`,
       has(/^loss$/, reliable) && 'Loss does not affect streams of the type "reliable".',
       has(/^(crash|churn|restart)_/) && 'A crashed node is silent.',
       rows.some(({ settings }) => settings.partition_inbound === 'true') &&
@@ -167,4 +168,21 @@ export function describeEnds(rows: readonly ModeledRow[]): [done: string, undone
         `delivered all items and ended with ${state}`,
         `missed an item or did not end with ${state}`,
       ];
+}
+
+const isQuic = ({ settings }: ModeledRow): boolean =>
+  settings.streams === 'quic' && !hasFormerWindows(settings);
+
+/** Describes the congestion windows of rows whose streams have one. */
+function describeWindows(rows: readonly ModeledRow[]): (string | false)[] {
+  return [
+    rows.length > 0 &&
+      'A stream with a congestion window sends its messages in segments of 1,448 bytes. The window is updated once per flight (the segments that it releases together).',
+    rows.some(({ settings }) => settings.streams !== 'quic') &&
+      'TCP streams follow CUBIC (RFC 9438), and start with a window of 10 segments. After an idle period, the window restarts with "tcp" (RFC 2861), but not with "tcp-no-idle-restart".',
+    rows.some(isQuic) &&
+      'Streams of the type "quic" follow NewReno (RFC 9002) as in quic-go: the window starts at 32 segments, and a loss reduces it to 70 %.',
+    rows.some(({ settings }) => hasFormerWindows(settings)) &&
+      `In runs with rules before version ${CORRECTIONS.windows.revision}, a message of one segment bypasses the window of an idle connection, and "quic" follows CUBIC with an initial window of 10 segments and no restart.`,
+  ];
 }

@@ -4,6 +4,7 @@ import {
   defaultedStreams,
   findEarlierPlan,
   planWithoutWindow,
+  planWithRules,
 } from '../../../simulation/manifests/earlier-plan.ts';
 import { type Manifest, parseManifest } from '../../../simulation/manifests/index.ts';
 import {
@@ -14,7 +15,7 @@ import {
   withSeed,
 } from '../../../simulation/plan/index.ts';
 import { withoutSharedWork } from '../../../simulation/plan/model/unshared-work.ts';
-import { ADDED_PARAMETERS } from '../../../simulation/plan/rules.ts';
+import { ADDED_PARAMETERS, CORRECTIONS } from '../../../simulation/plan/rules.ts';
 import { manifestKey, type Storage } from '../../../simulation/storage/index.ts';
 
 /** Maximum number of simulations that a message names. */
@@ -97,12 +98,19 @@ export async function resumePlans(
   const lacksWindow = starts.some(
     (start) => start?.earlier?.timedKind?.isBroadcast && !hasWindow(start.earlier.spec.streams),
   );
+  const { revision } = CORRECTIONS.windows;
+  const hasEarlierRules = starts.some(
+    (start, index) => start?.earlier && start.earlier.rules < plans[index].rules,
+  );
+  /** Gives a simulation that never started the streams of those that did, so that they stay comparable. */
+  const planUnstarted = (plan: SimulationPlan, given: SimulationPlan['spec']) => {
+    const former = lacksWindow ? planWithoutWindow(plan, given, plan.rules) : plan;
+    return hasEarlierRules ? planWithRules(former, revision - 1) : former;
+  };
   return plans.map((plan, index) => {
     const given = requests[index].simulation?.spec ?? plan.spec;
     const resumed =
-      starts[index] === undefined && lacksWindow
-        ? planWithoutWindow(plan, given, plan.rules)
-        : (starts[index]?.earlier ?? plan);
+      starts[index] === undefined ? planUnstarted(plan, given) : (starts[index].earlier ?? plan);
     if (resumed.id !== plan.id) notice(describeEarlier(resumed, plan));
     return resumed;
   });

@@ -24,8 +24,18 @@ test('streams are tcp by default, and take a list', async () => {
   const { runs, stdout } = await run(`${flags} --explain`);
   assert.equal(byColumn(runs, 'streams', 'mean_ms'), { tcp: 150 });
   assert.match(stdout, 'streams tcp');
-  const listed = await run(`${flags} --streams quic,retransmitted`);
-  assert.equal(byColumn(listed.runs, 'streams', 'mean_ms'), { quic: 100, retransmitted: 50 });
+  const listed = await run(`${flags} --streams tcp-no-idle-restart,quic,retransmitted`);
+  assert.equal(byColumn(listed.runs, 'streams', 'mean_ms'), {
+    'tcp-no-idle-restart': 100,
+    quic: 50,
+    retransmitted: 50,
+  });
+});
+
+test('one byte more than a segment does not decide whether an item crosses a partition', async () => {
+  const flags = '--protocol flood --partition 0.5@0s-25s --items 1 --duration 2min';
+  const { runs } = await run(`${flags} --item-size 1433B,1434B`);
+  assert.equal(byColumn(runs, 'item_bytes', 'delivered'), { 1433: 1, 1434: 1 });
 });
 
 test('--uplink takes a list, and needs --upload to matter', async () => {
@@ -85,6 +95,8 @@ test('a run that outlasts all retries after a cut is not cut short', async () =>
 test('the answer says if only some rows count copies for unreachable peers', async () => {
   const flags = '--protocol flood --partition 0.5@1s-41s --item-size';
   assert.match((await run(`${flags} 1kB,20kB`)).stdout, 'do not compare bytes');
+  assert.match((await run(`${flags} 1kB --streams tcp,reliable`)).stdout, 'do not compare bytes');
+  assert.not.match((await run(`${flags} 200B,1kB`)).stdout, 'do not compare');
   assert.not.match((await run(`${flags} 20kB --streams tcp,quic`)).stdout, 'do not compare');
 });
 

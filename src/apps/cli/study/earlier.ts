@@ -20,13 +20,15 @@ export async function findEarlierStudy(
   if (!current.some(({ plan }) => plan.timedKind) || (await readManifest(current))) return null;
   const unshared = withoutSharedWork(current);
   for (let rules = LATEST_RULES - 1; rules >= 1; rules--) {
-    for (const hasWindows of [true, false]) {
-      const simulations = unshared.map((planned) => ({
+    const versions = [
+      current.map((planned) => ({ ...planned, plan: planWithRules(planned.plan, rules) })),
+      unshared.map((planned) => ({ ...planned, plan: planWithRules(planned.plan, rules) })),
+      unshared.map((planned) => ({
         ...planned,
-        plan: hasWindows
-          ? planWithRules(planned.plan, rules)
-          : planWithoutWindow(planned.plan, planned.simulation.spec, rules),
-      }));
+        plan: planWithoutWindow(planned.plan, planned.simulation.spec, rules),
+      })),
+    ];
+    for (const simulations of versions) {
       for (const folder of (await readManifest(simulations))?.simulations ?? [])
         if ((await storage.get(runsCsvKey(folder))) === null) return { study, simulations };
     }

@@ -33,7 +33,7 @@ import {
 import { isReservedColumn } from '../../record/describe-runs.ts';
 import { withAddedOutcomes } from '../../record/outcomes.ts';
 import type { TimedKind } from '../../record/timed-outcomes.ts';
-import { ADDED_PARAMETERS, hasUplinks } from '../rules.ts';
+import { ADDED_PARAMETERS, CORRECTIONS, hasUplinks } from '../rules.ts';
 import { toCodeOrigin } from './behavior.ts';
 import { faultTimes } from './faults.ts';
 import { latestFault, resolveProtocolDefaults, resolveWorkload, specError } from './workload.ts';
@@ -42,6 +42,7 @@ interface Planned {
   readonly spec: SimulationSpec;
   readonly protocol: LoadedProtocol;
   readonly timedKind?: TimedKind;
+  readonly rules: number;
 }
 
 /** The default latency for a broadcast protocol, except in live runs. */
@@ -246,11 +247,12 @@ interface GraphNetwork {
 
 /** Returns the settings of a timed execution. */
 export function createTimeSettings(
-  { spec, protocol: loaded, timedKind }: Planned,
+  { spec, protocol: loaded, timedKind, rules }: Planned,
   execution: Parameters,
   { latency, uploads, isComplete }: GraphNetwork,
 ): TimeSettings {
   const { protocol } = loaded;
+  const hasFormerWindows = hasWindow(spec.streams) && rules < CORRECTIONS.windows.revision;
   const time = (text = '0ms') => microseconds(text);
   return {
     network: {
@@ -260,6 +262,7 @@ export function createTimeSettings(
       ...(spec.uplink && { uplink: spec.uplink }),
       streams: spec.streams ?? SETTINGS.streams.default,
       streamTimeout: time(spec.streamTimeout),
+      ...(hasFormerWindows && { hasFormerWindows }),
     },
     workload: isTimedProtocol(protocol)
       ? {

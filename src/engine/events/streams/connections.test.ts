@@ -1,10 +1,10 @@
 // The latency is 50 ms, so a round trip takes 100 ms and a retransmission timeout 300 ms.
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { mean } from '../../base/statistics/index.ts';
-import { complete } from '../../graph/generators/index.ts';
-import gossipsub from '../../model/protocols/builtin/gossipsub.ts';
-import { broadcastOf, playTraced } from './run.fixture.ts';
+import { mean } from '../../../base/statistics/index.ts';
+import { complete } from '../../../graph/generators/index.ts';
+import gossipsub from '../../../model/protocols/builtin/gossipsub.ts';
+import { broadcastOf, playTraced } from '../run.fixture.ts';
 
 const SEGMENT = 1448;
 /** A full segment with its headers takes 1 ms. */
@@ -51,12 +51,12 @@ test('datagrams and the other kinds of streams have no window', () => {
     assert.equal(timesOf([{ segments: 71 }], { streams }), [50]);
 });
 
-test('tcp halves the window for each idle timeout, and quic keeps it', () => {
+test('tcp halves the window for each idle timeout, unless it is told not to', () => {
   // The first message leaves a window of 80, and its last flight leaves at 200 ms.
   const second = (streams) => (at) =>
     timesOf([{ segments: 70 }, { segments: 80, at }], { streams })[1];
   assert.equal([500, 501, 800, 5000].map(second('tcp')), [50, 150, 250, 350]);
-  assert.equal([500, 5000].map(second('quic')), [50, 50]);
+  assert.equal([500, 5000].map(second('tcp-no-idle-restart')), [50, 50]);
 });
 
 test('each peer and each dialed stream has a window of its own', () => {
@@ -67,7 +67,7 @@ test('each peer and each dialed stream has a window of its own', () => {
     { segments: 30, at: 2000, method: 'dial' },
     { segments: 30, at: 2000 },
   ];
-  assert.equal(timesOf(writes, { streams: 'quic' }), [150, 150, 250, 250, 50]);
+  assert.equal(timesOf(writes, { streams: 'tcp-no-idle-restart' }), [150, 150, 250, 250, 50]);
 });
 
 test('messages that overlap share the window, and a small one waits its turn', () => {
@@ -146,19 +146,60 @@ test('an urgent message overtakes the backlog, but not the message that is leavi
   }
 });
 
-test('with messages of one segment, a window changes nothing', () => {
-  const changes = {
-    graph: complete(12),
-    items: 5,
-    itemBytes: 1400,
-    upload: 1e6,
-    jitter: 5000,
-    faults: lossOf(0.1),
+test('small messages use the window, and share segments while they wait', () => {
+  // Ten leave at once. The window of 20 then takes 20 segments of seven messages each, and a part of the next.
+  const times = timesOf(Array(160).fill({ bytes: 200 }));
+  const counts = [50, 150, 250].map((time) => times.filter((each) => each === time).length);
+  assert.equal(counts, [10, Math.floor((20 * SEGMENT) / 200), 6]);
+});
+
+test('the acknowledgment of a later message reveals the loss of a small one', () => {
+  const changes = { faults: cutUntil(1000) };
+  assert.equal(timesOf([{ bytes: 200 }], changes), [350]);
+  assert.equal(timesOf([{ bytes: 200 }, { bytes: 200, at: 5 }], changes), [155, 150]);
+});
+
+test('messages of any size survive an outage that is shorter than the stream timeout', () => {
+  const changes = { faults: cutUntil(25e6), streamTimeout: 30e6, duration: 60e6 };
+  for (const streams of ['tcp', 'tcp-no-idle-restart', 'quic']) {
+    for (const bytes of [0, 200, SEGMENT, SEGMENT + 1]) {
+      const { times, timeouts } = simulate([{ bytes }], { ...changes, streams });
+      assert.ok(times[0] >= 30_050 && times[0] <= 30_150, `${streams}, ${bytes} B: ${times[0]} ms`);
+      assert.equal(timeouts, []);
+    }
+  }
+});
+
+test('quic starts at 32 segments, and keeps its window while it is idle', () => {
+  const streams = 'quic';
+  const times = [32, 33, 96, 97].flatMap((segments) => timesOf([{ segments }], { streams }));
+  assert.equal(times, [50, 150, 150, 250]);
+  assert.equal(timesOf([{ segments: 32 }, { segments: 64, at: 5000 }], { streams }), [50, 50]);
+});
+
+test('quic probes after a round trip plus 26 ms, with backoff, and keeps 70 % of its window', () => {
+  // The attempts are at 0, 126 and 378 ms, with windows of 32, 22 and 15 segments.
+  const timeOf = (segments, until) =>
+    timesOf([{ segments }], { streams: 'quic', faults: cutUntil(until) })[0];
+  assert.equal([timeOf(22, 1000), timeOf(23, 1000)], [176, 276]);
+  assert.equal([timeOf(15, 200_000), timeOf(16, 200_000)], [428, 528]);
+});
+
+test('after a loss, quic grows by one segment for each window that is full but for 3 segments', () => {
+  // The lost first message leaves a window of 22.
+  const timeAfter = (...flights) => {
+    const writes = [1, ...flights].map((segments, index) => ({ segments, at: 1000 * index }));
+    return timesOf(writes, { streams: 'quic', faults: cutUntil(1000) }).at(-1);
   };
-  const [expected, ...others] = ['retransmitted', 'tcp', 'quic'].map((streams) =>
-    playTraced(broadcastOf(gossipsub, { ...changes, streams })),
-  );
-  assert.equal(others, [expected, expected]);
+  assert.equal([timeAfter(22, 23), timeAfter(22, 24)], [50, 150]);
+  assert.equal([timeAfter(19, 19, 23), timeAfter(18, 18, 23)], [50, 150]);
+});
+
+test('a burst of small items does not overflow the outbound queue of gossipsub', () => {
+  const parameters = { outboundQueue: 32 };
+  const changes = { graph: complete(2), streams: 'tcp', items: 500, interval: 1000, parameters };
+  const { spread, counters } = playTraced(broadcastOf(gossipsub, changes));
+  assert.equal([spread.delivered, counters.dropped_frames], [500, 0]);
 });
 
 test.run();
