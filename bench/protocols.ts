@@ -17,6 +17,8 @@ export const PROTOCOL_ROWS: Readonly<Record<string, string>> = {
 };
 /** Rows that run only if they are named. */
 export const MORE_PROTOCOL_ROWS: Readonly<Record<string, string>> = {
+  'flood-loss': '--nodes 10000 --protocol flood --latency regions --loss 0.01',
+  'gossipsub-loss': '--nodes 10000 --protocol gossipsub --latency regions --loss 0.01',
   'gossipsub-large': '--nodes 100000 --protocol gossipsub --latency regions',
   'swim-large': '--nodes 10000 --protocol swim --crash 1@10s',
   'swim-half': '--nodes 1000 --protocol swim --crash 0.5@10s',
@@ -51,21 +53,27 @@ interface Usage {
 
 /**
  * Prints the CPU time and memory of rows, without the time to start. Both checkouts repeat the manifest that the other
- * one has written, so they do the same work even if defaults have changed.
+ * one has written, so they do the same work even if defaults have changed. If the rules have changed, each repeats its
+ * own manifest, because the other's would measure the code that only repeats stored results.
  *
  * @param folder a temporary folder
  */
 export function measureProtocols(names: readonly string[], folder: string, beside?: string): void {
   // Reading a stored graph costs more than generating it, so the run that writes the manifest is not compared.
-  const commandFor = (flags: string) =>
-    beside
-      ? ['--from', join(runIn(beside, once(flags), folder).results, 'manifest.json')]
-      : once(flags);
-  const starting = commandFor(START_UP);
-  const run = (checkout: string, flags: readonly string[]) => {
+  const commandsFor = (flags: string): Record<string, string[]> => {
+    if (!beside) return { '.': once(flags) };
+    const [ours, theirs] = ['.', beside].map((checkout) =>
+      join(runIn(checkout, once(flags), folder).results, 'manifest.json'),
+    );
+    const rulesOf = (manifest: string) => JSON.parse(readFileSync(manifest, 'utf8')).rules;
+    const repeated = rulesOf(ours) === rulesOf(theirs) ? theirs : ours;
+    return { '.': ['--from', repeated], [beside]: ['--from', theirs] };
+  };
+  const starting = commandsFor(START_UP);
+  const run = (checkout: string, commands: Record<string, string[]>) => {
     // The speed of a shared machine drifts, so each command has its own measurement of the start.
-    const startUp = runIn(checkout, starting, folder).seconds;
-    const usage = runIn(checkout, flags, folder);
+    const startUp = runIn(checkout, starting[checkout], folder).seconds;
+    const usage = runIn(checkout, commands[checkout], folder);
     return { ...usage, seconds: usage.seconds - startUp };
   };
   console.log('\nWhole commands with one run. Medians; seconds of CPU, less those to start.');
@@ -77,13 +85,13 @@ export function measureProtocols(names: readonly string[], folder: string, besid
     ...(beside ? ['speed-up', 'memory ratio', 'same outcomes'] : []),
   );
   for (const name of names) {
-    const flags = commandFor({ ...PROTOCOL_ROWS, ...MORE_PROTOCOL_ROWS }[name]);
+    const commands = commandsFor({ ...PROTOCOL_ROWS, ...MORE_PROTOCOL_ROWS }[name]);
     const ours: Usage[] = [];
     const theirs: Usage[] = [];
     const end = performance.now() + 1000 * MIN_SECONDS;
     while (ours.length < MIN_PAIRS || performance.now() < end) {
-      if (beside) theirs.push(run(beside, flags));
-      ours.push(run('.', flags));
+      if (beside) theirs.push(run(beside, commands));
+      ours.push(run('.', commands));
     }
     const seconds = median(ours.map((usage) => usage.seconds)).toFixed(2);
     const peak = median(ours.map((usage) => usage.peak)).toFixed(0);
