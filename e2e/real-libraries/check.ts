@@ -4,8 +4,10 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { compareGossipsub } from './gossipsub.ts';
 import { compareHyparview } from './hyparview.ts';
+import { compareIroh } from './iroh.ts';
 import { compareOneLink, compareWaku } from './large-items.ts';
 import { compareLifeguard } from './lifeguard.ts';
+import { compareStreams } from './streams.ts';
 import { compareSwim } from './swim.ts';
 import { compareTcp } from './tcp.ts';
 
@@ -14,9 +16,11 @@ const COMMAND = 'node e2e/real-libraries/check.ts';
 
 const sections = [
   compareTcp(),
+  compareStreams(),
   compareGossipsub(),
   compareOneLink(),
   compareWaku(),
+  compareIroh(),
   compareHyparview(),
   await compareSwim(),
   await compareLifeguard(),

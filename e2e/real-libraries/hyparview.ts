@@ -19,12 +19,10 @@ export function compareHyparview(experiments = [overlay, failure, iroh]): Sectio
   };
   const text = `## HyParView and Plumtree
 
-No library was measured for these two. Gossip follows their papers and the source of iroh-gossip 0.101.0, and is compared with
-published numbers.
+Without a preset, Gossip follows the papers of these two protocols, and iroh-gossip where the papers leave details open. Here it is
+compared with published numbers.
 
 ${experiments.map((experiment) => experiment(judge)).join('\n\n')}
-
-Not compared: times, bytes (their sizes are derived from iroh's types), loss, and partitions.
 `;
   return { text, misses };
 }

@@ -105,7 +105,7 @@ export function compareWaku(): Section {
   let meshDegree = 0;
   const models = [
     ['retransmitted', 'fifo'],
-    ['quic', 'fifo'],
+    ['tcp-no-idle-restart', 'fifo'],
     ['tcp', 'fifo'],
     ['retransmitted', 'fair'],
   ];

@@ -45,6 +45,14 @@ export const shown = (value: number, decimals = 0): string =>
     maximumFractionDigits: decimals,
   });
 
+/** Returns a share as a percentage, with one decimal below 10 %. */
+export const percent = (share: number): string =>
+  `${shown(100 * share, share < 0.1 && share > 0 ? 1 : 0)} %`;
+
+/** Returns the quantile of some numbers by the nearest rank. */
+export const quantile = (values: readonly number[], share: number): number =>
+  Float64Array.from(values).sort()[Math.ceil(share * values.length) - 1];
+
 /** Returns a table in Markdown. */
 export const table = (head: readonly string[], rows: readonly (readonly string[])[]): string =>
   [

@@ -4,7 +4,9 @@ import { readFileSync } from 'node:fs';
 import { check, exitCode } from '../../testing/report.ts';
 import { compareGossipsub } from './gossipsub.ts';
 import { compareHyparview, iroh } from './hyparview.ts';
+import { compareIroh, LISTED } from './iroh.ts';
 import type { Section } from './play.ts';
+import { compareStreams } from './streams.ts';
 import { compareSwim } from './swim.ts';
 import { compareTcp } from './tcp.ts';
 
@@ -13,13 +15,21 @@ const TABLE_ROWS = /^\|.*/gm;
 const PAIRS = /\| \**[\d,.]+ \/ [^|]+/g;
 const page = readFileSync('docs/appendix/real-libraries.md', 'utf8');
 
-await check('streams, all cases', async () => findProblems(compareTcp(), TABLE_ROWS));
+await check('single messages over TCP, all cases', async () =>
+  findProblems(compareTcp(), TABLE_ROWS),
+);
+await check('steady streams over TCP and QUIC, all cases', async () =>
+  findProblems(compareStreams(), TABLE_ROWS),
+);
 await check('gossipsub and flooding, one case in 4', async () =>
   findProblems(compareGossipsub(4), PAIRS),
 );
 await check('SWIM, one case in 8', async () => findProblems(await compareSwim(8), PAIRS));
 await check("Plumtree on HyParView, iroh-gossip's bounds", async () =>
   findProblems(compareHyparview([iroh]), TABLE_ROWS),
+);
+await check(`iroh-gossip, one case in ${LISTED}`, async () =>
+  findProblems(compareIroh(LISTED), PAIRS),
 );
 process.exitCode = exitCode();
 

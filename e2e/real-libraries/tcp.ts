@@ -5,7 +5,7 @@ import { mean, median } from '../../src/base/statistics/index.ts';
 import { broadcastOf } from '../../src/engine/events/run.fixture.ts';
 import { createTimedRun } from '../../src/engine/index.ts';
 import { graphFromEdges } from '../../src/graph/index.ts';
-import { rowsOf, type Section, shown, table } from './play.ts';
+import { percent, quantile, rowsOf, type Section, shown, table } from './play.ts';
 
 type Row = Record<string, string>;
 
@@ -78,23 +78,21 @@ function isWithinTolerance(row: Row, ours: number): boolean {
 }
 
 const sizeText = ({ bytes }: Row): string => `${shown(Number(bytes) / 1024)} KiB`;
-const percent = (share: number): string =>
-  `${shown(100 * share, share < 0.1 && share > 0 ? 1 : 0)} %`;
 
 /** Simulates every case of tcp.csv, with a window and without. */
 export function compareTcp(): Section {
   const cases = rowsOf(readFileSync('e2e/real-libraries/tcp.csv', 'utf8')).map((row) => ({
     row,
     real: Number(row.mean_ms),
-    ours: simulate(row, row.slow_start_after_idle === '1' ? 'tcp' : 'quic'),
+    ours: simulate(row, row.slow_start_after_idle === '1' ? 'tcp' : 'tcp-no-idle-restart'),
     whole: simulate(row, 'retransmitted'),
   }));
   const [ours, whole] = (['ours', 'whole'] as const).map((model) => {
-    const errors = cases.map((each) => Math.abs(each[model] / each.real - 1)).sort((a, b) => a - b);
+    const errors = cases.map((each) => Math.abs(each[model] / each.real - 1));
     const missed = cases.filter(
       (each) => !isExempt(each.row) && !isWithinTolerance(each.row, each[model]),
     );
-    return { median: median(errors), p90: errors[Math.ceil(0.9 * errors.length) - 1], missed };
+    return { median: median(errors), p90: quantile(errors, 0.9), missed };
   });
   const missed = ours.missed.map(
     ({ row, real, ours }) =>
@@ -122,7 +120,7 @@ ${table(
   ['`--streams`', 'median', '90th percentile', 'cases beyond their own tolerance'],
   [
     [
-      '`tcp`, or `quic` where Linux did not restart after idle',
+      '`tcp`, or `tcp-no-idle-restart` where Linux did not restart after idle',
       percent(ours.median),
       percent(ours.p90),
       `${missed.length}`,

@@ -1,5 +1,5 @@
 # Can a dead node be noticed in 3 s instead of 15, and how many false alarms does that cost? docs/appendix/membership-questions.md has the answer.
-# Each candidate needs over 4,000 node-hours to show a rate below 0.001, so this takes about 6 minutes of CPU.
+# A rate below 0.001 needs about 9,000 node-hours to show despite a few false deaths, so this takes about 12 minutes of CPU.
 nodes: 16
 protocol: swim
 preset: consul-lan
@@ -10,6 +10,6 @@ algorithm:
 latency: 1ms
 faults: {loss: 0.05, crash: {count: 1, at: 10s}}
 duration: 3h
-repetitions: 100
+repetitions: 200
 require: false_deaths<0.001
 minimize: all_dead_ms

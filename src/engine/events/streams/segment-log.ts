@@ -54,7 +54,7 @@ export function createSegmentLog(
   const senders = new Float64Array(FIELDS * nodeCount).fill(-Infinity);
   /** For each node, the latest burst that has sent to it. */
   const receivers = new Int32Array(nodeCount);
-  /** The times of indexed segments, by sender and then by receiver. The array has none of these senders. */
+  /** The times of indexed segments, by sender and then by receiver. These senders no longer use the array. */
   const indexed = new Map<number, Map<number, number[]>>();
 
   function beginBurst(from: number, now: number): void {
