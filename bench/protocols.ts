@@ -130,5 +130,7 @@ function haveSameOutcomes(ours: Usage, theirs: Usage): boolean {
     const [header, values] = csvRecords(readFileSync(join(results, 'runs.csv'), 'utf8'));
     return new Map(header!.map((column, index) => [column, values![index]]));
   });
+  // The rules are part of the id.
+  others.delete('id');
   return others.entries().every(([column, value]) => (cells.get(column) ?? value) === value);
 }
