@@ -1,6 +1,6 @@
 // node testing/results/make.ts CHECKOUT FOLDER [GROUP]: creates small results folders of each kind with the code of a
 // checkout. GROUP is rounds (the default), time, membership, live, imports, rules-1, rules-2, no-window, window, study,
-// unconverted, networks, described, programs, means, sweeps or bypass.
+// unconverted, networks, described, programs, means, sweeps, bypass or overlay-study.
 // README.md says what the results prove, and when to add some.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -34,7 +34,8 @@ try {
   else if (process.argv[4] === 'imports') makeWithImports();
   else if (process.argv[4]?.startsWith('rules-')) makeCorrected(process.argv[4], CORRECTED);
   else if (process.argv[4]?.endsWith('window')) makeCorrected(process.argv[4], CORRECTED_STREAMS);
-  else if (process.argv[4] === 'study') makeStudy();
+  else if (process.argv[4] === 'study') makeStudy('blocks.yaml');
+  else if (process.argv[4] === 'overlay-study') makeStudy('overlays.yaml');
   else if (process.argv[4] === 'unconverted') makeFromNames('unconverted');
   else if (process.argv[4] === 'networks') makeNetworks();
   else if (process.argv[4] === 'described') makeDescribed();
@@ -183,8 +184,8 @@ function makeSweeps(): void {
   for (const [name, flags] of Object.entries(UNEQUAL_SWEEPS)) play(name, ...flags.split(' '));
 }
 
-function makeStudy(): void {
-  const args = [join(checkout, 'bin/gossip.js'), 'study', 'blocks.yaml', '--results', folder];
+function makeStudy(file: string): void {
+  const args = [join(checkout, 'bin/gossip.js'), 'study', file, '--results', folder];
   execFileSync(process.execPath, args, { cwd: STUDY });
 }
 

@@ -258,6 +258,15 @@ test('a study whose small messages bypass the window continues as it began, and 
     assert.is((await gossip('verify', folder)).stdout, '10 of 10 equal\n');
   }));
 
+test('a study of HyParView from before its preset continues as it began', () =>
+  inFolder({}, async (folder) => {
+    const whole = join(TESTING, 'study-overlays');
+    copyInterrupted(whole, folder);
+    const { stderr } = await gossip('study', join(INPUTS, 'overlays.yaml'), '--results', folder);
+    assert.match(stderr, /an earlier version of Gossip.*2 of 4 runs/s);
+    assert.equal(outcomesIn(folder), outcomesIn(whole));
+  }));
+
 test('results whose small messages bypass the window say so, and share no table with new ones', () =>
   inFolder({}, async (folder) => {
     cpSync(join(TESTING, 'format-2/time-bypass-cut'), folder, { recursive: true });

@@ -7,7 +7,13 @@ import { microseconds } from '../../base/schema/units.ts';
 import type { SimulationSpec } from '../../model/settings.ts';
 import { hasWindow } from '../../model/time/settings.ts';
 import type { SimulationPlan } from '../plan/plan.ts';
-import { CORRECTIONS, currentRules, hasUplinks, withStoredParameters } from '../plan/rules.ts';
+import {
+  ADDED_PARAMETERS,
+  CORRECTIONS,
+  currentRules,
+  hasUplinks,
+  withStoredParameters,
+} from '../plan/rules.ts';
 import { simulationId } from '../plan/simulation-id.ts';
 import { simulationFolder } from '../storage/layout.ts';
 import { type Manifest, rulesOf, timedKindOf } from './manifest.ts';
@@ -72,11 +78,20 @@ export function findEarlierPlan(
 /** Returns the plan that a version of Gossip would have made whose latest revision of the rules was `latestRules`. */
 export function planWithRules(plan: SimulationPlan, latestRules: number): SimulationPlan {
   const rules = currentRules(plan, latestRules);
-  if (rules >= plan.rules) return plan;
+  const hadIrohRules = latestRules >= CORRECTIONS.windows.revision;
+  const executions = hadIrohRules ? plan.executions : withoutIrohRules(plan);
+  if (rules >= plan.rules && executions === plan.executions) return plan;
   const { addedOutcomes: _, ...withoutTails } = plan.timedKind!;
   const timedKind = rules < CORRECTIONS.tails.revision ? withoutTails : plan.timedKind;
-  const id = simulationId(plan.spec, plan.executions, { ...plan, rules }, plan.graphs);
-  return { ...plan, rules, timedKind, id, folder: simulationFolder(plan.name, id) };
+  const id = simulationId(plan.spec, executions, { ...plan, rules }, plan.graphs);
+  return { ...plan, rules, executions, timedKind, id, folder: simulationFolder(plan.name, id) };
+}
+
+/** Returns a plan's executions as they were before HyParView had the parameter `irohRules`, unless the plan needs it. */
+function withoutIrohRules(plan: SimulationPlan): SimulationPlan['executions'] {
+  const { irohRules, ...others } = plan.executions[0];
+  const isUnused = irohRules === ADDED_PARAMETERS.irohRules && plan.protocol.sha256 === null;
+  return isUnused ? withStoredParameters(plan, [others]) : plan.executions;
 }
 
 /**
