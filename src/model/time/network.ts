@@ -62,8 +62,8 @@ export interface Network {
   retrace(from: number, to: number, time: number, hasHandshake: boolean): Passage;
   /** Returns the round-trip time between two nodes, for use in modeling their congestion window. */
   roundTrip(from: number, to: number): number;
-  /** An upper bound on `roundTrip` for all pairs of nodes. */
-  readonly maxRoundTrip: number;
+  /** Returns an upper bound on `roundTrip` for all pairs of nodes. This may read the latency of every edge. */
+  maxRoundTrip(): number;
   /** Whether a packet sent at `time` is lost because of a partition or a crashed receiver. */
   isBlocked(from: number, to: number, time: number): boolean;
   /** Whether random segment loss applies at `time`. */
@@ -120,7 +120,8 @@ function createLinks(
   const loss = configuration.faults?.loss ?? 0;
   const paced = isEmulated ? modeled : delay;
   const roundTrip: Delay = (from, to) => paced(from, to) + paced(to, from);
-  const maxRoundTrip = 2 * (maxDelay(network.latency) + (real ? maxDelay(network.measured!) : 0));
+  const maxRoundTrip = () =>
+    2 * (maxDelay(network.latency) + (real ? maxDelay(network.measured!) : 0));
   const hasFaults = faults.hasOutages || faults.hasPartitions;
   if (loss === 0 && jitter === 0 && !hasFaults)
     return createIdealLinks(delay, roundTrip, maxRoundTrip);
@@ -129,7 +130,7 @@ function createLinks(
   const lossKey = deriveStreamKey(configuration, Purpose.loss, repetition);
   const lossDraws = new Uint32Array(graph.nodeCount);
   const peekLoss = (node: number) => unit(lossKey.k0, lossKey.k1, node, lossDraws[node]);
-  const drawLoss = (node: number) => unit(lossKey.k0, lossKey.k1, node, lossDraws[node]++);
+  const drawLoss = createDraws(lossKey, graph.nodeCount, lossDraws);
   const drawJitter = createDraws(
     deriveStreamKey(configuration, Purpose.jitter, repetition),
     graph.nodeCount,
@@ -245,7 +246,7 @@ function createLinks(
 }
 
 /** Creates links without loss, jitter or faults. Their streams stay in order, so they need no per-link state. */
-function createIdealLinks(delay: Delay, roundTrip: Delay, maxRoundTrip: number): Network {
+function createIdealLinks(delay: Delay, roundTrip: Delay, maxRoundTrip: () => number): Network {
   const handshake: Network['handshake'] = (from, to, time) =>
     time + delay(from, to) + delay(to, from);
   return {
@@ -268,8 +269,15 @@ function createIdealLinks(delay: Delay, roundTrip: Delay, maxRoundTrip: number):
   };
 }
 
-/** Returns a function that draws a node's next random number in [0, 1). Each node has an independent sequence. */
-export function createDraws({ k0, k1 }: Key, nodeCount: number): (node: number) => number {
-  const drawn = new Uint32Array(nodeCount);
+/**
+ * Returns a function that draws a node's next random number in [0, 1). Each node has an independent sequence.
+ *
+ * @param drawn where to count each node's draws, for a caller that looks ahead
+ */
+export function createDraws(
+  { k0, k1 }: Key,
+  nodeCount: number,
+  drawn = new Uint32Array(nodeCount),
+): (node: number) => number {
   return (node) => unit(k0, k1, node, drawn[node]++);
 }

@@ -23,7 +23,7 @@ import {
   sendSegment,
   write,
 } from './connection.ts';
-import { createSegmentLog, MAX_LOGGED_ROUND_TRIP } from './segment-log.ts';
+import { createSegmentLog, MAX_LOGGED_ROUND_TRIP, type SegmentLog } from './segment-log.ts';
 import { countTransmitted, listMessages } from './send-queue.ts';
 
 /** The connections of all nodes. */
@@ -70,12 +70,9 @@ export function createConnections(
     control,
     onClose: (connection) => void open[connection.from]!.delete(keyOf(connection)),
   };
-  const log = createSegmentLog(nodeCount, network, maxQuietSegments(control));
-  const hasShortcut =
-    given.uplinks === null && !hasFormerWindows && network.maxRoundTrip <= MAX_LOGGED_ROUND_TRIP;
+  const log = createShortcutLog(nodeCount, context);
   /** How many times each node has closed all its connections, which also ends its handshakes. */
   const discards = new Int32Array(nodeCount);
-  const { add } = log;
   const { isNextLost, skipDraw } = network;
 
   function connect(outgoing: Outgoing, unacknowledged?: readonly number[]): Connection {
@@ -101,27 +98,31 @@ export function createConnections(
   function sendDialed(outgoing: Outgoing): void {
     const { from, to, bytes, sent } = outgoing;
     const now = event.time;
-    if (!hasShortcut || bytes > SEGMENT_BYTES || isNextLost(from, to, now)) {
+    if (log === null || bytes > SEGMENT_BYTES || isNextLost(from, to, now)) {
       write(context, connect(outgoing), outgoing);
       return;
     }
     skipDraw(from, now);
-    context.onSent(outgoing, network.complete(from, to, 'dialed', now), [
-      ['handshake', now - sent],
-    ]);
+    const arrival = network.complete(from, to, 'dialed', now);
+    context.onSent(
+      outgoing,
+      arrival,
+      given.measuresWaits ? [['handshake', now - sent]] : undefined,
+    );
   }
 
   function sendAtOnce(from: number, to: number, bytes: number): boolean {
     const now = event.time;
     if (bytes > SEGMENT_BYTES || isNextLost(from, to, now)) return false;
     const connection = open[from]?.get(to);
-    const isSent = connection === undefined ? add(from, to, now) : sendSegment(context, connection);
+    const isSent =
+      connection === undefined ? log!.add(from, to, now) : sendSegment(context, connection);
     if (isSent) skipDraw(from, now);
     return isSent;
   }
 
   return {
-    ...(hasShortcut && { sendAtOnce }),
+    ...(log !== null && { sendAtOnce }),
     carries(from, to, transport, bytes) {
       if (transport === 'datagram') return false;
       if (!hasFormerWindows || bytes > SEGMENT_BYTES) return true;
@@ -130,7 +131,7 @@ export function createConnections(
     write(outgoing) {
       const { from, to, transport } = outgoing;
       if (transport === 'dialed') return dial(outgoing);
-      const connection = open[from]?.get(to) ?? connect(outgoing, log.take(from, to, event.time));
+      const connection = open[from]?.get(to) ?? connect(outgoing, log?.take(from, to, event.time));
       write(context, connection, outgoing);
     },
     backlog(from, to) {
@@ -152,8 +153,20 @@ export function createConnections(
     },
     discard(node) {
       for (const connection of open[node]?.values() ?? []) close(context, connection);
-      log.forget(node);
+      log?.forget(node);
       discards[node]++;
     },
   };
+}
+
+/** Creates the log that the shortcut needs, or returns null if no message of the run can take the shortcut. */
+function createShortcutLog(
+  nodeCount: number,
+  { settings, control, network, uplinks }: ConnectionContext,
+): SegmentLog | null {
+  if (uplinks !== null || settings.hasFormerWindows) return null;
+  const maxRoundTrip = network.maxRoundTrip();
+  if (maxRoundTrip > MAX_LOGGED_ROUND_TRIP) return null;
+  const { roundTrip } = network;
+  return createSegmentLog(nodeCount, { roundTrip, maxRoundTrip }, maxQuietSegments(control));
 }

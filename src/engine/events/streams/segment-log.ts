@@ -5,7 +5,7 @@
  * array, in bursts. A burst is a series of segments that a node sends to different peers at one instant. No stream has
  * more unacknowledged segments than its sender has recent bursts, so the log is read only if there are many of those.
  */
-import type { Network } from '../../../model/time/network.ts';
+import type { Delay } from '../../../model/time/latency.ts';
 
 /** The recent segments of a run. A segment is unacknowledged up to one round trip after it left. */
 export interface SegmentLog {
@@ -44,7 +44,7 @@ const MAX_SEARCHED = 256;
 /** Creates an empty log that holds at most `limit` unacknowledged segments for each stream. */
 export function createSegmentLog(
   nodeCount: number,
-  { roundTrip, maxRoundTrip }: Pick<Network, 'roundTrip' | 'maxRoundTrip'>,
+  { roundTrip, maxRoundTrip }: { readonly roundTrip: Delay; readonly maxRoundTrip: number },
   limit: number,
 ): SegmentLog {
   /** Positions count from the start of the run, and `entries[0]` has the position `base`. */

@@ -394,9 +394,7 @@ function countOlder({ cachedIn, window }: State, age: number): number {
 function emitGossip(node: Node): void {
   const { peers, mesh, cache, window, lastCachedIn } = node.state;
   if (window - lastCachedIn >= GOSSIP_WINDOWS) return;
-  const first = countOlder(node.state, GOSSIP_WINDOWS);
-  if (first === cache.length) return;
-  const items = cache.slice(first);
+  const items = cache.slice(countOlder(node.state, GOSSIP_WINDOWS));
   node.state.others ??= [...peers].filter((peer) => !mesh.includes(peer));
   const { others } = node.state;
   const targets = Math.max(node.parameters.dLazy, Math.floor(GOSSIP_FACTOR * others.length));
