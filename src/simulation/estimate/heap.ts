@@ -11,6 +11,7 @@ import {
   SEGMENT_BYTES,
 } from '../../model/time/congestion.ts';
 import { hasWindow } from '../../model/time/settings.ts';
+import { countSelected } from '../plan/model/faults.ts';
 import { type PlannedGraph, plannedSetup, type SimulationPlan } from '../plan/plan.ts';
 import { HEAP } from './costs.ts';
 import { bytesText, countText } from './format.ts';
@@ -118,7 +119,7 @@ function estimateNode(plan: SimulationPlan, planned: PlannedGraph, execution: nu
 function estimateFaultyShare({ graph, faults }: Setup, items: number): number {
   const { loss = 0, outages = [], partitions = [] } = faults ?? {};
   const affected = [...outages, ...partitions].reduce(
-    (sum, { nodes }) => sum + (nodes.kind === 'random' ? nodes.count : nodes.nodes.length),
+    (sum, { nodes }) => sum + countSelected(nodes),
     0,
   );
   return Math.min(1, loss * items + (2 * affected) / graph.nodeCount);

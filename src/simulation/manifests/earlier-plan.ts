@@ -12,6 +12,7 @@ import {
   CORRECTIONS,
   currentRules,
   hasUplinks,
+  parametersAfter,
   withStoredParameters,
 } from '../plan/rules.ts';
 import { simulationId } from '../plan/simulation-id.ts';
@@ -78,8 +79,7 @@ export function findEarlierPlan(
 /** Returns the plan that a version of Gossip would have made whose latest revision of the rules was `latestRules`. */
 export function planWithRules(plan: SimulationPlan, latestRules: number): SimulationPlan {
   const rules = currentRules(plan, latestRules);
-  const hadIrohRules = latestRules >= CORRECTIONS.windows.revision;
-  const executions = hadIrohRules ? plan.executions : withoutIrohRules(plan);
+  const executions = withoutLaterParameters(plan, latestRules);
   if (rules >= plan.rules && executions === plan.executions) return plan;
   const { addedOutcomes: _, ...withoutTails } = plan.timedKind!;
   const timedKind = rules < CORRECTIONS.tails.revision ? withoutTails : plan.timedKind;
@@ -87,11 +87,18 @@ export function planWithRules(plan: SimulationPlan, latestRules: number): Simula
   return { ...plan, rules, executions, timedKind, id, folder: simulationFolder(plan.name, id) };
 }
 
-/** Returns a plan's executions as they were before HyParView had the parameter `irohRules`, unless the plan needs it. */
-function withoutIrohRules(plan: SimulationPlan): SimulationPlan['executions'] {
-  const { irohRules, ...others } = plan.executions[0];
-  const isUnused = irohRules === ADDED_PARAMETERS.irohRules && plan.protocol.sha256 === null;
-  return isUnused ? withStoredParameters(plan, [others]) : plan.executions;
+/** Returns a plan's executions without the built-in parameters that came after a revision, unless the plan needs them. */
+function withoutLaterParameters(
+  plan: SimulationPlan,
+  latestRules: number,
+): SimulationPlan['executions'] {
+  const [first] = plan.executions;
+  const unused = parametersAfter(latestRules).filter(
+    (name) => first[name] === ADDED_PARAMETERS[name],
+  );
+  if (unused.length === 0 || plan.protocol.sha256 !== null) return plan.executions;
+  const stored = Object.entries(first).filter(([name]) => !unused.includes(name));
+  return withStoredParameters(plan, [Object.fromEntries(stored)]);
 }
 
 /**

@@ -29,6 +29,8 @@ export interface Correction {
   readonly problem: string;
   /** Set if the correction only adds outcomes, so that earlier runs stay comparable with later ones. */
   readonly onlyAdds?: true;
+  /** The names in `ADDED_PARAMETERS` that were released with this revision. Plans of earlier versions lack them. */
+  readonly parameters?: readonly string[];
   affects(simulation: Simulation): boolean;
 }
 
@@ -62,6 +64,7 @@ export const CORRECTIONS = {
     revision: 4,
     problem:
       'its streams follow an earlier model, in which small messages bypass the congestion window and QUIC behaves like TCP',
+    parameters: ['irohRules'],
     affects: ({ spec }) => hasWindow(spec.streams),
   },
 } as const satisfies Record<string, Correction>;
@@ -102,6 +105,16 @@ export const LATEST_RULES: number = Math.max(...ALL.map(({ revision }) => revisi
  */
 export function hasUplinks({ upload, live }: SimulationSpec): boolean {
   return upload !== undefined && !live;
+}
+
+/** Whether streams follow the model before the correction `windows`, under the revision `rules`. */
+export function hasFormerWindows(streams: unknown, rules: number): boolean {
+  return hasWindow(streams) && rules < CORRECTIONS.windows.revision;
+}
+
+/** Returns the parameters that were released with the revisions after `rules`. */
+export function parametersAfter(rules: number): string[] {
+  return ALL.flatMap(({ revision, parameters = [] }) => (revision > rules ? parameters : []));
 }
 
 /** Returns the corrections that affect a simulation and are newer than the revision `rules`. */

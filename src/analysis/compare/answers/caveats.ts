@@ -8,7 +8,7 @@ import { hasWindow } from '../../../model/time/settings.ts';
 import type { OutcomeName } from '../../../simulation/record/outcomes.ts';
 import { capitalized, listText, percentText, settingAmount } from '../../answer/format.ts';
 import { hasFault } from '../../results/faults.ts';
-import { hasFormerWindows } from '../kinds/timed-levels.ts';
+import { ranWithFormerWindows } from '../kinds/timed-levels.ts';
 import type { Sample } from '../samples.ts';
 import type { RunsSummary } from '../summarize.ts';
 
@@ -96,7 +96,8 @@ function hasOutage(row: Row): boolean {
 function stalledSentences(rows: readonly Row[]): string[] {
   const windowedSegments = rows.filter(hasOutage).map(({ settings }) => {
     const segments = Math.ceil(Number(settings.item_bytes) / SEGMENT_BYTES);
-    const isWhole = !hasWindow(settings.streams) || (hasFormerWindows(settings) && segments === 1);
+    const isWhole =
+      !hasWindow(settings.streams) || (ranWithFormerWindows(settings) && segments === 1);
     return isWhole ? 0 : segments;
   });
   if (new Set(windowedSegments).size < 2) return [];

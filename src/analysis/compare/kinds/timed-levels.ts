@@ -3,8 +3,8 @@
  * dependencies between them.
  */
 import { SETTINGS, toNumericColumn } from '../../../model/settings.ts';
-import { DEFAULT_PERIODS, DEFAULT_TAIL_MS, hasWindow } from '../../../model/time/settings.ts';
-import { ADDED_PARAMETERS, CORRECTIONS } from '../../../simulation/plan/rules.ts';
+import { DEFAULT_PERIODS, DEFAULT_TAIL_MS } from '../../../model/time/settings.ts';
+import { ADDED_PARAMETERS, hasFormerWindows } from '../../../simulation/plan/rules.ts';
 import { settingAmount } from '../../answer/format.ts';
 import { FAULTS } from '../../results/faults.ts';
 import {
@@ -89,8 +89,8 @@ function readTimedSettings(samples: readonly Sample[]): Record<string, Level>[] 
 }
 
 /** Whether runs have a congestion window that their small messages bypass, because they predate its correction. */
-export function hasFormerWindows({ streams, rules = 1 }: Levels): boolean {
-  return hasWindow(streams) && Number(rules) < CORRECTIONS.windows.revision;
+export function ranWithFormerWindows({ streams, rules = 1 }: Levels): boolean {
+  return hasFormerWindows(streams, Number(rules));
 }
 
 const haveViews = (samples: readonly Sample[]) => samples.some(({ timedKind }) => timedKind?.views);

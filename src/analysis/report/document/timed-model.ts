@@ -3,7 +3,7 @@ import { REGIONS_CREDIT } from '../../../model/time/regions.ts';
 import { hasWindow } from '../../../model/time/settings.ts';
 import { CORRECTIONS } from '../../../simulation/plan/rules.ts';
 import { hasOutcome } from '../../../simulation/record/outcomes.ts';
-import { hasFormerWindows } from '../../compare/kinds/timed-levels.ts';
+import { ranWithFormerWindows } from '../../compare/kinds/timed-levels.ts';
 import { methodSentences } from '../../compare/protocol-descriptions.ts';
 import { describeMembershipModel, type ModeledRow } from './membership-model.ts';
 
@@ -171,7 +171,7 @@ export function describeEnds(rows: readonly ModeledRow[]): [done: string, undone
 }
 
 const isQuic = ({ settings }: ModeledRow): boolean =>
-  settings.streams === 'quic' && !hasFormerWindows(settings);
+  settings.streams === 'quic' && !ranWithFormerWindows(settings);
 
 /** Describes the congestion windows of rows whose streams have one. */
 function describeWindows(rows: readonly ModeledRow[]): (string | false)[] {
@@ -182,7 +182,7 @@ function describeWindows(rows: readonly ModeledRow[]): (string | false)[] {
       'TCP streams follow CUBIC (RFC 9438), and start with a window of 10 segments. After an idle period, the window restarts with "tcp" (RFC 2861), but not with "tcp-no-idle-restart".',
     rows.some(isQuic) &&
       'Streams of the type "quic" follow NewReno (RFC 9002) as in quic-go: the window starts at 32 segments, and a loss reduces it to 70 %.',
-    rows.some(({ settings }) => hasFormerWindows(settings)) &&
+    rows.some(({ settings }) => ranWithFormerWindows(settings)) &&
       `In runs with rules before version ${CORRECTIONS.windows.revision}, a message of one segment bypasses the window of an idle connection, and "quic" follows CUBIC with an initial window of 10 segments and no restart.`,
   ];
 }

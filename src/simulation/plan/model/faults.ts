@@ -356,7 +356,7 @@ function resolveDuration(lengths: LengthsSpec, field: string): Duration {
 }
 
 /** Returns the number of distinct nodes in a selection. */
-function countSelected(selection: Selection): number {
+export function countSelected(selection: Selection): number {
   return selection.kind === 'random' ? selection.count : new Set(selection.nodes).size;
 }
 

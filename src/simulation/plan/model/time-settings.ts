@@ -33,7 +33,7 @@ import {
 import { isReservedColumn } from '../../record/describe-runs.ts';
 import { withAddedOutcomes } from '../../record/outcomes.ts';
 import type { TimedKind } from '../../record/timed-outcomes.ts';
-import { ADDED_PARAMETERS, CORRECTIONS, hasUplinks } from '../rules.ts';
+import { ADDED_PARAMETERS, hasFormerWindows, hasUplinks } from '../rules.ts';
 import { toCodeOrigin } from './behavior.ts';
 import { faultTimes } from './faults.ts';
 import { latestFault, resolveProtocolDefaults, resolveWorkload, specError } from './workload.ts';
@@ -252,7 +252,6 @@ export function createTimeSettings(
   { latency, uploads, isComplete }: GraphNetwork,
 ): TimeSettings {
   const { protocol } = loaded;
-  const hasFormerWindows = hasWindow(spec.streams) && rules < CORRECTIONS.windows.revision;
   const time = (text = '0ms') => microseconds(text);
   return {
     network: {
@@ -262,7 +261,7 @@ export function createTimeSettings(
       ...(spec.uplink && { uplink: spec.uplink }),
       streams: spec.streams ?? SETTINGS.streams.default,
       streamTimeout: time(spec.streamTimeout),
-      ...(hasFormerWindows && { hasFormerWindows }),
+      ...(hasFormerWindows(spec.streams, rules) && { hasFormerWindows: true }),
     },
     workload: isTimedProtocol(protocol)
       ? {
