@@ -49,8 +49,8 @@ export const shown = (value: number, decimals = 0): string =>
 export const percent = (share: number): string =>
   `${shown(100 * share, share < 0.1 && share > 0 ? 1 : 0)} %`;
 
-/** Returns the quantile of some numbers by the nearest rank. */
-export const quantile = (values: readonly number[], share: number): number =>
+/** Returns the quantile of some numbers by the nearest rank, like the outcomes. The library's `quantile` interpolates. */
+export const nearestRank = (values: readonly number[], share: number): number =>
   Float64Array.from(values).sort()[Math.ceil(share * values.length) - 1];
 
 /** Returns a table in Markdown. */

@@ -5,7 +5,7 @@ import { broadcastOf } from '../../src/engine/events/run.fixture.ts';
 import { createTimedRun } from '../../src/engine/index.ts';
 import { complete } from '../../src/graph/generators/index.ts';
 import flood from '../../src/model/protocols/builtin/flood.ts';
-import { percent, quantile, rowsOf, type Section, shown, table } from './play.ts';
+import { nearestRank, percent, rowsOf, type Section, shown, table } from './play.ts';
 
 type Row = Record<string, string>;
 
@@ -40,7 +40,7 @@ function simulate(row: Row): { mean_ms: number; p99_ms: number } {
   const runs = loss === 0 ? 1 : CONNECTIONS;
   for (let run = 1; run <= runs; run++) createTimedRun(configuration, run).advance(Infinity);
   if (times.length !== runs * items) throw new Error(`items are missing in ${describe(row)}`);
-  return { mean_ms: mean(times), p99_ms: quantile(times, 0.99) };
+  return { mean_ms: mean(times), p99_ms: nearestRank(times, 0.99) };
 }
 
 const describe = (row: Row): string =>
@@ -58,7 +58,7 @@ export function compareStreams(): Section {
   const summaries = byTransport.flatMap(([transport, some]) =>
     (['mean', 'p99'] as const).map((outcome) => {
       const errors = some.map((each) => each[outcome]);
-      const [median, p90, max] = [0.5, 0.9, 1].map((share) => quantile(errors, share));
+      const [median, p90, max] = [0.5, 0.9, 1].map((share) => nearestRank(errors, share));
       if (outcome === 'mean' && !(median <= TOLERANCE.median && p90 <= TOLERANCE.p90))
         misses.push(
           `${transport}: median error ${percent(median)}, 90th percentile ${percent(p90)}`,

@@ -5,7 +5,7 @@ import { mean, median } from '../../src/base/statistics/index.ts';
 import { broadcastOf } from '../../src/engine/events/run.fixture.ts';
 import { createTimedRun } from '../../src/engine/index.ts';
 import { graphFromEdges } from '../../src/graph/index.ts';
-import { percent, quantile, rowsOf, type Section, shown, table } from './play.ts';
+import { nearestRank, percent, rowsOf, type Section, shown, table } from './play.ts';
 
 type Row = Record<string, string>;
 
@@ -92,7 +92,7 @@ export function compareTcp(): Section {
     const missed = cases.filter(
       (each) => !isExempt(each.row) && !isWithinTolerance(each.row, each[model]),
     );
-    return { median: median(errors), p90: quantile(errors, 0.9), missed };
+    return { median: median(errors), p90: nearestRank(errors, 0.9), missed };
   });
   const missed = ours.missed.map(
     ({ row, real, ours }) =>
