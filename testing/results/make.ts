@@ -1,6 +1,6 @@
 // node testing/results/make.ts CHECKOUT FOLDER [GROUP]: creates small results folders of each kind with the code of a
 // checkout. GROUP is rounds (the default), time, membership, live, imports, rules-1, rules-2, no-window, window, study,
-// unconverted, networks, described, programs, means, sweeps, bypass or overlay-study.
+// unconverted, networks, described, programs, means, sweeps, bypass, overlay-study or phases.
 // README.md says what the results prove, and when to add some.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -10,6 +10,7 @@ import {
   CORRECTED,
   CORRECTED_STREAMS,
   FORMER_STREAMS,
+  RANDOM_PHASES,
   UNEQUAL_SWEEPS,
   WITHOUT_HISTOGRAMS,
 } from '../../src/apps/cli/corrected.fixture.ts';
@@ -43,6 +44,7 @@ try {
   else if (process.argv[4] === 'means') makeCorrected('means', WITHOUT_HISTOGRAMS);
   else if (process.argv[4] === 'sweeps') makeSweeps();
   else if (process.argv[4] === 'bypass') makeCorrected('bypass', FORMER_STREAMS);
+  else if (process.argv[4] === 'phases') makeCorrected('phases', RANDOM_PHASES);
   else makeInRounds();
 } finally {
   rmSync(STUDY, { recursive: true });

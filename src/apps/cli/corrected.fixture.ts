@@ -33,6 +33,12 @@ export const FORMER_STREAMS: Readonly<Record<string, string>> = {
   windowless: `${COMMON} --protocol hyparview --streams retransmitted --crash 1@4s`,
 };
 
+/** The same for commit d513537d, in which a node of swim that restarts or joins has timers with a random phase. */
+export const RANDOM_PHASES: Readonly<Record<string, string>> = {
+  restart: `${COMMON} --protocol swim --restart 2@1s-20s --duration 30s`,
+  join: `${COMMON} --protocol flood+swim --streams reliable --items 2 --join 3@1s-2s --duration 10s`,
+};
+
 /** The flags of sweeps in which commit b7a8d986 gave each row its own number of items, by the name of their fixture. */
 export const UNEQUAL_SWEEPS: Readonly<Record<string, string>> = {
   pauses: `${COMMON} --protocol flood --pause 2@0s-55s,2@0s-65s`,
