@@ -20,6 +20,7 @@ function typeOf(schema: Schema, indent: string): string {
   if (type === 'array') {
     // One value is a list of one.
     const item = typeOf(items as Schema, indent);
+    if ((items as Schema).type === 'object') return `readonly ${item}[]`;
     return `${item} | readonly (${item})[]`;
   }
   if (type !== 'object') return type === 'integer' ? 'number' : String(type);

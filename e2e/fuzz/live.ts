@@ -26,8 +26,9 @@ const faults = {
   loss: 0.1,
   outages: [{ nodes, first: time, down: time, up: time, forgets: true }],
   partitions: [{ nodes, from: 0, until: 10_000, isOneWay: false }],
-  slow: { nodes, delay: 1000, from: 0, until: 10_000 },
-  join: { nodes, at: 1000, over: 1000, contact: 0 },
+  slow: [{ nodes, delay: 1000, from: 0, until: 10_000, drawKey: [1] }],
+  join: [{ nodes, at: 1000, over: 1000, contact: 0 }],
+  bursts: [{ probability: 0.5, from: 0, until: 10_000 }],
 };
 const start = { kind: 'source', source: 'random', count: 2 } as const;
 const flood = liveFlood({ faults, start, jitter: 100, upload: 1e6, items: 3, duration: 1e6 });

@@ -19,7 +19,6 @@ export {
 export type {
   Duration,
   FaultSettings,
-  LateJoin,
   Outage,
   Partition,
   Selection,

@@ -31,7 +31,7 @@ const INCLUDED_SETTINGS = settingsWhere(({ role }) => role !== 'parameter').filt
  * setting gets its own entry.
  *
  * Settings that do not apply are omitted, such as `source` if there is no rumor. Faults that the spec does not use are
- * omitted too, except for `loss`, which is always included.
+ * omitted too, except for `loss`, which is always included. A schedule of faults is one entry, `fault_schedule`, as JSON.
  *
  * A quantity with a unit becomes a number, and the unit is appended to the key: `jitter_ms`, `crash_at_ms`. A constant
  * latency is converted in the same way. Any other latency stays a string, under the key `latency`.
@@ -59,9 +59,16 @@ export function settingValues(spec: Partial<SimulationSpec>): SettingValues {
     ...(spec.schedule !== 'asynchronous' && { clock: undefined }),
   };
   const { faults: _, ...settings } = filled;
+  const { schedule, ...faults } = spec.faults ?? {};
+  const faultSchedule = schedule && JSON.stringify(schedule);
   return Object.fromEntries(
-    flattenFields({ ...settings, ...spec.faults, loss: spec.faults?.loss ?? 0 }, ''),
+    flattenFields({ ...settings, ...faults, loss: faults.loss ?? 0, faultSchedule }, ''),
   );
+}
+
+/** Converts the fields of one fault as `settingValues` does, but without a prefix: `count`, `at_ms`. */
+export function faultValues(fault: object): SettingValues {
+  return Object.fromEntries(flattenFields(fault, ''));
 }
 
 /** Returns the default of every setting that has one, in the format of `settingValues`. */
@@ -76,7 +83,20 @@ export function defaultValues(): SettingValues {
 }
 
 /** The fault fields that hold either a number of rounds or a duration. */
-const TIMES = ['at', 'from', 'until', 'recover', 'mean', 'length', 'every', 'delay', 'over'];
+const TIMES = [
+  'at',
+  'from',
+  'until',
+  'recover',
+  'mean',
+  'length',
+  'every',
+  'delay',
+  'over',
+  'grace',
+  'down',
+  'wait',
+];
 
 function flattenFields(fields: object, prefix: string): [string, number | string][] {
   return Object.entries(fields).flatMap(([field, value]): [string, number | string][] => {

@@ -736,9 +736,22 @@ export function describeFields(fields: object): string {
   return Object.entries(fields)
     .filter(([, value]) => value !== undefined && value !== false)
     .map(([name, value]) => {
+      if (Array.isArray(value) && value.some(isRecord))
+        return `${name} (${describeEntries(value)})`;
       return `${name} ${isRecord(value) ? `(${describeFields(value)})` : [value].flat().join(' ')}`;
     })
     .join(', ');
+}
+
+/** The number of entries of a schedule that a description lists. */
+const MAX_DESCRIBED_ENTRIES = 4;
+
+/** Formats the entries of a schedule. A long schedule is cut short, and a hash then tells it from others. */
+export function describeEntries(entries: readonly object[]): string {
+  if (entries.length <= MAX_DESCRIBED_ENTRIES) return entries.map(describeFields).join('; ');
+  const hash = createSha256();
+  hash.update(JSON.stringify(entries));
+  return `${describeFields(entries[0])} and ${entries.length - 1} more faults, ${bytesToHex(hash.digest().subarray(0, 6))}`;
 }
 
 function describeValue(value: unknown): string {

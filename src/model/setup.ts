@@ -10,6 +10,7 @@ import type { CodeOrigin } from '../base/plugins/registry.ts';
 import { toRecord } from '../base/schema/record.ts';
 import type { Graph } from '../graph/index.ts';
 import type { HostConfiguration } from './configuration.ts';
+import { MAX_SCHEDULE_LENGTH } from './faults/fault-spec.ts';
 import { AGGREGATES } from './node/aggregate.ts';
 import type { BehaviorOrigin, BehaviorSettings } from './node/settings.ts';
 import type { Protocol, TimedProtocol } from './protocols/index.ts';
@@ -117,10 +118,12 @@ export function parseSetup(
 }
 
 /**
- * The maximum number of outages in a setup. The same limit applies to partitions. There is a limit because hosts
- * evaluate each fault for every node in every round.
+ * The maximum number of outages in a round-based setup. The same limit applies to partitions. There is a limit because
+ * hosts evaluate each fault for every node in every round.
  */
-const MAX_FAULTS = 16;
+const MAX_ROUND_FAULTS = 16;
+/** The maximum length of a list of faults in any setup. It leaves room for single faults beside a schedule. */
+const MAX_FAULTS = MAX_SCHEDULE_LENGTH + MAX_ROUND_FAULTS;
 /**
  * The minimum time, in rounds, for which an outage can keep a node up or down. If the duration is random, this limit
  * applies to the `mean`, `scale` or `minimum` of its distribution. Shorter durations would need many random draws per
@@ -155,6 +158,9 @@ const faultList = <Item extends z.ZodType>(item: Item) =>
     .array(z.unknown())
     .max(MAX_FAULTS, `must have at most ${MAX_FAULTS} entries`)
     .pipe(z.array(item) as z.ZodType<z.output<Item>[], unknown[]>);
+/** Runners that predate schedules send one fault instead of a list. */
+const listOrOne = <Item extends z.ZodType>(item: Item) =>
+  z.preprocess((given) => (Array.isArray(given) ? given : [given]), faultList(item)).optional();
 
 const duration = (shortest: number) =>
   z.discriminatedUnion(
@@ -178,11 +184,13 @@ const nodes = z.discriminatedUnion('kind', [
   kind('random', { count }),
 ]);
 const delay = count.max(MAX_TIME_MICROS);
+const openEnd = delay.or(z.literal(Infinity));
+const nodeFault = { nodes, drawKey: counts.optional() };
 const faults = z.strictObject({
   loss: share,
   outages: faultList(
     z.strictObject({
-      nodes,
+      ...nodeFault,
       first: duration(0),
       down: pause,
       up: pause,
@@ -190,11 +198,13 @@ const faults = z.strictObject({
       isPause: z.literal(true).optional(),
       from: delay.optional(),
       until: delay.optional(),
+      grace: delay.optional(),
+      rollout: z.strictObject({ batch: count.min(1), interval: count }).optional(),
     }),
   ),
   partitions: faultList(
     z.strictObject({
-      nodes,
+      ...nodeFault,
       from: count,
       until: count,
       isOneWay: z.boolean(),
@@ -203,10 +213,11 @@ const faults = z.strictObject({
       peers: nodes.optional(),
     }),
   ),
-  slow: z
-    .strictObject({ nodes, delay, from: delay, until: delay.or(z.literal(Infinity)) })
-    .optional(),
-  join: z.strictObject({ nodes, at: delay, over: delay, contact: count.nullable() }).optional(),
+  slow: listOrOne(z.strictObject({ ...nodeFault, delay, from: delay, until: openEnd })),
+  join: listOrOne(
+    z.strictObject({ ...nodeFault, at: delay, over: delay, contact: count.nullable() }),
+  ),
+  bursts: faultList(z.strictObject({ probability: share, from: delay, until: openEnd })).optional(),
 });
 
 const code = z.strictObject({
@@ -392,11 +403,12 @@ function findMismatch(given: Setup): [path: string[], problem: string] | undefin
     ];
   }
   for (const field of ['outages', 'partitions', 'slow', 'join'] as const) {
-    const selections = [faults?.[field] ?? []]
-      .flat()
-      .flatMap((fault) =>
-        'peers' in fault && fault.peers ? [fault.nodes, fault.peers] : fault.nodes,
-      );
+    const list = faults?.[field] ?? [];
+    if (given.time === undefined && list.length > MAX_ROUND_FAULTS)
+      return [['faults', field], `must have at most ${MAX_ROUND_FAULTS} entries`];
+    const selections = list.flatMap((fault) =>
+      'peers' in fault && fault.peers ? [fault.nodes, fault.peers] : fault.nodes,
+    );
     for (const nodes of selections) {
       const fits =
         nodes.kind === 'random'
@@ -409,7 +421,7 @@ function findMismatch(given: Setup): [path: string[], problem: string] | undefin
       ];
     }
   }
-  if ((faults?.join?.contact ?? 0) >= nodeCount) {
+  if (faults?.join?.some(({ contact }) => (contact ?? 0) >= nodeCount)) {
     return [
       ['faults', 'join', 'contact'],
       `must be a node of the graph, which has ${nodeCount} nodes`,

@@ -516,6 +516,12 @@ spec:
                         amnesia:
                           description: "nodes come back with their start value, instead of their last state (default: false)"
                           type: boolean
+                        until:
+                          description: 'timed only: the time at which the nodes are up again; an alternative to "recover", which draws that time'
+                          minimum: -9007199254740991
+                          maximum: 9007199254740991
+                          maxLength: 1000
+                          x-kubernetes-int-or-string: true
                     churn:
                       description: "nodes that repeatedly leave and come back (default: all nodes are affected)"
                       type: object
@@ -865,6 +871,673 @@ spec:
                           maximum: 9007199254740991
                           maxLength: 1000
                           x-kubernetes-int-or-string: true
+                    leave:
+                      description: "timed only: nodes that leave gracefully: they can tell their peers before they stop"
+                      type: object
+                      required:
+                        - at
+                      properties:
+                        share:
+                          description: share of nodes affected, above 0 and at most 1; the nodes are drawn at random for each run
+                          type: number
+                          minimum: 0
+                          exclusiveMinimum: true
+                          maximum: 1
+                        count:
+                          description: number of nodes affected; the nodes are drawn at random for each run
+                          type: integer
+                          minimum: 1
+                          maximum: 9007199254740991
+                        nodes:
+                          description: the affected nodes, by id or name
+                          minItems: 1
+                          maxItems: 1000
+                          type: array
+                          items:
+                            minimum: 0
+                            maximum: 9007199254740991
+                            maxLength: 1000
+                            x-kubernetes-int-or-string: true
+                        where:
+                          description: the affected nodes, by attribute, such as class=home or region=east-us+west-europe; != inverts the selection
+                          type: string
+                          maxLength: 10000
+                        at:
+                          description: the time at which the nodes begin to leave
+                          minimum: -9007199254740991
+                          maximum: 9007199254740991
+                          maxLength: 1000
+                          x-kubernetes-int-or-string: true
+                        until:
+                          description: "the time at which the nodes start again, without their state (default: never)"
+                          minimum: -9007199254740991
+                          maximum: 9007199254740991
+                          maxLength: 1000
+                          x-kubernetes-int-or-string: true
+                        grace:
+                          description: "how long a node keeps running after it has begun to leave (default: 1s)"
+                          minimum: -9007199254740991
+                          maximum: 9007199254740991
+                          maxLength: 1000
+                          x-kubernetes-int-or-string: true
+                    rollingRestart:
+                      description: "timed only: nodes that restart batch by batch, and lose their state (default: all nodes are affected)"
+                      type: object
+                      required:
+                        - at
+                      properties:
+                        share:
+                          description: share of nodes affected, above 0 and at most 1; the nodes are drawn at random for each run
+                          type: number
+                          minimum: 0
+                          exclusiveMinimum: true
+                          maximum: 1
+                        count:
+                          description: number of nodes affected; the nodes are drawn at random for each run
+                          type: integer
+                          minimum: 1
+                          maximum: 9007199254740991
+                        nodes:
+                          description: the affected nodes, by id or name
+                          minItems: 1
+                          maxItems: 1000
+                          type: array
+                          items:
+                            minimum: 0
+                            maximum: 9007199254740991
+                            maxLength: 1000
+                            x-kubernetes-int-or-string: true
+                        where:
+                          description: the affected nodes, by attribute, such as class=home or region=east-us+west-europe; != inverts the selection
+                          type: string
+                          maxLength: 10000
+                        at:
+                          description: the time at which the first batch stops, or begins to leave
+                          minimum: -9007199254740991
+                          maximum: 9007199254740991
+                          maxLength: 1000
+                          x-kubernetes-int-or-string: true
+                        batch:
+                          description: "number of nodes that restart together (default: 1)"
+                          type: integer
+                          minimum: 1
+                          maximum: 9007199254740991
+                        down:
+                          description: how long each node does not run
+                          minimum: -9007199254740991
+                          maximum: 9007199254740991
+                          maxLength: 1000
+                          x-kubernetes-int-or-string: true
+                        wait:
+                          description: the time from the start of one batch until the next batch stops, or begins to leave
+                          minimum: -9007199254740991
+                          maximum: 9007199254740991
+                          maxLength: 1000
+                          x-kubernetes-int-or-string: true
+                        leave:
+                          description: "nodes leave gracefully instead of crashing (default: false)"
+                          type: boolean
+                        grace:
+                          description: "how long a node keeps running after it has begun to leave (default: 1s)"
+                          minimum: -9007199254740991
+                          maximum: 9007199254740991
+                          maxLength: 1000
+                          x-kubernetes-int-or-string: true
+                    schedule:
+                      description: "timed only: further faults, which all happen in each run; each entry has one fault, and a kind of fault may occur several times"
+                      maxItems: 2000
+                      type: array
+                      items:
+                        type: object
+                        minProperties: 1
+                        maxProperties: 1
+                        properties:
+                          loss:
+                            description: a burst of message loss
+                            type: object
+                            required:
+                              - probability
+                              - from
+                            properties:
+                              probability:
+                                type: number
+                                minimum: 0
+                                exclusiveMinimum: true
+                                maximum: 1
+                                description: probability that a message is lost
+                              from:
+                                description: the time at which the burst begins
+                                minimum: -9007199254740991
+                                maximum: 9007199254740991
+                                maxLength: 1000
+                                x-kubernetes-int-or-string: true
+                              until:
+                                description: "the time at which the burst ends (default: never)"
+                                minimum: -9007199254740991
+                                maximum: 9007199254740991
+                                maxLength: 1000
+                                x-kubernetes-int-or-string: true
+                          crash:
+                            description: nodes that stop
+                            type: object
+                            properties:
+                              share:
+                                description: share of nodes affected, above 0 and at most 1; the nodes are drawn at random for each run
+                                type: number
+                                minimum: 0
+                                exclusiveMinimum: true
+                                maximum: 1
+                              count:
+                                description: number of nodes affected; the nodes are drawn at random for each run
+                                type: integer
+                                minimum: 1
+                                maximum: 9007199254740991
+                              nodes:
+                                description: the affected nodes, by id or name
+                                minItems: 1
+                                maxItems: 1000
+                                type: array
+                                items:
+                                  minimum: 0
+                                  maximum: 9007199254740991
+                                  maxLength: 1000
+                                  x-kubernetes-int-or-string: true
+                              where:
+                                description: the affected nodes, by attribute, such as class=home or region=east-us+west-europe; != inverts the selection
+                                type: string
+                                maxLength: 10000
+                              at:
+                                description: the round or time at which the nodes go down
+                                minimum: 1
+                                maximum: 1000000000
+                                maxLength: 1000
+                                x-kubernetes-int-or-string: true
+                              rate:
+                                description: probability that a node crashes, per round (per second in a timed simulation); an alternative to "at", which sets a fixed crash time
+                                type: number
+                                minimum: 0.000001
+                                maximum: 1
+                                exclusiveMaximum: true
+                              recover:
+                                description: "mean number of rounds, or mean time, until a node is up again (default: never)"
+                                minimum: 0.1
+                                maximum: 1000000000
+                                maxLength: 1000
+                                minItems: 1
+                                maxItems: 0
+                                minProperties: 1
+                                maxProperties: 0
+                                x-kubernetes-preserve-unknown-fields: true
+                              amnesia:
+                                description: "nodes come back with their start value, instead of their last state (default: false)"
+                                type: boolean
+                              until:
+                                description: 'timed only: the time at which the nodes are up again; an alternative to "recover", which draws that time'
+                                minimum: -9007199254740991
+                                maximum: 9007199254740991
+                                maxLength: 1000
+                                x-kubernetes-int-or-string: true
+                          churn:
+                            description: "nodes that repeatedly leave and come back (default: all nodes are affected)"
+                            type: object
+                            required:
+                              - session
+                              - pause
+                            properties:
+                              share:
+                                description: share of nodes affected, above 0 and at most 1; the nodes are drawn at random for each run
+                                type: number
+                                minimum: 0
+                                exclusiveMinimum: true
+                                maximum: 1
+                              count:
+                                description: number of nodes affected; the nodes are drawn at random for each run
+                                type: integer
+                                minimum: 1
+                                maximum: 9007199254740991
+                              nodes:
+                                description: the affected nodes, by id or name
+                                minItems: 1
+                                maxItems: 1000
+                                type: array
+                                items:
+                                  minimum: 0
+                                  maximum: 9007199254740991
+                                  maxLength: 1000
+                                  x-kubernetes-int-or-string: true
+                              where:
+                                description: the affected nodes, by attribute, such as class=home or region=east-us+west-europe; != inverts the selection
+                                type: string
+                                maxLength: 10000
+                              session:
+                                type: object
+                                required:
+                                  - mean
+                                description: how long a node is up each time
+                                properties:
+                                  mean:
+                                    description: mean length, in rounds or as a duration
+                                    minimum: 0.1
+                                    maximum: 1000000000
+                                    maxLength: 1000
+                                    minItems: 1
+                                    maxItems: 0
+                                    minProperties: 1
+                                    maxProperties: 0
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  distribution:
+                                    description: "distribution of the lengths (default: exponential)"
+                                    type: string
+                                    enum:
+                                      - exponential
+                                      - weibull
+                                      - pareto
+                                  shape:
+                                    description: shape parameter of a Weibull distribution (at least 0.5) or of a Pareto distribution (at least 1.1)
+                                    type: number
+                                    minimum: 0.5
+                                    maximum: 100
+                              pause:
+                                type: object
+                                required:
+                                  - mean
+                                description: how long a node is down each time
+                                properties:
+                                  mean:
+                                    description: mean length, in rounds or as a duration
+                                    minimum: 0.1
+                                    maximum: 1000000000
+                                    maxLength: 1000
+                                    minItems: 1
+                                    maxItems: 0
+                                    minProperties: 1
+                                    maxProperties: 0
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  distribution:
+                                    description: "distribution of the lengths (default: exponential)"
+                                    type: string
+                                    enum:
+                                      - exponential
+                                      - weibull
+                                      - pareto
+                                  shape:
+                                    description: shape parameter of a Weibull distribution (at least 0.5) or of a Pareto distribution (at least 1.1)
+                                    type: number
+                                    minimum: 0.5
+                                    maximum: 100
+                              amnesia:
+                                description: "nodes come back with their start value, instead of their last state (default: false)"
+                                type: boolean
+                          partition:
+                            description: a split of the network into the selected nodes and the others
+                            type: object
+                            required:
+                              - from
+                              - until
+                            properties:
+                              share:
+                                description: share of nodes affected, above 0 and at most 1; the nodes are drawn at random for each run
+                                type: number
+                                minimum: 0
+                                exclusiveMinimum: true
+                                maximum: 1
+                              count:
+                                description: number of nodes affected; the nodes are drawn at random for each run
+                                type: integer
+                                minimum: 1
+                                maximum: 9007199254740991
+                              nodes:
+                                description: the affected nodes, by id or name
+                                minItems: 1
+                                maxItems: 1000
+                                type: array
+                                items:
+                                  minimum: 0
+                                  maximum: 9007199254740991
+                                  maxLength: 1000
+                                  x-kubernetes-int-or-string: true
+                              where:
+                                description: the affected nodes, by attribute, such as class=home or region=east-us+west-europe; != inverts the selection
+                                type: string
+                                maxLength: 10000
+                              community:
+                                description: 'the community that is cut off; requires the setting "communities: planted"'
+                                minimum: 0
+                                maximum: 9007199254740991
+                                maxLength: 1000
+                                x-kubernetes-int-or-string: true
+                              from:
+                                description: the round or time at which the links between the two sides fail
+                                minimum: 1
+                                maximum: 1000000000
+                                maxLength: 1000
+                                x-kubernetes-int-or-string: true
+                              until:
+                                description: the round or time at which the links work again
+                                minimum: 1
+                                maximum: 1000000000
+                                maxLength: 1000
+                                x-kubernetes-int-or-string: true
+                              oneWay:
+                                description: "drop only messages from the selected nodes to the others (default: false)"
+                                type: boolean
+                              inbound:
+                                description: "timed only: drop only messages from the other nodes to the selected nodes"
+                                type: boolean
+                              datagrams:
+                                description: "timed only: drop only datagrams, as if UDP were blocked"
+                                type: boolean
+                              peers:
+                                description: 'timed only: the nodes on the other side of the partition, such as region=west-europe; the value "all" also cuts the selected nodes off from each other (default: all other nodes)'
+                                type: string
+                                maxLength: 10000
+                          pause:
+                            description: nodes that are down for a while and keep their state
+                            type: object
+                            properties:
+                              share:
+                                description: share of nodes affected, above 0 and at most 1; the nodes are drawn at random for each run
+                                type: number
+                                minimum: 0
+                                exclusiveMinimum: true
+                                maximum: 1
+                              count:
+                                description: number of nodes affected; the nodes are drawn at random for each run
+                                type: integer
+                                minimum: 1
+                                maximum: 9007199254740991
+                              nodes:
+                                description: the affected nodes, by id or name
+                                minItems: 1
+                                maxItems: 1000
+                                type: array
+                                items:
+                                  minimum: 0
+                                  maximum: 9007199254740991
+                                  maxLength: 1000
+                                  x-kubernetes-int-or-string: true
+                              where:
+                                description: the affected nodes, by attribute, such as class=home or region=east-us+west-europe; != inverts the selection
+                                type: string
+                                maxLength: 10000
+                              length:
+                                description: 'timed only: the length of each repeated pause; set "from" and "until" to limit the period in which pauses occur'
+                                minimum: -9007199254740991
+                                maximum: 9007199254740991
+                                maxLength: 1000
+                                x-kubernetes-int-or-string: true
+                              every:
+                                description: the mean time between repeated pauses, which occur at random intervals; requires "length"
+                                minimum: -9007199254740991
+                                maximum: 9007199254740991
+                                maxLength: 1000
+                                x-kubernetes-int-or-string: true
+                              from:
+                                description: the round or time at which the nodes go down
+                                minimum: 1
+                                maximum: 1000000000
+                                maxLength: 1000
+                                x-kubernetes-int-or-string: true
+                              until:
+                                description: the round or time at which the nodes are up again
+                                minimum: 1
+                                maximum: 1000000000
+                                maxLength: 1000
+                                x-kubernetes-int-or-string: true
+                          restart:
+                            description: "timed only: nodes that crash and come back without their state"
+                            type: object
+                            required:
+                              - from
+                              - until
+                            properties:
+                              share:
+                                description: share of nodes affected, above 0 and at most 1; the nodes are drawn at random for each run
+                                type: number
+                                minimum: 0
+                                exclusiveMinimum: true
+                                maximum: 1
+                              count:
+                                description: number of nodes affected; the nodes are drawn at random for each run
+                                type: integer
+                                minimum: 1
+                                maximum: 9007199254740991
+                              nodes:
+                                description: the affected nodes, by id or name
+                                minItems: 1
+                                maxItems: 1000
+                                type: array
+                                items:
+                                  minimum: 0
+                                  maximum: 9007199254740991
+                                  maxLength: 1000
+                                  x-kubernetes-int-or-string: true
+                              where:
+                                description: the affected nodes, by attribute, such as class=home or region=east-us+west-europe; != inverts the selection
+                                type: string
+                                maxLength: 10000
+                              from:
+                                description: the time at which the nodes crash
+                                minimum: -9007199254740991
+                                maximum: 9007199254740991
+                                maxLength: 1000
+                                x-kubernetes-int-or-string: true
+                              until:
+                                description: the time at which the nodes start again
+                                minimum: -9007199254740991
+                                maximum: 9007199254740991
+                                maxLength: 1000
+                                x-kubernetes-int-or-string: true
+                          slow:
+                            description: "timed only: overloaded nodes, which handle messages late while their timers keep running"
+                            type: object
+                            required:
+                              - delay
+                            properties:
+                              share:
+                                description: share of nodes affected, above 0 and at most 1; the nodes are drawn at random for each run
+                                type: number
+                                minimum: 0
+                                exclusiveMinimum: true
+                                maximum: 1
+                              count:
+                                description: number of nodes affected; the nodes are drawn at random for each run
+                                type: integer
+                                minimum: 1
+                                maximum: 9007199254740991
+                              nodes:
+                                description: the affected nodes, by id or name
+                                minItems: 1
+                                maxItems: 1000
+                                type: array
+                                items:
+                                  minimum: 0
+                                  maximum: 9007199254740991
+                                  maxLength: 1000
+                                  x-kubernetes-int-or-string: true
+                              where:
+                                description: the affected nodes, by attribute, such as class=home or region=east-us+west-europe; != inverts the selection
+                                type: string
+                                maxLength: 10000
+                              delay:
+                                description: how long each message waits at a slow node before it is handled
+                                minimum: -9007199254740991
+                                maximum: 9007199254740991
+                                maxLength: 1000
+                                x-kubernetes-int-or-string: true
+                              from:
+                                description: "the time at which the nodes become slow (default: 0s)"
+                                minimum: -9007199254740991
+                                maximum: 9007199254740991
+                                maxLength: 1000
+                                x-kubernetes-int-or-string: true
+                              until:
+                                description: "the time at which the nodes stop being slow (default: never)"
+                                minimum: -9007199254740991
+                                maximum: 9007199254740991
+                                maxLength: 1000
+                                x-kubernetes-int-or-string: true
+                          join:
+                            description: "timed only: nodes that are absent at first, and start later without knowing any peers"
+                            type: object
+                            required:
+                              - at
+                            properties:
+                              share:
+                                description: share of nodes affected, above 0 and at most 1; the nodes are drawn at random for each run
+                                type: number
+                                minimum: 0
+                                exclusiveMinimum: true
+                                maximum: 1
+                              count:
+                                description: number of nodes affected; the nodes are drawn at random for each run
+                                type: integer
+                                minimum: 1
+                                maximum: 9007199254740991
+                              nodes:
+                                description: the affected nodes, by id or name
+                                minItems: 1
+                                maxItems: 1000
+                                type: array
+                                items:
+                                  minimum: 0
+                                  maximum: 9007199254740991
+                                  maxLength: 1000
+                                  x-kubernetes-int-or-string: true
+                              where:
+                                description: the affected nodes, by attribute, such as class=home or region=east-us+west-europe; != inverts the selection
+                                type: string
+                                maxLength: 10000
+                              at:
+                                description: the time at which the nodes start
+                                minimum: -9007199254740991
+                                maximum: 9007199254740991
+                                maxLength: 1000
+                                x-kubernetes-int-or-string: true
+                              over:
+                                description: the length of time over which the start times of the nodes are evenly spread
+                                minimum: -9007199254740991
+                                maximum: 9007199254740991
+                                maxLength: 1000
+                                x-kubernetes-int-or-string: true
+                              contact:
+                                description: "with a membership protocol: the id or name of the node that new nodes contact in order to join (default: a random running node)"
+                                minimum: 0
+                                maximum: 9007199254740991
+                                maxLength: 1000
+                                x-kubernetes-int-or-string: true
+                          leave:
+                            description: "timed only: nodes that leave gracefully: they can tell their peers before they stop"
+                            type: object
+                            required:
+                              - at
+                            properties:
+                              share:
+                                description: share of nodes affected, above 0 and at most 1; the nodes are drawn at random for each run
+                                type: number
+                                minimum: 0
+                                exclusiveMinimum: true
+                                maximum: 1
+                              count:
+                                description: number of nodes affected; the nodes are drawn at random for each run
+                                type: integer
+                                minimum: 1
+                                maximum: 9007199254740991
+                              nodes:
+                                description: the affected nodes, by id or name
+                                minItems: 1
+                                maxItems: 1000
+                                type: array
+                                items:
+                                  minimum: 0
+                                  maximum: 9007199254740991
+                                  maxLength: 1000
+                                  x-kubernetes-int-or-string: true
+                              where:
+                                description: the affected nodes, by attribute, such as class=home or region=east-us+west-europe; != inverts the selection
+                                type: string
+                                maxLength: 10000
+                              at:
+                                description: the time at which the nodes begin to leave
+                                minimum: -9007199254740991
+                                maximum: 9007199254740991
+                                maxLength: 1000
+                                x-kubernetes-int-or-string: true
+                              until:
+                                description: "the time at which the nodes start again, without their state (default: never)"
+                                minimum: -9007199254740991
+                                maximum: 9007199254740991
+                                maxLength: 1000
+                                x-kubernetes-int-or-string: true
+                              grace:
+                                description: "how long a node keeps running after it has begun to leave (default: 1s)"
+                                minimum: -9007199254740991
+                                maximum: 9007199254740991
+                                maxLength: 1000
+                                x-kubernetes-int-or-string: true
+                          rollingRestart:
+                            description: "timed only: nodes that restart batch by batch, and lose their state (default: all nodes are affected)"
+                            type: object
+                            required:
+                              - at
+                            properties:
+                              share:
+                                description: share of nodes affected, above 0 and at most 1; the nodes are drawn at random for each run
+                                type: number
+                                minimum: 0
+                                exclusiveMinimum: true
+                                maximum: 1
+                              count:
+                                description: number of nodes affected; the nodes are drawn at random for each run
+                                type: integer
+                                minimum: 1
+                                maximum: 9007199254740991
+                              nodes:
+                                description: the affected nodes, by id or name
+                                minItems: 1
+                                maxItems: 1000
+                                type: array
+                                items:
+                                  minimum: 0
+                                  maximum: 9007199254740991
+                                  maxLength: 1000
+                                  x-kubernetes-int-or-string: true
+                              where:
+                                description: the affected nodes, by attribute, such as class=home or region=east-us+west-europe; != inverts the selection
+                                type: string
+                                maxLength: 10000
+                              at:
+                                description: the time at which the first batch stops, or begins to leave
+                                minimum: -9007199254740991
+                                maximum: 9007199254740991
+                                maxLength: 1000
+                                x-kubernetes-int-or-string: true
+                              batch:
+                                description: "number of nodes that restart together (default: 1)"
+                                type: integer
+                                minimum: 1
+                                maximum: 9007199254740991
+                              down:
+                                description: how long each node does not run
+                                minimum: -9007199254740991
+                                maximum: 9007199254740991
+                                maxLength: 1000
+                                x-kubernetes-int-or-string: true
+                              wait:
+                                description: the time from the start of one batch until the next batch stops, or begins to leave
+                                minimum: -9007199254740991
+                                maximum: 9007199254740991
+                                maxLength: 1000
+                                x-kubernetes-int-or-string: true
+                              leave:
+                                description: "nodes leave gracefully instead of crashing (default: false)"
+                                type: boolean
+                              grace:
+                                description: "how long a node keeps running after it has begun to leave (default: 1s)"
+                                minimum: -9007199254740991
+                                maximum: 9007199254740991
+                                maxLength: 1000
+                                x-kubernetes-int-or-string: true
                 until:
                   description: "when a run ends (default: when all running nodes agree)"
                   type: object

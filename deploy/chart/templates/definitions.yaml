@@ -746,6 +746,12 @@ spec:
                           maximum: 1
                           minimum: 0
                           type: number
+                        until:
+                          description: 'timed only: the time at which the nodes are up again; an alternative to "recover", which draws that time'
+                          maxLength: 1000
+                          maximum: 9007199254740991
+                          minimum: -9007199254740991
+                          x-kubernetes-int-or-string: true
                         where:
                           description: the affected nodes, by attribute, such as class=home or region=east-us+west-europe; != inverts the selection
                           maxLength: 10000
@@ -793,6 +799,55 @@ spec:
                           maximum: 1
                           minimum: 0
                           type: number
+                        where:
+                          description: the affected nodes, by attribute, such as class=home or region=east-us+west-europe; != inverts the selection
+                          maxLength: 10000
+                          type: string
+                      required:
+                        - at
+                      type: object
+                    leave:
+                      description: "timed only: nodes that leave gracefully: they can tell their peers before they stop"
+                      properties:
+                        at:
+                          description: the time at which the nodes begin to leave
+                          maxLength: 1000
+                          maximum: 9007199254740991
+                          minimum: -9007199254740991
+                          x-kubernetes-int-or-string: true
+                        count:
+                          description: number of nodes affected; the nodes are drawn at random for each run
+                          maximum: 9007199254740991
+                          minimum: 1
+                          type: integer
+                        grace:
+                          description: "how long a node keeps running after it has begun to leave (default: 1s)"
+                          maxLength: 1000
+                          maximum: 9007199254740991
+                          minimum: -9007199254740991
+                          x-kubernetes-int-or-string: true
+                        nodes:
+                          description: the affected nodes, by id or name
+                          items:
+                            maxLength: 1000
+                            maximum: 9007199254740991
+                            minimum: 0
+                            x-kubernetes-int-or-string: true
+                          maxItems: 1000
+                          minItems: 1
+                          type: array
+                        share:
+                          description: share of nodes affected, above 0 and at most 1; the nodes are drawn at random for each run
+                          exclusiveMinimum: true
+                          maximum: 1
+                          minimum: 0
+                          type: number
+                        until:
+                          description: "the time at which the nodes start again, without their state (default: never)"
+                          maxLength: 1000
+                          maximum: 9007199254740991
+                          minimum: -9007199254740991
+                          x-kubernetes-int-or-string: true
                         where:
                           description: the affected nodes, by attribute, such as class=home or region=east-us+west-europe; != inverts the selection
                           maxLength: 10000
@@ -966,6 +1021,624 @@ spec:
                         - from
                         - until
                       type: object
+                    rollingRestart:
+                      description: "timed only: nodes that restart batch by batch, and lose their state (default: all nodes are affected)"
+                      properties:
+                        at:
+                          description: the time at which the first batch stops, or begins to leave
+                          maxLength: 1000
+                          maximum: 9007199254740991
+                          minimum: -9007199254740991
+                          x-kubernetes-int-or-string: true
+                        batch:
+                          description: "number of nodes that restart together (default: 1)"
+                          maximum: 9007199254740991
+                          minimum: 1
+                          type: integer
+                        count:
+                          description: number of nodes affected; the nodes are drawn at random for each run
+                          maximum: 9007199254740991
+                          minimum: 1
+                          type: integer
+                        down:
+                          description: how long each node does not run
+                          maxLength: 1000
+                          maximum: 9007199254740991
+                          minimum: -9007199254740991
+                          x-kubernetes-int-or-string: true
+                        grace:
+                          description: "how long a node keeps running after it has begun to leave (default: 1s)"
+                          maxLength: 1000
+                          maximum: 9007199254740991
+                          minimum: -9007199254740991
+                          x-kubernetes-int-or-string: true
+                        leave:
+                          description: "nodes leave gracefully instead of crashing (default: false)"
+                          type: boolean
+                        nodes:
+                          description: the affected nodes, by id or name
+                          items:
+                            maxLength: 1000
+                            maximum: 9007199254740991
+                            minimum: 0
+                            x-kubernetes-int-or-string: true
+                          maxItems: 1000
+                          minItems: 1
+                          type: array
+                        share:
+                          description: share of nodes affected, above 0 and at most 1; the nodes are drawn at random for each run
+                          exclusiveMinimum: true
+                          maximum: 1
+                          minimum: 0
+                          type: number
+                        wait:
+                          description: the time from the start of one batch until the next batch stops, or begins to leave
+                          maxLength: 1000
+                          maximum: 9007199254740991
+                          minimum: -9007199254740991
+                          x-kubernetes-int-or-string: true
+                        where:
+                          description: the affected nodes, by attribute, such as class=home or region=east-us+west-europe; != inverts the selection
+                          maxLength: 10000
+                          type: string
+                      required:
+                        - at
+                      type: object
+                    schedule:
+                      description: "timed only: further faults, which all happen in each run; each entry has one fault, and a kind of fault may occur several times"
+                      items:
+                        maxProperties: 1
+                        minProperties: 1
+                        properties:
+                          churn:
+                            description: "nodes that repeatedly leave and come back (default: all nodes are affected)"
+                            properties:
+                              amnesia:
+                                description: "nodes come back with their start value, instead of their last state (default: false)"
+                                type: boolean
+                              count:
+                                description: number of nodes affected; the nodes are drawn at random for each run
+                                maximum: 9007199254740991
+                                minimum: 1
+                                type: integer
+                              nodes:
+                                description: the affected nodes, by id or name
+                                items:
+                                  maxLength: 1000
+                                  maximum: 9007199254740991
+                                  minimum: 0
+                                  x-kubernetes-int-or-string: true
+                                maxItems: 1000
+                                minItems: 1
+                                type: array
+                              pause:
+                                description: how long a node is down each time
+                                properties:
+                                  distribution:
+                                    description: "distribution of the lengths (default: exponential)"
+                                    enum:
+                                      - exponential
+                                      - weibull
+                                      - pareto
+                                    type: string
+                                  mean:
+                                    description: mean length, in rounds or as a duration
+                                    maxItems: 0
+                                    maxLength: 1000
+                                    maxProperties: 0
+                                    maximum: 1000000000
+                                    minItems: 1
+                                    minProperties: 1
+                                    minimum: 0.1
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  shape:
+                                    description: shape parameter of a Weibull distribution (at least 0.5) or of a Pareto distribution (at least 1.1)
+                                    maximum: 100
+                                    minimum: 0.5
+                                    type: number
+                                required:
+                                  - mean
+                                type: object
+                              session:
+                                description: how long a node is up each time
+                                properties:
+                                  distribution:
+                                    description: "distribution of the lengths (default: exponential)"
+                                    enum:
+                                      - exponential
+                                      - weibull
+                                      - pareto
+                                    type: string
+                                  mean:
+                                    description: mean length, in rounds or as a duration
+                                    maxItems: 0
+                                    maxLength: 1000
+                                    maxProperties: 0
+                                    maximum: 1000000000
+                                    minItems: 1
+                                    minProperties: 1
+                                    minimum: 0.1
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  shape:
+                                    description: shape parameter of a Weibull distribution (at least 0.5) or of a Pareto distribution (at least 1.1)
+                                    maximum: 100
+                                    minimum: 0.5
+                                    type: number
+                                required:
+                                  - mean
+                                type: object
+                              share:
+                                description: share of nodes affected, above 0 and at most 1; the nodes are drawn at random for each run
+                                exclusiveMinimum: true
+                                maximum: 1
+                                minimum: 0
+                                type: number
+                              where:
+                                description: the affected nodes, by attribute, such as class=home or region=east-us+west-europe; != inverts the selection
+                                maxLength: 10000
+                                type: string
+                            required:
+                              - session
+                              - pause
+                            type: object
+                          crash:
+                            description: nodes that stop
+                            properties:
+                              amnesia:
+                                description: "nodes come back with their start value, instead of their last state (default: false)"
+                                type: boolean
+                              at:
+                                description: the round or time at which the nodes go down
+                                maxLength: 1000
+                                maximum: 1000000000
+                                minimum: 1
+                                x-kubernetes-int-or-string: true
+                              count:
+                                description: number of nodes affected; the nodes are drawn at random for each run
+                                maximum: 9007199254740991
+                                minimum: 1
+                                type: integer
+                              nodes:
+                                description: the affected nodes, by id or name
+                                items:
+                                  maxLength: 1000
+                                  maximum: 9007199254740991
+                                  minimum: 0
+                                  x-kubernetes-int-or-string: true
+                                maxItems: 1000
+                                minItems: 1
+                                type: array
+                              rate:
+                                description: probability that a node crashes, per round (per second in a timed simulation); an alternative to "at", which sets a fixed crash time
+                                exclusiveMaximum: true
+                                maximum: 1
+                                minimum: 0.000001
+                                type: number
+                              recover:
+                                description: "mean number of rounds, or mean time, until a node is up again (default: never)"
+                                maxItems: 0
+                                maxLength: 1000
+                                maxProperties: 0
+                                maximum: 1000000000
+                                minItems: 1
+                                minProperties: 1
+                                minimum: 0.1
+                                x-kubernetes-preserve-unknown-fields: true
+                              share:
+                                description: share of nodes affected, above 0 and at most 1; the nodes are drawn at random for each run
+                                exclusiveMinimum: true
+                                maximum: 1
+                                minimum: 0
+                                type: number
+                              until:
+                                description: 'timed only: the time at which the nodes are up again; an alternative to "recover", which draws that time'
+                                maxLength: 1000
+                                maximum: 9007199254740991
+                                minimum: -9007199254740991
+                                x-kubernetes-int-or-string: true
+                              where:
+                                description: the affected nodes, by attribute, such as class=home or region=east-us+west-europe; != inverts the selection
+                                maxLength: 10000
+                                type: string
+                            type: object
+                          join:
+                            description: "timed only: nodes that are absent at first, and start later without knowing any peers"
+                            properties:
+                              at:
+                                description: the time at which the nodes start
+                                maxLength: 1000
+                                maximum: 9007199254740991
+                                minimum: -9007199254740991
+                                x-kubernetes-int-or-string: true
+                              contact:
+                                description: "with a membership protocol: the id or name of the node that new nodes contact in order to join (default: a random running node)"
+                                maxLength: 1000
+                                maximum: 9007199254740991
+                                minimum: 0
+                                x-kubernetes-int-or-string: true
+                              count:
+                                description: number of nodes affected; the nodes are drawn at random for each run
+                                maximum: 9007199254740991
+                                minimum: 1
+                                type: integer
+                              nodes:
+                                description: the affected nodes, by id or name
+                                items:
+                                  maxLength: 1000
+                                  maximum: 9007199254740991
+                                  minimum: 0
+                                  x-kubernetes-int-or-string: true
+                                maxItems: 1000
+                                minItems: 1
+                                type: array
+                              over:
+                                description: the length of time over which the start times of the nodes are evenly spread
+                                maxLength: 1000
+                                maximum: 9007199254740991
+                                minimum: -9007199254740991
+                                x-kubernetes-int-or-string: true
+                              share:
+                                description: share of nodes affected, above 0 and at most 1; the nodes are drawn at random for each run
+                                exclusiveMinimum: true
+                                maximum: 1
+                                minimum: 0
+                                type: number
+                              where:
+                                description: the affected nodes, by attribute, such as class=home or region=east-us+west-europe; != inverts the selection
+                                maxLength: 10000
+                                type: string
+                            required:
+                              - at
+                            type: object
+                          leave:
+                            description: "timed only: nodes that leave gracefully: they can tell their peers before they stop"
+                            properties:
+                              at:
+                                description: the time at which the nodes begin to leave
+                                maxLength: 1000
+                                maximum: 9007199254740991
+                                minimum: -9007199254740991
+                                x-kubernetes-int-or-string: true
+                              count:
+                                description: number of nodes affected; the nodes are drawn at random for each run
+                                maximum: 9007199254740991
+                                minimum: 1
+                                type: integer
+                              grace:
+                                description: "how long a node keeps running after it has begun to leave (default: 1s)"
+                                maxLength: 1000
+                                maximum: 9007199254740991
+                                minimum: -9007199254740991
+                                x-kubernetes-int-or-string: true
+                              nodes:
+                                description: the affected nodes, by id or name
+                                items:
+                                  maxLength: 1000
+                                  maximum: 9007199254740991
+                                  minimum: 0
+                                  x-kubernetes-int-or-string: true
+                                maxItems: 1000
+                                minItems: 1
+                                type: array
+                              share:
+                                description: share of nodes affected, above 0 and at most 1; the nodes are drawn at random for each run
+                                exclusiveMinimum: true
+                                maximum: 1
+                                minimum: 0
+                                type: number
+                              until:
+                                description: "the time at which the nodes start again, without their state (default: never)"
+                                maxLength: 1000
+                                maximum: 9007199254740991
+                                minimum: -9007199254740991
+                                x-kubernetes-int-or-string: true
+                              where:
+                                description: the affected nodes, by attribute, such as class=home or region=east-us+west-europe; != inverts the selection
+                                maxLength: 10000
+                                type: string
+                            required:
+                              - at
+                            type: object
+                          loss:
+                            description: a burst of message loss
+                            properties:
+                              from:
+                                description: the time at which the burst begins
+                                maxLength: 1000
+                                maximum: 9007199254740991
+                                minimum: -9007199254740991
+                                x-kubernetes-int-or-string: true
+                              probability:
+                                description: probability that a message is lost
+                                exclusiveMinimum: true
+                                maximum: 1
+                                minimum: 0
+                                type: number
+                              until:
+                                description: "the time at which the burst ends (default: never)"
+                                maxLength: 1000
+                                maximum: 9007199254740991
+                                minimum: -9007199254740991
+                                x-kubernetes-int-or-string: true
+                            required:
+                              - probability
+                              - from
+                            type: object
+                          partition:
+                            description: a split of the network into the selected nodes and the others
+                            properties:
+                              community:
+                                description: 'the community that is cut off; requires the setting "communities: planted"'
+                                maxLength: 1000
+                                maximum: 9007199254740991
+                                minimum: 0
+                                x-kubernetes-int-or-string: true
+                              count:
+                                description: number of nodes affected; the nodes are drawn at random for each run
+                                maximum: 9007199254740991
+                                minimum: 1
+                                type: integer
+                              datagrams:
+                                description: "timed only: drop only datagrams, as if UDP were blocked"
+                                type: boolean
+                              from:
+                                description: the round or time at which the links between the two sides fail
+                                maxLength: 1000
+                                maximum: 1000000000
+                                minimum: 1
+                                x-kubernetes-int-or-string: true
+                              inbound:
+                                description: "timed only: drop only messages from the other nodes to the selected nodes"
+                                type: boolean
+                              nodes:
+                                description: the affected nodes, by id or name
+                                items:
+                                  maxLength: 1000
+                                  maximum: 9007199254740991
+                                  minimum: 0
+                                  x-kubernetes-int-or-string: true
+                                maxItems: 1000
+                                minItems: 1
+                                type: array
+                              oneWay:
+                                description: "drop only messages from the selected nodes to the others (default: false)"
+                                type: boolean
+                              peers:
+                                description: 'timed only: the nodes on the other side of the partition, such as region=west-europe; the value "all" also cuts the selected nodes off from each other (default: all other nodes)'
+                                maxLength: 10000
+                                type: string
+                              share:
+                                description: share of nodes affected, above 0 and at most 1; the nodes are drawn at random for each run
+                                exclusiveMinimum: true
+                                maximum: 1
+                                minimum: 0
+                                type: number
+                              until:
+                                description: the round or time at which the links work again
+                                maxLength: 1000
+                                maximum: 1000000000
+                                minimum: 1
+                                x-kubernetes-int-or-string: true
+                              where:
+                                description: the affected nodes, by attribute, such as class=home or region=east-us+west-europe; != inverts the selection
+                                maxLength: 10000
+                                type: string
+                            required:
+                              - from
+                              - until
+                            type: object
+                          pause:
+                            description: nodes that are down for a while and keep their state
+                            properties:
+                              count:
+                                description: number of nodes affected; the nodes are drawn at random for each run
+                                maximum: 9007199254740991
+                                minimum: 1
+                                type: integer
+                              every:
+                                description: the mean time between repeated pauses, which occur at random intervals; requires "length"
+                                maxLength: 1000
+                                maximum: 9007199254740991
+                                minimum: -9007199254740991
+                                x-kubernetes-int-or-string: true
+                              from:
+                                description: the round or time at which the nodes go down
+                                maxLength: 1000
+                                maximum: 1000000000
+                                minimum: 1
+                                x-kubernetes-int-or-string: true
+                              length:
+                                description: 'timed only: the length of each repeated pause; set "from" and "until" to limit the period in which pauses occur'
+                                maxLength: 1000
+                                maximum: 9007199254740991
+                                minimum: -9007199254740991
+                                x-kubernetes-int-or-string: true
+                              nodes:
+                                description: the affected nodes, by id or name
+                                items:
+                                  maxLength: 1000
+                                  maximum: 9007199254740991
+                                  minimum: 0
+                                  x-kubernetes-int-or-string: true
+                                maxItems: 1000
+                                minItems: 1
+                                type: array
+                              share:
+                                description: share of nodes affected, above 0 and at most 1; the nodes are drawn at random for each run
+                                exclusiveMinimum: true
+                                maximum: 1
+                                minimum: 0
+                                type: number
+                              until:
+                                description: the round or time at which the nodes are up again
+                                maxLength: 1000
+                                maximum: 1000000000
+                                minimum: 1
+                                x-kubernetes-int-or-string: true
+                              where:
+                                description: the affected nodes, by attribute, such as class=home or region=east-us+west-europe; != inverts the selection
+                                maxLength: 10000
+                                type: string
+                            type: object
+                          restart:
+                            description: "timed only: nodes that crash and come back without their state"
+                            properties:
+                              count:
+                                description: number of nodes affected; the nodes are drawn at random for each run
+                                maximum: 9007199254740991
+                                minimum: 1
+                                type: integer
+                              from:
+                                description: the time at which the nodes crash
+                                maxLength: 1000
+                                maximum: 9007199254740991
+                                minimum: -9007199254740991
+                                x-kubernetes-int-or-string: true
+                              nodes:
+                                description: the affected nodes, by id or name
+                                items:
+                                  maxLength: 1000
+                                  maximum: 9007199254740991
+                                  minimum: 0
+                                  x-kubernetes-int-or-string: true
+                                maxItems: 1000
+                                minItems: 1
+                                type: array
+                              share:
+                                description: share of nodes affected, above 0 and at most 1; the nodes are drawn at random for each run
+                                exclusiveMinimum: true
+                                maximum: 1
+                                minimum: 0
+                                type: number
+                              until:
+                                description: the time at which the nodes start again
+                                maxLength: 1000
+                                maximum: 9007199254740991
+                                minimum: -9007199254740991
+                                x-kubernetes-int-or-string: true
+                              where:
+                                description: the affected nodes, by attribute, such as class=home or region=east-us+west-europe; != inverts the selection
+                                maxLength: 10000
+                                type: string
+                            required:
+                              - from
+                              - until
+                            type: object
+                          rollingRestart:
+                            description: "timed only: nodes that restart batch by batch, and lose their state (default: all nodes are affected)"
+                            properties:
+                              at:
+                                description: the time at which the first batch stops, or begins to leave
+                                maxLength: 1000
+                                maximum: 9007199254740991
+                                minimum: -9007199254740991
+                                x-kubernetes-int-or-string: true
+                              batch:
+                                description: "number of nodes that restart together (default: 1)"
+                                maximum: 9007199254740991
+                                minimum: 1
+                                type: integer
+                              count:
+                                description: number of nodes affected; the nodes are drawn at random for each run
+                                maximum: 9007199254740991
+                                minimum: 1
+                                type: integer
+                              down:
+                                description: how long each node does not run
+                                maxLength: 1000
+                                maximum: 9007199254740991
+                                minimum: -9007199254740991
+                                x-kubernetes-int-or-string: true
+                              grace:
+                                description: "how long a node keeps running after it has begun to leave (default: 1s)"
+                                maxLength: 1000
+                                maximum: 9007199254740991
+                                minimum: -9007199254740991
+                                x-kubernetes-int-or-string: true
+                              leave:
+                                description: "nodes leave gracefully instead of crashing (default: false)"
+                                type: boolean
+                              nodes:
+                                description: the affected nodes, by id or name
+                                items:
+                                  maxLength: 1000
+                                  maximum: 9007199254740991
+                                  minimum: 0
+                                  x-kubernetes-int-or-string: true
+                                maxItems: 1000
+                                minItems: 1
+                                type: array
+                              share:
+                                description: share of nodes affected, above 0 and at most 1; the nodes are drawn at random for each run
+                                exclusiveMinimum: true
+                                maximum: 1
+                                minimum: 0
+                                type: number
+                              wait:
+                                description: the time from the start of one batch until the next batch stops, or begins to leave
+                                maxLength: 1000
+                                maximum: 9007199254740991
+                                minimum: -9007199254740991
+                                x-kubernetes-int-or-string: true
+                              where:
+                                description: the affected nodes, by attribute, such as class=home or region=east-us+west-europe; != inverts the selection
+                                maxLength: 10000
+                                type: string
+                            required:
+                              - at
+                            type: object
+                          slow:
+                            description: "timed only: overloaded nodes, which handle messages late while their timers keep running"
+                            properties:
+                              count:
+                                description: number of nodes affected; the nodes are drawn at random for each run
+                                maximum: 9007199254740991
+                                minimum: 1
+                                type: integer
+                              delay:
+                                description: how long each message waits at a slow node before it is handled
+                                maxLength: 1000
+                                maximum: 9007199254740991
+                                minimum: -9007199254740991
+                                x-kubernetes-int-or-string: true
+                              from:
+                                description: "the time at which the nodes become slow (default: 0s)"
+                                maxLength: 1000
+                                maximum: 9007199254740991
+                                minimum: -9007199254740991
+                                x-kubernetes-int-or-string: true
+                              nodes:
+                                description: the affected nodes, by id or name
+                                items:
+                                  maxLength: 1000
+                                  maximum: 9007199254740991
+                                  minimum: 0
+                                  x-kubernetes-int-or-string: true
+                                maxItems: 1000
+                                minItems: 1
+                                type: array
+                              share:
+                                description: share of nodes affected, above 0 and at most 1; the nodes are drawn at random for each run
+                                exclusiveMinimum: true
+                                maximum: 1
+                                minimum: 0
+                                type: number
+                              until:
+                                description: "the time at which the nodes stop being slow (default: never)"
+                                maxLength: 1000
+                                maximum: 9007199254740991
+                                minimum: -9007199254740991
+                                x-kubernetes-int-or-string: true
+                              where:
+                                description: the affected nodes, by attribute, such as class=home or region=east-us+west-europe; != inverts the selection
+                                maxLength: 10000
+                                type: string
+                            required:
+                              - delay
+                            type: object
+                        type: object
+                      maxItems: 2000
+                      type: array
                     slow:
                       description: "timed only: overloaded nodes, which handle messages late while their timers keep running"
                       properties:

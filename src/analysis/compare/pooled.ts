@@ -15,7 +15,7 @@ import {
 } from '../../base/statistics/index.ts';
 import { hasOutcome } from '../../simulation/record/outcomes.ts';
 import { settingAmount } from '../answer/format.ts';
-import { FAULTS, hasFault } from '../results/faults.ts';
+import { readFaults } from '../results/faults.ts';
 import type { ComparedRun, Sample } from './samples.ts';
 import type { Statistic } from './statistic.ts';
 import type { Experiment } from './support/claim.ts';
@@ -68,7 +68,7 @@ export function readDeliveries(
 export function outlierShare(experiments: readonly Pick<Experiment, 'settings'>[]): number {
   const shares = experiments.map((experiment) => {
     const isExposed =
-      (experiment.settings.source ?? 'random') !== 'random' && hasFault(experiment, ...FAULTS);
+      (experiment.settings.source ?? 'random') !== 'random' && readFaults(experiment).length > 0;
     return isExposed ? 1 : 1 / readWorkload(experiment).items;
   });
   return Math.max(...shares);

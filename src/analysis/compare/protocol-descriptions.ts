@@ -3,12 +3,13 @@
  * those descriptions that apply to given rows.
  */
 import { parseAmount } from '../../base/schema/units.ts';
+import { NODE_FAULTS } from '../../model/faults/fault-list.ts';
 import type { Caveat, ConditionalText } from '../../model/protocols/description.ts';
 import type { StoredDescription } from '../../model/protocols/stored-description.ts';
 import { type OutcomeName, preferredOutcome } from '../../simulation/record/outcomes.ts';
 import type { TimedKind } from '../../simulation/record/timed-outcomes.ts';
 import { listText } from '../answer/format.ts';
-import { FAULTS, hasFault } from '../results/faults.ts';
+import { readFaults } from '../results/faults.ts';
 
 /** The row fields that determine which statements in a protocol's description apply. */
 export interface DescribedRow {
@@ -25,8 +26,18 @@ function readNumber(row: DescribedRow, name: string): number {
     if (typeof value === 'number') return value;
     return value === 'true' ? 1 : (parseAmount(value, 'duration') ?? 0) / 1000;
   }
-  const fault = FAULTS.find((known) => known === name);
-  if (fault !== undefined) return Number(hasFault(row, fault));
+  const faults = readFaults(row);
+  if (name === 'loss')
+    return Math.max(
+      Number(settings.loss ?? 0),
+      ...faults.map(({ values }) => Number(values.probability ?? 0)),
+    );
+  if (NODE_FAULTS.some((kind) => kind === name))
+    return Number(
+      faults.some(
+        ({ kind, isRolling }) => kind === name || (isRolling && name === 'rollingRestart'),
+      ),
+    );
   return Number(settings[name === 'warmUp' ? 'warm_up_ms' : name] ?? 0);
 }
 

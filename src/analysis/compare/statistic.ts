@@ -339,8 +339,8 @@ export function isDetection({ subject, dimension }: Statistic): boolean {
 
 /**
  * Returns the outcome's value in each run. The value is Infinity if the run ended before the outcome could be measured,
- * and NaN if it is unknown. Runs without a crash are skipped for detection outcomes, and runs without a published item for
- * pooled outcomes, unless no other run is left.
+ * and NaN if it is unknown. Runs without a crash or leave are skipped for the outcomes of those, and runs without a
+ * published item for pooled outcomes, unless no other run is left.
  */
 export function valuesIn(experiments: readonly Experiment[], statistic: Statistic): number[] {
   const source = findSource(statistic);
@@ -359,6 +359,7 @@ export function valuesIn(experiments: readonly Experiment[], statistic: Statisti
   });
   const skipsMoot =
     statistic.subject === 'detection' ||
+    statistic.subject === 'leaves' ||
     (isPooled(source) && experiments.every((runs) => hasOutcome(runs, statistic.outcome)));
   const known = skipsMoot ? values.filter((value) => !Number.isNaN(value)) : values;
   return known.length > 0 ? known : values;
@@ -451,6 +452,8 @@ export function explainMissingOutcome(statistic: Statistic, kinds: Kinds): Messa
       return msg`these runs publish all their items at once, or end at once: raise ${setting('itemInterval')}, or use bytes_per_item`;
     if (statistic.dimension === 'hops')
       return 'hop counts are undefined in these runs, since nodes received items from relays that did not have those items themselves';
+    if (statistic.subject === 'leaves')
+      return msg`no node leaves before these runs end: use a longer ${setting('duration')}`;
     return statistic.subject === 'detection'
       ? msg`no node crashes in these runs: add a crash, such as ${EXAMPLE_FAULTS.crash}`
       : msg`no fault ends during these runs: add a fault that ends, such as ${EXAMPLE_FAULTS.partition}, or use a longer ${setting('duration')}`;

@@ -1,23 +1,92 @@
-/**
- * A timed simulation with its settings, keyed by column name. The functions in this file use the settings to determine
- * which faults it has.
- */
+/** Determines the faults of a simulation from its settings, which are keyed by column name. */
 import { setting } from '../../base/errors/index.ts';
+import {
+  FAULT_COLUMNS,
+  type FaultKind,
+  listFaults,
+  NODE_FAULTS,
+} from '../../model/faults/fault-list.ts';
+import type { ScheduleEntry } from '../../model/faults/fault-spec.ts';
+import { timeRollout } from '../../model/faults/rollout.ts';
+import { faultValues } from '../../model/setting-values.ts';
 import type { TimedKind } from '../../simulation/record/timed-outcomes.ts';
 
 interface WithSettings {
   readonly settings: Readonly<Record<string, unknown>>;
 }
 
-/** The faults other than message loss, named as in the `faults` field of a spec. */
-export const FAULTS = ['crash', 'churn', 'partition', 'pause', 'restart', 'slow', 'join'] as const;
-
-type Fault = (typeof FAULTS)[number];
-
-/** Checks whether a simulation has one of these faults. */
-export function hasFault({ settings }: WithSettings, ...faults: Fault[]): boolean {
-  return Object.keys(settings).some((name) => faults.some((fault) => name.startsWith(`${fault}_`)));
+/** A single fault or an entry of a schedule. Steady loss is neither. */
+export interface Fault {
+  /** What happens to the nodes. For a rolling restart, that is `restart` or `leave`. `loss` is a burst. */
+  readonly kind: Exclude<FaultKind, 'rollingRestart'>;
+  /** The setting that contains the fault, such as `faults.crash` or `faults.schedule`. */
+  readonly path: string;
+  readonly isRolling: boolean;
+  /** The fault's columns without their prefix, such as `count` and `at_ms`. */
+  readonly values: Readonly<Record<string, unknown>>;
 }
+
+/** The path of the entries of a schedule. */
+export const SCHEDULE = 'faults.schedule';
+
+const known = new WeakMap<object, readonly Fault[]>();
+
+/** Returns the faults of a simulation. */
+export function readFaults({ settings }: WithSettings): readonly Fault[] {
+  if (known.has(settings)) return known.get(settings)!;
+  const singles = FAULT_COLUMNS.flatMap((prefix, index) => {
+    const columns = Object.entries(settings).filter(([name]) => name.startsWith(`${prefix}_`));
+    const values = columns.map(([name, value]) => [name.slice(prefix.length + 1), value]);
+    const kind = NODE_FAULTS[index];
+    return values.length === 0 ? [] : toFault(kind, `faults.${kind}`, Object.fromEntries(values));
+  });
+  const entries = listFaults({ schedule: parseSchedule(settings.fault_schedule) }).map(
+    ({ kind, fault }) => toFault(kind, SCHEDULE, faultValues(fault)),
+  );
+  known.set(settings, [...singles, ...entries]);
+  return known.get(settings)!;
+}
+
+/** Parses a cell of the column `fault_schedule`. Any other value, such as `none`, is an empty schedule. */
+export function parseSchedule(cell: unknown): ScheduleEntry[] {
+  return typeof cell === 'string' && cell.startsWith('[') ? JSON.parse(cell) : [];
+}
+
+function toFault(kind: FaultKind, path: string, values: Fault['values']): Fault {
+  if (kind !== 'rollingRestart') return { kind, path, values, isRolling: false };
+  return { kind: values.leave === 'true' ? 'leave' : 'restart', path, values, isRolling: true };
+}
+
+/**
+ * Returns the time at which a timed fault ends, in milliseconds; Infinity if it specifies no end.
+ *
+ * @param nodes how many nodes of a rolling restart to wait for
+ */
+export function endOf({ kind, values, isRolling }: Fault, nodes = 1): number {
+  if (!isRolling) return Number(values.until_ms ?? Infinity);
+  const [at, down, wait] = ['at', 'down', 'wait'].map((name) => `${values[`${name}_ms`]}ms`);
+  const grace = 'grace_ms' in values ? `${values.grace_ms}ms` : undefined;
+  const rollout = { at, down, wait, grace, batch: Number(values.batch), leave: kind === 'leave' };
+  return timeRollout(rollout, nodes).end / 1000;
+}
+
+/** Checks whether a simulation has a fault of one of these kinds. */
+export function hasFault(simulation: WithSettings, ...kinds: Fault['kind'][]): boolean {
+  return readFaults(simulation).some(({ kind }) => kinds.includes(kind));
+}
+
+/** Checks whether a simulation loses messages at random, all the time or in bursts. */
+export function hasLoss(simulation: WithSettings): boolean {
+  return Number(simulation.settings.loss) > 0 || hasFault(simulation, 'loss');
+}
+
+/** Checks whether a simulation has any fault, including loss. */
+export function hasAnyFault(simulation: WithSettings): boolean {
+  return hasLoss(simulation) || readFaults(simulation).length > 0;
+}
+
+/** The faults that stop a node's process. */
+export const STOPS: readonly Fault['kind'][] = ['crash', 'churn', 'restart', 'join', 'leave'];
 
 /** Lists the unhealthy states that the faults can put nodes in, such as "slow" and "cut off". */
 export function listUnhealthyStates(simulation: WithSettings): string[] {
@@ -25,26 +94,27 @@ export function listUnhealthyStates(simulation: WithSettings): string[] {
     hasFault(simulation, 'slow') && 'slow',
     hasFault(simulation, 'pause') && 'paused',
     hasFault(simulation, 'partition') && 'cut off',
-    hasFault(simulation, 'crash', 'churn', 'restart', 'join') && 'down',
+    hasFault(simulation, ...STOPS) && 'down',
   ].filter((word) => word !== false);
 }
 
-/** Checks whether crashed nodes recover. */
-export function hasRecoveries({ settings }: WithSettings): boolean {
-  return ['crash_recover_ms', 'churn_pause_mean_ms', 'restart_until_ms'].some(
-    (name) => name in settings,
-  );
+/** Checks whether the nodes of a timed fault crash or leave, and then come back. */
+export function isRecovering(fault: Fault): boolean {
+  return STOPS.includes(fault.kind) && (endOf(fault) < Infinity || isEndRandom(fault));
+}
+
+/** Checks whether nodes that have crashed or left come back. */
+export function hasRecoveries(simulation: WithSettings): boolean {
+  return readFaults(simulation).some(isRecovering);
+}
+
+function isEndRandom({ values }: Fault): boolean {
+  return ['recover_ms', 'pause_mean_ms', 'length_ms'].some((name) => name in values);
 }
 
 /** Checks whether a fault ends at a random time, so that it may still be active at the end of some runs. */
-export function endsAtRandom({ settings }: WithSettings): boolean {
-  return ['crash_recover_ms', 'churn_pause_mean_ms', 'pause_length_ms'].some(
-    (name) => name in settings,
-  );
-}
-
-function isBeforeEnd({ settings }: WithSettings, moment: string): boolean {
-  return Number(settings[moment]) < Number(settings.max_duration_ms);
+export function endsAtRandom(simulation: WithSettings): boolean {
+  return readFaults(simulation).some(isEndRandom);
 }
 
 /**
@@ -55,31 +125,33 @@ function isBeforeEnd({ settings }: WithSettings, moment: string): boolean {
 export function hasEndingFault(
   simulation: WithSettings & { readonly timedKind?: Partial<TimedKind> },
 ): boolean {
-  const isEnd = (name: string) =>
-    /_until_ms$|^join_at_ms$/.test(name) && isBeforeEnd(simulation, name);
-  const isEnding = endsAtRandom(simulation) || Object.keys(simulation.settings).some(isEnd);
-  return simulation.timedKind?.views === 'full' && isEnding;
+  const duration = Number(simulation.settings.max_duration_ms);
+  const isEnding = (fault: Fault) =>
+    isEndRandom(fault) ||
+    (fault.kind === 'join' ? Number(fault.values.at_ms) : endOf(fault)) < duration;
+  return simulation.timedKind?.views === 'full' && readFaults(simulation).some(isEnding);
 }
 
 /** Checks whether a fault that disturbs the nodes' views, such as message loss, stays active until the runs end. */
 export function hasLastingFault(simulation: WithSettings): boolean {
+  const { loss, max_duration_ms: duration } = simulation.settings;
   const isLasting = (fault: Fault) =>
-    hasFault(simulation, fault) && !isBeforeEnd(simulation, `${fault}_until_ms`);
-  const faults = ['slow', 'pause', 'partition'] as const;
-  return (
-    Number(simulation.settings.loss) > 0 || hasFault(simulation, 'churn') || faults.some(isLasting)
-  );
+    ['loss', 'churn', 'slow', 'pause', 'partition'].includes(fault.kind) &&
+    !(endOf(fault) < Number(duration));
+  return Number(loss) > 0 || readFaults(simulation).some(isLasting);
 }
 
 /**
  * Checks whether the faults that cause false alarms last for the whole run, so that longer runs would have the same
- * false alarm rates.
+ * false alarm rates. A node that is gone permanently causes none.
  */
-export function isSteady({ settings }: WithSettings): boolean {
-  const isMoment = (name: string) =>
-    /^((partition|pause|restart|slow)_(from|until)|join_at)_ms$/.test(name) ||
-    (name === 'crash_at_ms' && 'crash_recover_ms' in settings);
-  return !Object.keys(settings).some((name) => isMoment(name) && settings[name]);
+export function isSteady(simulation: WithSettings): boolean {
+  return readFaults(simulation).every((fault) => {
+    const { from_ms: from, at_ms: at } = fault.values;
+    return (
+      endOf(fault) === Infinity && !from && !(at && (fault.kind === 'join' || isRecovering(fault)))
+    );
+  });
 }
 
 /** The faults that messages suggest for timed runs. */

@@ -8,6 +8,7 @@ import {
   CORRECTED,
   CORRECTED_STREAMS,
   FORMER_STREAMS,
+  RANDOM_PHASES,
   WITHOUT_HISTOGRAMS,
 } from './corrected.fixture.ts';
 
@@ -163,6 +164,7 @@ const OUTDATED = Object.entries({
   window: CORRECTED_STREAMS,
   means: WITHOUT_HISTOGRAMS,
   bypass: FORMER_STREAMS,
+  phases: RANDOM_PHASES,
 }).flatMap(([group, commands]) =>
   Object.entries(commands).map(([name, flags]) => [`${group}-${name}`, flags]),
 );

@@ -68,6 +68,8 @@ export interface SettingOptions {
       readonly recover?: number | string;
       /** nodes come back with their start value, instead of their last state (default: false) */
       readonly amnesia?: boolean;
+      /** timed only: the time at which the nodes are up again; an alternative to "recover", which draws that time */
+      readonly until?: number | string;
     };
     /** nodes that repeatedly leave and come back (default: all nodes are affected) */
     readonly churn?: {
@@ -193,6 +195,243 @@ export interface SettingOptions {
       /** with a membership protocol: the id or name of the node that new nodes contact in order to join (default: a random running node) */
       readonly contact?: number | string;
     };
+    /** timed only: nodes that leave gracefully: they can tell their peers before they stop */
+    readonly leave?: {
+      /** share of nodes affected, above 0 and at most 1; the nodes are drawn at random for each run */
+      readonly share?: number;
+      /** number of nodes affected; the nodes are drawn at random for each run */
+      readonly count?: number;
+      /** the affected nodes, by id or name */
+      readonly nodes?: number | string | readonly (number | string)[];
+      /** the affected nodes, by attribute, such as class=home or region=east-us+west-europe; != inverts the selection */
+      readonly where?: string;
+      /** the time at which the nodes begin to leave */
+      readonly at: number | string;
+      /** the time at which the nodes start again, without their state (default: never) */
+      readonly until?: number | string;
+      /** how long a node keeps running after it has begun to leave (default: 1s) */
+      readonly grace?: number | string;
+    };
+    /** timed only: nodes that restart batch by batch, and lose their state (default: all nodes are affected) */
+    readonly rollingRestart?: {
+      /** share of nodes affected, above 0 and at most 1; the nodes are drawn at random for each run */
+      readonly share?: number;
+      /** number of nodes affected; the nodes are drawn at random for each run */
+      readonly count?: number;
+      /** the affected nodes, by id or name */
+      readonly nodes?: number | string | readonly (number | string)[];
+      /** the affected nodes, by attribute, such as class=home or region=east-us+west-europe; != inverts the selection */
+      readonly where?: string;
+      /** the time at which the first batch stops, or begins to leave */
+      readonly at: number | string;
+      /** number of nodes that restart together (default: 1) */
+      readonly batch?: number;
+      /** how long each node does not run */
+      readonly down?: number | string;
+      /** the time from the start of one batch until the next batch stops, or begins to leave */
+      readonly wait?: number | string;
+      /** nodes leave gracefully instead of crashing (default: false) */
+      readonly leave?: boolean;
+      /** how long a node keeps running after it has begun to leave (default: 1s) */
+      readonly grace?: number | string;
+    };
+    /** timed only: further faults, which all happen in each run; each entry has one fault, and a kind of fault may occur several times */
+    readonly schedule?: readonly {
+      /** a burst of message loss */
+      readonly loss?: {
+        /** probability that a message is lost */
+        readonly probability: number;
+        /** the time at which the burst begins */
+        readonly from: number | string;
+        /** the time at which the burst ends (default: never) */
+        readonly until?: number | string;
+      };
+      /** nodes that stop */
+      readonly crash?: {
+        /** share of nodes affected, above 0 and at most 1; the nodes are drawn at random for each run */
+        readonly share?: number;
+        /** number of nodes affected; the nodes are drawn at random for each run */
+        readonly count?: number;
+        /** the affected nodes, by id or name */
+        readonly nodes?: number | string | readonly (number | string)[];
+        /** the affected nodes, by attribute, such as class=home or region=east-us+west-europe; != inverts the selection */
+        readonly where?: string;
+        /** the round or time at which the nodes go down */
+        readonly at?: number | string;
+        /** probability that a node crashes, per round (per second in a timed simulation); an alternative to "at", which sets a fixed crash time */
+        readonly rate?: number;
+        /** mean number of rounds, or mean time, until a node is up again (default: never) */
+        readonly recover?: number | string;
+        /** nodes come back with their start value, instead of their last state (default: false) */
+        readonly amnesia?: boolean;
+        /** timed only: the time at which the nodes are up again; an alternative to "recover", which draws that time */
+        readonly until?: number | string;
+      };
+      /** nodes that repeatedly leave and come back (default: all nodes are affected) */
+      readonly churn?: {
+        /** share of nodes affected, above 0 and at most 1; the nodes are drawn at random for each run */
+        readonly share?: number;
+        /** number of nodes affected; the nodes are drawn at random for each run */
+        readonly count?: number;
+        /** the affected nodes, by id or name */
+        readonly nodes?: number | string | readonly (number | string)[];
+        /** the affected nodes, by attribute, such as class=home or region=east-us+west-europe; != inverts the selection */
+        readonly where?: string;
+        /** how long a node is up each time */
+        readonly session: {
+          /** mean length, in rounds or as a duration */
+          readonly mean: number | string;
+          /** distribution of the lengths (default: exponential) */
+          readonly distribution?: "exponential" | "weibull" | "pareto";
+          /** shape parameter of a Weibull distribution (at least 0.5) or of a Pareto distribution (at least 1.1) */
+          readonly shape?: number;
+        };
+        /** how long a node is down each time */
+        readonly pause: {
+          /** mean length, in rounds or as a duration */
+          readonly mean: number | string;
+          /** distribution of the lengths (default: exponential) */
+          readonly distribution?: "exponential" | "weibull" | "pareto";
+          /** shape parameter of a Weibull distribution (at least 0.5) or of a Pareto distribution (at least 1.1) */
+          readonly shape?: number;
+        };
+        /** nodes come back with their start value, instead of their last state (default: false) */
+        readonly amnesia?: boolean;
+      };
+      /** a split of the network into the selected nodes and the others */
+      readonly partition?: {
+        /** share of nodes affected, above 0 and at most 1; the nodes are drawn at random for each run */
+        readonly share?: number;
+        /** number of nodes affected; the nodes are drawn at random for each run */
+        readonly count?: number;
+        /** the affected nodes, by id or name */
+        readonly nodes?: number | string | readonly (number | string)[];
+        /** the affected nodes, by attribute, such as class=home or region=east-us+west-europe; != inverts the selection */
+        readonly where?: string;
+        /** the community that is cut off; requires the setting "communities: planted" */
+        readonly community?: number | string;
+        /** the round or time at which the links between the two sides fail */
+        readonly from: number | string;
+        /** the round or time at which the links work again */
+        readonly until: number | string;
+        /** drop only messages from the selected nodes to the others (default: false) */
+        readonly oneWay?: boolean;
+        /** timed only: drop only messages from the other nodes to the selected nodes */
+        readonly inbound?: boolean;
+        /** timed only: drop only datagrams, as if UDP were blocked */
+        readonly datagrams?: boolean;
+        /** timed only: the nodes on the other side of the partition, such as region=west-europe; the value "all" also cuts the selected nodes off from each other (default: all other nodes) */
+        readonly peers?: string;
+      };
+      /** nodes that are down for a while and keep their state */
+      readonly pause?: {
+        /** share of nodes affected, above 0 and at most 1; the nodes are drawn at random for each run */
+        readonly share?: number;
+        /** number of nodes affected; the nodes are drawn at random for each run */
+        readonly count?: number;
+        /** the affected nodes, by id or name */
+        readonly nodes?: number | string | readonly (number | string)[];
+        /** the affected nodes, by attribute, such as class=home or region=east-us+west-europe; != inverts the selection */
+        readonly where?: string;
+        /** timed only: the length of each repeated pause; set "from" and "until" to limit the period in which pauses occur */
+        readonly length?: number | string;
+        /** the mean time between repeated pauses, which occur at random intervals; requires "length" */
+        readonly every?: number | string;
+        /** the round or time at which the nodes go down */
+        readonly from?: number | string;
+        /** the round or time at which the nodes are up again */
+        readonly until?: number | string;
+      };
+      /** timed only: nodes that crash and come back without their state */
+      readonly restart?: {
+        /** share of nodes affected, above 0 and at most 1; the nodes are drawn at random for each run */
+        readonly share?: number;
+        /** number of nodes affected; the nodes are drawn at random for each run */
+        readonly count?: number;
+        /** the affected nodes, by id or name */
+        readonly nodes?: number | string | readonly (number | string)[];
+        /** the affected nodes, by attribute, such as class=home or region=east-us+west-europe; != inverts the selection */
+        readonly where?: string;
+        /** the time at which the nodes crash */
+        readonly from: number | string;
+        /** the time at which the nodes start again */
+        readonly until: number | string;
+      };
+      /** timed only: overloaded nodes, which handle messages late while their timers keep running */
+      readonly slow?: {
+        /** share of nodes affected, above 0 and at most 1; the nodes are drawn at random for each run */
+        readonly share?: number;
+        /** number of nodes affected; the nodes are drawn at random for each run */
+        readonly count?: number;
+        /** the affected nodes, by id or name */
+        readonly nodes?: number | string | readonly (number | string)[];
+        /** the affected nodes, by attribute, such as class=home or region=east-us+west-europe; != inverts the selection */
+        readonly where?: string;
+        /** how long each message waits at a slow node before it is handled */
+        readonly delay: number | string;
+        /** the time at which the nodes become slow (default: 0s) */
+        readonly from?: number | string;
+        /** the time at which the nodes stop being slow (default: never) */
+        readonly until?: number | string;
+      };
+      /** timed only: nodes that are absent at first, and start later without knowing any peers */
+      readonly join?: {
+        /** share of nodes affected, above 0 and at most 1; the nodes are drawn at random for each run */
+        readonly share?: number;
+        /** number of nodes affected; the nodes are drawn at random for each run */
+        readonly count?: number;
+        /** the affected nodes, by id or name */
+        readonly nodes?: number | string | readonly (number | string)[];
+        /** the affected nodes, by attribute, such as class=home or region=east-us+west-europe; != inverts the selection */
+        readonly where?: string;
+        /** the time at which the nodes start */
+        readonly at: number | string;
+        /** the length of time over which the start times of the nodes are evenly spread */
+        readonly over?: number | string;
+        /** with a membership protocol: the id or name of the node that new nodes contact in order to join (default: a random running node) */
+        readonly contact?: number | string;
+      };
+      /** timed only: nodes that leave gracefully: they can tell their peers before they stop */
+      readonly leave?: {
+        /** share of nodes affected, above 0 and at most 1; the nodes are drawn at random for each run */
+        readonly share?: number;
+        /** number of nodes affected; the nodes are drawn at random for each run */
+        readonly count?: number;
+        /** the affected nodes, by id or name */
+        readonly nodes?: number | string | readonly (number | string)[];
+        /** the affected nodes, by attribute, such as class=home or region=east-us+west-europe; != inverts the selection */
+        readonly where?: string;
+        /** the time at which the nodes begin to leave */
+        readonly at: number | string;
+        /** the time at which the nodes start again, without their state (default: never) */
+        readonly until?: number | string;
+        /** how long a node keeps running after it has begun to leave (default: 1s) */
+        readonly grace?: number | string;
+      };
+      /** timed only: nodes that restart batch by batch, and lose their state (default: all nodes are affected) */
+      readonly rollingRestart?: {
+        /** share of nodes affected, above 0 and at most 1; the nodes are drawn at random for each run */
+        readonly share?: number;
+        /** number of nodes affected; the nodes are drawn at random for each run */
+        readonly count?: number;
+        /** the affected nodes, by id or name */
+        readonly nodes?: number | string | readonly (number | string)[];
+        /** the affected nodes, by attribute, such as class=home or region=east-us+west-europe; != inverts the selection */
+        readonly where?: string;
+        /** the time at which the first batch stops, or begins to leave */
+        readonly at: number | string;
+        /** number of nodes that restart together (default: 1) */
+        readonly batch?: number;
+        /** how long each node does not run */
+        readonly down?: number | string;
+        /** the time from the start of one batch until the next batch stops, or begins to leave */
+        readonly wait?: number | string;
+        /** nodes leave gracefully instead of crashing (default: false) */
+        readonly leave?: boolean;
+        /** how long a node keeps running after it has begun to leave (default: 1s) */
+        readonly grace?: number | string;
+      };
+    }[];
   };
   /** when a run ends (default: when all running nodes agree) */
   readonly until?: {

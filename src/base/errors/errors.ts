@@ -1,4 +1,12 @@
-import { type Message, msg, partsOf, render, type Spelling, setting } from './message.ts';
+import {
+  type Message,
+  msg,
+  partsOf,
+  render,
+  type Spelling,
+  setting,
+  withEntry,
+} from './message.ts';
 import { visible } from './quote.ts';
 import { spellOption } from './spelling.ts';
 
@@ -93,7 +101,7 @@ function shownPlace({ place, text }: Pick<GossipError, 'place' | 'text'>): Place
   if (place?.field === undefined || typeof first !== 'object') return place;
   const [named] = typeof first.setting === 'string' ? [first.setting] : Object.keys(first.setting);
   const path = place.field.replace(/^spec\.|\[\d+]/g, '');
-  return named === path ? { ...place, field: undefined } : place;
+  return named.replace(/\[\d+]/g, '') === path ? { ...place, field: undefined } : place;
 }
 
 /** Returns a copy of an error and its `others` in which the settings are spelled for one interface. */
@@ -121,6 +129,16 @@ export function copyError(
     cause: error,
     others,
   });
+}
+
+/** Returns the result of `make`, which checks an entry of a list. Its GossipError gets the entry, as by `withEntry`. */
+export function checkEntry<T>(entry: unknown, make: () => T): T {
+  try {
+    return make();
+  } catch (error) {
+    if (!(error instanceof GossipError)) throw error;
+    throw copyError(error, { text: withEntry(error.text, entry) });
+  }
 }
 
 /**

@@ -1,6 +1,7 @@
 export { formatCount } from './count.ts';
 export { withErrorPlace } from './error-place.ts';
 export {
+  checkEntry,
   collectErrors,
   copyError,
   type ErrorCode,
@@ -27,6 +28,7 @@ export {
   type Settings,
   type Spelling,
   setting,
+  withEntry,
   withoutRepeats,
 } from './message.ts';
 export { nearest } from './nearest.ts';

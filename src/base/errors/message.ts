@@ -16,12 +16,17 @@ export type Settings = Readonly<Record<string, unknown>>;
 /**
  * Writes a setting as one interface's users do. It receives either the path of a setting, such as `maxRounds` or
  * `faults.crash.at`, or settings with their values.
+ *
+ * @param entry for a path into a list, the entry's value. An interface without indices, such as flags, shows it instead
  */
-export type Spelling = (setting: string | Settings) => string;
+export type Spelling = (setting: string | Settings, entry?: unknown) => string;
 
 /** Text with settings. It is plain data, so it can be posted to another thread. */
 interface Parts {
-  readonly parts: readonly (string | { readonly setting: string | Settings })[];
+  readonly parts: readonly (
+    | string
+    | { readonly setting: string | Settings; readonly entry?: unknown }
+  )[];
 }
 
 /**
@@ -48,6 +53,14 @@ export function setting(named: string | Settings): Message {
   return fromParts([{ setting: named }]);
 }
 
+/** Gives the first setting of a message the value of the list entry that the message is about. See `Spelling`. */
+export function withEntry(message: Message, entry: unknown): Message {
+  const parts = partsOf(message);
+  const first = parts.find((part) => typeof part === 'object');
+  if (first === undefined) return message;
+  return fromParts(parts.map((part) => (part === first ? { ...first, entry } : part)));
+}
+
 /** The tag of a template literal that contains settings or other messages. */
 export function msg(texts: TemplateStringsArray, ...values: (Message | number)[]): Message {
   const pieces = values.map((value) => (typeof value === 'number' ? String(value) : value));
@@ -68,13 +81,13 @@ export function joinMessages(messages: readonly Message[], separator: string): M
 /** Converts a message to text. */
 export function render(message: Message, spell: Spelling): string {
   return partsOf(message)
-    .map((part) => (typeof part === 'string' ? part : spell(part.setting)))
+    .map((part) => (typeof part === 'string' ? part : spell(part.setting, part.entry)))
     .join('');
 }
 
 /** Returns a string that is the same for equal messages, to use them in sets and maps. */
 export function messageKey(message: Message): string {
-  return render(message, JSON.stringify);
+  return render(message, (named) => JSON.stringify(named));
 }
 
 /** Removes repeated messages. */

@@ -76,7 +76,7 @@ export function createAgreement(
   let agreedAt: number | null = null;
 
   const isUp = (node: number, when: number) =>
-    !faults.hasOutages || !(faults.isCrashed(node, when) || faults.isPaused(node, when));
+    !faults.hasOutages || !(faults.isAbsent(node, when) || faults.isPaused(node, when));
   const areClose = () => values[high] - values[low] <= tolerance;
 
   function check(): void {

@@ -10,13 +10,13 @@ import type { OverlaySummary } from './measurements.ts';
  * The beliefs, indexed by their numeric code. `alive` has the code 0, and a new typed array is filled with zeros. In a
  * run without failures, the large array of beliefs is therefore never written, and uses no physical memory.
  */
-export const BELIEFS: readonly Belief[] = ['alive', 'suspect', 'dead', 'unknown'];
+export const BELIEFS: readonly Belief[] = ['alive', 'suspect', 'dead', 'unknown', 'left'];
 export const [ALIVE, SUSPECT, DEAD, UNKNOWN] = BELIEFS.keys();
 
 /** What each node believes about each other node, as indexes into `BELIEFS`. */
 export interface Beliefs {
   get(node: number, peer: number): number;
-  /** Sets a belief and returns the belief actually stored. Partial views store `unknown` in place of `dead`. */
+  /** Sets a belief and returns the belief actually stored. Partial views store `unknown` in place of `dead` and `left`. */
   set(node: number, peer: number, belief: number): number;
   /**
    * Calls `visit` for every peer for which the node has a belief other than `unknown`. It may also be called for peers

@@ -49,10 +49,10 @@ export function createBroadcast(
     // if they are late.
     const source = chooseSource(run, item, publishTime(item));
     deliveries.publish(source === null ? [] : [source], driver.now());
-    if (source !== null) driver.publish(source, item);
+    if (source !== null && !faults.isAbsent(source, driver.now())) driver.publish(source, item);
   }
 
-  faults.goneAt.forEach((when, node) => {
+  faults.stoppedAt.forEach((when, node) => {
     if (when < Infinity) driver.at(when, deliveries.leave, node);
   });
   for (let item = 0; item < items; item++) driver.at(publishTime(item), publish, item);
@@ -72,7 +72,7 @@ export function createBroadcast(
 
 /**
  * Returns the node that publishes an item. If the sources are listed explicitly, they publish items in rotation.
- * Returns null if the source is drawn at random but every candidate is currently crashed or will crash permanently.
+ * Returns null if the source is drawn at random but every candidate is currently absent or does not survive the run.
  */
 function chooseSource(
   { configuration, repetition, faults }: RunContext,
@@ -84,7 +84,7 @@ function chooseSource(
   const key = deriveStreamKey(configuration, Purpose.source, repetition, item);
   const drawAmong = (nodes: readonly number[]) => {
     const up = nodes.filter(
-      (node) => faults.goneAt[node] === Infinity && !faults.isCrashed(node, now),
+      (node) => faults.goneAt[node] === Infinity && !faults.isAbsent(node, now),
     );
     return up[integer(key.k0, key.k1, 0, up.length)] ?? null;
   };

@@ -98,7 +98,7 @@ export function createDeliveries(
   const steps: number[] = [];
 
   const isCounted = (node: number, published: number) =>
-    !hasOutages || (goneAt[node] === Infinity && !faults.isCrashed(node, published));
+    !hasOutages || (goneAt[node] === Infinity && !faults.isAbsent(node, published));
   const deliveryTimes = createDeliveryTimes(nodeCount, settings, isCounted, supersedes);
 
   function requireItem(item: number): Unfinished | null {
@@ -157,7 +157,7 @@ export function createDeliveries(
       counts.pairs += pairs;
       origins.push({ source: sources[0], pairs });
       const missing = present - sources.filter((source) => goneAt[source] > published).length;
-      if (sources.some((source) => !hasOutages || !faults.isCrashed(source, published)))
+      if (sources.some((source) => !hasOutages || !faults.isAbsent(source, published)))
         deliveryTimes.publish(items.length, sources[0], pairs, published);
       unfinished.add(items.length);
       const since = published;

@@ -18,6 +18,7 @@ import {
   END,
   EVENTS,
   hold,
+  LEAVE,
   PUBLISH,
   REACHABLE,
   RECEIVE,
@@ -142,8 +143,8 @@ export function createDriver(
     }
   }
 
-  faults.forEachChange((id, when, forgets) =>
-    scheduleAction(outages, when, onChange, (id << 1) | +forgets),
+  faults.forEachChange((id, when, forgets, leaves) =>
+    scheduleAction(outages, when, onChange, (id << 2) | (+leaves << 1) | +forgets),
   );
   let starts = start();
   return {
@@ -185,6 +186,8 @@ function createNodes(run: RunContext, program: Program, scheduler: Scheduler) {
    * events of an earlier incarnation are ignored.
    */
   const incarnations = new Uint32Array(nodeCount);
+  /** 1 for each node whose current incarnation has been told to leave. */
+  const hasLeft = new Uint8Array(nodeCount);
   /** The deferred calls of each paused or crashed node. */
   const waiting = new Map<number, Call[]>();
   /** The type and node of the latest event, and the number of handler calls so far. */
@@ -214,6 +217,7 @@ function createNodes(run: RunContext, program: Program, scheduler: Scheduler) {
     else if (type === START) states[id] = protocol.start!(node);
     else if (type === PUBLISH) protocol.publish(node, argument);
     else if (type === REACHABLE) protocol.reachable!(node, argument);
+    else if (type === LEAVE) protocol.leave!(node);
     else {
       protocol.unreachable?.(node, argument);
       const joined = protocol.reachable ? faults.joinedAt(id, argument, event.time) : Infinity;
@@ -238,23 +242,34 @@ function createNodes(run: RunContext, program: Program, scheduler: Scheduler) {
   }
 
   /**
-   * Stops or resumes a node. `change` packs two values: its lowest bit is set if the node loses its state, and the
-   * higher bits are the node index.
+   * Stops or resumes a node, or tells it to leave. `change` packs three values: bit 0 is set if the node loses its
+   * state, bit 1 is set if it begins to leave, and the higher bits are the node index.
    */
   function onChange(change: number): void {
-    const [id, forgets] = [change >> 1, (change & 1) === 1];
+    const [id, forgets, leaves] = [change >> 2, (change & 1) !== 0, (change & 2) !== 0];
     const isCrashed = faults.isCrashed(id, event.time);
     statuses[id] = isCrashed ? CRASHED : faults.isPaused(id, event.time) ? PAUSED : UP;
     if (isCrashed) post.discard(id);
     program.views?.change(id, event.time, forgets);
-    if (statuses[id] !== UP && !forgets) return;
+    if (statuses[id] === UP || forgets) resume(id, forgets);
+    if (!leaves || isCrashed || hasLeft[id] === 1) return;
+    hasLeft[id] = 1;
+    if (protocol.leave && holds(id)) call(LEAVE, id, 0, 0);
+  }
+
+  /** Makes a node's deferred calls or, if it has lost its state, drops them and starts it again. */
+  function resume(id: number, forgets: boolean): void {
     const calls = waiting.get(id) ?? [];
     waiting.delete(id);
     hold(scheduler, -calls.length);
-    if (forgets) incarnations[id]++;
-    if (forgets) disposeState(protocol, states, id);
-    if (forgets && protocol.start && holds(id)) call(START, id, 0, 0);
-    if (!forgets) for (const deferred of calls) call(...deferred);
+    if (!forgets) {
+      for (const deferred of calls) call(...deferred);
+      return;
+    }
+    incarnations[id]++;
+    hasLeft[id] = 0;
+    disposeState(protocol, states, id);
+    if (protocol.start && holds(id)) call(START, id, 0, 0);
   }
 
   function end(duration: number): ReturnType<Driver['end']> {

@@ -201,7 +201,7 @@ export function moveToSurvivingSources(run: RunContext, values: Float64Array): v
   const rumor = aggregate === 'minimum' ? 0 : 1;
   const canStart = (node: number) =>
     faults.goneAt[node] === Infinity &&
-    !faults.isCrashed(node, time.warmUp) &&
+    !faults.isAbsent(node, time.warmUp) &&
     !faults.isPaused(node, time.warmUp);
   const free = Array.from(values.keys()).filter((node) => values[node] !== rumor && canStart(node));
   const { k0, k1 } = deriveStreamKey(configuration, Purpose.source, repetition, 0);

@@ -74,8 +74,8 @@ const MEMBERS = {
   duration: 40e6,
   faults: {
     ...ROUGH.faults,
-    slow: { nodes: some(3), delay: 2e6, from: 0, until: 20e6 },
-    join: { nodes: some(5), at: 2e6, over: 6e6, contact: null },
+    slow: [{ nodes: some(3), delay: 2e6, from: 0, until: 20e6 }],
+    join: [{ nodes: some(5), at: 2e6, over: 6e6, contact: null }],
   },
 };
 const BLOCKS = {

@@ -6,7 +6,7 @@ import type { Delays } from '../../base/statistics/delays.ts';
 
 /**
  * The measurements of a timed run. They cover only what surviving nodes send, receive and count. `liveNodes` is the
- * number of surviving nodes: all nodes except those that have crashed permanently by the end of the run.
+ * number of surviving nodes: all nodes except those that have crashed or left permanently by the end of the run.
  */
 export interface TimedMeasurements {
   readonly liveNodes: number;
@@ -70,7 +70,7 @@ export interface Spread {
   readonly items: number;
   /**
    * `pairs` is the number of expected deliveries, counted as (item, node) pairs. A node is expected to receive an item
-   * if the node survives the run and was not crashed when another node published the item. `delivered` is how many of
+   * if the node survives the run and had neither crashed nor left when another node published the item. `delivered` is how many of
    * the expected deliveries happened.
    */
   readonly pairs: number;
@@ -129,8 +129,9 @@ export interface Updates {
 }
 
 /**
- * What nodes believed, compared with what was true. A node counts as up unless it has crashed or has not joined yet.
- * Nodes that are slow, paused or partitioned therefore count as up. Only the beliefs of nodes that are up are measured.
+ * What nodes believed, compared with what was true. A node counts as up unless it has crashed, has begun to leave, or
+ * has not joined yet. Nodes that are slow, paused or partitioned therefore count as up. Only the beliefs of nodes that
+ * are up are measured.
  */
 export interface Membership {
   /**
@@ -146,6 +147,14 @@ export interface Membership {
    * no crash reached it.
    */
   readonly times: Readonly<Record<'firstSuspect' | 'firstDead' | 'allDead', number | null>>;
+  /**
+   * The leaves of nodes that were in at least one other node's view. Absent if there were none. Before its node came
+   * back or the run ended, a leave was `known` if the node was in no view anymore, and `mistaken` if some node declared
+   * it dead. `time` is the mean time until a leave was known, or null if none was.
+   */
+  readonly leaves?: Readonly<Record<'count' | 'known' | 'mistaken', number>> & {
+    readonly time: number | null;
+  };
   /** The total uptime of all nodes. */
   readonly upTime: number;
   /** Failed probes of nodes that were up. */

@@ -53,12 +53,26 @@ export function cutOff(nodes: number[], from: number, until: number, isOneWay = 
   };
 }
 
-/** Returns random faults that end by a time, apart from crashes for good, and that leave node 0 in the cluster. */
-export function randomFaults(nodes: number, end: number): fc.Arbitrary<Partial<FaultSettings>> {
+/**
+ * Returns random faults that end by a time, apart from crashes for good, and that leave node 0 in the cluster.
+ *
+ * @param moreOutages further kinds of outages to draw from
+ */
+export function randomFaults(
+  nodes: number,
+  end: number,
+  ...moreOutages: Partial<Outage>[]
+): fc.Arbitrary<Partial<FaultSettings>> {
   const some = fc.uniqueArray(fc.integer({ min: 1, max: nodes - 1 }), { minLength: 1 });
   const time = fc.integer({ min: 0, max: 500 * end }).map((ms) => ms / 1000);
   const length = time.map((seconds) => Math.max(0.001, seconds));
-  const how = fc.constantFrom({}, { forgets: true }, { isPause: true } as const, null);
+  const how = fc.constantFrom(
+    {},
+    { forgets: true },
+    { isPause: true } as const,
+    null,
+    ...moreOutages,
+  );
   const outages = fc
     .tuple(some, time, length, how)
     .map(([who, at, long, how]) => (how === null ? outage(who, at) : outage(who, at, long, how)));
@@ -74,13 +88,15 @@ export function randomFaults(nodes: number, end: number): fc.Arbitrary<Partial<F
     {
       outages: fc.array(outages, { maxLength: 3 }),
       partitions: fc.array(partitions, { maxLength: 2 }),
-      slow,
-      join: fc.record({
-        nodes: selection,
-        at: micros,
-        over: micros,
-        contact: fc.constantFrom(null, 0),
-      }),
+      slow: fc.tuple(slow),
+      join: fc.tuple(
+        fc.record({
+          nodes: selection,
+          at: micros,
+          over: micros,
+          contact: fc.constantFrom(null, 0),
+        }),
+      ),
     },
     { requiredKeys: ['outages', 'partitions'] },
   );

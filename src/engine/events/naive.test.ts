@@ -31,6 +31,9 @@ const selections = fc.oneof(
   kind('random', { count: one(1, 2, 5, 14) }),
   one({ kind: 'nodes', nodes: [0] }),
 );
+/** A fault of a schedule has a key for its draws. */
+const keys = one({}, { drawKey: [1, 2] }, { drawKey: [3, 4] });
+const merge = (parts) => Object.assign({}, ...parts);
 const outages = fc
   .tuple(
     fc.record({
@@ -41,16 +44,31 @@ const outages = fc
     }),
     one({ forgets: false }, { forgets: true }, { forgets: false, isPause: true }),
     one({}, {}, {}, { from: 300_000 }, { from: 50_000, until: 2e6 }),
+    keys,
   )
-  .map(([outage, how, when]) => ({ ...outage, ...how, ...when }));
+  .map(merge);
+const rollouts = fc
+  .tuple(
+    fc.record({
+      nodes: selections,
+      first: kind('fixed', { rounds: instants }),
+      down: kind('fixed', { rounds: one(1, 50_000, 1e6, Infinity) }),
+    }),
+    one({ up: { kind: 'fixed', rounds: Infinity }, forgets: true }),
+    one({}, { grace: 50_000 }, { grace: 1e6 }),
+    one({}, { rollout: { batch: 1, interval: 100_000 } }, { rollout: { batch: 3, interval: 1e6 } }),
+    keys,
+  )
+  .map(merge);
 const partitions = fc
   .tuple(
     fc.record({ nodes: selections, from: instants, until: one(300_000, 1e6, 4e6, Infinity) }),
     one({ isOneWay: false }, { isOneWay: true }, { isOneWay: false, isInbound: true }),
     one({}, {}, { isOfDatagrams: true }),
     one({}, {}, { peers: { kind: 'nodes', nodes: [0] } }, { peers: { kind: 'random', count: 5 } }),
+    keys,
   )
-  .map((parts) => Object.assign({}, ...parts));
+  .map(merge);
 const slow = fc.record({
   nodes: selections,
   from: instants,
@@ -63,6 +81,12 @@ const join = fc.record({
   over: one(0, 0, 1, 1e6, 10e6),
   contact: one(null, 0),
 });
+const bursts = fc.record({
+  probability: one(0.05, 0.5, 1),
+  from: instants,
+  until: one(300_000, 1e6, 4e6, Infinity),
+});
+const scheduleOf = (faults) => fc.array(fc.tuple(faults, keys).map(merge), { maxLength: 2 });
 const windowed = one(...STREAMS.filter(hasWindow));
 const networks = fc.record({
   latency: one('zero', 'constant', 'uniform', 'edges', 'distance', 'regions'),
@@ -75,10 +99,11 @@ const networks = fc.record({
   faults: fc.option(
     fc.record({
       loss: one(0, 0.1, 0.6),
-      outages: fc.array(outages, { maxLength: 3 }),
-      partitions: fc.array(partitions, { maxLength: 2 }),
-      slow: fc.option(slow, { nil: undefined, freq: 2 }),
-      join: fc.option(join, { nil: undefined, freq: 2 }),
+      outages: fc.array(fc.oneof(outages, rollouts), { maxLength: 5 }),
+      partitions: fc.array(partitions, { maxLength: 4 }),
+      slow: scheduleOf(slow),
+      join: scheduleOf(join),
+      bursts: fc.array(bursts, { maxLength: 2 }),
     }),
     { nil: undefined },
   ),
@@ -206,6 +231,7 @@ const programs = fc.record({
   start: optional,
   unreachable: optional,
   reachable: optional,
+  leave: optional,
   end: optional,
 });
 
@@ -252,6 +278,7 @@ function protocolOf(program, { graph, latency }, note) {
     timeout: (node, item) => take(node, 'timeout', undefined, item),
     unreachable: (node, peer) => take(node, 'unreachable', peer, -1),
     reachable: (node, peer) => take(node, 'reachable', peer, -1),
+    leave: (node) => take(node, 'leave', undefined, -1),
     end: (node) => take(node, 'end', undefined, -1),
   };
   return {
@@ -322,7 +349,7 @@ test('messages that overlap in congestion windows and bounded queues', () => {
 
 // The naive engine sends every message through a window, so this proves that the shortcut changes nothing.
 test('small messages around the limits of the shortcut for quiet connections', () => {
-  const bursts = fc.record({
+  const writes = fc.record({
     // Round trips take 0 to 300 ms.
     wait: one(0, 0, 0.001, 20, 50, 99.999, 100, 100.001, 300, 700),
     from: one(0, 0, 0, 1),
@@ -337,7 +364,7 @@ test('small messages around the limits of the shortcut for quiet connections', (
     bytes: one(0, 200, 200, 200, 200, 1448, 1449, 20_000),
     does: one('send', 'send', 'send', 'send', 'sendUrgent', 'dial'),
   });
-  const scripts = fc.array(bursts, { minLength: 1, maxLength: 25, size: 'max' });
+  const scripts = fc.array(writes, { minLength: 1, maxLength: 25, size: 'max' });
   const graph = complete(40);
   fc.assert(
     fc.property(scripts, networks, windowed, one(0, 0, 0.03), (script, network, streams, loss) => {

@@ -15,8 +15,10 @@ export const EVENTS = [
   'reachable',
   'end',
   'action',
+  // It is never queued, so its code need not fit into the 3 bits of a queued event.
+  'leave',
 ];
-export const [RECEIVE, TIMEOUT, START, PUBLISH, UNREACHABLE, REACHABLE, END, ACTION] =
+export const [RECEIVE, TIMEOUT, START, PUBLISH, UNREACHABLE, REACHABLE, END, ACTION, LEAVE] =
   EVENTS.keys();
 
 /** The scheduler of a run. Times are microseconds since the nodes started. */

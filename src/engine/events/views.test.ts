@@ -143,13 +143,21 @@ test('wrong reports name their cause', () => {
 });
 
 test('running totals equal a count of all pairs after each report', () => {
-  const reports = fc.array(fc.constantFrom('alive', 'suspect', 'dead', 'unknown', 'accuse'), {
-    minLength: 1,
-  });
+  const reports = fc.array(
+    fc.constantFrom('alive', 'suspect', 'dead', 'unknown', 'left', 'accuse'),
+    {
+      minLength: 1,
+    },
+  );
   const cases = fc.integer({ min: 2, max: 5 }).chain((nodes) =>
     fc.record({
       nodes: fc.constant(nodes),
-      faults: randomFaults(nodes, 6),
+      faults: randomFaults(
+        nodes,
+        6,
+        { grace: 1e6, forgets: true },
+        { grace: 300_000, forgets: true },
+      ),
       reports,
       seed: fc.nat(),
       views: fc.constantFrom('full', 'full', 'partial'),
@@ -179,9 +187,10 @@ test('running totals equal a count of all pairs after each report', () => {
     const faults = createTimedFaults(configuration, configuration.time, 1);
     assert.equal(ours, naiveMembership(configuration, faults, log));
     for (const [name, value] of Object.entries(ours)) if (value > 0) seen.add(name);
+    for (const [name, value] of Object.entries(ours.leaves ?? {})) if (value > 0) seen.add(name);
   });
   fc.assert(property, { seed: 40, numRuns: runsOf(300, 5000) });
-  assert.is(seen.size, 9, `only ${[...seen]} were ever above 0`);
+  assert.is(seen.size, 13, `only ${[...seen]} were ever above 0`);
 });
 
 test.run();

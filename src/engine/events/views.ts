@@ -13,6 +13,7 @@ import {
   UNKNOWN,
 } from './beliefs.ts';
 import { ALL_DEAD, createDetections, FIRST_DEAD, FIRST_SUSPECT } from './detections.ts';
+import { createLeaves } from './leaves.ts';
 import type { Membership } from './measurements.ts';
 import type { RunContext } from './post.ts';
 
@@ -27,7 +28,7 @@ export interface Views {
   accuse(node: number, peer: number, time: number): void;
   contact(node: number, time: number): number | undefined;
   isUp(node: number): boolean;
-  /** Records that a node may have stopped or recovered. Call this before the node's handlers are called. */
+  /** Records that a node may have stopped, left or recovered. Call this before the node's handlers are called. */
   change(node: number, time: number, forgets: boolean): void;
   /** Notes that the last fault has ended. */
   recover(time: number): void;
@@ -49,6 +50,7 @@ export function createViews(run: RunContext, isFull: boolean): Views {
   const beliefs = isFull ? createFullBeliefs(up) : createPartialBeliefs(nodeCount);
   const tally = createTally(up, isFull, warmUp);
   const detections = createDetections();
+  const leaves = createLeaves();
   const alarms = { falseSuspicions: 0, falseDeaths: 0, healthyDeaths: 0, deathsAmongHealthy: 0 };
   const healthy = Uint8Array.from(up, (_, node) => +faults.isHealthy(node));
   /** For each healthy node, how many healthy nodes consider it dead. These never stop, so only `believe` changes it. */
@@ -63,9 +65,10 @@ export function createViews(run: RunContext, isFull: boolean): Views {
     throw new Error(`the peer is ${peer}, but must be another node, from 0 to ${nodeCount - 1}`);
   }
 
-  /** Records which stage the detection of a crashed node has reached. Does nothing if the node is up. */
+  /** Records which stage the detection of an absent node has reached. Does nothing if the node is up. */
   function updateDetection(node: number, time: number): void {
     if (up[node] === 1) return;
+    if (tally.listing(node) === 0) leaves.know(node, time);
     if (tally.listing(node) === 0) detections.reach(node, ALL_DEAD, time);
     else if (tally.count(node, DEAD) > 0) detections.reach(node, FIRST_DEAD, time);
     else if (tally.count(node, SUSPECT) > 0) detections.reach(node, FIRST_SUSPECT, time);
@@ -77,8 +80,10 @@ export function createViews(run: RunContext, isFull: boolean): Views {
   }
 
   function onDeath(peer: number, time: number): void {
-    if (up[peer] === 0) detections.reach(peer, FIRST_DEAD, time);
-    else if (time >= warmUp && tally.count(peer, DEAD) === 0) {
+    if (up[peer] === 0) {
+      detections.reach(peer, FIRST_DEAD, time);
+      leaves.mistake(peer);
+    } else if (time >= warmUp && tally.count(peer, DEAD) === 0) {
       alarms.falseDeaths++;
       if (healthy[peer] === 1) alarms.healthyDeaths++;
     }
@@ -104,6 +109,8 @@ export function createViews(run: RunContext, isFull: boolean): Views {
         );
       const before = beliefs.get(node, checkPeer(node, peer));
       if (belief === before) return;
+      // A node that is leaving still runs, but it is no member, and so its beliefs do not count.
+      if (up[node] === 0) return void beliefs.set(node, peer, belief);
       if (belief === DEAD) onDeath(peer, time);
       if (isFull && healthy[node] === 1 && healthy[peer] === 1) {
         if (before === DEAD) healthyAccusers[peer]--;
@@ -117,12 +124,14 @@ export function createViews(run: RunContext, isFull: boolean): Views {
       watchAgreement(time);
     },
     accuse(node, peer, time) {
-      if (up[checkPeer(node, peer)] === 0) detections.reach(peer, FIRST_SUSPECT, time);
+      checkPeer(node, peer);
+      if (up[node] === 0) return;
+      if (up[peer] === 0) detections.reach(peer, FIRST_SUSPECT, time);
       else if (time >= warmUp) alarms.falseSuspicions++;
     },
     contact: createContacts(run, up, started),
     change(node, time, forgets) {
-      const [wasUp, isUp] = [up[node] === 1, !faults.isCrashed(node, time)];
+      const [wasUp, isUp] = [up[node] === 1, !faults.isAbsent(node, time)];
       if (wasUp === isUp && !forgets) return;
       tally.advance(time);
       if (wasUp) countView(node, -1, time);
@@ -130,8 +139,8 @@ export function createViews(run: RunContext, isFull: boolean): Views {
       if (forgets) started[node] = Math.max(1, time);
       if (isUp) countView(node, 1, time);
       if (wasUp !== isUp) tally.toggle(node);
-      if (isUp) detections.drop(node);
-      else if (wasUp) detections.add(node, time);
+      if (isUp) for (const departures of [detections, leaves]) departures.drop(node);
+      else if (wasUp) (faults.isCrashed(node, time) ? detections : leaves).add(node, time);
       updateDetection(node, time);
       watchAgreement(time);
     },
@@ -145,6 +154,7 @@ export function createViews(run: RunContext, isFull: boolean): Views {
       return {
         ...detections.end(),
         ...alarms,
+        ...leaves.end(),
         agreed,
         overlay,
         upTime: tally.upTime() / 1000,
@@ -206,7 +216,7 @@ function createTally(up: Uint8Array, isFull: boolean, warmUp: number) {
   function add(node: number, belief: number, amount: number): void {
     if (belief === UNKNOWN) return;
     counts[BELIEFS.length * node + belief] += amount;
-    if (belief !== DEAD) entries[up[node]] += amount;
+    if (belief <= SUSPECT) entries[up[node]] += amount;
     if (belief === SUSPECT) suspects += amount;
   }
 

@@ -33,7 +33,7 @@ export function naiveNodes(configuration: HostConfiguration, repetition: number,
   const nodes = Array.from({ length: graph.nodeCount }, (_, id) => {
     const timeOut = (to: number, when: number) => callAt(when, nodes[id], 'unreachable', to);
     const sender = naiveSender(id, network, { clock, at, links, leave, timeOut });
-    return { id, state: undefined, life: 0, waiting: [], sender };
+    return { id, state: undefined, life: 0, hasLeft: false, waiting: [], sender };
   });
 
   function at(when: number, happen: () => void): void {
@@ -111,17 +111,22 @@ export function naiveNodes(configuration: HostConfiguration, repetition: number,
     };
   }
 
-  function onChange(node, forgets: boolean): void {
+  function onChange(node, forgets: boolean, leaves = false): void {
     if (faults.isCrashed(node.id, clock.now)) node.sender.crash();
     if (forgets) {
       node.life++;
+      node.hasLeft = false;
       node.waiting = protocol.start ? [['start']] : [];
     }
-    if (!faults.isUp(node.id, clock.now)) return;
-    for (const waiting of node.waiting.splice(0)) call(node, ...waiting);
+    if (faults.isUp(node.id, clock.now))
+      for (const waiting of node.waiting.splice(0)) call(node, ...waiting);
+    if (!leaves || node.hasLeft || faults.isCrashed(node.id, clock.now)) return;
+    node.hasLeft = true;
+    if (protocol.leave) call(node, 'leave');
   }
 
-  for (const { node, from, until, forgets } of faults.stops) {
+  for (const { node, left, from, until, forgets } of faults.stops) {
+    if (left !== undefined) at(left, () => onChange(nodes[node], false, true));
     at(from, () => onChange(nodes[node], false));
     at(until, () => onChange(nodes[node], forgets));
   }
@@ -291,7 +296,7 @@ export function naiveBroadcast(configuration: HostConfiguration, repetition: num
   const live = nodes.map(({ id }) => id).filter((id) => faults.isLive(id, clock.end));
 
   function publish(item: number): void {
-    const up = live.filter((id) => !faults.isCrashed(id, clock.now));
+    const up = live.filter((id) => !faults.isAbsent(id, clock.now));
     const key = deriveStreamKey(configuration, Purpose.source, repetition, item);
     const { source: rule } = start;
     const among = rule.isDrawn ? rule.nodes.filter((id) => up.includes(id)) : up;
@@ -300,10 +305,10 @@ export function naiveBroadcast(configuration: HostConfiguration, repetition: num
         ? among[integer(key.k0, key.k1, 0, among.length)]
         : (rule.nodes?.[item % rule.nodes.length] ?? sourceNode(graph, rule, key));
     const copies = nodes.map(({ id }) => (id === source ? [{ time: 0, hops: 0 }] : []));
-    const isPublished = source !== undefined && !faults.isCrashed(source, clock.now);
+    const isPublished = source !== undefined && !faults.isAbsent(source, clock.now);
     const watched = isPublished ? clock.end - clock.now : null;
     items.push({ published: clock.now, watched, copies, others: up.filter((id) => id !== source) });
-    if (source !== undefined) call(nodes[source], 'publish', item);
+    if (isPublished) call(nodes[source], 'publish', item);
   }
 
   for (let item = 0; item < itemCount; item++)

@@ -1,4 +1,3 @@
-/** For tests: faults, uplinks and the network in time, in the obvious and slow way. Times are in microseconds. */
 import { deriveKey, deriveStreamKey, log, Purpose, unit } from '../../base/random/index.ts';
 import { drawDuration, select } from '../../model/faults/outages.ts';
 import type { HostConfiguration } from '../../model/index.ts';
@@ -9,32 +8,39 @@ import { createDraws, type Transport } from '../../model/time/network.ts';
 export function naiveFaults(configuration: HostConfiguration, repetition: number) {
   const { warmUp, duration } = configuration.time!;
   const { nodeCount } = configuration.graph;
-  const { outages = [], partitions = [], slow, join } = configuration.faults ?? {};
+  const { outages = [], partitions = [], slow = [], join = [] } = configuration.faults ?? {};
+  const keyFor = (purpose: number, words = []) =>
+    deriveStreamKey(configuration, purpose, repetition, ...words);
   const stops = outages.flatMap((outage, index) => {
-    const key = deriveStreamKey(configuration, Purpose.outage, repetition, index);
+    const key = keyFor(Purpose.outage, outage.drawKey ?? [index]);
     const { k0, k1 } = deriveKey([0], key);
-    const nodes = [...select(outage.nodes, nodeCount, deriveKey([1], key))].sort((a, b) => a - b);
-    return nodes.flatMap((node) => {
-      let draws = 0;
-      const draw = (length) => Math.round(drawDuration(length, unit(k0, k1, node, draws++)));
-      const own = [];
-      const last = warmUp + (outage.until ?? Infinity);
-      let from = warmUp + (outage.from ?? 0) + draw(outage.first);
-      while (from < Math.min(last, warmUp + duration)) {
-        const until = Math.min(last, from + Math.max(1, draw(outage.down)));
-        own.push({ node, from, until, isPause: outage.isPause === true, forgets: outage.forgets });
-        from = until + Math.max(1, draw(outage.up));
-      }
-      return own;
-    });
+    const nodes = [...select(outage.nodes, nodeCount, deriveKey([1], key))];
+    const { grace, rollout, forgets } = outage;
+    return nodes
+      .toSorted((a, b) => a - b)
+      .flatMap((node) => {
+        let draws = 0;
+        const draw = (length) => Math.round(drawDuration(length, unit(k0, k1, node, draws++)));
+        const own = [];
+        const last = warmUp + (outage.until ?? Infinity);
+        let from = warmUp + (outage.from ?? 0) + draw(outage.first);
+        if (rollout) from += Math.floor(nodes.indexOf(node) / rollout.batch) * rollout.interval;
+        while (from < Math.min(last, warmUp + duration)) {
+          const left = grace === undefined ? undefined : from;
+          from += grace ?? 0;
+          const until = Math.min(last, from + Math.max(1, draw(outage.down)));
+          own.push({ node, left, from, until, isPause: outage.isPause === true, forgets });
+          from = until + Math.max(1, draw(outage.up));
+        }
+        return own;
+      });
   });
-  const joins = join ? naiveJoins(configuration, repetition) : [];
+  const joins = join.flatMap((late) =>
+    naiveJoins(configuration, late, keyFor(Purpose.join, late.drawKey)),
+  );
   stops.push(...joins);
-  const slowNodes = slow
-    ? [...select(slow.nodes, nodeCount, deriveStreamKey(configuration, Purpose.slow, repetition))]
-    : [];
   const cuts = partitions.map(({ nodes, peers, from, until, ...kind }, index) => {
-    const key = deriveStreamKey(configuration, Purpose.partition, repetition, index);
+    const key = keyFor(Purpose.partition, kind.drawKey ?? [index]);
     const side = new Set(select(nodes, nodeCount, key));
     const others = [...Array(nodeCount).keys()].filter((node) => !side.has(node));
     const links = [...side].flatMap((node) =>
@@ -54,6 +60,9 @@ export function naiveFaults(configuration: HostConfiguration, repetition: number
   const stopsAt = (node: number, time: number) =>
     stops.filter((stop) => stop.node === node && covers(stop, time));
   const isCrashed = (node: number, time: number) => stopsAt(node, time).some((one) => !one.isPause);
+  const isAbsent = (node: number, time: number) =>
+    isCrashed(node, time) ||
+    stops.some(({ node: id, left, from }) => id === node && left <= time && time < from);
   const isCut = (from: number, to: number, time: number, isDatagram = false) =>
     cuts.some(
       (cut) =>
@@ -63,17 +72,27 @@ export function naiveFaults(configuration: HostConfiguration, repetition: number
     stops,
     joins,
     isCrashed,
+    isAbsent,
     isCut,
     /** Returns when a node takes up a message that has arrived. */
     taken(node: number, arrival: number) {
-      if (!slowNodes.includes(node) || !covers(slow, arrival - warmUp)) return arrival;
-      const time = Math.min(arrival + slow.delay, warmUp + slow.until);
+      const times = slow
+        .filter((fault) => covers(fault, arrival - warmUp))
+        .filter(({ nodes, drawKey }) =>
+          select(nodes, nodeCount, keyFor(Purpose.slow, drawKey)).includes(node),
+        )
+        .map(({ delay, until }) => Math.min(arrival + delay, warmUp + until));
+      const time = Math.max(arrival, ...times);
+      if (time === arrival) return arrival;
       const crashes = stops.filter((stop) => stop.node === node && !stop.isPause);
       return crashes.some(({ from, until }) => from <= time && until > arrival) ? 'lost' : time;
     },
     isUp: (node: number, time: number) => stopsAt(node, time).length === 0,
     isLive: (node: number, end: number) =>
-      !stopsAt(node, end).some(({ isPause, until }) => !isPause && until === Infinity),
+      !stops.some(
+        ({ node: id, left, from, until, isPause }) =>
+          id === node && (left ?? from) <= end && !isPause && until === Infinity,
+      ),
     joinedAt: (a: number, b: number, now: number) =>
       Math.min(
         ...[now, ...[...stops, ...cuts].map(({ until }) => until)].filter(
@@ -85,14 +104,11 @@ export function naiveFaults(configuration: HostConfiguration, repetition: number
   };
 }
 
-function naiveJoins(configuration: HostConfiguration, repetition: number) {
+function naiveJoins(configuration: HostConfiguration, { nodes, at, over, contact }, key) {
   const { warmUp, duration } = configuration.time!;
-  const { nodes, at, over, contact } = configuration.faults!.join!;
   const all = [...Array(configuration.graph.nodeCount).keys()];
   const among = all.filter((node) => nodes.kind === 'nodes' || node !== contact);
-  const places = [
-    ...select(nodes, among.length, deriveStreamKey(configuration, Purpose.join, repetition)),
-  ];
+  const places = [...select(nodes, among.length, key)];
   const joins = places.map((place, index) => {
     const later = index && Math.round((index * over) / (places.length - 1));
     const start = warmUp + at + later || 1;
@@ -111,6 +127,15 @@ export function naiveNetwork(configuration: HostConfiguration, repetition: numbe
     createDraws(deriveStreamKey(configuration, purpose, repetition), configuration.graph.nodeCount),
   );
   const writes: { from: number; to: number; settled: number }[] = [];
+  const { loss: steady = 0, bursts = [] } = configuration.faults ?? {};
+
+  function isLost(from: number, time: number): boolean {
+    const active = bursts.filter(
+      (burst) => warmUp + burst.from <= time && time < warmUp + burst.until,
+    );
+    const loss = Math.max(time >= warmUp ? steady : 0, ...active.map((burst) => burst.probability));
+    return loss > 0 && drawLoss(from) < loss;
+  }
 
   const jittered = (from: number, to: number, time: number) =>
     time + delay(from, to) + Math.round(-network.jitter * log(1 - drawJitter(from)));
@@ -123,13 +148,13 @@ export function naiveNetwork(configuration: HostConfiguration, repetition: numbe
 
   function travel(from: number, to: number, transport: Transport | 'handshake', now: number) {
     const isSpared = transport !== 'datagram' && network.streams === 'reliable';
-    const loss = isSpared ? 0 : (configuration.faults?.loss ?? 0);
     const deadline = now + network.streamTimeout;
 
     function packet(a: number, b: number, time: number): number | null {
       const arrival = jittered(a, b, time);
-      const isLost = loss > 0 && time >= warmUp && drawLoss(a) < loss;
-      return isLost || isCut(a, b, time, transport === 'datagram') || isCrashed(b, arrival)
+      return (!isSpared && isLost(a, time)) ||
+        isCut(a, b, time, transport === 'datagram') ||
+        isCrashed(b, arrival)
         ? null
         : arrival;
     }
@@ -166,8 +191,7 @@ export function naiveNetwork(configuration: HostConfiguration, repetition: numbe
       transport === 'stream' ? inOrder(from, to, jittered(from, to, now)) : jittered(from, to, now),
     isBlocked: (from: number, to: number, now: number) =>
       isCut(from, to, now) || isCrashed(to, now + delay(from, to)),
-    losesSegment: (from: number, now: number) =>
-      now >= warmUp && drawLoss(from) < (configuration.faults?.loss ?? 0),
+    losesSegment: isLost,
   };
 }
 

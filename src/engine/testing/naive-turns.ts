@@ -106,7 +106,8 @@ export function naiveExchanges(configuration: HostConfiguration, repetition: num
     protocol,
     () => ({}),
   );
-  const upAt = (time: number) => ids.filter((id) => faults.isUp(id, time));
+  const upAt = (time: number) =>
+    ids.filter((id) => faults.isUp(id, time) && !faults.isAbsent(id, time));
 
   function checkAt(when: number): void {
     if (when === clock.now && isCheckDue) return;
@@ -127,7 +128,7 @@ export function naiveExchanges(configuration: HostConfiguration, repetition: num
 
   function atChange(): void {
     check();
-    const changes = faults.stops.flatMap(({ from, until }) => [from, until]);
+    const changes = faults.stops.flatMap(({ left, from, until }) => [left ?? from, from, until]);
     at(Math.min(...changes.filter((time) => time > clock.now)), atChange);
   }
 

@@ -14,6 +14,15 @@ export interface Report {
 
 type Step = Partial<Report> & { readonly time: number; readonly forgets?: boolean };
 
+interface Departure {
+  readonly node: number;
+  readonly at: number;
+  readonly isLeave: boolean;
+  readonly times: number[];
+  isOver?: boolean;
+  isDeclaredDead?: boolean;
+}
+
 /** Returns what follows from the reports of a run, which are in their order. */
 export function naiveMembership(
   { graph, time: settings, timedProtocol }: HostConfiguration,
@@ -30,23 +39,27 @@ export function naiveMembership(
   const holders = (peer: number, ...beliefs: Belief[]) =>
     nodes.filter((node) => node !== peer && up[node] && beliefs.includes(held[node][peer])).length;
   const wrongOf = (peer: number) =>
-    up[peer] ? holders(peer, 'dead', 'unknown') : holders(peer, 'alive', 'suspect');
+    up[peer] ? holders(peer, 'dead', 'left', 'unknown') : holders(peer, 'alive', 'suspect');
   const wrong = () => nodes.reduce((sum, peer) => sum + wrongOf(peer), 0);
-  const crashes: { node: number; at: number; isOver: boolean; times: number[] }[] = [];
+  const departures: Departure[] = [];
   const counts = { falseSuspicions: 0, falseDeaths: 0, healthyDeaths: 0, deathsAmongHealthy: 0 };
   let [since, upTime, wrongTime, hasRecovered] = [warmUp, 0, 0, false];
   let agreed: number | null = null;
 
   function change(node: number, time: number, forgets: boolean): void {
-    const isUp = !faults.isCrashed(node, time);
+    const isUp = !faults.isAbsent(node, time);
     if (forgets) held[node].fill('unknown');
-    if (up[node] && !isUp) crashes.push({ node, at: time, isOver: false, times: [] });
-    for (const crash of crashes) crash.isOver ||= isUp && crash.node === node;
+    const isLeave = !faults.isCrashed(node, time);
+    if (up[node] && !isUp) departures.push({ node, at: time, isLeave, times: [] });
+    for (const departure of departures) departure.isOver ||= isUp && departure.node === node;
     up[node] = isUp;
   }
 
   function report({ time, node, peer, what }: Report): void {
-    const isFalse = up[peer] && time >= warmUp;
+    const isFalse = up[node] && up[peer] && time >= warmUp;
+    const isNews = up[node] && held[node][peer] !== what;
+    for (const departure of departures.filter(({ node, isOver }) => node === peer && !isOver))
+      departure.isDeclaredDead ||= isNews && what === 'dead';
     const isDeath = what === 'dead' && holders(peer, 'dead') === 0;
     if (isFalse && what === 'accuse') counts.falseSuspicions++;
     if (isFalse && isDeath) counts.falseDeaths++;
@@ -57,7 +70,8 @@ export function naiveMembership(
     const areHealthy = isFull && faults.isHealthy(node) && faults.isHealthy(peer);
     if (isFalse && what === 'dead' && areHealthy && accusers.length === 0)
       counts.deathsAmongHealthy++;
-    if (what !== 'accuse') held[node][peer] = what === 'dead' && !isFull ? 'unknown' : what;
+    if (what !== 'accuse')
+      held[node][peer] = ['dead', 'left'].includes(what) && !isFull ? 'unknown' : what;
   }
 
   const steps: Step[] = [];
@@ -66,16 +80,17 @@ export function naiveMembership(
   steps.push(...reports, { time: warmUp + duration });
   for (const step of steps.sort((a, b) => a.time - b.time)) {
     const { time, node, peer, what } = step;
+    const reported = up[node!] ? peer : undefined;
     upTime += up.filter(Boolean).length * Math.max(0, time - since);
     wrongTime += wrong() * Math.max(0, time - since);
     since = Math.max(since, time);
     if (what !== undefined) report(step as Report);
     else if (node !== undefined) change(node, time, step.forgets!);
     else hasRecovered = time === faults.lastRecovery;
-    for (const { node, at, times } of crashes.filter(({ isOver }) => !isOver)) {
+    for (const { node, at, times } of departures.filter(({ isOver }) => !isOver)) {
       const stages = [
-        holders(node, 'suspect') > 0 || (peer === node && what === 'accuse'),
-        holders(node, 'dead') > 0 || (peer === node && what === 'dead'),
+        holders(node, 'suspect') > 0 || (reported === node && what === 'accuse'),
+        holders(node, 'dead') > 0 || (reported === node && what === 'dead'),
         holders(node, 'alive', 'suspect') === 0,
       ];
       while (times.length <= stages.lastIndexOf(true)) times.push(time - at);
@@ -84,15 +99,22 @@ export function naiveMembership(
     if (isFull && hasRecovered && isRight) agreed ??= (time - faults.lastRecovery!) / 1000;
   }
 
-  const counted = crashes.filter(({ times }) => times[2] !== 0);
+  const [counted, left] = [false, true].map((wanted) =>
+    departures.filter(({ isLeave, times }) => isLeave === wanted && times[2] !== 0),
+  );
+  const known = left.flatMap(({ times }) => times[2] ?? []);
+  const meanOf = (all: number[]) =>
+    all.length === 0 ? null : all.reduce((a, b) => a + b) / all.length / 1000;
+  const mistaken = left.filter(({ isDeclaredDead }) => isDeclaredDead).length;
   const reached = (stage: number) => counted.flatMap(({ times }) => times[stage] ?? []);
-  const [firstSuspect, firstDead, allDead] = [0, 1, 2]
-    .map(reached)
-    .map((all) => (all.length === 0 ? null : all.reduce((a, b) => a + b) / all.length / 1000));
+  const [firstSuspect, firstDead, allDead] = [0, 1, 2].map(reached).map(meanOf);
   return {
     crashes: counted.length,
     detected: reached(2).length,
     ...counts,
+    ...(left.length > 0 && {
+      leaves: { count: left.length, known: known.length, time: meanOf(known), mistaken },
+    }),
     agreed,
     times: { firstSuspect, firstDead, allDead },
     upTime: upTime / 1000,

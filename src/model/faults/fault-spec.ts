@@ -4,9 +4,12 @@ import { orOne } from '../../base/schema/index.ts';
 import { amountText, parseAmount } from '../../base/schema/units.ts';
 import { MAX_TIME_MICROS } from '../time/settings.ts';
 import { MAX_SELECTION_LENGTH, parseSelection } from './selection.ts';
+import { DEFAULT_GRACE } from './settings.ts';
 
 const MAX_TEXT_LENGTH = 1000;
 const MAX_LIST_LENGTH = 1000;
+/** The maximum number of entries in `faults.schedule`. A rolling restart is one entry, however many nodes it has. */
+export const MAX_SCHEDULE_LENGTH = 2000;
 const MAX_ROUND = 1_000_000_000;
 /** The id of a node or a community, written as a number or a string. */
 const name = z.union([z.int().min(0), z.string().max(MAX_TEXT_LENGTH)]).transform(String);
@@ -118,14 +121,14 @@ const amnesia = z
   .default(false)
   .describe('nodes come back with their start value, instead of their last state');
 
-/** The schema of a Simulation's `faults` field. */
-export const faultSpec = z.strictObject({
-  loss: z
-    .number()
-    .min(0)
-    .lt(1, 'it must be a probability below 1, such as 0.05 for 5 %')
-    .optional()
-    .describe('probability that a message is lost; requests and replies are lost independently'),
+const grace = durationAbove0
+  .optional()
+  .describe(
+    `how long a node keeps running after it has begun to leave (default: ${DEFAULT_GRACE})`,
+  );
+
+/** The faults that affect some of the nodes. Each can stand alone, or be an entry of a schedule. */
+const nodeFaults = {
   crash: z
     .strictObject({
       ...selection,
@@ -142,6 +145,11 @@ export const faultSpec = z.strictObject({
         .optional()
         .describe('mean number of rounds, or mean time, until a node is up again (default: never)'),
       amnesia,
+      until: duration
+        .optional()
+        .describe(
+          'timed only: the time at which the nodes are up again; an alternative to "recover", which draws that time',
+        ),
     })
     .optional()
     .describe('nodes that stop'),
@@ -238,6 +246,83 @@ export const faultSpec = z.strictObject({
     .describe(
       'timed only: nodes that are absent at first, and start later without knowing any peers',
     ),
+  leave: z
+    .strictObject({
+      ...selection,
+      at: duration.describe('the time at which the nodes begin to leave'),
+      until: duration
+        .optional()
+        .describe('the time at which the nodes start again, without their state (default: never)'),
+      grace,
+    })
+    .optional()
+    .describe(
+      'timed only: nodes that leave gracefully: they can tell their peers before they stop',
+    ),
+  rollingRestart: z
+    .strictObject({
+      ...selection,
+      at: duration.describe('the time at which the first batch stops, or begins to leave'),
+      batch: z.int().min(1).default(1).describe('number of nodes that restart together'),
+      down: durationAbove0.default('5s').describe('how long each node does not run'),
+      wait: duration
+        .default('30s')
+        .describe(
+          'the time from the start of one batch until the next batch stops, or begins to leave',
+        ),
+      leave: z.boolean().default(false).describe('nodes leave gracefully instead of crashing'),
+      grace,
+    })
+    .optional()
+    .describe(
+      'timed only: nodes that restart batch by batch, and lose their state (default: all nodes are affected)',
+    ),
+};
+
+/** An entry of a schedule, and the problems that a schedule can have as a whole, for messages. */
+export const EXAMPLE_ENTRY = '{restart: {count: 1, from: 10s, until: 15s}}';
+export const ONE_FAULT_PER_ENTRY = `an entry must have exactly one fault, such as ${EXAMPLE_ENTRY}`;
+export const TOO_MANY_ENTRIES = `it has more than ${MAX_SCHEDULE_LENGTH} entries: use fewer, or combine restarts into a rolling restart`;
+
+/** The schema of an entry of `faults.schedule`. */
+export const scheduleEntry = z
+  .strictObject({
+    loss: z
+      .strictObject({
+        probability: z
+          .number()
+          .gt(0)
+          .max(1, 'it must be a probability of at most 1, such as 0.05 for 5 %')
+          .describe('probability that a message is lost'),
+        from: duration.describe('the time at which the burst begins'),
+        until: duration.optional().describe('the time at which the burst ends (default: never)'),
+      })
+      .optional()
+      .describe('a burst of message loss'),
+    ...nodeFaults,
+  })
+  .refine(
+    (entry) => Object.values(entry).filter((fault) => fault !== undefined).length === 1,
+    ONE_FAULT_PER_ENTRY,
+  )
+  .meta({ minProperties: 1, maxProperties: 1 });
+
+/** The schema of a Simulation's `faults` field. */
+export const faultSpec = z.strictObject({
+  loss: z
+    .number()
+    .min(0)
+    .lt(1, 'it must be a probability below 1, such as 0.05 for 5 %')
+    .optional()
+    .describe('probability that a message is lost; requests and replies are lost independently'),
+  ...nodeFaults,
+  schedule: z
+    .array(scheduleEntry)
+    .max(MAX_SCHEDULE_LENGTH, TOO_MANY_ENTRIES)
+    .optional()
+    .describe(
+      'timed only: further faults, which all happen in each run; each entry has one fault, and a kind of fault may occur several times',
+    ),
 });
 
 /** The paths of the faults and fault fields that only apply to timed simulations. */
@@ -245,6 +330,10 @@ export const TIMED_ONLY_FAULTS = [
   ['restart'],
   ['slow'],
   ['join'],
+  ['leave'],
+  ['rollingRestart'],
+  ['schedule'],
+  ['crash', 'until'],
   ['pause', 'length'],
   ['pause', 'every'],
   ['partition', 'inbound'],
@@ -254,6 +343,8 @@ export const TIMED_ONLY_FAULTS = [
 
 /** The parsed `faults` field. */
 export type FaultSpec = z.infer<typeof faultSpec>;
+/** A parsed entry of `faults.schedule`. */
+export type ScheduleEntry = z.infer<typeof scheduleEntry>;
 /** The fields that select nodes. */
 export type SelectionSpec = Pick<NonNullable<FaultSpec['crash']>, keyof typeof selection>;
 /** The parsed distribution of a random length of time. */

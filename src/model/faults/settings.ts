@@ -13,9 +13,21 @@ export type Selection =
   | { readonly kind: 'nodes'; readonly nodes: readonly number[] }
   | { readonly kind: 'random'; readonly count: number };
 
-/** Nodes that go down and come back. They start out running. */
-export interface Outage {
+/** The default grace period of a node that leaves. It is Serf's LeavePropagateDelay. */
+export const DEFAULT_GRACE = '1s';
+
+/** A fault that affects some nodes. */
+export interface NodeFault {
   readonly nodes: Selection;
+  /**
+   * Timed only: 32-bit words that key the fault's random draws, so that these do not depend on the other faults.
+   * Default: the fault's position in its list.
+   */
+  readonly drawKey?: readonly number[];
+}
+
+/** Nodes that go down and come back. They start out running. */
+export interface Outage extends NodeFault {
   /** The time until a node stops for the first time. */
   readonly first: Duration;
   /** How long a node is down each time. A fixed duration of Infinity means permanently. */
@@ -35,22 +47,30 @@ export interface Outage {
    */
   readonly from?: number;
   readonly until?: number;
+  /**
+   * Timed only. If set, a node leaves gracefully: it is told when it would otherwise stop, and keeps running for this
+   * many microseconds. The time `down` follows after that.
+   */
+  readonly grace?: number;
+  /**
+   * Timed only: the nodes take turns, in the order in which they are listed or drawn. Each batch of `batch` nodes
+   * begins `interval` microseconds after the previous one.
+   */
+  readonly rollout?: { readonly batch: number; readonly interval: number };
 }
 
 /**
  * Nodes that wait for `delay` before they handle each incoming message. All times are in microseconds; `until` may be
  * Infinity.
  */
-export interface SlowNodes {
-  readonly nodes: Selection;
+export interface SlowNodes extends NodeFault {
   readonly delay: number;
   readonly from: number;
   readonly until: number;
 }
 
 /** Nodes that join late: the first starts at time `at`, and the last at `at + over`. Both are in microseconds. */
-export interface LateJoin {
-  readonly nodes: Selection;
+export interface LateJoin extends NodeFault {
   readonly at: number;
   readonly over: number;
   /**
@@ -61,8 +81,7 @@ export interface LateJoin {
 }
 
 /** Links that fail for a while: all links between the selected nodes and the others. */
-export interface Partition {
-  readonly nodes: Selection;
+export interface Partition extends NodeFault {
   /** The links fail from `from` (inclusive) to `until` (exclusive), in rounds or microseconds. */
   readonly from: number;
   readonly until: number;
@@ -75,13 +94,21 @@ export interface Partition {
   readonly peers?: Selection;
 }
 
+/** A period in which each message is lost with at least this probability. Times are as in `SlowNodes`. */
+export interface LossBurst {
+  readonly probability: number;
+  readonly from: number;
+  readonly until: number;
+}
+
 /** Simulated faults. They are derived from the seed, so every host can compute them without coordination. */
 export interface FaultSettings {
   /** The probability that a message is lost, for each message independently. */
   readonly loss: number;
   readonly outages: readonly Outage[];
   readonly partitions: readonly Partition[];
-  /** `slow` and `join` only apply to timed simulations. */
-  readonly slow?: SlowNodes;
-  readonly join?: LateJoin;
+  /** These three only apply to timed simulations. */
+  readonly slow?: readonly SlowNodes[];
+  readonly join?: readonly LateJoin[];
+  readonly bursts?: readonly LossBurst[];
 }

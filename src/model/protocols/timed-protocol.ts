@@ -5,8 +5,11 @@ import type { ProtocolDescription } from './description.ts';
 /** Identifies a published item. Items are numbered from 0 in the order in which they are published. */
 export type Item = number;
 
-/** A node's belief about a peer. A node's view consists of the peers for which its belief is `alive` or `suspect`. */
-export type Belief = 'alive' | 'suspect' | 'dead' | 'unknown';
+/**
+ * A node's belief about a peer. `dead` means that the peer has failed, and `left` that it has announced its departure.
+ * A node's view consists of the peers for which its belief is `alive` or `suspect`.
+ */
+export type Belief = 'alive' | 'suspect' | 'dead' | 'left' | 'unknown';
 
 /** The node on which a handler is running. The object is reused for other nodes, so do not keep a reference to it. */
 export interface TimedNode<State = unknown, Message = unknown, Timer = unknown, Values = unknown> {
@@ -109,8 +112,8 @@ export interface MembershipPart {
   /** Reports the node's new belief about a peer. */
   believe(peer: number, belief: Belief): void;
   /**
-   * Returns the belief about a peer that this node last reported with `believe`. With partial views, dead peers are not
-   * remembered, so the result for a dead peer is `unknown`.
+   * Returns the belief about a peer that this node last reported with `believe`. With partial views, peers that are dead
+   * or have left are not remembered, so the result for them is `unknown`.
    */
   beliefOf(peer: number): Belief;
   /** Reports that this node's probe of a peer failed, regardless of what the node believes afterward. */
@@ -299,6 +302,11 @@ export interface TimedProtocol<
    * If the protocol runs on top of a membership protocol, this is instead called when a peer enters the node's view.
    */
   reachable?(node: TimedNode<State, Message, Timer, Values> & More, peer: number): void;
+  /**
+   * Called when the node begins to leave gracefully, so that it can tell its peers. Until its grace period ends, the node
+   * still receives messages and timers, but publishes no items.
+   */
+  leave?(node: TimedNode<State, Message, Timer, Values> & More): void;
   /** Called on each surviving node when the run ends. Use it to report final state with `count`. */
   end?(node: TimedNode<State, Message, Timer, Values> & More): void;
   /**

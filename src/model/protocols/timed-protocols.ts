@@ -2,7 +2,7 @@
 
 import * as z from 'zod';
 import { toRecord } from '../../base/schema/record.ts';
-import { faultSpec } from '../faults/fault-spec.ts';
+import { NODE_FAULTS } from '../faults/fault-list.ts';
 import { PARAMETER_FIELDS } from '../setting-defaults.gen.ts';
 import { MAX_TIME_MICROS } from '../time/settings.ts';
 import flood from './builtin/flood.ts';
@@ -131,6 +131,7 @@ const fields = z.object({
   timeout: method('node, timer').optional(),
   unreachable: method('node, peer').optional(),
   reachable: method('node, peer').optional(),
+  leave: method('node').optional(),
   end: method('node').optional(),
   disposeState: method('state').optional(),
 });
@@ -184,7 +185,7 @@ export function createTimedProtocolSchema(code: unknown): z.ZodType {
  * The keys that are allowed in the `when` conditions of a protocol's description, in addition to the protocol's
  * parameter names.
  */
-const RUN_CONDITIONS = ['items', 'warmUp', ...Object.keys(faultSpec.shape)];
+const RUN_CONDITIONS = ['items', 'warmUp', 'loss', ...NODE_FAULTS];
 
 /**
  * Validates a protocol's description, and adds a zod issue for each invalid field. Also adds an issue whenever the

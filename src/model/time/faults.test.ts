@@ -1,6 +1,7 @@
-/** Slow nodes, repeated pauses and joins, in small runs whose numbers follow by hand from docs/concepts/faults.md. */
+/** Faults of timed runs, in small runs whose numbers follow by hand from docs/concepts/faults.md. */
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { outage } from '../../engine/events/membership.fixture.ts';
 import { broadcastOf, exchangesOf, playTraced } from '../../engine/events/run.fixture.ts';
 import { complete } from '../../graph/generators/index.ts';
 import flood from '../protocols/builtin/flood.ts';
@@ -10,18 +11,12 @@ import { createTimedFaults } from './faults.ts';
 const fixed = (seconds) => ({ kind: 'fixed', rounds: seconds * 1e6 });
 const nodes = (...some) => ({ kind: 'nodes', nodes: some });
 const faults = (some) => ({ loss: 0, outages: [], partitions: [], ...some });
-const slow = (from, until) => ({
-  nodes: nodes(1),
-  delay: 1e6,
-  from: from * 1e6,
-  until: until * 1e6,
-});
-const join = (some, at, over = 0, contact = null) => ({
-  nodes: some,
-  at: at * 1e6,
-  over: over * 1e6,
-  contact,
-});
+const slow = (from, until, changes = {}) => [
+  { nodes: nodes(1), delay: 1e6, from: from * 1e6, until: until * 1e6, ...changes },
+];
+const join = (some, at, over = 0, contact = null) => [
+  { nodes: some, at: at * 1e6, over: over * 1e6, contact },
+];
 
 function drawn(some, changes = {}, repetition = 1) {
   const configuration = broadcastOf(flood, {
@@ -75,7 +70,7 @@ test('a slow node is not healthy, and recovers only if its slowness ends in the 
   assert.equal(told(slow(1, 4)), [true, false, 6e6]);
   assert.equal(told(slow(1, Infinity)), [true, false, null]);
   assert.equal(told(slow(13, 20)), [true, true, null]);
-  assert.equal(told({ ...slow(1, 4), delay: 0 }), [true, true, null]);
+  assert.equal(told(slow(1, 4, { delay: 0 })), [true, true, null]);
 });
 
 test('repeated pauses have their length and their mean distance, between from and until', () => {
@@ -201,8 +196,89 @@ test('a setup keeps these faults, and refuses nodes that its graph lacks', () =>
     outages: [{ ...pause, isPause: true, from: 0, until: 9e6 }],
   };
   assert.equal(check(valid).faults, faults(valid));
-  assert.throws(() => check({ slow: { ...slow(0, 1), nodes: nodes(3) } }), /faults.slow.nodes/);
+  assert.equal(check({ ...valid, slow: valid.slow[0], join: valid.join[0] }).faults, faults(valid));
+  assert.throws(() => check({ slow: slow(0, 1, { nodes: nodes(3) }) }), /faults.slow.nodes/);
   assert.throws(() => check({ join: join(nodes(1), 1, 0, 3) }), /faults.join.contact/);
+});
+
+test('a burst loses what is sent during it, and the highest of overlapping losses applies', () => {
+  const received = (some) => {
+    const counts = [0, 0, 0, 0];
+    const protocol = {
+      start: (node) => void [0, 1, 2, 3].map((second) => node.setTimer(1000 * second, second)),
+      timeout(node, second) {
+        for (let copy = 0; copy < 2000; copy++) node.sendDatagram(1 - node.id, second, 1);
+      },
+      receive: (_node, _from, second) => counts[second]++,
+      publish() {},
+    };
+    playTraced(broadcastOf(protocol, { graph: complete(2), faults: faults(some) }));
+    return counts.map((count) => Math.round(count / 400) / 10);
+  };
+  const burst = (probability, from, until) => ({
+    probability,
+    from: from * 1e6,
+    until: until * 1e6,
+  });
+  assert.equal(received({ bursts: [burst(1, 1, 3)] }), [1, 0, 0, 1]);
+  assert.equal(
+    received({ loss: 0.2, bursts: [burst(0.6, 1, 3), burst(0.4, 2, 4)] }),
+    [0.8, 0.4, 0.4, 0.6],
+  );
+});
+
+/** Returns the calls of node 1's handlers, to which node 0 writes twice. */
+function lifeOf(outages) {
+  const calls = [];
+  const note = (name) => (node) => void (node.id === 1 && calls.push(`${name} ${node.now}`));
+  const protocol = {
+    start(node) {
+      note('start')(node);
+      if (node.id === 0) for (const time of [1500, 2500]) node.setTimer(time, 0);
+    },
+    leave: note('leave'),
+    timeout: (node) => node.sendDatagram(1, 0, 1),
+    receive: note('receive'),
+    publish() {},
+  };
+  playTraced(broadcastOf(protocol, { graph: complete(2), faults: faults({ outages }) }));
+  return calls.slice(1).join(', ');
+}
+
+test('a node that leaves runs during its grace period, and overlapping outages add up', () => {
+  const leave = (at, down) => outage([1], at, down, { grace: 1e6, forgets: true });
+  const restart = (at, down) => outage([1], at, down, { forgets: true });
+  for (const [outages, calls] of [
+    [[leave(1, Infinity)], 'leave 1000, receive 1550'],
+    [[leave(1, 2), leave(1.2, 0.1)], 'leave 1000, receive 1550, start 4000'],
+    [[leave(1, 1), leave(4, 1)], 'leave 1000, receive 1550, start 3000, leave 4000, start 6000'],
+    [[outage([1], 0.5, 0.7), leave(1, 2)], 'receive 1550, start 4000'],
+    [
+      [outage([1], 0.5, 0.7, { isPause: true }), leave(1, 2)],
+      'leave 1200, receive 1550, start 4000',
+    ],
+    [[outage([1], 1, 4), restart(2, 1)], 'start 5000'],
+    [[restart(1, 1), restart(2, 1)], 'start 3000'],
+  ])
+    assert.is(lifeOf(outages), calls);
+});
+
+test('a node that is leaving neither publishes nor lacks items', () => {
+  const outages = [outage([1], 1, 1, { grace: 2e6, forgets: true })];
+  const spreadFrom = (node) => {
+    const start = { kind: 'source', source: { node } };
+    const changes = { graph: complete(3), start, items: 5, interval: 1e6 };
+    const { spread } = playTraced(broadcastOf(flood, { ...changes, faults: faults({ outages }) }));
+    return [spread.published, spread.pairs, spread.delivered];
+  };
+  assert.equal(spreadFrom(0), [5, 7, 7]);
+  assert.equal(spreadFrom(1), [2, 10, 4]);
+});
+
+test('a rollout takes its nodes in batches, in the order of their list', () => {
+  const rollout = { batch: 2, interval: 4e6 };
+  const { changed } = drawn({ outages: [outage([5, 0, 3], 1, 2, { rollout })] });
+  assert.is(changed.join(' '), '0,1 0,3 3,5 3,7 5,1 5,3');
 });
 
 test.run();

@@ -1,28 +1,33 @@
-import { inputError, msg, setting } from '../../base/errors/index.ts';
-import { deriveKey, deriveStreamKey, type Key, Purpose, unit } from '../../base/random/index.ts';
+import { deriveStreamKey, type Key, Purpose } from '../../base/random/index.ts';
 import { firstAbove } from '../../graph/index.ts';
 import type { FaultsConfiguration } from '../faults/faults.ts';
-import { drawDuration, select } from '../faults/outages.ts';
-import type { Duration, LateJoin, Outage, Selection } from '../faults/settings.ts';
+import { select } from '../faults/outages.ts';
+import type { Partition, Selection, SlowNodes } from '../faults/settings.ts';
+import { type Downtime, hasStops, mergeDowntime, stopsAt, upAt } from './downtime.ts';
 import type { TimeSettings } from './settings.ts';
+import { afterGrace, drawJoins, drawOutages, type Stops } from './stops.ts';
 
 /**
- * All faults of a timed run except message loss. They are drawn in advance, so they can be queried for any point in
- * time. Times are in microseconds since the nodes started. A fault's interval includes its start and excludes its end.
+ * All faults of a timed run except steady message loss. They are drawn in advance, so they can be queried for any point
+ * in time, at a cost that does not grow with the faults that are inactive at that time. Times are in microseconds since
+ * the nodes started. A fault's interval includes its start and excludes its end.
  */
 export interface TimedFaults {
-  /** Whether any nodes crash, pause or join late. */
+  /** Whether any nodes crash, leave, pause or join late. */
   readonly hasOutages: boolean;
   readonly hasPartitions: boolean;
   readonly hasSlowNodes: boolean;
+  readonly hasBursts: boolean;
   /**
-   * For each node, the time at which it crashes permanently. The value is 0 if the node would only join after the run
-   * ends, and Infinity for surviving nodes.
+   * For each node, the time at which it crashes or leaves permanently. The value is 0 if the node would only join after
+   * the run ends, and Infinity for surviving nodes.
    */
   readonly goneAt: Float64Array;
+  /** Like `goneAt`, but for a node that leaves, this is the end of its grace period. */
+  readonly stoppedAt: Float64Array;
   /**
-   * The time of the last recovery in the run, that is, when a node comes back or a partition or slowdown ends. null if
-   * nothing recovers during the run.
+   * The time of the last recovery in the run, that is, when a node comes back, or a partition, a slowdown or a burst
+   * of loss ends. null if nothing recovers during the run.
    */
   readonly lastRecovery: number | null;
   /** The last time in the run at which a node joins; 0 if no node joins. */
@@ -36,13 +41,18 @@ export interface TimedFaults {
    * partition counts only for the nodes that it selects, not for the nodes on the other side (`peers`).
    */
   isHealthy(node: number): boolean;
+  /** Whether a node's process is not running. This includes a node that has left, once its grace period is over. */
   isCrashed(node: number, time: number): boolean;
+  /** Whether a node is no member of the network, because it is crashed or has begun to leave. */
+  isAbsent(node: number, time: number): boolean;
   isPaused(node: number, time: number): boolean;
   /**
    * Returns the time at which a node handles a message that arrives at time `arrival`. This is `arrival` itself unless
    * the node is slow. Returns null if a slow node crashes before it handles the message.
    */
   handledAt(node: number, arrival: number): number | null;
+  /** Returns the highest probability among the bursts of loss at this time, or 0 if there is none. */
+  burstLoss(time: number): number;
   /** Whether a partition drops a datagram or stream message that `from` sends to `to` at this time. */
   isCut(from: number, to: number, time: number, isDatagram: boolean): boolean;
   /**
@@ -51,34 +61,28 @@ export interface TimedFaults {
    */
   joinedAt(node: number, other: number, time: number): number;
   /**
-   * Calls `visit` once for each time that a node goes down or comes back during the run. The calls are sorted by
-   * outage, then by node, then by time.
+   * Calls `visit` once for each time that a node begins to leave, goes down or comes back during the run. The calls
+   * are sorted by outage, then by node, then by time.
    */
-  forEachChange(visit: (node: number, time: number, forgets: boolean) => void): void;
+  forEachChange(
+    visit: (node: number, time: number, forgets: boolean, leaves: boolean) => void,
+  ): void;
 }
 
-/**
- * The times at which the nodes of an outage go down and come back. The entries of node i are
- * times[offsets[i]..offsets[i + 1]). They alternate between going down and coming back, starting with going down.
- */
-interface Changes extends Pick<Outage, 'forgets' | 'isPause'> {
-  readonly offsets: Uint32Array;
-  readonly times: Float64Array;
-}
-
-/** A fault that affects some nodes during a single interval. */
+/** A fault that is active during a single interval. */
 interface Span {
-  readonly nodes: Selection;
   readonly from: number;
   readonly until: number;
 }
 
-/** The maximum number of times that nodes can go down or come back in a run, summed over all nodes of one outage. */
-const MAX_CHANGES = 2 ** 23;
+/** A set of nodes, with one bit per node: a schedule may have thousands of them. */
+type NodeSet = Uint8Array;
+
+const has = (set: NodeSet, node: number): boolean => ((set[node >> 3] >> (node & 7)) & 1) === 1;
 
 /**
- * Draws the faults of a repetition (counted from 1). A fault that selects nodes at random picks the same nodes in a
- * timed simulation as in a round-based simulation.
+ * Draws the faults of a repetition (counted from 1). A single fault that selects nodes at random picks the same nodes in
+ * a timed simulation as in a round-based simulation.
  *
  * @throws GossipError `input` if nodes go down and come back too often
  */
@@ -88,180 +92,166 @@ export function createTimedFaults(
   repetition: number,
 ): TimedFaults {
   const { nodeCount } = configuration.graph;
+  const { faults } = configuration;
   const end = warmUp + duration;
-  const outages = (configuration.faults?.outages ?? []).map((outage, index) => {
-    const key = deriveStreamKey(configuration, Purpose.outage, repetition, index);
-    return drawChanges(outage, nodeCount, key, warmUp, end);
-  });
-  const { slow, join } = configuration.faults ?? {};
-  const joinKey = deriveStreamKey(configuration, Purpose.join, repetition);
-  const joins = join && createJoinChanges(join, nodeCount, joinKey, warmUp, end);
-  if (joins) outages.push(joins);
-  const crashes = outages.filter(({ isPause }) => !isPause);
-  const pauses = outages.filter(({ isPause }) => isPause);
-  const toSpan = <Fault extends Span>(fault: Fault, key: Key) => ({
+  const keyFor = (purpose: number, words: readonly number[] = []) =>
+    deriveStreamKey(configuration, purpose, repetition, ...words);
+  const inRun = <Fault extends Span>(fault: Fault) => ({
     ...fault,
     from: warmUp + fault.from,
     until: warmUp + fault.until,
-    side: createNodeMask(fault.nodes, nodeCount, key),
   });
-  const partitions = (configuration.faults?.partitions ?? []).map((partition, index) => {
-    const key = deriveStreamKey(configuration, Purpose.partition, repetition, index);
-    const span = toSpan(partition, key);
-    const { peers } = partition;
-    return {
-      ...span,
-      otherSide: peers ? createNodeMask(peers, nodeCount, key) : span.side.map((mark) => 1 - mark),
-    };
+  const run = { nodeCount, begin: warmUp, end };
+  const joins = (faults?.join ?? []).map((join) =>
+    drawJoins(join, keyFor(Purpose.join, join.drawKey), run),
+  );
+  const outages = [
+    ...drawOutages(faults?.outages ?? [], (words) => keyFor(Purpose.outage, words), run),
+    ...joins,
+  ];
+  const partitions = (faults?.partitions ?? []).map((partition, index) => {
+    const { nodes, peers, drawKey = [index] } = partition;
+    const key = keyFor(Purpose.partition, drawKey);
+    const side = drawNodeSet(nodes, nodeCount, key);
+    const otherSide = peers ? drawNodeSet(peers, nodeCount, key) : side.map((bits) => ~bits);
+    return { ...inRun(partition), side, otherSide };
   });
-  const slowness = slow?.delay
-    ? toSpan(slow, deriveStreamKey(configuration, Purpose.slow, repetition))
-    : null;
-  const spans = [...partitions, ...(slowness ? [slowness] : [])].filter(({ from }) => from < end);
-  const goneAt = new Float64Array(nodeCount).fill(Infinity);
-  for (const changes of crashes) {
-    for (let node = 0; node < nodeCount; node++) {
-      if (upAt(changes, node, end - 1) < Infinity) continue;
-      goneAt[node] = Math.min(goneAt[node], changes.times[changes.offsets[node + 1] - 2]);
-    }
-  }
-
-  /**
-   * Returns when the link from `from` to `to` works again: the latest end of any partition that blocks it at `time`.
-   * Returns `time` if no partition blocks the link.
-   */
-  function openAt(from: number, to: number, time: number, isDatagram: boolean): number {
-    let open = time;
-    for (const partition of partitions) {
-      const { side, otherSide, from: begin, until } = partition;
-      if (time < begin || until <= open || (partition.isOfDatagrams && !isDatagram)) continue;
-      const isOutbound = !partition.isInbound && (side[from] & otherSide[to]) === 1;
-      const isInbound = !partition.isOneWay && (otherSide[from] & side[to]) === 1;
-      if (isOutbound || isInbound) open = until;
-    }
-    return open;
-  }
-
-  function joinedAt(node: number, other: number, time: number): number {
-    let joined = Math.max(openAt(node, other, time, false), openAt(other, node, time, false));
-    for (const changes of crashes) {
-      joined = Math.max(joined, upAt(changes, node, time), upAt(changes, other, time));
-    }
-    return joined;
-  }
+  const slowdowns = (faults?.slow ?? [])
+    .filter(({ delay }) => delay > 0)
+    .map((slow) => ({
+      ...inRun(slow),
+      side: drawNodeSet(slow.nodes, nodeCount, keyFor(Purpose.slow, slow.drawKey)),
+    }));
+  const bursts = (faults?.bursts ?? []).map(inRun);
+  const burstsAt = indexByTime(bursts);
+  const crashes = outages.filter(({ isPause }) => !isPause);
+  const absent = mergeDowntime(crashes, nodeCount);
+  const exits = crashes.map(afterGrace);
+  const crashed = crashes.some(({ grace }) => grace) ? mergeDowntime(exits, nodeCount) : absent;
+  const paused = mergeDowntime(
+    outages.filter(({ isPause }) => isPause),
+    nodeCount,
+  );
+  const unjoined = mergeDowntime(joins, nodeCount);
+  const spans = [...partitions, ...slowdowns].filter(({ from }) => from < end);
+  const openAt = createOpenAt(partitions);
 
   return {
     hasOutages: outages.length > 0,
     hasPartitions: partitions.length > 0,
-    hasSlowNodes: slowness !== null,
-    goneAt,
-    lastRecovery: lastRecovery(outages, spans, end),
-    lastJoin: (joins && lastRecovery([joins], [], end)) ?? 0,
-    contact: join?.contact ?? null,
-    isFounder: (node) => joins === undefined || upAt(joins, node, 0) === 0,
+    hasSlowNodes: slowdowns.length > 0,
+    hasBursts: bursts.length > 0,
+    goneAt: findPermanentStops(crashes, nodeCount),
+    stoppedAt: findPermanentStops(exits, nodeCount),
+    lastRecovery: findLastRecovery(outages, [...spans, ...bursts], end),
+    lastJoin: findLastRecovery(joins, [], end) ?? 0,
+    contact: faults?.join?.find(({ contact }) => contact !== null)?.contact ?? null,
+    isFounder: (node) => upAt(unjoined, node, 0) === 0,
     isHealthy: (node) =>
-      outages.every(({ offsets }) => offsets[node] === offsets[node + 1]) &&
-      spans.every(({ side }) => side[node] === 0),
-    isCrashed: (node, time) => isDown(crashes, node, time),
-    isPaused: (node, time) => isDown(pauses, node, time),
-    handledAt(node, arrival) {
-      if (!slowness?.side[node] || arrival < slowness.from || arrival >= slowness.until)
-        return arrival;
-      const handled = Math.min(arrival + slowness.delay, slowness.until);
-      return crashes.some((changes) => stopsAt(changes, node, arrival) <= handled) ? null : handled;
+      !hasStops(absent, node) &&
+      !hasStops(paused, node) &&
+      !spans.some(({ side }) => has(side, node)),
+    isCrashed: (node, time) => upAt(crashed, node, time) > time,
+    isAbsent: (node, time) => upAt(absent, node, time) > time,
+    isPaused: (node, time) => upAt(paused, node, time) > time,
+    handledAt: createHandledAt(slowdowns, crashed),
+    burstLoss(time) {
+      let loss = 0;
+      for (const { probability } of burstsAt(time)) loss = Math.max(loss, probability);
+      return loss;
     },
     isCut: (from, to, time, isDatagram) => openAt(from, to, time, isDatagram) > time,
     joinedAt(node, other, time) {
       for (let at = time; at < end; ) {
-        const next = joinedAt(node, other, at);
+        const open = Math.max(openAt(node, other, at, false), openAt(other, node, at, false));
+        const next = Math.max(open, upAt(crashed, node, at), upAt(crashed, other, at));
         if (next === at) return at;
         at = next;
       }
       return Infinity;
     },
     forEachChange(visit) {
-      for (const { offsets, times, forgets } of outages) {
-        for (let node = 0; node < nodeCount; node++) {
-          for (let at = offsets[node]; at < offsets[node + 1] && times[at] < end; at++) {
-            visit(node, times[at], forgets && (at - offsets[node]) % 2 === 1);
-          }
+      for (const { nodes, times, forgets, grace } of outages) {
+        for (const [stop, node] of nodes.entries()) {
+          const [from, until] = [times[2 * stop], times[2 * stop + 1]];
+          visit(node, from, false, grace !== undefined);
+          if (grace !== undefined && from + grace < end) visit(node, from + grace, false, false);
+          if (until < end) visit(node, until, forgets, false);
         }
       }
     },
   };
 }
 
-/** Returns a mask with 1 for each selected node and 0 for all other nodes. */
-function createNodeMask(nodes: Selection, nodeCount: number, key: Key): Uint8Array {
-  const marks = new Uint8Array(nodeCount);
-  for (const node of select(nodes, nodeCount, key)) marks[node] = 1;
-  return marks;
-}
-
-/** Draws every time before `end` at which a node goes down, with its recovery time, which may be after `end`. */
-function drawChanges(
-  outage: Outage,
-  nodeCount: number,
-  key: Key,
-  begin: number,
-  end: number,
-): Changes {
-  const { k0, k1 } = deriveKey([0], key);
-  const isAffected = createNodeMask(outage.nodes, nodeCount, deriveKey([1], key));
-  const [from, until] = [begin + (outage.from ?? 0), begin + (outage.until ?? Infinity)];
-  const offsets = new Uint32Array(nodeCount + 1);
-  const times: number[] = [];
-  for (let node = 0; node < nodeCount; node++) {
-    const next = (duration: Duration) =>
-      Math.round(drawDuration(duration, unit(k0, k1, node, times.length - offsets[node])));
-    let time = isAffected[node] ? from + next(outage.first) : Infinity;
-    while (time < end && time < until) {
-      times.push(time);
-      time = Math.min(until, time + Math.max(1, next(outage.down)));
-      times.push(time);
-      time += Math.max(1, next(outage.up));
-      if (times.length <= MAX_CHANGES) continue;
-      throw inputError(
-        msg`nodes stop and come back more than ${MAX_CHANGES} times in a run: make nodes stay up or down for longer, or use a shorter ${setting('duration')}`,
-      );
-    }
-    offsets[node + 1] = times.length;
-  }
-  return { ...outage, offsets, times: Float64Array.from(times) };
+function drawNodeSet(nodes: Selection, nodeCount: number, key: Key): NodeSet {
+  const set = new Uint8Array((nodeCount + 7) >> 3);
+  for (const node of select(nodes, nodeCount, key)) set[node >> 3] |= 1 << (node & 7);
+  return set;
 }
 
 /**
- * Models each late joiner as crashed from time 0 until it joins. The nodes join in the order in which they are listed
- * or drawn.
+ * Returns a function that lists the faults that are active at a time. Consecutive calls mostly fall between the same
+ * two changes, and then need no search.
  */
-function createJoinChanges(
-  { nodes, at, over, contact }: LateJoin,
-  nodeCount: number,
-  key: Key,
-  begin: number,
-  end: number,
-): Changes {
-  const isSpared = contact !== null && nodes.kind === 'random';
-  const order = Array.from(new Set(select(nodes, nodeCount - +isSpared, key)), (node) =>
-    isSpared && node >= contact ? node + 1 : node,
-  );
-  const starts = new Map(
-    order.map((node, place) => [node, Math.round((over * place) / Math.max(1, order.length - 1))]),
-  );
-  const offsets = new Uint32Array(nodeCount + 1);
-  const times: number[] = [];
-  for (let node = 0; node < nodeCount; node++) {
-    if (starts.has(node)) {
-      const start = Math.max(1, begin + at + starts.get(node)!);
-      times.push(0, start < end ? start : Infinity);
-    }
-    offsets[node + 1] = times.length;
-  }
-  return { forgets: true, offsets, times: Float64Array.from(times) };
+function indexByTime<Fault extends Span>(faults: Fault[]): (time: number) => readonly Fault[] {
+  const changes = Float64Array.from(faults.flatMap(({ from, until }) => [from, until])).sort();
+  const bounds = Float64Array.of(-Infinity, ...changes, Infinity);
+  const active = new Array<readonly Fault[] | undefined>(bounds.length).fill(undefined);
+  let period = 0;
+  const list = (time: number) => faults.filter(({ from, until }) => from <= time && time < until);
+  return (time) => {
+    if (time < bounds[period] || time >= bounds[period + 1])
+      period = firstAbove(bounds, time, 0, bounds.length - 1) - 1;
+    active[period] ??= list(time);
+    return active[period]!;
+  };
 }
 
-function lastRecovery(
-  outages: readonly Changes[],
+/**
+ * Creates the function that returns when the link from `from` to `to` works again: the latest end of any partition that
+ * blocks it at `time`, or `time` if no partition does.
+ */
+function createOpenAt(partitions: (Partition & Record<'side' | 'otherSide', NodeSet>)[]) {
+  const partitionsAt = indexByTime(partitions);
+  return (from: number, to: number, time: number, isDatagram: boolean): number => {
+    let open = time;
+    for (const partition of partitionsAt(time)) {
+      const { side, otherSide, until } = partition;
+      if (until <= open || (partition.isOfDatagrams && !isDatagram)) continue;
+      const isOutbound = !partition.isInbound && has(side, from) && has(otherSide, to);
+      const isInbound = !partition.isOneWay && has(otherSide, from) && has(side, to);
+      if (isOutbound || isInbound) open = until;
+    }
+    return open;
+  };
+}
+
+function createHandledAt(
+  slowdowns: (SlowNodes & { readonly side: NodeSet })[],
+  crashed: Downtime,
+): TimedFaults['handledAt'] {
+  const slowdownsAt = indexByTime(slowdowns);
+  return (node, arrival) => {
+    let handled = arrival;
+    for (const { side, delay, until } of slowdownsAt(arrival)) {
+      if (has(side, node)) handled = Math.max(handled, Math.min(arrival + delay, until));
+    }
+    return handled > arrival && stopsAt(crashed, node, arrival) <= handled ? null : handled;
+  };
+}
+
+function findPermanentStops(crashes: readonly Stops[], nodeCount: number): Float64Array {
+  const goneAt = new Float64Array(nodeCount).fill(Infinity);
+  for (const { nodes, times } of crashes) {
+    for (const [stop, node] of nodes.entries()) {
+      if (times[2 * stop + 1] === Infinity) goneAt[node] = Math.min(goneAt[node], times[2 * stop]);
+    }
+  }
+  return goneAt;
+}
+
+function findLastRecovery(
+  outages: readonly Stops[],
   spans: readonly Span[],
   end: number,
 ): number | null {
@@ -272,22 +262,4 @@ function lastRecovery(
       if (times[at] < end) last = Math.max(last, times[at]);
   }
   return last < 0 ? null : last;
-}
-
-/** Returns when a node is next up, or `time` if it is already up. */
-function upAt({ offsets, times }: Changes, node: number, time: number): number {
-  const next = firstAbove(times, time, offsets[node], offsets[node + 1]);
-  return (next - offsets[node]) % 2 === 0 ? time : times[next];
-}
-
-/** Returns when a node next goes down, or `time` if it is already down. */
-function stopsAt({ offsets, times }: Changes, node: number, time: number): number {
-  const next = firstAbove(times, time, offsets[node], offsets[node + 1]);
-  if ((next - offsets[node]) % 2 === 1) return time;
-  return next < offsets[node + 1] ? times[next] : Infinity;
-}
-
-function isDown(outages: readonly Changes[], node: number, time: number): boolean {
-  for (const changes of outages) if (upAt(changes, node, time) > time) return true;
-  return false;
 }

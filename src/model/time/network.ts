@@ -68,8 +68,8 @@ export interface Network {
   isBlocked(from: number, to: number, time: number): boolean;
   /** Whether random segment loss applies at `time`. */
   isLossy(time: number): boolean;
-  /** Draws whether a node's next segment is lost. */
-  losesSegment(from: number): boolean;
+  /** Draws whether a node's next segment, which is sent at `time`, is lost. */
+  losesSegment(from: number, time: number): boolean;
   /** Whether a segment that is sent now would be blocked or lost. This does not use up the draw of `losesSegment`. */
   isNextLost(from: number, to: number, time: number): boolean;
   /** Uses up the draw that `isNextLost` has looked at. */
@@ -123,10 +123,14 @@ function createLinks(
   const maxRoundTrip = () =>
     2 * (maxDelay(network.latency) + (real ? maxDelay(network.measured!) : 0));
   const hasFaults = faults.hasOutages || faults.hasPartitions;
-  if (loss === 0 && jitter === 0 && !hasFaults)
+  if (loss === 0 && jitter === 0 && !hasFaults && !faults.hasBursts)
     return createIdealLinks(delay, roundTrip, maxRoundTrip);
-  const streamLoss = network.streams === 'reliable' ? 0 : loss;
+  const areStreamsLossy = network.streams !== 'reliable';
   const lossFrom = hasFullViews(configuration.timedProtocol) ? 0 : warmUp;
+  const steadyLossAt = (time: number) => (time >= lossFrom ? loss : 0);
+  const lossAt = faults.hasBursts
+    ? (time: number) => Math.max(steadyLossAt(time), faults.burstLoss(time))
+    : steadyLossAt;
   const lossKey = deriveStreamKey(configuration, Purpose.loss, repetition);
   const lossDraws = new Uint32Array(graph.nodeCount);
   const peekLoss = (node: number) => unit(lossKey.k0, lossKey.k1, node, lossDraws[node]);
@@ -153,9 +157,9 @@ function createLinks(
 
   /** Returns the arrival time of a single packet, or `LOST`. */
   function sendPacket(from: number, to: number, time: number, isDatagram: boolean): number {
-    const probability = isDatagram ? loss : streamLoss;
+    const probability = isDatagram || areStreamsLossy ? lossAt(time) : 0;
     const arrival = drawArrival(from, to, time);
-    if (probability > 0 && time >= lossFrom && drawLoss(from) < probability) return LOST;
+    if (probability > 0 && drawLoss(from) < probability) return LOST;
     return faults.isCut(from, to, time, isDatagram) || faults.isCrashed(to, arrival)
       ? LOST
       : arrival;
@@ -216,7 +220,7 @@ function createLinks(
 
   const isBlocked: Network['isBlocked'] = (from, to, time) =>
     faults.isCut(from, to, time, false) || faults.isCrashed(to, time + delay(from, to));
-  const isLossy = (time: number) => loss > 0 && time >= lossFrom;
+  const isLossy = (time: number) => lossAt(time) > 0;
 
   return {
     travel,
@@ -236,9 +240,9 @@ function createLinks(
     maxRoundTrip,
     isBlocked,
     isLossy,
-    losesSegment: (from) => drawLoss(from) < loss,
+    losesSegment: (from, time) => drawLoss(from) < lossAt(time),
     isNextLost: (from, to, time) =>
-      (hasFaults && isBlocked(from, to, time)) || (isLossy(time) && peekLoss(from) < loss),
+      (hasFaults && isBlocked(from, to, time)) || (isLossy(time) && peekLoss(from) < lossAt(time)),
     skipDraw(from, time) {
       if (isLossy(time)) lossDraws[from]++;
     },

@@ -11,7 +11,7 @@ import {
   SEGMENT_BYTES,
 } from '../../model/time/congestion.ts';
 import { hasWindow } from '../../model/time/settings.ts';
-import { countSelected } from '../plan/model/faults.ts';
+import { countSelected } from '../plan/model/fault-selection.ts';
 import { type PlannedGraph, plannedSetup, type SimulationPlan } from '../plan/plan.ts';
 import { HEAP } from './costs.ts';
 import { bytesText, countText } from './format.ts';
@@ -117,7 +117,8 @@ function estimateNode(plan: SimulationPlan, planned: PlannedGraph, execution: nu
 
 /** Estimates the share of links that lose a segment. Without a loss, a link of small messages needs no connection. */
 function estimateFaultyShare({ graph, faults }: Setup, items: number): number {
-  const { loss = 0, outages = [], partitions = [] } = faults ?? {};
+  const { outages = [], partitions = [], bursts = [] } = faults ?? {};
+  const loss = Math.max(faults?.loss ?? 0, ...bursts.map(({ probability }) => probability));
   const affected = [...outages, ...partitions].reduce(
     (sum, { nodes }) => sum + countSelected(nodes),
     0,

@@ -1,7 +1,9 @@
 /** Estimates the needs of live runs: wall-clock time, and space in the trace. */
+
 import { formatCount, inputError, msg, setting } from '../../base/errors/index.ts';
 import { microseconds } from '../../base/schema/units.ts';
 import { MAX_FACTS } from '../../engine/live/trace.ts';
+import { listFaults } from '../../model/faults/fault-list.ts';
 import { inferMode } from '../../model/settings.ts';
 import {
   type PlannedGraph,
@@ -113,7 +115,7 @@ function estimateMinFacts(plan: SimulationPlan, planned: PlannedGraph, execution
   // Count one trace entry per probe. Leaving out the acks makes up for the probes that down nodes never send.
   const probes = (nodeCount * duration) / 1000 / probeInterval;
   // Faults other than loss can prevent items from reaching most nodes.
-  if (Object.keys(plan.spec.faults ?? {}).some((fault) => fault !== 'loss')) return probes;
+  if (listFaults(plan.spec.faults).length > 0) return probes;
   const flooded = Math.max(nodeCount - 1, 2 * edgeCount - nodeCount + 1);
   const copies = Math.min(flooded, minCopies * (nodeCount - 1));
   // Each copy of an item adds two entries to the trace: a send and a delivery. However, a protocol that sends probes

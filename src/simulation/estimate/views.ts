@@ -5,7 +5,8 @@
 import { formatCount, joinMessages, type Message, msg, setting } from '../../base/errors/index.ts';
 import type { MemoryLimits } from '../../base/runtime/memory.ts';
 import { parseAmount } from '../../base/schema/units.ts';
-import type { SelectionSpec } from '../../model/faults/fault-spec.ts';
+import { type ListedFault, listFaults } from '../../model/faults/fault-list.ts';
+import { countAffected, timeRollout } from '../../model/faults/rollout.ts';
 import type { ProtocolCost } from '../../model/protocols/cost.ts';
 import {
   findBuiltIn,
@@ -69,27 +70,42 @@ const seconds = (time: number | string) =>
   (parseAmount(String(time), 'duration') ?? Infinity) / 1e6;
 
 /** Estimates how many members change status because of faults during `within` seconds. */
-function changedMembers({ faults = {} }: ViewSizes, nodes: number, within: number): number {
-  const chosen = (fault?: SelectionSpec) =>
-    fault ? (fault.count ?? fault.nodes?.length ?? (fault.share ?? 1) * nodes) : 0;
-  const { crash, churn, partition, pause, restart, join } = faults;
-  // In a partition, the nodes on each side suspect all members of the other side. After the partition heals, those
-  // members must also refute the suspicions. That makes two status changes in each of two directions, hence the factor
-  // 4 below.
-  const side = chosen(partition) / (partition?.community === undefined ? 1 : 2);
-  const all = [
-    chosen(crash) * Math.min(1, (crash?.rate ?? 1) * within),
-    churn ? chosen(churn) * Math.min(1, within / seconds(churn.session.mean)) : 0,
-    4 * side * Math.max(0, 1 - side / nodes),
-    // Short, repeated pauses are not counted, because other nodes rarely notice them. A joining node counts as half a
-    // change, because it causes only one update and no suspicions.
-    pause?.length === undefined ? chosen(pause) : 0,
-    chosen(restart) + chosen(join) / 2,
-  ];
+function changedMembers({ faults }: ViewSizes, nodes: number, within: number): number {
+  const changes = listFaults(faults).map((listed) => countChanges(listed, nodes, within));
   return Math.min(
     nodes,
-    all.reduce((sum, count) => sum + count),
+    changes.reduce((sum, count) => sum + count, 0),
   );
+}
+
+function countChanges({ kind, fault }: ListedFault, nodes: number, within: number): number {
+  if (kind === 'loss' || kind === 'slow') return 0;
+  const chosen = countAffected(fault, nodes);
+  switch (kind) {
+    case 'crash':
+      return chosen * Math.min(1, (fault.rate ?? 1) * within);
+    case 'churn':
+      return chosen * Math.min(1, within / seconds(fault.session.mean));
+    case 'partition': {
+      // The nodes on each side suspect all members of the other side. After the partition heals, those members must
+      // also refute the suspicions. That makes two status changes in each of two directions.
+      const side = chosen / (fault.community === undefined ? 1 : 2);
+      return 4 * side * Math.max(0, 1 - side / nodes);
+    }
+    case 'pause':
+      // Other nodes rarely notice short, repeated pauses.
+      return fault.length === undefined ? chosen : 0;
+    case 'join':
+      // A joining node causes only one update, and no suspicions.
+      return chosen / 2;
+    case 'rollingRestart':
+      return Math.min(
+        chosen,
+        fault.batch * Math.ceil((within * 1e6) / timeRollout(fault, nodes).interval),
+      );
+    default:
+      return chosen;
+  }
 }
 
 /**
@@ -99,7 +115,7 @@ function changedMembers({ faults = {} }: ViewSizes, nodes: number, within: numbe
 function estimateUpdateCount(sizes: ViewSizes, nodes: number, within: number): number {
   const { crash } = sizes.faults ?? {};
   const gone =
-    crash?.recover === undefined
+    (crash?.recover ?? crash?.until) === undefined
       ? changedMembers({ ...sizes, faults: { crash } }, nodes, within)
       : 0;
   // A node that crashes at a random time still receives updates until it crashes. On average, it therefore counts as
@@ -115,7 +131,10 @@ function estimateUpdateCount(sizes: ViewSizes, nodes: number, within: number): n
  * fallback probe unless `streams` is `reliable`.
  */
 function suspectedMembers({ faults, streams }: ViewSizes, nodes: number, within: number): number {
-  const kept = streams === 'reliable' ? 1 : 1 - (faults?.loss ?? 0);
+  const bursts = listFaults(faults).map(({ kind, fault }) =>
+    kind === 'loss' ? fault.probability : 0,
+  );
+  const kept = streams === 'reliable' ? 1 : 1 - Math.max(faults?.loss ?? 0, ...bursts);
   return nodes * Math.min(1, within * (1 - kept ** 2) * (1 - kept ** 4) ** 3);
 }
 
@@ -136,8 +155,8 @@ function estimateRun(sizes: ViewSizes, nodes: number) {
     };
   }
   const pairs = nodes * nodes;
-  const { loss, slow, pause, churn } = sizes.faults ?? {};
-  const isCalm = !(loss || slow || pause || churn);
+  const isRestless = ({ kind }: ListedFault) => ['loss', 'slow', 'pause', 'churn'].includes(kind);
+  const isCalm = !sizes.faults?.loss && !listFaults(sizes.faults).some(isRestless);
   const news = estimateUpdateCount(sizes, nodes, VIEWS.newsSeconds);
   const all = Math.min(pairs, news + nodes * suspectedMembers(sizes, nodes, VIEWS.newsSeconds));
   const ofNews = all * VIEWS.news + Math.min(all * VIEWS.garbage, VIEWS.maxGarbage);

@@ -10,7 +10,7 @@ import {
   setting,
 } from '../../base/errors/index.ts';
 import { type GraphSource, labelOf } from '../../graph/index.ts';
-import type { FaultSpec } from '../../model/faults/fault-spec.ts';
+import { changeFaults, type FaultOf, type ListedFault } from '../../model/faults/fault-list.ts';
 import { MAX_SELECTION_LENGTH, parseSelection } from '../../model/faults/selection.ts';
 import { MAX_SOURCE_LENGTH, type SimulationSpec } from '../../model/settings.ts';
 import type { SimulationSource } from '../requests/simulation.ts';
@@ -70,17 +70,11 @@ export function sourceSelection(source: GraphSource, spec: SimulationSpec): stri
   return split(text).every((name) => find(name).length > 0) ? undefined : text;
 }
 
-/** Lists the node selections in the given faults, each with the name of its fault and field. */
-export function faultSelections(
-  faults: FaultSpec = {},
-): [fault: string, field: string, selection: string][] {
-  return Object.entries(faults).flatMap(([name, fault]) =>
-    Object.entries(fault ?? {})
-      .filter(
-        ([field, text]) =>
-          (field === 'where' || field === 'peers') && text !== undefined && text !== 'all',
-      )
-      .map(([field, text]): [string, string, string] => [name, field, String(text)]),
+/** Lists the node selections of a fault, each with the name of its field. */
+export function faultSelections({ fault }: ListedFault): [field: string, selection: string][] {
+  return Object.entries(fault).filter(
+    (entry): entry is [string, string] =>
+      ['where', 'peers'].includes(entry[0]) && entry[1] !== undefined && entry[1] !== 'all',
   );
 }
 
@@ -163,16 +157,15 @@ export function withNodeLabels({ spec, place }: SimulationSource, graphs: readon
       );
     }
   }
-  for (const [name, fault] of Object.entries(spec.faults ?? {})) {
-    if (typeof fault !== 'object' || fault.nodes === undefined) continue;
-    const nodes = resolveLabels(`faults.${name}.nodes`, () => fault.nodes!);
-    labeled.faults = { ...labeled.faults, [name]: { ...fault, nodes } };
-  }
-  const join = labeled.faults?.join;
-  if (join?.contact !== undefined) {
-    const [contact] = resolveLabels('faults.join.contact', () => [join.contact!]);
-    labeled.faults = { ...labeled.faults, join: { ...join, contact } };
-  }
+  labeled.faults = changeFaults(spec.faults, ({ fault, path }) => {
+    const { nodes, contact } = fault as Partial<FaultOf<'join'>>;
+    return {
+      ...(nodes && { nodes: resolveLabels(`${path}.nodes`, () => nodes) }),
+      ...(contact !== undefined && {
+        contact: resolveLabels(`${path}.contact`, () => [contact])[0],
+      }),
+    };
+  });
   // With the `nodes` setting, the graph and its node names can be regenerated from the spec. Selections such as
   // name=ann+bob therefore need not be rewritten.
   return {
@@ -200,12 +193,13 @@ function withSelectionLabels(
   }
   const source = sourceSelection(graphs[0], spec);
   const labeled = { ...spec, ...(source && { source: relabel(source, 'source') }) };
-  for (const [name, field, selection] of faultSelections(spec.faults)) {
-    const fault = {
-      ...(labeled.faults![name as keyof FaultSpec] as object),
-      [field]: relabel(selection, `faults.${name}.${field}`),
-    };
-    labeled.faults = { ...labeled.faults, [name]: fault };
-  }
-  return labeled;
+  const faults = changeFaults(spec.faults, (listed) =>
+    Object.fromEntries(
+      faultSelections(listed).map(([field, text]) => [
+        field,
+        relabel(text, `${listed.path}.${field}`),
+      ]),
+    ),
+  );
+  return { ...labeled, faults };
 }

@@ -1,4 +1,4 @@
-import { formatCount, type Message, msg, setting } from '../../base/errors/index.ts';
+import { formatCount, type Message, msg, setting, withEntry } from '../../base/errors/index.ts';
 import { microseconds, parseAmount } from '../../base/schema/units.ts';
 import type { GraphSource } from '../../graph/index.ts';
 import type { Start } from '../../model/index.ts';
@@ -10,7 +10,7 @@ import { COORDINATES } from '../networks/latency/coordinates.ts';
 import { parseForm } from '../networks/latency/form.ts';
 import { REGION } from '../networks/latency/regions.ts';
 import { findUploadAttribute } from '../networks/uploads.ts';
-import { faultTimes } from './model/faults.ts';
+import { faultTimes } from './model/fault-times.ts';
 
 /** The parts of a plan that its notices depend on. */
 interface Planned {
@@ -26,6 +26,8 @@ interface Planned {
 
 /** Maximum number of graphs named in a notice. */
 const MAX_NAMED_GRAPHS = 3;
+/** The maximum number of late faults that get a notice of their own. */
+const MAX_LATE_FAULTS = 5;
 
 /** Returns the notices about a plan, one sentence each. For example, they report which fields have no effect. */
 export function collectNotices(plan: Planned): Message[] {
@@ -168,22 +170,32 @@ function oversizedItems({ spec, protocol: { protocol } }: Planned): Message[] {
   ];
 }
 
-/** Returns a notice for each fault that would begin after a timed run has ended. */
-function lateFaults({ spec: { faults, duration } }: Planned): Message[] {
+/** Returns a notice for each fault that a timed run is too short for. Of a schedule, it names only the first few. */
+function lateFaults({ spec }: Planned): Message[] {
+  const { duration } = spec;
   if (duration === undefined) return [];
-  const isLate = (time: number | string) => microseconds(time) >= microseconds(duration);
-  return faultTimes(faults)
-    .filter(({ field, value }) => /\.(at|from|over)$/.test(field) && isLate(value))
-    .filter(({ field }) => !field.endsWith('.over') || !isLate(faults!.join!.at))
-    .map(({ field, value }) => {
-      const fault = field.slice(0, field.lastIndexOf('.'));
-      const when = field.endsWith('.over') ? 'lasts until' : 'begins at';
+  const late = faultTimes(spec).filter(
+    ({ role, value }) =>
+      (role === 'start' || role === 'last') && microseconds(value) >= microseconds(duration),
+  );
+  const notices = Array.from(
+    Map.groupBy(late, ({ listed }) => listed).values(),
+    ([{ listed, role, value }]) => {
+      const when = role === 'last' ? 'lasts until' : 'begins at';
       const never =
-        fault === 'faults.join'
-          ? `nodes that are scheduled to join after the end never join`
-          : 'this fault never happens';
-      return msg`${setting(fault)} ${when} ${value}, but runs end at ${duration}, so ${never}: raise ${setting('duration')}`;
-    });
+        listed.kind === 'join'
+          ? 'nodes that are scheduled to join after the end never join'
+          : role === 'last'
+            ? 'not all of its nodes restart'
+            : 'this fault never happens';
+      const text = msg`${setting(listed.path)} ${when} ${value}, but runs end at ${duration}, so ${never}: raise ${setting('duration')}`;
+      return listed.isScheduled ? withEntry(text, listed.fault) : text;
+    },
+  );
+  const more = notices.splice(MAX_LATE_FAULTS).length;
+  return more === 0
+    ? notices
+    : [...notices, `runs also end too early for ${formatCount(more, 'more fault')}`];
 }
 
 /** Returns notices about values of a sweep that always give the same runs. */

@@ -11,6 +11,7 @@ import {
 import { contentHash, sourceHash, wordsOfHash } from '../../graph/content-hash.ts';
 import { type GraphSource, useAttributes } from '../../graph/index.ts';
 import type { UsedAttributes } from '../../graph/source.ts';
+import { changeFaults, listFaults } from '../../model/faults/fault-list.ts';
 import type { FaultSpec } from '../../model/faults/fault-spec.ts';
 import type { FaultSettings, Start } from '../../model/index.ts';
 import { isMembership } from '../../model/protocols/timed-protocol.ts';
@@ -81,7 +82,7 @@ export interface PlannedGraph {
   /** Each node's upload rate, in bits per second. Present only with the setting `upload: nodes`. */
   readonly uploads?: Float64Array;
   /**
-   * How many nodes each node selection matches. The key is `source` for the selection of sources, and the fault's name
+   * How many nodes each node selection matches. The key is `source` for the selection of sources, and the fault's path
    * for the `where` selection of a fault.
    */
   readonly selected: Readonly<Record<string, number>>;
@@ -195,7 +196,9 @@ function networkAttributes(spec: SimulationSpec, source: GraphSource): UsedAttri
   const { usedAttributes = [], usedEdgeAttributes } = latencyAttributes(spec, source);
   const selections = [
     sourceSelection(source, spec),
-    ...faultSelections(spec.faults).map(([, , text]) => text),
+    ...listFaults(spec.faults)
+      .flatMap(faultSelections)
+      .map(([, text]) => text),
   ];
   const others = [
     spec.upload === 'nodes' ? findUploadAttribute(source) : undefined,
@@ -210,10 +213,12 @@ function networkAttributes(spec: SimulationSpec, source: GraphSource): UsedAttri
 function countSelected(source: Selectable, spec: SimulationSpec): Record<string, number> {
   const sourceSelector =
     inferMode(spec) === 'broadcasts' ? undefined : sourceSelection(source, spec);
-  const selections = faultSelections(spec.faults).filter(([, field]) => field === 'where');
-  if (sourceSelector !== undefined) selections.push(['source', '', sourceSelector]);
+  const selections = listFaults(spec.faults).flatMap(({ fault, path }) =>
+    'where' in fault && fault.where !== undefined ? [[path, fault.where]] : [],
+  );
+  if (sourceSelector !== undefined) selections.push(['source', sourceSelector]);
   return Object.fromEntries(
-    selections.map(([name, , text]) => [name, selectNodes(source, text, name).length]),
+    selections.map(([path, text]) => [path, selectNodes(source, text, path).length]),
   );
 }
 
@@ -227,20 +232,17 @@ export function withSelectedCounts(
   { faults }: SimulationSpec,
   graphs: readonly PlannedGraph[],
 ): FaultSpec | undefined {
-  let counted = faults;
-  for (const [name, count] of Object.entries(graphs[0]?.selected ?? {})) {
-    const other = graphs.find(({ selected }) => selected[name] !== count);
-    const field = name === 'source' ? name : `faults.${name}`;
+  const counts = graphs[0]?.selected ?? {};
+  for (const [field, count] of Object.entries(counts)) {
+    const other = graphs.find(({ selected }) => selected[field] !== count);
     if (other !== undefined) {
       throw inputError(
-        msg`${setting(field)} selects ${formatCount(count, 'node')} in ${graphs[0].source.name}, but ${other.selected[name]} in ${other.source.name}, and the number must be the same for all graphs: simulate each graph separately`,
+        msg`${setting(field)} selects ${formatCount(count, 'node')} in ${graphs[0].source.name}, but ${other.selected[field]} in ${other.source.name}, and the number must be the same for all graphs: simulate each graph separately`,
         { field: `spec.${field}` },
       );
     }
-    if (name !== 'source')
-      counted = { ...counted, [name]: { ...(faults![name as keyof FaultSpec] as object), count } };
   }
-  return counted;
+  return changeFaults(faults, ({ path }) => (path in counts ? { count: counts[path] } : undefined));
 }
 
 function checkGraphName({ name, file }: GraphSource): void {

@@ -8,6 +8,7 @@ import {
 } from '../../base/errors/index.ts';
 import { byName, UNCOMPILED } from '../../base/schema/index.ts';
 import { type GraphSource, orderNodes } from '../../graph/index.ts';
+import { listFaults, sortEntries } from '../../model/faults/fault-list.ts';
 import type { Aggregate, BehaviorOrigin, Schedule, Until } from '../../model/index.ts';
 import type { LoadedProtocol } from '../../model/protocols/index.ts';
 import {
@@ -35,6 +36,7 @@ import { simulationFolder } from '../storage/layout.ts';
 import { drawMeasurement } from './measurement.ts';
 import { resolveBehavior } from './model/behavior.ts';
 import { listExecutions, withoutAliases } from './model/executions.ts';
+import { withRolloutSizes } from './model/fault-times.ts';
 import { isWithoutEffect } from './model/faults.ts';
 import {
   createTimeSettings,
@@ -134,12 +136,14 @@ export async function planOn(
     withoutAliases(simulation.spec.parameters, protocol, algorithm.parameters),
   );
   const learns = algorithm.strategy.learning !== undefined;
-  const timed = await withErrorPlace(place, () => {
-    // In a round-based simulation, `withTime` rejects any latency settings.
-    const isInRounds = inferModeWith(simulation.spec, protocol.protocol) === 'rounds';
-    const spec = isInRounds ? simulation.spec : withLatency(simulation, graphs, warnings);
-    return withTime({ ...spec, parameters }, protocol, algorithm);
-  });
+  // In a round-based simulation, `withTime` rejects any latency settings.
+  const isInRounds = inferModeWith(simulation.spec, protocol.protocol) === 'rounds';
+  const untimed = await withErrorPlace(place, () =>
+    isInRounds ? simulation.spec : withLatency(simulation, graphs, warnings),
+  );
+  const resolveTime = (faults: SimulationSpec['faults']) =>
+    withErrorPlace(place, () => withTime({ ...untimed, parameters, faults }, protocol, algorithm));
+  const timed = await resolveTime(untimed.faults);
   const behavior = await withErrorPlace(place, () => resolveBehavior(timed, protocol, learns));
   const until = await withErrorPlace(place, () => resolveUntil(timed));
   const labeled = withNodeLabels({ ...simulation, spec: timed }, graphs);
@@ -157,13 +161,28 @@ export async function planOn(
     planned.push(await planGraph(graph, context, connections?.[index]));
   }
   const { name, spec: given } = simulation;
-  const parts = { name, spec, given, algorithm, protocol, executions: combinations };
-  warnings.push(...collectNotices({ ...parts, graphs: planned }));
+  const faults = await withErrorPlace(place, () => withSelectedCounts(spec, planned));
+  // By default, a run outlasts its rolling restarts, whose lengths are known only now that the graphs are planned.
+  const sized = withRolloutSizes(
+    faults,
+    Math.max(0, ...planned.map(({ source }) => source.graph.nodeCount)),
+  );
+  const hasRollout = listFaults(faults).some(({ kind }) => kind === 'rollingRestart');
+  const { items, duration } = hasRollout ? await resolveTime(sized) : spec;
+  const parts = { name, given, algorithm, protocol, executions: combinations, graphs: planned };
+  warnings.push(...collectNotices({ ...parts, spec: { ...spec, items, duration, faults: sized } }));
   if (spec.visualize) warnings.push(...planned.flatMap(({ source }) => checkVisualizable(source)));
   const { connect } = given;
-  const faults = await withErrorPlace(place, () => withSelectedCounts(spec, planned));
   const full = plannedSpec(
-    { ...spec, faults, connect, seed, until: until === null ? undefined : spec.until },
+    {
+      ...spec,
+      items,
+      duration,
+      faults,
+      connect,
+      seed,
+      until: until === null ? undefined : spec.until,
+    },
     planned,
   );
   const timedKind = isTimed(spec)
@@ -216,6 +235,7 @@ function newSimulationDefaults(spec: SimulationSpec): Partial<SimulationSpec> {
 /** Normalizes a spec for plans and manifests, so that equivalent specs become equal. */
 function plannedSpec(spec: SimulationSpec, planned: readonly PlannedGraph[]): SimulationSpec {
   const start = planned.at(0)?.start;
+  const schedule = sortEntries(spec.faults).map(({ kind, fault }) => ({ [kind]: fault }));
   const given = {
     ...withoutDefaults(spec),
     graphSelector: { matchLabels: byName(spec.graphSelector.matchLabels) },
@@ -231,7 +251,9 @@ function plannedSpec(spec: SimulationSpec, planned: readonly PlannedGraph[]): Si
     // Record `streams` even if it has the value `retransmitted`. Otherwise, a new simulation that reuses this spec
     // would get a different default.
     ...(inferMode(spec) === 'broadcasts' && spec.streams && { streams: spec.streams }),
-    faults: isWithoutEffect(spec.faults) ? undefined : spec.faults,
+    faults: isWithoutEffect(spec.faults)
+      ? undefined
+      : { ...spec.faults, schedule: schedule.length > 0 ? schedule : undefined },
     connect: planned.some(({ connection }) => connection) ? (spec.connect ?? 'largest') : undefined,
     maxRounds: isTimed(spec) ? undefined : (spec.maxRounds ?? DEFAULT_MAX_ROUNDS),
   };

@@ -67,6 +67,12 @@ export const CORRECTIONS = {
     parameters: ['irohRules'],
     affects: ({ spec }) => hasWindow(spec.streams),
   },
+  phases: {
+    revision: 5,
+    problem: 'its nodes that restart or join begin to gossip too early',
+    affects: ({ spec: { protocol = '', faults: { crash, churn, restart, join } = {} } }) =>
+      /(^|\+)swim$/.test(protocol) && Boolean(restart || join || churn?.amnesia || crash?.amnesia),
+  },
 } as const satisfies Record<string, Correction>;
 
 /**
@@ -110,6 +116,11 @@ export function hasUplinks({ upload, live }: SimulationSpec): boolean {
 /** Whether streams follow the model before the correction `windows`, under the revision `rules`. */
 export function hasFormerWindows(streams: unknown, rules: number): boolean {
   return hasWindow(streams) && rules < CORRECTIONS.windows.revision;
+}
+
+/** Whether the new nodes of swim follow the model before the correction `phases`, under the revision `rules`. */
+export function hasRandomPhases(spec: SimulationSpec, rules: number): boolean {
+  return rules < CORRECTIONS.phases.revision && CORRECTIONS.phases.affects({ spec });
 }
 
 /** Returns the parameters that were released with the revisions after `rules`. */

@@ -115,7 +115,19 @@ const MEMBERSHIP_FAULTS: FaultSettings = {
   loss: 0,
   outages: [crash(0, Infinity, false)],
   partitions: [],
-  join: { nodes: { kind: 'nodes', nodes: [11] }, at: SECOND, over: 0, contact: null },
+  join: [{ nodes: { kind: 'nodes', nodes: [11] }, at: SECOND, over: 0, contact: null }],
+};
+const LEAVE_CASE: Case = {
+  name: '12 nodes, two of which leave',
+  graph: RING,
+  faults: {
+    loss: 0,
+    outages: [crash(0, Infinity, true), crash(4, 2, true)].map((stop) => ({
+      ...stop,
+      grace: SECOND,
+    })),
+    partitions: [],
+  },
 };
 const MEMBERSHIP_CASES: readonly Case[] = [
   ...[12, 2].map((nodes) => ({
@@ -184,7 +196,8 @@ export function checkTimedProtocol(
       isComplete = false;
       continue;
     }
-    for (const testCase of isMembership(protocol) ? MEMBERSHIP_CASES : CASES) {
+    const cases = isMembership(protocol) ? MEMBERSHIP_CASES : CASES;
+    for (const testCase of protocol.leave ? [...cases, LEAVE_CASE] : cases) {
       const report: Observer['report'] = (rule, message) =>
         add(rule, rule, message, `${testCase.name}, ${preset}`);
       const configuration = createConfiguration(spied, file, settings, testCase);

@@ -20,6 +20,7 @@ export const HANDLERS = [
   'timeout',
   'unreachable',
   'reachable',
+  'leave',
   'end',
 ] as const;
 type Handler = (typeof HANDLERS)[number];

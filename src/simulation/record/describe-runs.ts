@@ -69,6 +69,9 @@ export const CONNECTION_COLUMNS: readonly string[] = [LEFT_OUT.name, ADDED.name]
  */
 export const LIVE_COLUMNS: readonly string[] = ['live', 'measurement'];
 
+/** The column with the whole schedule of faults, which the column `faults` may cut short. */
+const SCHEDULE_COLUMN = 'fault_schedule';
+
 /** Number of digits of a graph's hash in a table: enough to distinguish graphs. */
 const SHORT_HASH_LENGTH = 12;
 
@@ -102,6 +105,7 @@ export function isReservedColumn(
   const { live: isLive = false } = spec;
   const added = ADDED_SETTINGS.find((field) => columnNames(field, SETTINGS[field]).includes(name));
   if (added !== undefined) return spec[added] !== undefined;
+  if (name === SCHEDULE_COLUMN) return spec.faults?.schedule !== undefined;
   if (LIVE_COLUMNS.includes(name)) return isLive;
   const timedKind = { ...(isMembership && { views: 'full' as const }), ...(isLive && { isLive }) };
   if (UNRESERVED.includes(name)) return hasOutcome({ timedKind }, name);
@@ -174,6 +178,9 @@ export function describeRuns(manifest: Manifest): RunsDescription {
     .map(({ name, type }): Column => ({ name, type }));
   if (outcomes.some(isPooled)) counted.push({ name: HISTOGRAM_COLUMN, type: 'text' });
   const settings = describeSettings(spec);
+  const { schedule } = spec.faults ?? {};
+  if (schedule)
+    settings.push({ name: SCHEDULE_COLUMN, type: 'text', cell: JSON.stringify(schedule) });
   const connected = spec.connect === undefined ? [] : [spec.connect === 'edges' ? ADDED : LEFT_OUT];
   const taken: readonly string[] = [
     ...RUN_COLUMNS,

@@ -30,6 +30,7 @@ export const SUBJECTS = [
   'delivery share',
   'delivery time',
   'detection',
+  'leaves',
   'agreement',
   'alarms',
   'overlay',
@@ -49,6 +50,8 @@ export interface EndedRun {
   readonly mean_ms?: number | null;
   readonly crashes?: number;
   readonly detected?: number | null;
+  readonly leaves?: number;
+  readonly leaves_known?: number | null;
   readonly delivery_histogram?: string;
 }
 

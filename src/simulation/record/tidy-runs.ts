@@ -5,6 +5,7 @@
  */
 import { splitCamelCase } from '../../base/errors/index.ts';
 import type { Origin } from '../../graph/index.ts';
+import { FAULT_COLUMNS } from '../../model/faults/fault-list.ts';
 import { type SettingValues, settingValues } from '../../model/setting-values.ts';
 import {
   appliesIn,
@@ -44,23 +45,13 @@ export interface TidyRuns {
 /** The placeholder for a number that does not apply or is unknown. No built-in setting can be negative. */
 const NO_NUMBER = -1;
 
-const FAULTS_WITH_SELECTION = [
-  'crash',
-  'churn',
-  'partition',
-  'pause',
-  'restart',
-  'slow',
-  'join',
-] as const;
-
 /**
  * The value that fills each column if a simulation has no value for it. For a setting, the fill value is the one at
  * which the setting has no effect. For data that only a manifest could provide, the fill value is `unknown`.
  */
 const ABSENT: ReadonlyMap<string, number | string> = new Map<string, number | string>([
   ...['factor', 'prior_partner_factor', 'weighting_param_a'].map((name) => [name, 1] as const),
-  ...FAULTS_WITH_SELECTION.flatMap((fault) => [`${fault}_share`, `${fault}_count`]).map(
+  ...FAULT_COLUMNS.flatMap((fault) => [`${fault}_share`, `${fault}_count`]).map(
     (name) => [name, 0] as const,
   ),
   ...['crash_rate', 'sources', 'left_out_nodes', 'added_edges'].map((name) => [name, 0] as const),
@@ -108,7 +99,7 @@ export function valueCells(values: SettingValues): Cells {
   const cells: Record<string, Cell> = { sources: 0, ...values };
   // `clock_rate` can be an attribute name, so stored tables have it as text.
   cells.clock_rate = String(values.clock_rate ?? 1);
-  for (const fault of FAULTS_WITH_SELECTION) {
+  for (const fault of FAULT_COLUMNS) {
     if (!Object.keys(values).some((name) => name.startsWith(`${fault}_`))) continue;
     // A fault affects all nodes (share 1), unless it selects nodes by share, count, list or community. If the fault
     // does not use `share` or `count`, that cell gets `NO_NUMBER` rather than 0.

@@ -32,6 +32,8 @@ export interface TimedKind {
   readonly hasUpdates?: true;
   /** Set if the simulation has a deadline. */
   readonly hasDeadline?: true;
+  /** Set if the nodes of a membership protocol leave gracefully. */
+  readonly hasLeaves?: true;
   /** The names of the outcomes that are marked `isAdded` in their declaration and that these runs record. */
   readonly addedOutcomes?: readonly string[];
   /** The kinds of messages and the counters that a timed protocol declares. */
@@ -247,6 +249,23 @@ const UPDATE_OUTCOME = {
   existsWith: 'more than one item, and a protocol in which newer items supersede older items',
   summary: interval(1),
 } as const;
+
+const LEAVE_OUTCOME = {
+  exists: ({ hasLeaves }: TimedKind) => hasLeaves === true,
+  existsWith: msg`a membership protocol, and ${setting('faults.leave')} or a rolling restart in which nodes leave`,
+  isAdded: true,
+} as const;
+const leaveShare = (name: 'known' | 'mistaken') =>
+  ({
+    ...SHARE,
+    ...LEAVE_OUTCOME,
+    subject: 'leaves',
+    priority: 1,
+    unit: 'share of leaves',
+    isNullable: true,
+    of: ({ membership }: TimedMeasurements) =>
+      membership!.leaves ? membership!.leaves[name] / membership!.leaves.count : null,
+  }) as const;
 
 const COPIES = { ...AMOUNT, unit: 'copies per node and item', summary: interval(2) } as const;
 const HOPS = {
@@ -687,6 +706,56 @@ export const TIMED_OUTCOMES = {
     label: 'false deaths among healthy nodes',
     priority: 1,
     isAdded: true,
+  },
+  leaves: {
+    type: 'integer',
+    dimension: 'number',
+    min: 0,
+    lessIsBetter: null,
+    isDetail: true,
+    ...LEAVE_OUTCOME,
+    heading: 'leaves',
+    unit: 'leaves',
+    definition:
+      'number of graceful leaves; a leave counts only if its node was in the view of a node that stayed up',
+    of: ({ membership }) => membership!.leaves?.count ?? 0,
+  },
+  leaves_known: {
+    ...leaveShare('known'),
+    heading: 'leaves known',
+    label: 'share of leaves known to all',
+    definition:
+      'share of the leaves after which all running nodes removed the node from their views, before that node came back or the run ended',
+    lessIsBetter: false,
+    summary: { ...interval(1), omittedAt: 1 },
+  },
+  all_left_ms: {
+    ...TIME,
+    ...LEAVE_OUTCOME,
+    heading: 'left for all',
+    label: 'time until all know of a leave',
+    subject: 'leaves',
+    priority: 1,
+    missing: {
+      policy: 'partial',
+      reason: 'missed a leave',
+      // As with crashes, the missed leaves are the slowest ones.
+      isUnfinished: ({ leaves_known }: EndedRun) => (leaves_known ?? 1) < 1,
+      isMoot: ({ leaves }: EndedRun) => leaves === 0,
+    },
+    definition:
+      'time from the beginning of a leave until no running node has the node in its view, averaged over the leaves for which that happened',
+    isNullable: true,
+    of: ({ membership }) => membership!.leaves?.time ?? null,
+    summary: interval(0),
+  },
+  mistaken_leaves: {
+    ...leaveShare('mistaken'),
+    heading: 'taken for failure',
+    label: 'share of leaves taken for a failure',
+    definition:
+      'share of the leaves after which some running node declared the node dead, before that node came back or the run ended',
+    summary: interval(1),
   },
 } as const satisfies Record<string, TimedOutcomeDeclaration>;
 

@@ -1,6 +1,7 @@
 /** Validates what a request gives for one setting, and lists the values that it stands for. */
 import * as z from 'zod';
 import {
+  checkEntry,
   type GossipError,
   inputError,
   MAX_ERRORS,
@@ -14,9 +15,20 @@ import {
 import { isList, UNCOMPILED } from '../../base/schema/index.ts';
 import { isObject, isRecord } from '../../base/schema/record.ts';
 import { AMOUNTS, isControl } from '../../model/faults/amounts.ts';
-import { faultSpec, findRoundsSchema } from '../../model/faults/fault-spec.ts';
+import {
+  EXAMPLE_ENTRY,
+  faultSpec,
+  findRoundsSchema,
+  MAX_SCHEDULE_LENGTH,
+  ONE_FAULT_PER_ENTRY,
+  scheduleEntry,
+  TOO_MANY_ENTRIES,
+} from '../../model/faults/fault-spec.ts';
 import { unwrapSchema } from '../../model/settings.ts';
 import { cartesianProduct, countCombinations, expandRange, MAX_VALUES } from './lists.ts';
+
+/** The maximum number of entries in all schedules of a request together. Each is validated and planned separately. */
+const MAX_SWEPT_ENTRIES = 200_000;
 
 /** A position in a request. */
 export interface Position {
@@ -71,6 +83,7 @@ export function findUnknownFields(
  * @throws GossipError `input` for the first invalid value
  */
 export function listValues(schema: z.ZodType, given: unknown, at: Position): unknown[] {
+  if (at.name === 'faults.schedule') return listSchedules(given, at);
   // If one value is itself a list, only a list of lists is several values.
   if (!Array.isArray(given) || (isList(schema) && !given.some(Array.isArray)))
     return expandItem(schema, given, at);
@@ -96,7 +109,7 @@ function expandItem(schema: z.ZodType, given: unknown, at: Position): unknown[] 
   if (schema instanceof z.ZodObject)
     return given === 0 && isFault(at) ? [0] : listMaps(schema.shape, given, at);
   const isNumber = (findRoundsSchema(schema) ?? schema) instanceof z.ZodNumber;
-  const isAmount = at.name.startsWith('faults.') && AMOUNTS.includes(at.name.split('.')[2]);
+  const isAmount = AMOUNTS.includes(FAULT_PATH.exec(at.name)?.[1] ?? '');
   return (isNumber ? listRange(given, at) : [given]).map((value) =>
     isAmount && value === 0 ? 0 : parseValue(schema, value, at, describeList(value)),
   );
@@ -144,8 +157,49 @@ function listMaps(
   });
 }
 
+/** Matches the name of a single fault or of one in a schedule, and captures the rest of the name of one of its fields. */
+const FAULT_PATH = /^faults(?:\.schedule\[\d+])?\.\w+(?:\.(.+))?$/;
+
 function isFault({ name }: Position): boolean {
-  return /^faults\.\w+$/.test(name);
+  const match = FAULT_PATH.exec(name);
+  return match !== null && match[1] === undefined;
+}
+
+/** Lists the schedules of a list of entries, or of a list of such lists. A list inside an entry is a sweep. */
+function listSchedules(given: unknown, at: Position): unknown[] {
+  if (!Array.isArray(given))
+    throw invalidValueError(at, given, `it must be a list of faults, such as [${EXAMPLE_ENTRY}]`);
+  if (given.length === 0 || !given.every(Array.isArray)) return listSchedule(given, at);
+  return expandEach(given, at, (entries, index) =>
+    listSchedule(entries as unknown[], inside(at, index)),
+  );
+}
+
+function listSchedule(entries: readonly unknown[], at: Position): unknown[][] {
+  if (entries.length > MAX_SCHEDULE_LENGTH) throw settingError(at, TOO_MANY_ENTRIES);
+  let schedules: unknown[][] = [[]];
+  for (const [index, entry] of entries.entries()) {
+    const values = listEntry(entry, { ...inside(at, index), name: `${at.name}[${index}]` });
+    rejectTooMany(schedules.length * values.length, at);
+    if (schedules.length * values.length * entries.length > MAX_SWEPT_ENTRIES)
+      throw settingError(
+        at,
+        `its sweep has more than ${MAX_SWEPT_ENTRIES} entries in all: use fewer values`,
+      );
+    schedules = schedules.flatMap((schedule) => values.map((value) => [...schedule, value]));
+  }
+  return schedules;
+}
+
+function listEntry(entry: unknown, at: Position): unknown[] {
+  const faults = Object.values(isRecord(entry) ? entry : {}).filter((fault) => fault !== undefined);
+  if (faults.length !== 1) throw settingError(at, ONE_FAULT_PER_ENTRY);
+  const values = checkEntry(faults[0], () => listMaps(scheduleEntry.shape, entry, at));
+  // The other fields of a control do not matter, so it may occur several times.
+  const control = values.findIndex((value) => Object.values(value as object)[0] === 0);
+  return values.filter(
+    (value, index) => index === control || Object.values(value as object)[0] !== 0,
+  );
 }
 
 function rejectTooMany(count: number, at: Position): void {

@@ -8,6 +8,7 @@ import {
   withErrorPlace,
 } from '../../base/errors/index.ts';
 import { toRecord } from '../../base/schema/record.ts';
+import { withoutControls } from '../../model/faults/amounts.ts';
 import { PARAMETER_FIELDS } from '../../model/setting-defaults.gen.ts';
 import {
   LIVE_REPETITIONS,
@@ -69,10 +70,24 @@ function applyOverrides(spec: SimulationSpec, { fields, parameters }: Overrides)
   return parseValue(simulationSpec, given, { path: [], name: '', locate: () => undefined });
 }
 
-/** Each override replaces only the fault of the same kind. A loss of 0 is kept, because it is part of the id. */
-function mergeFaults(base: SimulationSpec['faults'], given: Settings): Settings {
-  const faults = Object.entries({ ...base, ...given });
-  return Object.fromEntries(faults.filter(([kind, fault]) => fault !== 0 || kind === 'loss'));
+/**
+ * Each override replaces only the faults of the same kind, whether they are single or in the schedule. Bursts and steady
+ * loss are different kinds.
+ */
+function mergeFaults(base: SimulationSpec['faults'] = {}, given: Settings): Settings {
+  const { schedule, ...singles } = given;
+  const entries = (schedule ?? []) as Settings[];
+  const kinds = new Set([singles, ...entries].flatMap(Object.keys));
+  const hasBursts = entries.some((entry) => 'loss' in entry);
+  const isKept = (kind: string) => (kind === 'loss' ? !hasBursts : !kinds.has(kind));
+  return withoutControls({
+    ...Object.fromEntries(Object.entries(base).filter(([kind]) => kind === 'loss' || isKept(kind))),
+    ...singles,
+    schedule: [
+      ...(base.schedule ?? []).filter((entry) => Object.keys(entry).every(isKept)),
+      ...entries,
+    ],
+  });
 }
 
 /** A Simulation with its loaded algorithm and protocol. */

@@ -18,9 +18,9 @@ export interface FlagsAndRest {
   readonly rest: Settings;
 }
 
-/** Returns the flag for a setting's path: `--fan-out` for `fanOut`, `--crash` for `faults.crash.at`. */
+/** Returns the flag for a setting's path: `--fan-out` for `fanOut`, `--crash` for `faults.crash.at`, also in a schedule. */
 export function toFlag(path: string): string {
-  const [name] = path.replace(/^faults\./, '').split('.');
+  const [name] = path.replace(/^faults\.(schedule\[\d+]\.)?/, '').split('.');
   return `--${name === 'parameters' ? 'parameter' : splitCamelCase(name, '-')}`;
 }
 
@@ -29,7 +29,10 @@ export function toFlags(settings: Settings): FlagsAndRest {
   const flags: string[] = [];
   const rest: Record<string, unknown> = {};
   for (const [path, value] of splitByFlag(settings)) {
-    const words = formatFlag(path, value);
+    const words =
+      path === 'faults.schedule'
+        ? formatSchedule(toRecord(settings.faults))
+        : formatFlag(path, value);
     if (words === null) rest[path] = value;
     else flags.push(...words);
   }
@@ -41,7 +44,7 @@ const ONLY_IN_FILES =
   /^faults\..*\.(rate|recover|amnesia|shape|distribution|community|nodes|contact)$/;
 
 /** Spells settings as flags: `--max-rounds`, `--start source`. */
-export const spellFlag: Spelling = (setting) => {
+export const spellFlag: Spelling = (setting, entry) => {
   if (typeof setting !== 'string') {
     const { flags, rest } = toFlags(setting);
     const inFile =
@@ -49,8 +52,13 @@ export const spellFlag: Spelling = (setting) => {
     return [...flags.map(shellWord), ...inFile].join(' ');
   }
   if (setting === 'faults') return 'the fault flags';
+  if (setting === 'faults.schedule') return 'the schedule of faults';
   if (HAS_FLAG[setting] === false || ONLY_IN_FILES.test(setting))
     return `spec.${setting} of a Simulation file`;
+  const value =
+    isRecord(entry) &&
+    (formatFlag(`faults.${setting.split('.')[2]}`, entry)?.[1] ?? JSON.stringify(entry));
+  if (value) return `${toFlag(setting)} ${shellWord(value)}`;
   const [, parameter] = /^parameters\.(.+)/s.exec(setting) ?? [];
   return parameter === undefined ? toFlag(setting) : `${toFlag(setting)} ${shellWord(parameter)}`;
 };
@@ -92,11 +100,32 @@ function formatFlag(path: string, value: unknown): string[] | null {
   return [flag, parameter + texts.join()];
 }
 
+/** Returns the flags for the schedule of some faults, or null if flags cannot express it. */
+function formatSchedule({ schedule, ...singles }: Settings): string[] | null {
+  if (!Array.isArray(schedule) || !schedule.every(isRecord)) return null;
+  const byKind = Map.groupBy(schedule.flatMap(Object.entries), ([kind]) => kind);
+  const flags = [...byKind].flatMap(([kind, entries]) => {
+    const written = entries.map(([, fault]) => formatFlag(`faults.${kind}`, fault));
+    if (kind === 'loss') return written;
+    if (singles[kind] !== undefined) return [null];
+    // A flag that is given once is a single fault, which has other random draws. A control makes it an entry.
+    return written.length === 1 ? [...written, formatFlag(`faults.${kind}`, 0)] : written;
+  });
+  return flags.includes(null) ? null : (flags as string[][]).flat();
+}
+
 const SPAN = '{nodes}@{from}-{until}';
+const AT = ['{nodes}@{at}', '{nodes}@{at}-{until}'];
+
+/** The fields that a fault's flag has as `:name=value` after its times. */
+export const FAULT_OPTIONS = ['batch', 'down', 'wait', 'leave', 'grace'];
 
 /** The forms of the flags for nested settings. `nodes` stands for a share, a count or a selection. */
 const FORMS: Readonly<Record<string, readonly string[]>> = {
-  'faults.crash': ['{nodes}@{at}'],
+  'faults.loss': ['{probability}@{from}', '{probability}@{from}-{until}'],
+  'faults.crash': AT,
+  'faults.leave': AT,
+  'faults.rollingRestart': ['{nodes}@{at}', 'all@{at}'],
   'faults.partition': [SPAN],
   'faults.pause': [SPAN, '{nodes}:{length}/{every}'],
   'faults.restart': [SPAN],
@@ -110,7 +139,10 @@ const FORMS: Readonly<Record<string, readonly string[]>> = {
 function formatNested(path: string, value: Settings): string | null {
   if (path.startsWith('faults.') && isControl(value)) return '0';
   // A switch that is off is the same as one that is left out.
-  const given = Object.entries(value).filter(([, field]) => field !== false);
+  const { options = [], given = [] } = Object.groupBy(
+    Object.entries(value).filter(([, field]) => field !== false),
+    ([name]) => (FAULT_OPTIONS.includes(name) ? 'options' : 'given'),
+  );
   const { share, count, where, ...others } = Object.fromEntries(given);
   // Without a decimal point, the flag would read a share as a count.
   const selections = [share === 1 ? '1.0' : share, count, where].filter(
@@ -120,5 +152,7 @@ function formatNested(path: string, value: Settings): string | null {
   const fields = toRecord(selections.length > 0 ? { ...others, nodes: selections[0] } : others);
   const names = `${Object.keys(fields).sort()}`;
   const form = FORMS[path]?.find((text) => `${text.match(/(?<={)\w+/g)!.sort()}` === names);
-  return form?.replaceAll(/{(\w+)}/g, (_, name) => `${fields[name]}`) ?? null;
+  if (form === undefined) return null;
+  const text = form.replaceAll(/{(\w+)}/g, (_, name) => `${fields[name]}`);
+  return [text, ...options.map(([name, field]) => `${name}=${field}`)].join(':');
 }

@@ -1,7 +1,7 @@
 import { stringify } from 'yaml';
 import type { Settings } from '../../base/errors/index.ts';
 import { toRecord } from '../../base/schema/record.ts';
-import { isControl } from '../../model/faults/amounts.ts';
+import { withoutControls } from '../../model/faults/amounts.ts';
 
 /** The name and the spec of a Simulation resource. */
 export interface NamedSpec {
@@ -20,14 +20,10 @@ export function toYaml(simulations: readonly NamedSpec[], others: readonly objec
   const resources = simulations.map(({ name, spec, graph }) => {
     const { graphSelector: _, ...settings } = spec;
     const graphSelector = graph === undefined ? undefined : { matchLabels: { name: graph } };
-    // A resource has no fault of size 0. A loss of 0 is kept, because it is part of the id.
-    const faults = Object.entries(toRecord(spec.faults)).filter(
-      ([kind, fault]) => kind === 'loss' || !isControl(fault),
-    );
     const fields = Object.entries({
       graphSelector,
       ...settings,
-      faults: Object.fromEntries(faults),
+      faults: withoutControls(toRecord(spec.faults)),
     });
     return {
       apiVersion: 'gossip.io/v1',

@@ -7,7 +7,7 @@ import { SEGMENT_BYTES } from '../../../model/time/congestion.ts';
 import { hasWindow } from '../../../model/time/settings.ts';
 import type { OutcomeName } from '../../../simulation/record/outcomes.ts';
 import { capitalized, listText, percentText, settingAmount } from '../../answer/format.ts';
-import { hasFault } from '../../results/faults.ts';
+import { hasFault, STOPS } from '../../results/faults.ts';
 import { ranWithFormerWindows } from '../kinds/timed-levels.ts';
 import type { Sample } from '../samples.ts';
 import type { RunsSummary } from '../summarize.ts';
@@ -83,10 +83,7 @@ function counterSentences(rows: readonly Row[]): string[] {
 
 /** Checks whether a row's protocol is a broadcast protocol and runs with a fault that can make a peer unreachable. */
 function hasOutage(row: Row): boolean {
-  return (
-    row.timedKind?.isBroadcast === true &&
-    hasFault(row, 'partition', 'crash', 'churn', 'restart', 'join')
-  );
+  return row.timedKind?.isBroadcast === true && hasFault(row, 'partition', ...STOPS);
 }
 
 /**

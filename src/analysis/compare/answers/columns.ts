@@ -152,6 +152,7 @@ const MAIN_SUBJECTS: readonly Statistic['subject'][] = [
   'reach',
   'delivery time',
   'detection',
+  'leaves',
   'agreement',
 ];
 

@@ -20,6 +20,7 @@ import {
   rateDigits,
 } from '../../answer/format.ts';
 import {
+  endOf,
   endsAtRandom,
   hasEndingFault,
   hasFault,
@@ -27,6 +28,7 @@ import {
   hasRecoveries,
   isSteady,
   listUnhealthyStates,
+  readFaults,
 } from '../../results/faults.ts';
 import type { Estimate } from '../estimate.ts';
 import { absenceCaveats, isMeaningful } from '../protocol-descriptions.ts';
@@ -47,6 +49,7 @@ export function describeMembership(row: OutcomeRow): Note[] {
   const [traffic, byKind] = trafficTexts(row);
   return [
     ...findings('detection', detectionText(row, isFull)),
+    ...findings('leaves', leavesText(row)),
     ...findings('agreement', agreementText(row)),
     ...findings('delivery', deliveryText(row)),
     ...findings(isFull ? 'alarms' : 'overlay', main),
@@ -83,6 +86,25 @@ function detectionText(row: OutcomeRow, isFull: boolean): string | null {
   return `On average, a crashed node is ${listText(reached)}${caveat}.`;
 }
 
+function leavesText(row: OutcomeRow): string | null {
+  const { value: known } = knownMean(row, 'leaves_known');
+  if (known === null) return null;
+  const mistaken = knownMean(row, 'mistaken_leaves').value!;
+  const before = `before the run ended${hasRecoveries(row) ? ' or the node came back' : ''}`;
+  const time = `after a mean time of ${meanText(row, 'all_left_ms')}`;
+  const spread =
+    known === 1
+      ? `All nodes know of a leave ${time}`
+      : known === 0
+        ? `No leave became known to all nodes ${before}`
+        : `Only ${percentText(known)} of the leaves became known to all nodes ${before}, ${time}`;
+  const failure =
+    mistaken === 0
+      ? 'no node took a leave for a failure'
+      : `some node took ${percentText(mistaken)} of the leaves for a failure`;
+  return `${spread}, and ${failure}.`;
+}
+
 /**
  * Explains why some runs lack a detection or agreement time, and whether longer runs would help.
  *
@@ -91,7 +113,8 @@ function detectionText(row: OutcomeRow, isFull: boolean): string | null {
  */
 export function explainMissingTimes(undetected: OutcomeRow[], unagreed: OutcomeRow[]): Message[] {
   const isRestarted = (row: OutcomeRow) =>
-    hasFault(row, 'restart', 'churn') && !hasFault(row, 'crash');
+    hasRecoveries(row) &&
+    readFaults(row).every((fault) => fault.kind !== 'crash' || endOf(fault) < Infinity);
   const isExplained = (outcome: OutcomeName) => (row: OutcomeRow) =>
     absenceCaveats([row], outcome).length > 0;
   const needsTime =

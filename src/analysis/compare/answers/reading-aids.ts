@@ -62,7 +62,7 @@ function lowerBounds(rows: Rows, statistics: readonly Statistic[]): Message[] {
 
 function unitsText(rows: Rows, statistics: readonly Statistic[]): string | false {
   const shows = (name: OutcomeName) => statistics.some(({ outcome }) => outcome === name);
-  const node = rows.some((row) => hasFault(row, 'crash')) ? 'surviving node' : 'node';
+  const node = rows.some((row) => hasFault(row, 'crash', 'leave')) ? 'surviving node' : 'node';
   const hasAlarms = statistics.some(({ subject }) => subject === 'alarms');
   const units = [
     statistics.some(({ dimension }) => dimension === 'bytes' || dimension === 'byte rate') &&

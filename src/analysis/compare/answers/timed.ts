@@ -17,7 +17,7 @@ import {
   settingAmount,
   textCell,
 } from '../../answer/format.ts';
-import { EXAMPLE_FAULTS, FAULTS, hasFault, isSteady } from '../../results/faults.ts';
+import { EXAMPLE_FAULTS, hasAnyFault, isSteady } from '../../results/faults.ts';
 import type { ComparedGraph, ComparedRow } from '../compared-graph.ts';
 import type { Names } from '../distinguish/names.ts';
 import { estimateText } from '../estimate.ts';
@@ -170,10 +170,7 @@ export const TIMED_WORDING: Wording = {
         .filter(({ statistic, priority }) => statistic.subject === subject && priority === 1)
         .flatMap((column) => rowsWithGaps(rows, column));
     const isIdle = (row: OutcomeRow) =>
-      hasFullViews(row) &&
-      row.timedKind!.isWithoutItems &&
-      !row.settings.loss &&
-      !hasFault(row, ...FAULTS);
+      hasFullViews(row) && row.timedKind!.isWithoutItems && !hasAnyFault(row);
     return [
       ...warnings(
         'partial',

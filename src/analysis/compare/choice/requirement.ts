@@ -11,7 +11,7 @@ import {
 import { MAX_TIME_MICROS } from '../../../model/time/settings.ts';
 import type { OutcomeDimension } from '../../../simulation/record/outcome-declaration.ts';
 import { hasOutcome, OUTCOME, type OutcomeName } from '../../../simulation/record/outcomes.ts';
-import { isSteady } from '../../results/faults.ts';
+import { isSteady, readFaults } from '../../results/faults.ts';
 import { estimate, estimateText, eventsIn } from '../estimate.ts';
 import { poolsRuns } from '../pooled.ts';
 import type { Sample } from '../samples.ts';
@@ -339,7 +339,7 @@ function computeExposure(samples: readonly Sample[], factor: number): Exposure {
   const nodeHours = runs.reduce((sum, run) => sum + run.node_hours!, 0);
   const duration = factor * runs[0].duration_ms!;
   // Crashed nodes accumulate no node-hours, so node-hours would not grow in proportion to the duration.
-  const isShrinking = samples.some(({ settings }) => settings.crash_rate);
+  const isShrinking = samples.flatMap(readFaults).some(({ values }) => values.rate);
   const isPossible = samples.every(isSteady) && !isShrinking && duration < MAX_TIME_MICROS / 2000;
   return {
     nodeHours,
@@ -477,14 +477,15 @@ function estimateOutlierMargin(
  * Returns the longest delay that a fault may cause in a run, in rounds or milliseconds. The result is at least 1. A
  * fault of random length counts as 3 times its mean length.
  */
-function maxFaultDelay({ settings }: Sample): number {
-  const readSetting = (name: string) => Number(settings[name] ?? settings[`${name}_ms`] ?? 0);
-  return Math.max(
-    1,
-    ...['crash_recover', 'churn_pause_mean'].map((name) => 3 * readSetting(name)),
-    ...['pause_length', 'slow_delay'].map(readSetting),
-    ...['pause', 'partition', 'restart'].map(
-      (fault) => readSetting(`${fault}_until`) - readSetting(`${fault}_from`),
-    ),
-  );
+function maxFaultDelay(sample: Sample): number {
+  const delays = readFaults(sample).flatMap(({ kind, values }) => {
+    const read = (name: string) => Number(values[name] ?? values[`${name}_ms`] ?? 0);
+    const isHolding = kind !== 'slow' && kind !== 'loss';
+    return [
+      ...['recover', 'pause_mean'].map((name) => 3 * read(name)),
+      ...['length', 'delay', 'down'].map(read),
+      isHolding ? read('until') - read('from') - read('at') : 0,
+    ];
+  });
+  return Math.max(1, ...delays);
 }

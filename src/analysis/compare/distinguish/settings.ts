@@ -1,8 +1,8 @@
 /** Describes the settings that samples share, either in one line or in full sentences for self-contained captions. */
 import { splitCamelCase } from '../../../base/errors/index.ts';
+import { FAULT_COLUMNS } from '../../../model/faults/fault-list.ts';
 import { defaultValues } from '../../../model/setting-values.ts';
 import { joinWithOr, listText, rangeText } from '../../answer/format.ts';
-import { FAULTS } from '../../results/faults.ts';
 import type { Conditions } from '../conditions.ts';
 import { kindOf } from '../kinds/index.ts';
 import { WORKLOAD_SETTINGS } from '../kinds/workloads.ts';
@@ -16,7 +16,7 @@ const MAX_DESCRIBED_GRAPHS = 6;
 const MAX_LISTED_LEVELS = 8;
 
 /** The settings that have nested fields. */
-const NESTED = [...FAULTS, 'interest', 'until'];
+const NESTED = [...FAULT_COLUMNS, 'interest', 'until'];
 
 /** Returns the variables that differ from their default in at least one sample. */
 function withoutDefaults({ placed }: Design, variables: readonly Variable[]): Variable[] {
@@ -62,7 +62,7 @@ export function settingsLine(design: Design, runs: readonly number[]): string {
       const texts = fields.map((field) =>
         formatLevels({ ...field, label: field.label.slice(group.length + 1) }, joinWithOr),
       );
-      return `${group} (${texts.join(', ')})`;
+      return `${group.replaceAll('_', ' ')} (${texts.join(', ')})`;
     },
   );
   const count = rangeText(runs);

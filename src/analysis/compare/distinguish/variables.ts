@@ -4,9 +4,9 @@
  */
 
 import { splitCamelCase } from '../../../base/errors/index.ts';
+import { FAULT_COLUMNS } from '../../../model/faults/fault-list.ts';
 import type { Cell, ColumnSpec } from '../../answer/answer.ts';
 import { EMPTY_CELL, settingAmount, textCell, type Unit } from '../../answer/format.ts';
-import { FAULTS } from '../../results/faults.ts';
 import type { Sample } from '../samples.ts';
 import { columnName } from '../statistic.ts';
 
@@ -32,7 +32,7 @@ export interface Variable {
   readonly isNumeric: boolean;
   /** The unit of the numeric levels, if they have one. `name` ends with the unit, but `label` does not. */
   readonly unit?: Unit;
-  /** For the levels that identify tables, the names that people know them by. */
+  /** For the levels that identify tables or schedules, the names that people know them by. */
   readonly texts?: Readonly<Record<string, string>>;
   /** Whether this variable is the node count of timed runs. */
   readonly isNetworkSize?: true;
@@ -146,7 +146,9 @@ const UNLABELED_VARIABLES = ['algorithm', 'protocol', 'family', 'graph', 'folder
 export function levelText(variable: Variable, level: Level): string {
   const { name, label } = variable;
   if (name === 'interest') return level === 'no' ? 'no loss of interest' : 'loss of interest';
-  if (FAULTS.some((fault) => fault === name)) return level === 'no' ? `no ${label}` : label;
+  if (FAULT_COLUMNS.includes(name)) return level === 'no' ? `no ${label}` : label;
+  if (name === 'fault_schedule')
+    return level === 'none' ? 'no schedule of faults' : levelValue(level, variable);
   if (name === 'measurement' && level === 'none') return 'simulated runs';
   if (variable.isNetworkSize) return `${level} nodes`;
   const value = levelValue(level, variable);

@@ -18,9 +18,10 @@ export interface MainOutcomes {
  * 1. the time until all nodes know of a crash, if all protocols have full views
  * 2. the mean delivery time of items
  * 3. the time until all nodes know of a crash, with full or partial views
- * 4. the time until views agree after a fault
- * 5. false deaths, if there were any
- * 6. traffic
+ * 4. the time until all nodes know of a leave
+ * 5. the time until views agree after a fault
+ * 6. false deaths, if there were any
+ * 7. traffic
  */
 export function mainOutcomes(
   samples: readonly Pick<Sample, 'timedKind' | 'settings' | 'runs'>[],
@@ -32,6 +33,7 @@ export function mainOutcomes(
   const hasViews: Test = (sample) => isFull(sample) || isPartial(sample);
   const hasCrashes: Test = (sample) =>
     hasViews(sample) && sample.runs.some(({ crashes }) => crashes);
+  const hasLeaves: Test = ({ timedKind }) => timedKind?.hasLeaves === true;
   const hasStages: Test = (sample) => isFull(sample) && hasCrashes(sample);
   const hasDeaths: Test = (sample) =>
     hasViews(sample) && sample.runs.some(({ false_deaths }) => false_deaths);
@@ -42,6 +44,7 @@ export function mainOutcomes(
     ['all_dead_ms', isFull, hasCrashes],
     ['mean_ms', hasItems, hasItems],
     ['all_dead_ms', hasViews, hasCrashes],
+    ['all_left_ms', hasLeaves, hasLeaves],
     ['agreed_ms', isFull, hasEndingFault],
     ['false_deaths', isFull, hasDeaths],
   ];
@@ -56,6 +59,7 @@ export function mainOutcomes(
       ),
       ...when(hasStages, 'first_dead_ms'),
       ...when(hasCrashes, 'all_dead_ms', 'detected'),
+      ...when(hasLeaves, 'all_left_ms', 'mistaken_leaves'),
       ...when(hasEndingFault, 'agreed_ms'),
       ...when(
         (sample) => isFull(sample) && isMeaningful(sample, 'false_suspicions'),

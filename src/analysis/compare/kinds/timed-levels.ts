@@ -2,11 +2,12 @@
  * Converts the settings and parameters of timed samples to variables: their values, their defaults, and the
  * dependencies between them.
  */
+
+import { FAULT_COLUMNS } from '../../../model/faults/fault-list.ts';
 import { SETTINGS, toNumericColumn } from '../../../model/settings.ts';
 import { DEFAULT_PERIODS, DEFAULT_TAIL_MS } from '../../../model/time/settings.ts';
 import { ADDED_PARAMETERS, hasFormerWindows } from '../../../simulation/plan/rules.ts';
 import { settingAmount } from '../../answer/format.ts';
-import { FAULTS } from '../../results/faults.ts';
 import {
   type Design,
   type Level,
@@ -111,7 +112,7 @@ function withCounts(
   // Convert only for membership protocols. For other protocols, existing programs depend on the current columns.
   if (!haveViews(samples) || !nodes || others.length > 0) return all;
   const toNodeCount = (share: Level) => Math.round(Number(share) * nodes);
-  for (const [count, share] of FAULTS.map((fault) => [`${fault}_count`, `${fault}_share`])) {
+  for (const [count, share] of FAULT_COLUMNS.map((fault) => [`${fault}_count`, `${fault}_share`])) {
     const [counts, shares] = [count, share].map((name) => [
       ...new Set(all.flatMap((levels) => levels[name] ?? [])),
     ]);

@@ -1,6 +1,6 @@
 /** Describes the workloads of timed runs in sentences. */
 import { joinWithOr, listText, settingAmount } from '../../answer/format.ts';
-import { FAULTS, hasFault, isSteady } from '../../results/faults.ts';
+import { hasAnyFault, isRecovering, isSteady, readFaults } from '../../results/faults.ts';
 import type { Design } from '../distinguish/variables.ts';
 import { generalCaveats } from '../protocol-descriptions.ts';
 import type { Sample } from '../samples.ts';
@@ -14,9 +14,7 @@ export const WORKLOAD_SETTINGS = /^(peers|items|(item_interval|warm_up|max_durat
  * describe the workloads, which readers need in order to interpret byte counts.
  */
 export function describeWorkloads({ following, placed }: Design): string[] {
-  const canTimeOut = placed.some(
-    ({ sample }) => sample.settings.loss || hasFault(sample, ...FAULTS),
-  );
+  const canTimeOut = placed.some(({ sample }) => hasAnyFault(sample));
   const labels = following
     .filter(
       ({ name }) => !WORKLOAD_SETTINGS.test(name) && (canTimeOut || name !== 'stream_timeout_ms'),
@@ -82,20 +80,12 @@ function exchangeText(samples: readonly Sample[]): string {
     : settingText('start') === 'source' && !settingText('aggregate').includes('mean')
       ? 'a rumor'
       : 'the final value, which several nodes may hold from the start';
-  const faults = [
-    'crash_at_ms',
-    'partition_from_ms',
-    'pause_from_ms',
-    'restart_from_ms',
-    'slow_from_ms',
-  ];
-  const isLate = samples.some(({ settings }) => faults.some((name) => settings[name]));
-  const joined = settingText('join_at_ms') && ' and all nodes have joined';
-  const mayBeDown = samples.some(({ settings }) =>
-    Object.keys(settings).some(
-      (name) => /^(pause_|churn_|restart_|crash_recover)/.test(name) && settings[name],
-    ),
+  const faults = samples.flatMap(readFaults);
+  const isLate = faults.some(
+    ({ kind, values }) => kind !== 'join' && (values.at_ms ?? values.from_ms),
   );
+  const joined = faults.some(({ kind }) => kind === 'join') ? ' and all nodes have joined' : '';
+  const mayBeDown = faults.some((fault) => fault.kind === 'pause' || isRecovering(fault));
   return `With ${listText(listSettingValues(samples, 'protocol'))}, each node ${knows}takes a turn every ${settingText('period_ms')}, and a run has one item: ${item}. A run ends when the ${mayBeDown ? 'nodes that are up' : 'surviving nodes'} agree${joined}${isLate ? `, even before ${joined ? 'another' : 'a'} fault begins` : ''}, or at the latest after ${settingText('max_duration_ms')}. Bytes per item are counted only until the run ends; real nodes keep sending at the reported bytes per second.`;
 }
 
@@ -111,7 +101,9 @@ export function durationSentences(
   const isTransient = !samples.every(isSteady);
   // A permanent crash causes no false alarms, so it does not affect rates. It does make `wrong_views` depend on the
   // duration, because views are wrong only until the crash is detected.
-  const isOnce = isTransient || samples.some(({ settings }) => 'crash_at_ms' in settings);
+  const isOnce =
+    isTransient ||
+    samples.flatMap(readFaults).some(({ kind, values }) => kind !== 'join' && 'at_ms' in values);
   return [
     ...(isTransient && statistics.some(({ kind }) => kind === 'rate')
       ? [UNSTEADY_RATE_CAVEAT]

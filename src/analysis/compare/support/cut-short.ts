@@ -8,7 +8,14 @@ import { mean } from '../../../base/statistics/index.ts';
 import { DEFAULT_TAIL_MS, hasWindow } from '../../../model/time/settings.ts';
 import type { OutcomeName } from '../../../simulation/record/outcomes.ts';
 import { formatValue, percentText } from '../../answer/format.ts';
-import { EXAMPLE_FAULTS, endsAtRandom, hasFault, hasRecoveries } from '../../results/faults.ts';
+import {
+  EXAMPLE_FAULTS,
+  endsAtRandom,
+  hasFault,
+  hasLoss,
+  hasRecoveries,
+  isRecovering,
+} from '../../results/faults.ts';
 import { countMissedDeadline, type LateDeliveries, poolsRuns, readDeliveries } from '../pooled.ts';
 import type { ComparedRun } from '../samples.ts';
 import {
@@ -33,7 +40,9 @@ export function findCutShort(experiment: Experiment, claim: Claim): Objection | 
   const isAboutViews = subject === 'detection' || subject === 'agreement';
   const cut = isAboutViews
     ? (findShortOutages(experiment, claim) ?? findUnsettledViews(experiment, claim))
-    : (findUnfinishedFault(experiment, claim) ?? findUnsettledItems(experiment, claim));
+    : (findUnfinishedFault(experiment, claim) ??
+      findUnsettledLeaves(experiment, claim) ??
+      findUnsettledItems(experiment, claim));
   return cut && { reason: 'cut-short', ...cut };
 }
 
@@ -195,7 +204,7 @@ function describeOverload(experiment: Experiment, isRate: boolean): Problem {
   const isWindowLimited =
     hasWindow(experiment.settings.streams) &&
     rate > 0 &&
-    (!hasLimitedUplinks(experiment) || Number(experiment.settings.loss) > 0) &&
+    (!hasLimitedUplinks(experiment) || hasLoss(experiment)) &&
     !runs.some((run) => isUplinkBusy(experiment, run));
   const canRaiseUpload = hasLimitedUplinks(experiment) && !isWindowLimited;
   if (isRate)
@@ -221,14 +230,21 @@ function describeOverload(experiment: Experiment, isRate: boolean): Problem {
 function settlingTime(experiment: Experiment, run: ComparedRun): number {
   const { settings } = experiment;
   const readMs = (name: string) => Number(settings[`${name}_ms`] ?? 0);
-  const delays = readMs('slow_delay') + readMs('pause_length');
+  const windows = faultWindows(experiment);
+  const longest = (name: string) =>
+    Math.max(0, ...windows.map(({ values }) => Number(values[name] ?? 0)));
+  const delays = longest('delay_ms') + longest('length_ms');
   // Until its timeout, a stream resends what was lost, or blocked by a fault that has just ended.
   const retrying = readWorkload(experiment).duration - readMs('stream_timeout');
-  const endsLate = faultWindows(experiment).some(
-    ({ fault, from, until }) =>
-      (fault === 'join' ? from : until < Infinity ? until : -1) > Math.max(0, retrying),
+  const endsLate = windows.some(
+    ({ kind, from, until }) =>
+      (kind === 'join' ? from : until < Infinity ? until : -1) > Math.max(0, retrying),
   );
-  const isRetrying = Boolean(settings.loss) || endsLate || endsAtRandom(experiment);
+  const isRetrying =
+    Boolean(settings.loss) ||
+    endsLate ||
+    windows.some(({ kind, until }) => kind === 'loss' && until > retrying) ||
+    endsAtRandom(experiment);
   return Math.max(
     DEFAULT_TAIL_MS,
     isRetrying ? readMs('stream_timeout') : 0,
@@ -251,7 +267,7 @@ function findBurst(experiment: Experiment, { outcome }: Claim): Problem | null {
 /** Returns the faults that can block items for as long as the fault lasts. */
 function holdingFaults(experiment: Experiment) {
   return faultWindows(experiment).filter(
-    ({ fault, meanWait }) => fault === 'partition' || (fault === 'pause' && meanWait === undefined),
+    ({ kind, meanWait }) => kind === 'partition' || (kind === 'pause' && meanWait === undefined),
   );
 }
 
@@ -272,13 +288,29 @@ function pendingShare(experiment: Experiment, settling: number): number {
  * raise a false alarm, so all alarms may fall in the part of the fault that was not simulated.
  */
 function findUnfinishedFault(experiment: Experiment, claim: Claim): Problem | null {
-  if (claim.subject !== 'alarms' || claim.below === undefined) return null;
+  const isAlarm = claim.subject === 'alarms' || claim.outcome === 'mistaken_leaves';
+  if (!isAlarm || claim.below === undefined) return null;
   const { duration } = readWorkload(experiment);
   const window = faultWindows(experiment).find(({ until }) => until > duration && until < Infinity);
   if (window === undefined) return null;
   return {
     problem: `runs ended at ${timeText(duration)}, but the ${faultName(window)} lasts until ${timeText(window.until)}`,
     fix: msg`use ${setting({ duration: minutesText(window.until) })}`,
+  };
+}
+
+/** Objects to an upper limit on mistaken leaves if runs ended while some node had yet to find out about a leave. */
+function findUnsettledLeaves(experiment: Experiment, claim: Claim): Problem | null {
+  if (claim.outcome !== 'mistaken_leaves' || claim.below === undefined) return null;
+  const { runs } = experiment;
+  const unsettled = runs.filter((run) => (run.leaves_known ?? 1) < 1);
+  const leaves = faultWindows(experiment).filter(({ kind }) => kind === 'leave');
+  // Once a node is back, its leave can no longer be mistaken, however long the run lasts.
+  if (unsettled.length === 0 || leaves.some(isRecovering)) return null;
+  const { duration } = readWorkload(experiment);
+  return {
+    problem: `${unsettled.length} of ${runs.length} runs ended at ${timeText(duration)}, before all nodes knew of each leave`,
+    fix: msg`use ${setting({ duration: minutesText(2 * duration) })}`,
   };
 }
 
@@ -291,12 +323,14 @@ function findShortOutages(experiment: Experiment, claim: Claim): Problem | null 
   if (claim.subject !== 'detection' || dimension !== 'time' || above === undefined) return null;
   const { runs } = experiment;
   const { duration } = readWorkload(experiment);
-  const canBeShort = faultWindows(experiment).some(({ fault, from, until, meanWait }) =>
-    fault === 'restart'
-      ? Math.min(duration, until) - from < above
-      : fault === 'churn' ||
-        (fault === 'crash' && (meanWait !== undefined || hasRecoveries(experiment))),
-  );
+  const canBeShort = faultWindows(experiment).some(({ kind, from, until, meanWait, values }) => {
+    if (kind === 'restart')
+      return Number(values.down_ms ?? Math.min(duration, until) - from) < above;
+    return (
+      kind === 'churn' ||
+      (kind === 'crash' && (meanWait !== undefined || hasRecoveries(experiment)))
+    );
+  });
   const noticed = mean(runs.flatMap((run) => run[outcome as OutcomeName] ?? []));
   if (!canBeShort || noticed > above || runs.every((run) => (run.detected ?? 1) === 1)) return null;
   return {
@@ -314,12 +348,12 @@ function findUnsettledViews(experiment: Experiment, claim: Claim): Problem | nul
   const isAgreement = claim.outcome === 'agreed_ms';
   // Runs without agreement have no agreement time, so they can neither meet a limit nor win a ranking.
   if (isAgreement && claim.above === undefined) return null;
-  const moments = faultWindows(experiment).flatMap(({ fault, from, until, meanWait }) => {
-    if (isAgreement) return fault === 'join' ? from : until < Infinity ? until : [];
+  const moments = faultWindows(experiment).flatMap(({ kind, from, until, meanWait }) => {
+    if (isAgreement) return kind === 'join' ? from : until < Infinity ? until : [];
     // Consider only a permanent crash at a fixed time, because a longer run helps only in that case. A crash can no
     // longer be detected once its node has returned. With recurring crashes, even a longer run would end with the
     // latest crashes undetected.
-    return fault === 'crash' && meanWait === undefined && !hasRecoveries(experiment) ? from : [];
+    return kind === 'crash' && meanWait === undefined && !hasRecoveries(experiment) ? from : [];
   });
   const { runs, timedKind } = experiment;
   const unsettled = runs.filter((run) =>

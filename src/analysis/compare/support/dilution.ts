@@ -4,7 +4,7 @@ import { joinMessages, msg, setting } from '../../../base/errors/index.ts';
 import { mean } from '../../../base/statistics/index.ts';
 import { DEFAULT_TAIL_MS } from '../../../model/time/settings.ts';
 import type { OutcomeName } from '../../../simulation/record/outcomes.ts';
-import { hasRecoveries } from '../../results/faults.ts';
+import { isRecovering } from '../../results/faults.ts';
 import { poolsRuns } from '../pooled.ts';
 import type { Claim, Experiment, Objection } from './claim.ts';
 import {
@@ -70,26 +70,51 @@ export function findIdleTail(experiment: Experiment, claim: Claim): Objection | 
   };
 }
 
+/** A single fault, or a whole schedule, with the share of the items or of the run's duration that it can affect. */
+interface Exposure {
+  /** Sorted by their starts. */
+  readonly windows: readonly FaultWindow[];
+  readonly share: number;
+}
+
 /**
  * Returns the fault that can affect the smallest share of the items or, if `isAboutAlarms`, the smallest share of the
- * run's duration.
+ * run's duration. The entries of a schedule count as one fault.
  */
 function findMostDilutedFault(
   experiment: Experiment,
   isAboutAlarms: boolean,
-): (FaultWindow & { share: number }) | undefined {
+): Exposure | undefined {
   const { items, interval, duration } = readWorkload(experiment);
-  const affectedShare = ({ from, until }: FaultWindow) =>
+  const affectedShare = (windows: readonly FaultWindow[]) =>
     isAboutAlarms
-      ? (Math.min(duration, until + AFTERMATH_MS) - from) / duration
-      : Math.max(1, items - Math.ceil(from / interval)) / items;
-  return (
-    faultWindows(experiment)
-      // A permanent crash causes no false alarms.
-      .filter(({ fault }) => !isAboutAlarms || fault !== 'crash' || hasRecoveries(experiment))
-      .map((window) => ({ ...window, share: affectedShare(window) }))
-      .sort((a, b) => a.share - b.share)[0]
-  );
+      ? measureUnion(windows, AFTERMATH_MS, duration) / duration
+      : Math.max(1, items - Math.ceil(windows[0].from / interval)) / items;
+  const all = faultWindows(experiment)
+    // A node that is gone permanently causes no false alarms.
+    .filter(
+      (window) =>
+        !isAboutAlarms || !['crash', 'leave'].includes(window.kind) || isRecovering(window),
+    );
+  return Array.from(Map.groupBy(all, ({ path }) => path).values(), (windows) => ({
+    windows,
+    share: affectedShare(windows),
+  })).sort((a, b) => a.share - b.share)[0];
+}
+
+/** Returns how many of a run's milliseconds lie in one of the windows, or up to `aftermath` after one. */
+function measureUnion(
+  windows: readonly FaultWindow[],
+  aftermath: number,
+  duration: number,
+): number {
+  let [total, covered] = [0, 0];
+  for (const { from, until } of windows) {
+    const end = Math.min(duration, until + aftermath);
+    total += Math.max(0, end - Math.max(from, covered));
+    covered = Math.max(covered, end);
+  }
+  return total;
 }
 
 /**
@@ -103,29 +128,36 @@ export function findDilutedFault(experiment: Experiment, claim: Claim): Objectio
   const isShare = outcome === 'delivered' || outcome === 'delivered_in_time';
   const isMeanOverRun =
     isAboutAlarms || isShare || (subject === 'delivery time' && !poolsRuns(claim));
-  const window =
+  const exposure =
     experiment.timedKind?.isBroadcast &&
     isMeanOverRun &&
     findMostDilutedFault(experiment, isAboutAlarms);
-  if (!window) return null;
-  const { share, from, until } = window;
+  if (!exposure) return null;
+  const { share, windows } = exposure;
+  const [{ from, until }] = windows;
   const value = meanValue(experiment, claim);
   const couldFlip = isShare ? 1 - (1 - value) / share < above : value / share > below;
   const isUnequal =
     isAboutAlarms && value > 0 && share < MIN_ACTIVE_SHARE * (standard?.activeShare ?? 0);
   if (!isUnequal && !(share < MIN_AFFECTED_SHARE && couldFlip)) return null;
   const { items, duration } = readWorkload(experiment);
-  const name = faultName(window);
+  const isSingle = windows.length === 1;
+  const name = isSingle ? faultName(windows[0]) : 'faults of the schedule';
   const fixes = [
-    from > 0 && startEarlyText(experiment, window),
+    from > 0 &&
+      (isSingle
+        ? startEarlyText(experiment, windows[0])
+        : `start all of them ${timeText(from)} earlier`),
+    isAboutAlarms && !isSingle && 'shorten the gaps between them',
     isAboutAlarms &&
+      isSingle &&
       until < Infinity &&
       msg`use ${setting({ duration: timeText(until - from + AFTERMATH_MS) })}`,
   ].filter((fix) => fix !== false);
   return {
     reason: 'diluted',
     problem: isAboutAlarms
-      ? `the ${name} lasted for only ${timeText(Math.min(duration, until) - from)} of ${timeText(duration)}, which lowers the rate`
+      ? `the ${name} lasted for only ${timeText(measureUnion(windows, 0, duration))} of ${timeText(duration)}, which lowers the rate`
       : `the ${name} began after ${Math.round((1 - share) * items)} of the ${items} items had been published, which dilutes its effect on the mean`,
     fix: joinMessages(fixes, ', and '),
   };

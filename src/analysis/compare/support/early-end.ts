@@ -60,7 +60,7 @@ export function informedShare(experiment: Experiment, run: ComparedRun): number 
   const { reached = 1, converged, cut_off: cutOff } = run;
   if (hasCustomEnd(experiment) || !(converged || cutOff)) return 1;
   if (settings.aggregate !== 'mean' && !cutOff) return Number(!hasLostRumor(experiment, run));
-  const [crash] = faultWindows(experiment).filter(({ fault }) => fault === 'crash');
+  const [crash] = faultWindows(experiment).filter(({ kind }) => kind === 'crash');
   const isGone =
     crash &&
     crash.meanWait === undefined &&

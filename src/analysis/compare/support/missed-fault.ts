@@ -49,7 +49,7 @@ export function findMissedFault(experiment: Experiment, claim: Claim): Objection
 
 function missedByRuns(experiment: Experiment, window: FaultWindow): Problem | null {
   const { runs, timedKind } = experiment;
-  const { fault, from, until } = window;
+  const { kind, from, until } = window;
   const { duration } = readWorkload(experiment);
   const missed = runs.filter((run) =>
     timedKind ? from >= duration || run.duration_ms! < from : from > 1 && run.num_rounds! < from,
@@ -59,7 +59,7 @@ function missedByRuns(experiment: Experiment, window: FaultWindow): Problem | nu
   const which =
     missed.length === runs.length ? 'the runs' : `${missed.length} of ${runs.length} runs`;
   const problem = `${which} ended before the ${faultName(window)} ${timedKind ? `at ${timeText(from)}` : `in round ${from}`}`;
-  if (timedKind?.isBroadcast || fault === 'join') {
+  if (timedKind?.isBroadcast || kind === 'join') {
     return {
       problem,
       fix: msg`use ${setting({ duration: minutesText((until < Infinity ? until : from) + AFTER_FAULT_MS) })}`,
@@ -73,7 +73,7 @@ function missedByItems(experiment: Experiment, window: FaultWindow): Problem | n
   const { items, interval, lastItem, duration } = readWorkload(experiment);
   const { from, until } = window;
   // A restart also affects later items, because the node has lost its state.
-  const effectEnd = window.fault === 'restart' ? Infinity : until;
+  const effectEnd = window.kind === 'restart' || window.kind === 'leave' ? Infinity : until;
   const latest = Math.min(items - 1, Math.ceil(effectEnd / interval) - 1) * interval;
   const missed = runs.filter((run) => latest + (run.max_ms ?? 0) < from);
   if (2 * missed.length <= runs.length) return null;
@@ -98,7 +98,7 @@ function tooRare(
   isAboutItems: boolean,
 ): Problem | null {
   const { runs, timedKind } = experiment;
-  const { fault, from, until, meanWait } = window;
+  const { kind, from, until, meanWait } = window;
   if (meanWait === undefined) return null;
   const { lastItem } = readWorkload(experiment);
   let exposure = 0;
@@ -112,7 +112,7 @@ function tooRare(
     ? msg`${setting(isAboutItems ? 'items' : 'duration')} or `
     : '';
   return {
-    problem: `the expected number of times that the ${fault} occurs is only ${Number(strikes.toPrecision(2))}, in all runs together`,
+    problem: `the expected number of times that the ${kind} occurs is only ${Number(strikes.toPrecision(2))}, in all runs together`,
     fix: msg`make the fault more frequent, or raise ${longer}${setting('repetitions')}${strikes > 0 ? ` by a factor of at least ${Math.ceil(MIN_EXPECTED_STRIKES / strikes)}` : ''}`,
   };
 }

@@ -5,7 +5,7 @@
 
 import { type Message, msg, setting } from '../../../base/errors/index.ts';
 import { settingAmount } from '../../answer/format.ts';
-import { FAULTS, hasFault } from '../../results/faults.ts';
+import { endOf, type Fault, readFaults, SCHEDULE } from '../../results/faults.ts';
 import type { Experiment } from './claim.ts';
 
 /** The items of a timed run. An exchange protocol has a single item, at time 0. */
@@ -17,10 +17,8 @@ export interface Workload {
   readonly duration: number;
 }
 
-/** The time span during which a fault is active. Message loss has no such span, because it applies throughout a run. */
-export interface FaultWindow {
-  /** The fault's field name in `faults`. */
-  readonly fault: string;
+/** The time span during which a fault is active. Steady loss has no such span, because it applies throughout a run. */
+export interface FaultWindow extends Fault {
   /** How many nodes it selects. */
   readonly nodes: number;
   readonly from: number;
@@ -40,21 +38,22 @@ export function readWorkload({ settings }: Pick<Experiment, 'settings'>): Worklo
 
 /** Returns the faults of an experiment. */
 export function faultWindows(experiment: Experiment): FaultWindow[] {
-  const { settings, timedKind, conditions } = experiment;
-  return FAULTS.filter((fault) => hasFault(experiment, fault)).map((fault) => {
+  const { timedKind, conditions } = experiment;
+  return readFaults(experiment).map((fault) => {
+    const { values } = fault;
     const field = (name: string): number | undefined => {
-      const value = settings[`${fault}_${name}`] ?? settings[`${fault}_${name}_ms`];
+      const value = values[name] ?? values[`${name}_ms`];
       return typeof value === 'number' ? value : undefined;
     };
-    const named = settings[`${fault}_nodes`]?.toString().split(' ').length;
+    const named = values.nodes?.toString().split(' ').length;
     const nodes = named ?? field('count') ?? (field('share') ?? 1) * (conditions.nodes ?? 1);
     const rate = field('rate');
     const upTime = rate ? (timedKind ? 1000 : 1) / rate : (field('session_mean') ?? field('every'));
     return {
-      fault,
+      ...fault,
       nodes,
       from: field('at') ?? field('from') ?? 0,
-      until: field('until') ?? Infinity,
+      until: field('until') ?? endOf(fault, nodes),
       meanWait: upTime && upTime / nodes,
     };
   });
@@ -71,17 +70,18 @@ export function minutesText(ms: number): string {
 }
 
 /** Returns the noun that sentences use for a fault. */
-export function faultName({ fault }: FaultWindow): string {
-  return fault === 'slow' ? 'slowdown' : fault;
+export function faultName({ kind, isRolling }: FaultWindow): string {
+  if (isRolling) return 'rolling restart';
+  return kind === 'slow' ? 'slowdown' : kind === 'loss' ? 'burst of loss' : kind;
 }
 
 /** Returns advice on how to move a fault to the start of the runs. */
 export function startEarlyText(
   { timedKind }: Experiment,
-  { fault, from, until }: FaultWindow,
+  { path, isRolling, from, until }: FaultWindow,
 ): Message {
-  const moments = (until < Infinity ? [0, until - from] : [0]).map((time) =>
+  const moments = (until < Infinity && !isRolling ? [0, until - from] : [0]).map((time) =>
     timedKind ? (time === 0 ? '0s' : timeText(time)) : time + 1,
   );
-  return msg`start the fault at the beginning of the run, by changing the time in ${setting(`faults.${fault}`)} to ${moments.join('-')}`;
+  return msg`start the fault at the beginning of the run, by changing ${path === SCHEDULE ? 'its' : 'the'} time in ${setting(path)} to ${moments.join('-')}`;
 }

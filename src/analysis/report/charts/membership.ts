@@ -54,6 +54,8 @@ interface Question {
 
 const hasAlarms = (row: ComparedRow) => estimateIn(row, 'false_deaths') !== undefined;
 
+const hasLeaves = ({ timedKind }: ComparedRow) => timedKind?.hasLeaves === true;
+
 const QUESTIONS: Readonly<Record<string, Question>> = {
   'Time to notice a crash': {
     outcomes: TIMED_OUTCOME_LIST.filter((outcome) => isDetection(defaultStatistic(outcome))).map(
@@ -64,6 +66,16 @@ const QUESTIONS: Readonly<Record<string, Question>> = {
     note: (row) => (detectedShare(row) === 1 ? '' : `${percentText(detectedShare(row)!)} detected`),
     notesCaption:
       'A crash counts as detected once all nodes know of it. If some crashes were not detected, the row shows the detected share and has hollow dots. Each dot stands for one stage of detection, and averages only the crashes that reached that stage.',
+  },
+  'Time to learn of a leave': {
+    outcomes: ['all_left_ms'],
+    label: 'mean time since the node began to leave',
+    appliesTo: hasLeaves,
+  },
+  'Leaves taken for a failure': {
+    outcomes: ['mistaken_leaves'],
+    label: 'share of the leaves',
+    appliesTo: hasLeaves,
   },
   'Time until views agree': {
     outcomes: ['agreed_ms'],

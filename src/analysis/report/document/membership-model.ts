@@ -24,6 +24,8 @@ export function describeMembershipModel(all: readonly ModeledRow[]): (string | f
       'The simulator compares what nodes believe with what is true. A node is up unless it has crashed and not restarted, or has not joined yet. A slow, paused or cut-off node therefore counts as up.',
       hasCrashes &&
         `Detection times are measured from a crash until ${has('first_suspect_ms') ? 'one node suspects the crashed node, until ' : ''}one node declares the crashed node dead, and until all nodes that are up have removed it from their views. A crash counts as detected only at this last stage. Each time is a mean over the crashes that reached that stage.`,
+      rows.some(({ timedKind }) => timedKind!.hasLeaves) &&
+        'A leave is not a crash. It is known once all nodes that are up have removed the node from their views, and it is taken for a failure if one of them declares the node dead before it is back.',
       has('false_suspicions') && 'A false suspicion is a failed probe of a node that is up.',
       hasViews('full') &&
         'A false death occurs when a node that is up is declared dead, and no other node already considers it dead. A node counts as healthy if no fault other than message loss affects it during the run. A rate is the total number of events divided by the total hours for which nodes were up. The 95 % confidence intervals of rates are Poisson intervals (Garwood 1936), widened if the runs show that events come in clusters. These intervals give an upper bound even if no event occurred.',

@@ -1,3 +1,4 @@
+import { DEFAULT_GRACE } from '../../../model/faults/settings.ts';
 import { citeProtocol } from '../../../model/protocols/join-declarations.ts';
 import { REGIONS_CREDIT } from '../../../model/time/regions.ts';
 import { hasWindow } from '../../../model/time/settings.ts';
@@ -5,6 +6,14 @@ import { CORRECTIONS } from '../../../simulation/plan/rules.ts';
 import { hasOutcome } from '../../../simulation/record/outcomes.ts';
 import { ranWithFormerWindows } from '../../compare/kinds/timed-levels.ts';
 import { methodSentences } from '../../compare/protocol-descriptions.ts';
+import {
+  type Fault,
+  hasFault,
+  hasLoss,
+  isRecovering,
+  readFaults,
+  STOPS,
+} from '../../results/faults.ts';
 import { describeMembershipModel, type ModeledRow } from './membership-model.ts';
 
 /** Sentences that explain each form of the latency setting. A constant latency needs no explanation. */
@@ -48,6 +57,34 @@ function describeProtocols(rows: readonly ModeledRow[]): (string | false)[][] {
       ].filter(isNew);
     },
   );
+}
+
+function describeFaults(faults: readonly Fault[]): (string | false)[] {
+  const has = (...kinds: Fault['kind'][]) => faults.some(({ kind }) => kinds.includes(kind));
+  const hasField = (name: string) =>
+    faults.some(({ values }) => (values[name] ?? 'false') !== 'false');
+  return [
+    has('loss') && 'During a burst of loss, the highest of the loss probabilities applies.',
+    has('crash', 'churn', 'restart') && 'A crashed node is silent.',
+    hasField('inbound') &&
+      'An inbound partition drops only the messages that are sent to the partitioned nodes.',
+    hasField('datagrams') && 'A partition that is restricted to datagrams does not affect streams.',
+    hasField('peers') &&
+      'If a partition specifies peers, it cuts only the links between those peers and the partitioned nodes.',
+    has('leave') &&
+      `A node that leaves can tell its peers, and stops after a grace period (by default ${DEFAULT_GRACE}). From the beginning of that period, it counts as down.`,
+    faults.some(
+      (fault) => fault.kind === 'restart' || (fault.kind === 'leave' && isRecovering(fault)),
+    ) && "A node that restarts has lost its protocol's state.",
+    faults.some(({ isRolling }) => isRolling) &&
+      'A rolling restart follows a fixed timetable, and does not wait for nodes to rejoin.',
+    has('pause') && 'A paused node does no work, and messages to it wait until the pause ends.',
+    hasField('every_ms') &&
+      'The time before each of the repeated pauses is exponentially distributed.',
+    has('slow') &&
+      'A slow node handles each message a fixed delay after it has arrived. Its timers and its outgoing messages are not delayed.',
+    has('join') && 'A node that joins late is absent until it joins, including during the warm-up.',
+  ];
 }
 
 /**
@@ -94,30 +131,17 @@ export function describeTimedModel(rows: readonly ModeledRow[]): (string | false
       ...describeWindows(windowed),
       windowed.length < broadcasts.length &&
         'Streams of the types "retransmitted" and "reliable" have no congestion window.',
-      has(/^loss$/) &&
+      rows.some(hasLoss) &&
         (windowed.length > 0
           ? 'On streams with a congestion window, random loss applies to each segment. Otherwise, loss applies to each whole message.'
           : 'Random loss applies to each whole message, regardless of its size.'),
-      has(/^loss$/, exchanges) &&
+      exchanges.some(hasLoss) &&
         'Exchange protocols use datagrams, which are not retransmitted if they are lost.',
-      (has(/^loss$/, retransmitted) || has(/^(partition|crash|churn|restart|join)_/, broadcasts)) &&
+      (retransmitted.some(hasLoss) ||
+        broadcasts.some((row) => hasFault(row, 'partition', ...STOPS))) &&
         `Streams deliver messages in order. If a whole message is lost, it is retransmitted after ${windowed.some(isQuic) ? '200 ms (26 ms with "quic")' : '200 ms'} plus one round-trip time${windowed.length > 0 ? ', or earlier if the acknowledgment of a later segment reveals the loss' : ''}. This wait doubles with each attempt, until the stream timeout is reached.`,
-      has(/^loss$/, reliable) && 'Loss does not affect streams of the type "reliable".',
-      has(/^(crash|churn|restart)_/) && 'A crashed node is silent.',
-      rows.some(({ settings }) => settings.partition_inbound === 'true') &&
-        'An inbound partition drops only the messages that are sent to the partitioned nodes.',
-      rows.some(({ settings }) => settings.partition_datagrams === 'true') &&
-        'A partition that is restricted to datagrams does not affect streams.',
-      has(/^partition_peers$/) &&
-        'If a partition specifies peers, it cuts only the links between those peers and the partitioned nodes.',
-      has(/^restart_/) && "A node that restarts has lost its protocol's state.",
-      has(/^pause_/) && 'A paused node does no work, and messages to it wait until the pause ends.',
-      has(/^pause_every_/) &&
-        'The time before each of the repeated pauses is exponentially distributed.',
-      has(/^slow_/) &&
-        'A slow node handles each message a fixed delay after it has arrived. Its timers and its outgoing messages are not delayed.',
-      has(/^join_/) &&
-        'A node that joins late is absent until it joins, including during the warm-up.',
+      reliable.some(hasLoss) && 'Loss does not affect streams of the type "reliable".',
+      ...describeFaults(rows.flatMap(readFaults)),
       has(/^warm_up_ms$/) &&
         'During the warm-up, nothing is published, nothing fails and nothing is counted.',
       has(
@@ -126,7 +150,7 @@ export function describeTimedModel(rows: readonly ModeledRow[]): (string | false
       ) &&
         'For protocols with full views, message loss also applies during the warm-up, so that these protocols have reached a steady state when counting starts.',
       has(/^peers$/, onGraphs) && 'The peers of a broadcast protocol form a random regular graph.',
-      'The model does not include queue overflows in the network, socket buffers, download limits, shared links, bursts of loss, the setup of persistent connections, or CPU time. It does include any delays that a protocol itself adds.',
+      'The model does not include queue overflows in the network, socket buffers, download limits, shared links, losses that depend on earlier losses, the setup of persistent connections, or CPU time. It does include any delays that a protocol itself adds.',
     ],
     ...describeProtocols(rows),
     ...describeMembershipModel(rows),

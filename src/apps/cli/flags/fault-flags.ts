@@ -1,34 +1,44 @@
 /**
- * Flags for faults that affect a subset of the nodes. A value starts with the affected nodes. The details of the fault
- * follow after a colon, and its time after an @, as in 4:2s@10s-40s. Numbers and units are validated later, by the
- * schema of the Simulation spec.
+ * Flags for faults. A value starts with the affected nodes. The details of the fault follow after a colon, and its time
+ * after an @, as in 4:2s@10s-40s. Numbers and units are validated later, by the schema of the Simulation spec.
  */
 import { InvalidArgumentError } from 'commander';
+import { inputError, type Settings } from '../../../base/errors/index.ts';
+import { isRecord } from '../../../base/schema/record.ts';
 import { amountText, parseAmount } from '../../../base/schema/units.ts';
-import { numberFlag } from './flags.ts';
+import { DEFAULT_GRACE } from '../../../model/faults/settings.ts';
+import { FAULT_OPTIONS } from '../../../simulation/requests/to-flags.ts';
+import { numberFlag, toBoolean, toNumber } from './flags.ts';
 
 type Time = number | string | undefined;
 
 /** Matches the affected nodes: a fraction, a count, or a selection such as class=home. */
-const NODES = String.raw`([\d.]+|[^=:@]+=.+?)`;
+const NODES = String.raw`[\d.]+|[^=:@]+=.+?`;
 /** A round, or a duration such as 30s or 1m30s. */
 const TIME = String.raw`(\d+|(?:[\d.]+ ?[^\d\s.:@/-]+)+)`;
 /** Matches a start time and an optional end time. */
 const OPEN_SPAN = `@${TIME}(?:-${TIME})?`;
 const SPAN = `@${TIME}-${TIME}`;
+/** Matches any number of options such as :batch=2. */
+const OPTIONS = String.raw`((?::\w+=[^:=@]+)*)`;
 
 /**
  * The fault flags. Each entry has the flag, its help text, and a parser that converts one value to the fields of the
  * fault.
  */
-export const FAULT_FLAGS: readonly (readonly [string, string, (text: string) => object])[] = [
+export const FAULT_FLAGS: readonly (readonly [string, string, (text: string) => unknown])[] = [
+  [
+    '--loss <p>',
+    'lose each message with this probability; in a timed simulation, 0.3@10s-20s is a burst of loss from 10s to 20s, and 0.3@10s lasts until the end (default: 0)',
+    lossFlag,
+  ],
   [
     '--crash <nodes@round>',
-    'stop nodes permanently: 0.1@5 stops a tenth of the nodes in round 5; 3@5 stops 3 nodes; 3@30s stops 3 nodes at 30s in a timed simulation; class=home@30s or name=ann+bob@30s selects the nodes by attribute or by name (such selections work in all fault flags); 0 means no crash',
-    faultFlag('nodes@round, such as 0.1@5, or nodes@time in a timed simulation, such as 0.1@30s', [
-      `@${TIME}`,
-      (at) => ({ at }),
-    ]),
+    'stop nodes: 0.1@5 stops a tenth of the nodes in round 5; 3@5 stops 3 nodes; 3@30s stops 3 nodes at 30s in a timed simulation; 3@10s-15s stops them only until 15s, and they keep their state; class=home@30s or name=ann+bob@30s selects the nodes by attribute or by name (such selections work in all fault flags); 0 means no crash',
+    faultFlag(
+      'nodes@round, such as 0.1@5, or nodes@time in a timed simulation, such as 0.1@30s or 1@10s-15s',
+      [OPEN_SPAN, toAtFields],
+    ),
   ],
   [
     '--partition <nodes@from-until>',
@@ -90,18 +100,75 @@ export const FAULT_FLAGS: readonly (readonly [string, string, (text: string) => 
       joinTimes,
     ]),
   ],
+  [
+    '--leave <nodes@time>',
+    `let nodes leave gracefully: 3@10s tells 3 nodes to leave at 10s, and stops them ${DEFAULT_GRACE} later; 3@10s-15s starts them again at 15s, without their state; 3@10s:grace=5s stops them only after 5s; 0 means no leave`,
+    faultFlag(
+      'nodes@time, such as 3@10s, or nodes@from-until, such as 3@10s-15s; you can add :grace=5s',
+      [
+        `${OPEN_SPAN}${OPTIONS}`,
+        (at, until, options) => ({ ...toAtFields(at, until), ...optionFields(options, ['grace']) }),
+      ],
+    ),
+  ],
+  [
+    '--rolling-restart <nodes@time>',
+    `restart nodes batch by batch, so that they lose their state: all@10s:batch=2:down=5s:wait=30s:leave=true begins at 10s, takes 2 nodes down for 5s, and waits 30s before the next 2; with leave=true, they first leave gracefully, as with --leave; 0 means no rolling restart (default options: batch=1:down=5s:wait=30s:leave=false:grace=${DEFAULT_GRACE})`,
+    faultFlag(
+      'nodes@time with options, such as all@10s:batch=2:down=5s:wait=30s:leave=true; to compare several, separate whole values with commas',
+      [
+        `@${TIME}${OPTIONS}`,
+        (at, options) => ({ at, ...optionFields(options, FAULT_OPTIONS) }),
+        true,
+      ],
+    ),
+  ],
 ];
 
 /**
- * Creates a parser for a fault flag, whose value is the affected nodes followed by one of `forms`. Each form is a
- * regular expression with a function that converts its captures to fields. `usage` describes the forms in error
- * messages.
+ * Converts fault flags to the setting `faults`. A flag that is given once is a single fault. Each value of a repeated
+ * flag, and each burst of loss, is an entry of the schedule.
+ *
+ * @param given for each kind of fault, the parsed value of each occurrence of its flag
+ * @throws GossipError `input` if steady loss is given twice, or is swept together with bursts
  */
-function faultFlag(usage: string, ...forms: [string, (...times: Time[]) => object][]) {
+export function toFaults(given: Readonly<Record<string, readonly unknown[]>>): Settings {
+  const faults: Record<string, unknown> = {};
+  const schedule: Settings[] = [];
+  for (const [kind, values] of Object.entries(given)) {
+    for (const value of values) {
+      if (kind === 'loss' ? isBurst(value) : values.length > 1) schedule.push({ [kind]: value });
+      else if (!(kind in faults)) faults[kind] = value;
+      else
+        throw inputError(
+          '--loss is given twice without times: separate values to compare with commas, or add times, as in 0.3@10s-20s',
+        );
+    }
+  }
+  return schedule.length === 0 ? faults : { ...faults, schedule };
+}
+
+function isBurst(value: unknown): boolean {
+  const values = [value].flat();
+  const steady = values.find((item) => !isRecord(item) && item !== 0);
+  if (!values.some(isRecord)) return false;
+  if (steady === undefined) return true;
+  throw inputError(
+    `--loss lists both bursts and the steady loss ${steady}: give that a time too, as in ${steady}@0s, or its own --loss flag`,
+  );
+}
+
+/**
+ * Creates a parser for a fault flag, whose value is the affected nodes followed by one of `forms`. Each form is a
+ * regular expression with a function that converts its captures to fields, and says whether the nodes may be
+ * `all`. `usage` describes the forms in error messages.
+ */
+function faultFlag(usage: string, ...forms: [string, (...times: Time[]) => object, boolean?][]) {
   return (text: string): object => {
     if (text === '0') return { count: 0 };
-    for (const [form, toFields] of forms) {
-      const [, nodes, ...times] = new RegExp(`^${NODES}${form}$`).exec(text.trim()) ?? [];
+    for (const [form, toFields, allowsAll] of forms) {
+      const [, nodes, ...times] =
+        new RegExp(`^(${NODES}${allowsAll ? '|all' : ''})${form}$`).exec(text.trim()) ?? [];
       if (nodes === undefined) continue;
       const fields = toFields(...times.map((time) => (/^\d+$/.test(time) ? Number(time) : time)));
       return { ...nodeFields(nodes), ...fields };
@@ -114,8 +181,43 @@ function faultFlag(usage: string, ...forms: [string, (...times: Time[]) => objec
 
 /** Parses the affected nodes. A number with a decimal point is a fraction of the nodes, and an integer is a count. */
 function nodeFields(nodes: string): object {
+  if (nodes === 'all') return {};
   if (nodes.includes('=')) return { where: nodes };
   return nodes.includes('.') ? { share: numberFlag(nodes) } : { count: Number(nodes) };
+}
+
+/** Parses a probability, or a burst. Other text, such as a range or a mistake, is left to `parseRequest`. */
+function lossFlag(text: string): unknown {
+  if (!text.includes('@')) return toNumber(text);
+  const [, probability, from, until] = new RegExp(`^([^@]+)${OPEN_SPAN}$`).exec(text) ?? [];
+  if (probability !== undefined)
+    return {
+      probability: toNumber(probability),
+      ...toSpanFields(from === '0' ? '0s' : from, until),
+    };
+  throw new InvalidArgumentError(
+    'It must be a probability, such as 0.05, or a burst, such as 0.3@10s-20s.',
+  );
+}
+
+/** Parses options such as :batch=2:leave=true. */
+function optionFields(text: Time, known: readonly string[]): object {
+  const options = String(text)
+    .split(':')
+    .slice(1)
+    .map((option) => option.split('='));
+  const names = options.map(([name]) => name);
+  const wrong = names.find((name, at) => !known.includes(name) || names.indexOf(name) < at);
+  if (wrong !== undefined) {
+    throw new InvalidArgumentError(
+      known.includes(wrong)
+        ? `:${wrong} is given twice: remove one.`
+        : `:${wrong} is not an option: use ${known.join(', ')}.`,
+    );
+  }
+  const parse = (name: string, value: string) =>
+    name === 'leave' ? toBoolean(value) : name === 'batch' ? toNumber(value) : value;
+  return Object.fromEntries(options.map(([name, value]) => [name, parse(name, value)]));
 }
 
 const PARTITION_WORDS: ReadonlyMap<string, string> = new Map([
@@ -151,11 +253,16 @@ function partitionFields(text: string): object {
  * Builds the `from` and `until` fields of a fault. `beside` is another time in the same flag value. If `beside` is a
  * duration, a `from` of 0 without a unit is read as 0s. This is unambiguous, because there is no round 0.
  */
-function toSpanFields(from: Time, until: Time, beside = until): object {
+function toSpanFields(from: Time, until: Time, beside = until): { from?: Time; until?: Time } {
   return {
     ...(from !== undefined && { from: from === 0 && typeof beside === 'string' ? '0s' : from }),
     ...(until !== undefined && { until }),
   };
+}
+
+function toAtFields(at: Time, until: Time): object {
+  const { from, ...end } = toSpanFields(at, until);
+  return { at: from, ...end };
 }
 
 function joinTimes(at: Time, last: Time): object {

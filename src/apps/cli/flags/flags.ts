@@ -52,6 +52,16 @@ export function numberFlag(text: string): number {
   throw new InvalidArgumentError('It must be one number.');
 }
 
+/** Parses a number. Other text, such as a range or a mistake, is left to `parseRequest`. */
+export function toNumber(text: string): number | string {
+  return Number.isFinite(Number(text)) ? Number(text) : text;
+}
+
+/** Parses `true` or `false`, and leaves other text to `parseRequest`. */
+export function toBoolean(text: string): boolean | string {
+  return /^(true|false)$/.test(text) ? text === 'true' : text;
+}
+
 /** The default results folder. */
 export const DEFAULT_RESULTS = './results';
 

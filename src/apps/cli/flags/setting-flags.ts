@@ -15,11 +15,11 @@ import {
 } from '../../../model/settings.ts';
 import { parseParameterValue } from '../../../model/strategies/parameters.ts';
 import { splitLatencies } from '../../../model/time/latency-list.ts';
-import { expandRange, nestPaths } from '../../../simulation/requests/lists.ts';
+import { expandRange } from '../../../simulation/requests/lists.ts';
 import { toFlag } from '../../../simulation/requests/to-flags.ts';
 import { TOPICS, type Topic } from '../help/topics.ts';
-import { FAULT_FLAGS } from './fault-flags.ts';
-import { listFlag, numberFlag } from './flags.ts';
+import { FAULT_FLAGS, toFaults } from './fault-flags.ts';
+import { listFlag, numberFlag, toBoolean, toNumber } from './flags.ts';
 
 /**
  * The flags for Simulation settings, as commander parses them. A flag that was given several values is an array. Only
@@ -35,10 +35,6 @@ export interface SettingFlags
 
 /** The syntax, help text and parser of a flag. */
 type Flag = readonly [flag: string, help: string, parse: (text: string, before: never) => unknown];
-
-/** Other text, such as a range or a mistake, is left to `parseRequest`. */
-const toNumber = (text: string) => (Number.isFinite(Number(text)) ? Number(text) : text);
-const toBoolean = (text: string) => (/^(true|false)$/.test(text) ? text === 'true' : text);
 
 /** The flags that need a special syntax, because the value of their setting is not a single word or number. */
 const SYNTAX: Readonly<Partial<Record<SettingName, readonly Flag[]>>> = {
@@ -65,10 +61,7 @@ const SYNTAX: Readonly<Partial<Record<SettingName, readonly Flag[]>>> = {
     ],
   ],
   // These flags cover only some of the faults that a Simulation resource can describe.
-  faults: [
-    ['--loss <p>', 'lose each message with this probability (default: 0)', listParser(toNumber)],
-    ...FAULT_FLAGS.map(([flag, help, parse]): Flag => [flag, help, listParser(parse)]),
-  ],
+  faults: FAULT_FLAGS.map(([flag, help, parse]) => [flag, help, repeatable(listParser(parse))]),
   until: [
     [
       '--until <rule>',
@@ -151,12 +144,20 @@ export function settingOptions(command: Command, topic: Topic): Command {
 
 /** Converts the flags to the settings of a request. It is the inverse of `toFlags`. */
 export function toSettings(flags: SettingFlags): Settings {
-  const faults = listAttributeNames('faults');
-  const given = SETTING_FLAGS.map((name) => [
-    name === 'parameter' ? 'parameters' : faults.includes(name) ? `faults.${name}` : name,
+  const given = SETTING_FLAGS.map((name): [string, unknown] => [
+    name,
     toRecord(flags)[name],
-  ]);
-  return nestPaths(Object.fromEntries(given.filter(([, value]) => value !== undefined)));
+  ]).filter(([, value]) => value !== undefined);
+  const faultFlags = listAttributeNames('faults');
+  const { faults, others = [] } = Object.groupBy(given, ([name]) =>
+    faultFlags.includes(name) ? 'faults' : 'others',
+  );
+  return {
+    ...Object.fromEntries(
+      others.map(([name, value]) => [name === 'parameter' ? 'parameters' : name, value]),
+    ),
+    ...(faults && { faults: toFaults(Object.fromEntries(faults) as Record<string, unknown[]>) }),
+  };
 }
 
 function listAttributeNames(setting: SettingName): string[] {
@@ -202,6 +203,12 @@ function listParser(
       throw new InvalidArgumentError('It has an empty item: remove the extra comma.');
     return items.length === 1 ? parse(items[0]) : items.map((item) => parse(item));
   };
+}
+
+/** Returns a parser that collects the value of each occurrence of a flag. */
+function repeatable(parse: (text: string) => unknown) {
+  const collect = (text: string, before: readonly unknown[] = []) => [...before, parse(text)];
+  return Object.assign(collect, { isRepeatable: true });
 }
 
 /** Parses the values of a strategy parameter. Repeating the flag appends to the list. */

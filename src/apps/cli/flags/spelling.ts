@@ -22,8 +22,8 @@ export function spellFor(simulation: SimulationSource | null, flags: object): Sp
 
 /** Spells the settings that belong in a file with `spell`, and all others as flags. */
 export function spellFieldsOrFlags(isField: (path: string) => boolean, spell: Spelling): Spelling {
-  return (setting) => {
+  return (setting, entry) => {
     const paths = typeof setting === 'string' ? [setting] : Object.keys(flattenPaths(setting));
-    return paths.every(isField) ? spell(setting) : spellFlag(setting);
+    return paths.every(isField) ? spell(setting) : spellFlag(setting, entry);
   };
 }

@@ -92,7 +92,11 @@ test('every list flag adds a second value to the first', () => {
   for (const option of commands.flatMap(({ command }) => command.options).filter(isList)) {
     const [value] = valuesFor(option);
     const once = option.parseArg(value);
-    assert.is(count(option.parseArg(`${value}2`, once)), 2 * count(once), option.flags);
+    assert.is(
+      count(option.parseArg('isRepeatable' in option.parseArg ? value : `${value}2`, once)),
+      2 * count(once),
+      option.flags,
+    );
   }
 });
 

@@ -4,10 +4,10 @@ import { inputError } from '../../../base/errors/index.ts';
 
 /**
  * Returns whether a flag takes a list of values, in which case it may be given several times. The help shows the value
- * of such a flag as <a,b,…>.
+ * of such a flag as <a,b,…>, except for the fault flags, whose repeated values form a schedule.
  */
-export function isList({ flags, variadic }: Option): boolean {
-  return variadic || flags.includes('…');
+export function isList({ flags, variadic, parseArg }: Option): boolean {
+  return variadic || flags.includes('…') || (parseArg !== undefined && 'isRepeatable' in parseArg);
 }
 
 /**

@@ -61,7 +61,7 @@ test('gossip help faults prints all faults, and nothing else', async () => {
   assert.is(code, 0);
   assert.is(
     flagsIn(stdout).join(' '),
-    '--loss --crash --partition --pause --churn --restart --slow --join',
+    '--loss --crash --partition --pause --churn --restart --slow --join --leave --rolling-restart',
   );
 });
 

@@ -12,7 +12,8 @@ export const TOPICS = {
   algorithms: 'Strategies (whom a node picks):',
   messages: 'Protocols (what nodes send):',
   values: 'Start values:',
-  faults: 'Faults (times are rounds, or durations such as 30s in a timed simulation):',
+  faults:
+    'Faults (times are rounds, or durations such as 30s in a timed simulation, where you can repeat a flag to form a schedule):',
   network: 'Network of a timed simulation (units as in 50ms, 128KiB, 20Mbit):',
   workload: 'Workload of a timed simulation:',
   runs: 'Runs:',

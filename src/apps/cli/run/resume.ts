@@ -15,7 +15,12 @@ import {
   withSeed,
 } from '../../../simulation/plan/index.ts';
 import { withoutSharedWork } from '../../../simulation/plan/model/unshared-work.ts';
-import { ADDED_PARAMETERS, CORRECTIONS } from '../../../simulation/plan/rules.ts';
+import {
+  ADDED_PARAMETERS,
+  CORRECTIONS,
+  LATEST_RULES,
+  missingCorrections,
+} from '../../../simulation/plan/rules.ts';
 import { manifestKey, type Storage } from '../../../simulation/storage/index.ts';
 
 /** Maximum number of simulations that a message names. */
@@ -98,14 +103,15 @@ export async function resumePlans(
   const lacksWindow = starts.some(
     (start) => start?.earlier?.timedKind?.isBroadcast && !hasWindow(start.earlier.spec.streams),
   );
-  const { revision } = CORRECTIONS.windows;
-  const hasEarlierRules = starts.some(
-    (start, index) => start?.earlier && start.earlier.rules < plans[index].rules,
+  // The version that started the command knew none of the corrections that its simulations lack.
+  const missing = starts.flatMap((start, index) =>
+    start?.earlier ? missingCorrections(plans[index], start.earlier.rules) : [],
   );
-  /** Gives a simulation that never started the streams of those that did, so that they stay comparable. */
+  const latestRules = Math.min(LATEST_RULES, ...missing.map(({ revision }) => revision - 1));
+  /** Gives a simulation that never started the model of those that did, so that they stay comparable. */
   const planUnstarted = (plan: SimulationPlan, given: SimulationPlan['spec']) => {
     const former = lacksWindow ? planWithoutWindow(plan, given, plan.rules) : plan;
-    return hasEarlierRules ? planWithRules(former, revision - 1) : former;
+    return planWithRules(former, Math.max(latestRules, CORRECTIONS.windows.revision - 1));
   };
   return plans.map((plan, index) => {
     const given = requests[index].simulation?.spec ?? plan.spec;

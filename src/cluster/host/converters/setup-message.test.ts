@@ -62,7 +62,7 @@ test('rejects invalid faults and names the field', () => {
     [{ loss: 1.1 }, /^faults.loss/],
     [{ loss: Number.NaN }, /^faults.loss/],
     [{ outages: Array(17).fill(outage) }, /^faults.outages must have at most 16 entries/],
-    [{ partitions: Array(17).fill({}) }, /^faults.partitions must have at most 16 entries/],
+    [{ partitions: Array(3000).fill({}) }, /^faults.partitions must have at most 2016 entries/],
     [{ partitions: [{ nodes: { random: 10 } }] }, /^faults.partitions.nodes/],
     [{ partitions: [{ nodes: { nodes: [9] } }] }, /^faults.partitions.nodes/],
     [{ partitions: [{ nodes: { nodes: [1], random: 1 } }] }, /either "nodes" or "random/],
@@ -95,7 +95,7 @@ test('hosts read the setup of a live run', () => {
     { latency: { kind: 'distance', latitudes: byNode(-0.5), longitudes: byNode(170) } },
     { latency: { kind: 'regions', count: 2, delays: Float64Array.of(1, 2, 3, 4), regionOf } },
     { start: { kind: 'values', values: byNode(-0) }, redraw: 'run', tolerance: 0.25 },
-    { faults: { loss: 0.5, outages, partitions: [], slow } },
+    { faults: { loss: 0.5, outages, partitions: [], slow: [slow] } },
   ];
   for (const changes of cases) {
     const [{ graph: _, ...read }, { graph: __, ...sent }] = [

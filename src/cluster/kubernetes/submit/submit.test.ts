@@ -380,7 +380,7 @@ test(
 test(
   'creates a Simulation for each combination of lists, with one seed, and finds them again',
   inCluster(async (cluster, folder) => {
-    const flags = { protocol: ['push', 'pull'], crash: [{ count: 0 }, { count: 1, at: 2 }] };
+    const flags = { protocol: ['push', 'pull'], crash: [[{ count: 0 }, { count: 1, at: 2 }]] };
     const names = (await bring(cluster, folder, ['ring.txt'], flags)).begun.map(({ name }) => name);
     assert.equal(names.slice(0, 2), [
       'ring-push-crash-0-default',

@@ -319,7 +319,7 @@ function drawLosses(
   if (!network.isLossy(now)) return false;
   let isLost = false;
   for (let segment = 0; segment < flight.segments; segment++) {
-    isLost = network.losesSegment(from);
+    isLost = network.losesSegment(from, now);
     if (isLost && flight.lost++ === 0) flight.inSequence = segment;
   }
   return isLost;

@@ -1,7 +1,3 @@
-/**
- * Drives one node of a timed protocol without a network. The test acts as all of its peers, and each step returns what
- * the node sent during that step. Times are in milliseconds.
- */
 import { deriveKey, sequence } from '../../../base/random/index.ts';
 import { presetValues } from '../timed-parameters.ts';
 import type {
@@ -133,6 +129,10 @@ export function startNode<State, Message, Timer, Values>(
     },
     reachable(peer: number) {
       protocol.reachable!(node, peer);
+      return outbox.splice(0);
+    },
+    leave() {
+      protocol.leave!(node);
       return outbox.splice(0);
     },
     /** Advances the clock, and fires the timers that are due up to and including the new time. */

@@ -3,7 +3,8 @@ import * as assert from 'uvu/assert';
 import { ring } from '../../../graph/generators/index.ts';
 import type { GraphSource } from '../../../graph/index.ts';
 import { faultSpec } from '../../../model/faults/fault-spec.ts';
-import { faultTimes, resolveFaults } from './faults.ts';
+import { faultTimes } from './fault-times.ts';
+import { resolveFaults } from './faults.ts';
 
 const source = { name: 'ring', graph: ring(10) } as GraphSource;
 const communities = Uint32Array.from({ length: 10 }, (_, node) => (node < 4 ? 7 : 8));
@@ -61,8 +62,8 @@ test('translates the faults that exist only in time', () => {
     },
     { nodes: some, first: fixed(1e6), down: fixed(3e6), up: fixed(Infinity), forgets: true },
   ]);
-  assert.equal(slow, { nodes: some, delay: 500_000, from: 0, until: Infinity });
-  assert.equal(join, { nodes: some, at: 3e6, over: 0, contact: 7 });
+  assert.equal(slow, [{ nodes: some, delay: 500_000, from: 0, until: Infinity }]);
+  assert.equal(join, [{ nodes: some, at: 3e6, over: 0, contact: 7 }]);
 });
 
 test('faultTimes has every time of every fault, and the moment of the last join', () => {
@@ -76,10 +77,10 @@ test('faultTimes has every time of every fault, and the moment of the last join'
     pause: { length: '3s', every: '3s', ...span },
     join: { ...one, at: '1s', over: '1s' },
   });
-  const times = faultTimes(spec);
+  const times = faultTimes({ faults: spec });
   assert.is(times.length, JSON.stringify(spec).match(/"\ds"/g)!.length);
-  for (const { field, value, isLength } of times) assert.is(isLength, value === '3s', field);
-  assert.equal(times.at(-1), { field: 'faults.join.over', value: '2s', isLength: false });
+  for (const { field, value, role } of times) assert.is(role === 'length', value === '3s', field);
+  assert.equal([times.at(-1).role, times.at(-1).value], ['last', '2s']);
 });
 
 test('lengths have the given mean with every distribution', () => {

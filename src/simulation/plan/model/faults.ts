@@ -1,80 +1,41 @@
-import {
-  fieldError,
-  joinMessages,
-  type Message,
-  msg,
-  setting,
-} from '../../../base/errors/index.ts';
-import { gamma, log } from '../../../base/random/index.ts';
-import { amountText, parseAmount } from '../../../base/schema/units.ts';
+import { fieldError, msg, setting } from '../../../base/errors/index.ts';
+import { deriveKey, gamma, log } from '../../../base/random/index.ts';
 import type { GraphSource } from '../../../graph/index.ts';
+import {
+  checkFault,
+  type FaultOf,
+  faultKey,
+  type ListedFault,
+  listFaults,
+  sortEntries,
+} from '../../../model/faults/fault-list.ts';
 import type { FaultSpec, LengthsSpec, SelectionSpec } from '../../../model/faults/fault-spec.ts';
+import { timeRollout } from '../../../model/faults/rollout.ts';
 import type {
   Duration,
   FaultSettings,
   LateJoin,
+  NodeFault,
   Outage,
   Partition,
   Selection,
-} from '../../../model/index.ts';
+  SlowNodes,
+} from '../../../model/faults/settings.ts';
+import { DEFAULT_GRACE } from '../../../model/faults/settings.ts';
 import { namedNode } from '../../networks/named-nodes.ts';
 import { type Selectable, selectNodes } from '../../networks/selection.ts';
+import { countSelected, joinFields, listGivenFields, resolveSelection } from './fault-selection.ts';
+import { parseTime, type Time } from './fault-times.ts';
 
-const FOREVER: Duration = { kind: 'fixed', rounds: Infinity };
+const fixed = (rounds: number): Duration => ({ kind: 'fixed', rounds });
+const FOREVER = fixed(Infinity);
 const MIN_PARETO_SHAPE = 1.1;
 
-/** A number of rounds, or a duration. */
-type Time = number | string;
-
-/** Converts a time to a number: rounds stay as they are, and a duration becomes microseconds. */
-const parseTime = (time: Time) =>
-  typeof time === 'number' ? time : parseAmount(time, 'duration')!;
 /**
  * Converts a point in time to the time elapsed since the start of the run. Rounds are numbered from 1, so round 1 gives
  * 0.
  */
 const elapsedAt = (time: Time) => (typeof time === 'number' ? time - 1 : parseTime(time));
-
-/**
- * Returns every time value in a fault spec, with its field path, such as `faults.crash.at`. `isLength` is true for a
- * duration, and false for a point in time. The duration `join.over` is converted to the point in time at which the last
- * node joins.
- */
-export function faultTimes({
-  crash,
-  churn,
-  partition,
-  pause,
-  restart,
-  slow,
-  join,
-}: FaultSpec = {}) {
-  const lastJoin = join?.over && amountText(parseTime(join.at) + parseTime(join.over), 'duration');
-  const all = {
-    'crash.at': crash?.at,
-    'crash.recover': crash?.recover,
-    'churn.session.mean': churn?.session.mean,
-    'churn.pause.mean': churn?.pause.mean,
-    'partition.from': partition?.from,
-    'partition.until': partition?.until,
-    'pause.from': pause?.from,
-    'pause.until': pause?.until,
-    'pause.length': pause?.length,
-    'pause.every': pause?.every,
-    'restart.from': restart?.from,
-    'restart.until': restart?.until,
-    'slow.delay': slow?.delay,
-    'slow.from': slow?.from,
-    'slow.until': slow?.until,
-    'join.at': join?.at,
-    'join.over': lastJoin,
-  };
-  return Object.entries(all).flatMap(([path, value]) =>
-    value === undefined
-      ? []
-      : [{ field: `faults.${path}`, value, isLength: !/\.(at|from|until|over)$/.test(path) }],
-  );
-}
 
 /**
  * Returns the fault settings for the simulations on a graph, or null if there are no faults.
@@ -90,71 +51,145 @@ export function resolveFaults(
   isTimed = false,
 ): FaultSettings | null {
   if (isWithoutEffect(spec)) return null;
-  const { loss = 0, churn, partition, pause, restart, slow, join } = spec!;
+  const singles = listFaults(spec).filter(({ isScheduled }) => !isScheduled);
+  const entries = sortEntries(spec);
+  rejectConflicts(singles, entries);
+  const parts = [...singles, ...entries].map((listed) =>
+    checkFault(listed, () => resolveFault(source, listed, communities, isTimed)),
+  );
+  const collect = <List extends keyof Parts>(list: List) =>
+    parts.flatMap((part) => part[list] ?? []) as NonNullable<Parts[List]>[];
+  const [slow, join, bursts] = [collect('slow'), collect('join'), collect('bursts')];
   return {
-    loss,
-    outages: [
-      ...resolveCrash(source, spec!, isTimed),
-      ...(churn === undefined
-        ? []
-        : [
-            {
-              nodes: resolveSelection(source, churn, 'faults.churn', true),
-              first: resolveDuration(churn.session, 'faults.churn.session'),
-              down: resolveDuration(churn.pause, 'faults.churn.pause'),
-              up: resolveDuration(churn.session, 'faults.churn.session'),
-              forgets: churn.amnesia,
-            },
-          ]),
-      ...(pause === undefined ? [] : [resolvePause(source, pause)]),
-      ...(restart === undefined
-        ? []
-        : [createSingleOutage(source, restart, 'faults.restart', true)]),
-    ],
-    partitions: partition === undefined ? [] : [resolvePartition(source, partition, communities)],
-    ...(slow && {
-      slow: {
-        nodes: resolveSelection(source, slow, 'faults.slow', false),
-        delay: parseTime(slow.delay),
-        ...resolveSpan(slow, 'faults.slow'),
-      },
-    }),
-    ...(join && { join: resolveJoin(source, join) }),
+    loss: spec!.loss ?? 0,
+    outages: collect('outages'),
+    partitions: collect('partitions'),
+    ...(slow.length > 0 && { slow }),
+    ...(join.length > 0 && { join }),
+    ...(bursts.length > 0 && { bursts }),
   };
+}
+
+/** One fault, under the name of its list in `FaultSettings`. */
+type Parts = {
+  readonly [List in Exclude<keyof FaultSettings, 'loss'>]?: NonNullable<
+    FaultSettings[List]
+  >[number];
+};
+
+function resolveFault(
+  source: Selectable,
+  listed: ListedFault,
+  communities: Uint32Array | null,
+  isTimed: boolean,
+): Parts {
+  const { kind, fault, path } = listed;
+  const key = resolveDrawKey(listed);
+  switch (kind) {
+    case 'loss':
+      return { bursts: { probability: fault.probability, ...resolveSpan(fault, path) } };
+    case 'crash':
+      return { outages: { ...resolveCrash(source, fault, path, isTimed), ...key } };
+    case 'churn':
+      return { outages: { ...resolveChurn(source, fault, path), ...key } };
+    case 'pause':
+      return { outages: { ...resolvePause(source, fault, path), ...key } };
+    case 'restart':
+      return { outages: { ...createSingleOutage(source, fault, path, true), ...key } };
+    case 'leave':
+      return { outages: { ...resolveLeave(source, fault, path), ...key } };
+    case 'rollingRestart':
+      return { outages: { ...resolveRollingRestart(source, fault, path), ...key } };
+    case 'partition':
+      return { partitions: { ...resolvePartition(source, fault, path, communities), ...key } };
+    case 'slow':
+      return { slow: { ...resolveSlow(source, fault, path), ...key } };
+    case 'join':
+      return { join: { ...resolveJoin(source, fault, path), ...key } };
+  }
+}
+
+/**
+ * Keys the draws of an entry of a schedule by its content. A single leave or rolling restart is keyed by its kind, so
+ * that all rows of a sweep over its times affect the same nodes. Other single faults are keyed by their position.
+ */
+function resolveDrawKey(listed: ListedFault): Pick<NodeFault, 'drawKey'> {
+  const { kind, isScheduled } = listed;
+  if (!isScheduled && kind !== 'leave' && kind !== 'rollingRestart') return {};
+  const text = isScheduled ? faultKey(listed) : kind;
+  const { k0, k1 } = deriveKey(Array.from(text, (character) => character.codePointAt(0)!));
+  return { drawKey: [k0 >>> 0, k1 >>> 0] };
+}
+
+/** Rejects what is wrong only in combination with another fault. `entries` must be sorted. */
+function rejectConflicts(singles: readonly ListedFault[], entries: readonly ListedFault[]): void {
+  const reject = (listed: ListedFault, problem: string) =>
+    checkFault(listed, () => {
+      throw fieldError(listed.path, problem);
+    });
+  const repeated = entries.find(
+    (entry, at) => at > 0 && faultKey(entry) === faultKey(entries[at - 1]),
+  );
+  if (repeated !== undefined)
+    reject(
+      repeated,
+      'the schedule has this fault twice, and both would affect the same nodes: remove one',
+    );
+  const [first, ...others] = [...singles, ...entries]
+    .filter((listed) => listed.kind === 'join')
+    .filter(({ fault }) => fault.contact !== undefined);
+  const other = others.find(({ fault }) => fault.contact !== first.fault.contact);
+  if (other !== undefined)
+    reject(
+      other,
+      `all nodes join through the same contact, and another join names ${first.fault.contact}: name only one contact`,
+    );
 }
 
 /** Checks whether a spec describes no fault at all. */
 export function isWithoutEffect(spec: FaultSpec | undefined): boolean {
-  return Object.entries(spec ?? {}).every(([, fault]) => fault === undefined || fault === 0);
+  return !spec?.loss && listFaults(spec).length === 0;
 }
 
-function resolveCrash(source: Selectable, { crash }: FaultSpec, isTimed: boolean): Outage[] {
-  if (crash === undefined) return [];
-  const field = 'faults.crash';
-  const { at, rate, recover, amnesia } = crash;
+function resolveCrash(
+  source: Selectable,
+  crash: FaultOf<'crash'>,
+  field: string,
+  isTimed: boolean,
+): Outage {
+  const { at, rate, recover, amnesia, until } = crash;
   if (at === undefined && rate === undefined) {
     throw fieldError(
       field,
-      msg`the crash time is missing: add ${setting('faults.crash.at')} or ${setting('faults.crash.rate')}`,
+      msg`the crash time is missing: add ${setting(`${field}.at`)} or ${setting(`${field}.rate`)}`,
     );
   }
   if (at !== undefined && rate !== undefined) {
     throw fieldError(
       `${field}.rate`,
-      msg`${setting('faults.crash.at')} is also given: remove one of the two`,
+      msg`${setting(`${field}.at`)} is also given: remove one of the two`,
+    );
+  }
+  if (until !== undefined) {
+    const [random] = listGivenFields({ rate, recover });
+    if (random === undefined)
+      return createSingleOutage(source, { ...crash, from: at!, until }, field, amnesia);
+    throw fieldError(
+      `${field}.until`,
+      msg`a fixed end cannot be combined with the random times of ${setting(`${field}.${random}`)}: remove one of the two`,
     );
   }
   if (amnesia && recover === undefined) {
     throw fieldError(
       `${field}.amnesia`,
-      msg`only nodes that recover can lose their state: add ${setting('faults.crash.recover')}`,
+      msg`only nodes that recover can lose their state: add ${setting(`${field}.recover`)}`,
     );
   }
   const nodes = resolveSelection(source, crash, field, rate !== undefined);
   if (at !== undefined && recover === undefined && countSelected(nodes) >= source.graph.nodeCount) {
     throw fieldError(
       field,
-      msg`all nodes would be down permanently: choose fewer nodes, or set ${setting('faults.crash.recover')} (the mean time until a node is up again)`,
+      msg`all nodes would be down permanently: choose fewer nodes, or set ${setting(`${field}.recover`)} (the mean time until a node is up again)`,
     );
   }
   // The random time until a node crashes. Its mean is chosen so that a running node crashes within one round with
@@ -163,19 +198,62 @@ function resolveCrash(source: Selectable, { crash }: FaultSpec, isTimed: boolean
     kind: 'exponential',
     mean: -(isTimed ? 1e6 : 1) / log(1 - (rate ?? 0.5)),
   };
-  return [
-    {
-      nodes,
-      first: at === undefined ? random : { kind: 'fixed', rounds: elapsedAt(at) },
-      down: recover === undefined ? FOREVER : { kind: 'exponential', mean: parseTime(recover) },
-      up: at === undefined ? random : FOREVER,
-      forgets: amnesia,
-    },
-  ];
+  return {
+    nodes,
+    first: at === undefined ? random : fixed(elapsedAt(at)),
+    down: recover === undefined ? FOREVER : { kind: 'exponential', mean: parseTime(recover) },
+    up: at === undefined ? random : FOREVER,
+    forgets: amnesia,
+  };
 }
 
-function resolvePause(source: Selectable, pause: NonNullable<FaultSpec['pause']>): Outage {
-  const field = 'faults.pause';
+function resolveChurn(source: Selectable, churn: FaultOf<'churn'>, field: string): Outage {
+  const nodes = resolveSelection(source, churn, field, true);
+  const session = resolveDuration(churn.session, `${field}.session`);
+  const down = resolveDuration(churn.pause, `${field}.pause`);
+  return { nodes, first: session, down, up: session, forgets: churn.amnesia };
+}
+
+function resolveLeave(source: Selectable, leave: FaultOf<'leave'>, field: string): Outage {
+  const { at, until, grace: graceText = DEFAULT_GRACE } = leave;
+  const span = resolveSpan({ from: at, until }, field);
+  const grace = parseTime(graceText);
+  const nodes = resolveSelection(source, leave, field, false);
+  if (until === undefined && countSelected(nodes) >= source.graph.nodeCount)
+    throw fieldError(field, 'all nodes would leave permanently: choose fewer nodes, or add an end');
+  const down = span.until - span.from - grace;
+  if (down <= 0) {
+    throw fieldError(
+      `${field}.until`,
+      `the nodes would start again at ${until}, but they only stop after a grace period of ${graceText}: choose a later end, or a shorter grace period`,
+    );
+  }
+  return { nodes, first: fixed(span.from), down: fixed(down), up: FOREVER, forgets: true, grace };
+}
+
+function resolveRollingRestart(
+  source: Selectable,
+  rollout: FaultOf<'rollingRestart'>,
+  field: string,
+): Outage {
+  const { grace, interval } = timeRollout(rollout, source.graph.nodeCount);
+  return {
+    nodes: resolveSelection(source, rollout, field, true),
+    first: fixed(parseTime(rollout.at)),
+    down: fixed(parseTime(rollout.down)),
+    up: FOREVER,
+    forgets: true,
+    rollout: { batch: rollout.batch, interval },
+    ...(rollout.leave && { grace }),
+  };
+}
+
+function resolveSlow(source: Selectable, slow: FaultOf<'slow'>, field: string): SlowNodes {
+  const nodes = resolveSelection(source, slow, field, false);
+  return { nodes, delay: parseTime(slow.delay), ...resolveSpan(slow, field) };
+}
+
+function resolvePause(source: Selectable, pause: FaultOf<'pause'>, field: string): Outage {
   const { length, every, from, until } = pause;
   if (length === undefined && every === undefined && from !== undefined && until !== undefined) {
     const once = createSingleOutage(source, { ...pause, from, until }, field, false);
@@ -196,7 +274,7 @@ function resolvePause(source: Selectable, pause: NonNullable<FaultSpec['pause']>
   return {
     nodes: resolveSelection(source, pause, field, false),
     first: between,
-    down: { kind: 'fixed', rounds: parseTime(length) },
+    down: fixed(parseTime(length)),
     up: between,
     forgets: false,
     isPause: true,
@@ -214,15 +292,14 @@ function createSingleOutage(
   const { from, until } = resolveSpan(fault, field);
   return {
     nodes: resolveSelection(source, fault, field, false),
-    first: { kind: 'fixed', rounds: elapsedAt(fault.from) },
-    down: { kind: 'fixed', rounds: until - from },
+    first: fixed(elapsedAt(fault.from)),
+    down: fixed(until - from),
     up: FOREVER,
     forgets,
   };
 }
 
-function resolveJoin(source: Selectable, join: NonNullable<FaultSpec['join']>): LateJoin {
-  const field = 'faults.join';
+function resolveJoin(source: Selectable, join: FaultOf<'join'>, field: string): LateJoin {
   const nodes = resolveSelection(source, join, field, false);
   if (countSelected(nodes) >= source.graph.nodeCount) {
     throw fieldError(
@@ -243,10 +320,10 @@ function resolveJoin(source: Selectable, join: NonNullable<FaultSpec['join']>): 
 
 function resolvePartition(
   source: Selectable,
-  partition: NonNullable<FaultSpec['partition']>,
+  partition: FaultOf<'partition'>,
+  field: string,
   communities: Uint32Array | null,
 ): Partition {
-  const field = 'faults.partition';
   const { community, oneWay: isOneWay, inbound, datagrams, peers } = partition;
   const { nodeCount } = source.graph;
   if (isOneWay && inbound) {
@@ -259,7 +336,7 @@ function resolvePartition(
   const nodes =
     community === undefined
       ? resolveSelection(source, partition, field, false)
-      : selectCommunityMembers(source, partition, communities);
+      : selectCommunityMembers(source, partition, field, communities);
   if (peers === undefined && countSelected(nodes) >= nodeCount) {
     throw fieldError(
       field,
@@ -292,15 +369,16 @@ function resolvePartition(
 
 function selectCommunityMembers(
   { name }: GraphSource,
-  { community, share, count, nodes, where }: NonNullable<FaultSpec['partition']>,
+  { community, share, count, nodes, where }: FaultOf<'partition'>,
+  path: string,
   communities: Uint32Array | null,
 ): Selection {
-  const field = 'faults.partition.community';
+  const field = `${path}.community`;
   const others = listGivenFields({ share, count, nodes, where });
   if (others.length > 0) {
     throw fieldError(
       field,
-      msg`the community already selects the nodes: remove ${joinFields('faults.partition', others, ' and ')}`,
+      msg`the community already selects the nodes: remove ${joinFields(path, others, ' and ')}`,
     );
   }
   if (communities === null) {
@@ -353,72 +431,4 @@ function resolveDuration(lengths: LengthsSpec, field: string): Duration {
     `${field}.shape`,
     `the shape is ${shape}, but it must be at least ${MIN_PARETO_SHAPE}, since a Pareto distribution has no finite mean if its shape is 1 or less`,
   );
-}
-
-/** Returns the number of distinct nodes in a selection. */
-export function countSelected(selection: Selection): number {
-  return selection.kind === 'random' ? selection.count : new Set(selection.nodes).size;
-}
-
-function listGivenFields(fields: object): string[] {
-  return Object.entries(fields).flatMap(([name, value]) => (value === undefined ? [] : name));
-}
-
-/** Refers to several fields of the fault at `path`. */
-function joinFields(path: string, names: readonly string[], separator: string): Message {
-  return joinMessages(
-    names.map((name) => setting(`${path}.${name}`)),
-    separator,
-  );
-}
-
-/**
- * Returns the nodes that a fault affects.
- *
- * @param field the path of the fault, such as faults.crash
- * @param defaultsToAll whether to select all nodes if the spec selects none
- * @throws GossipError `input` if the fields select no nodes of this graph
- */
-function resolveSelection(
-  source: Selectable,
-  { share, count, nodes, where }: SelectionSpec,
-  field: string,
-  defaultsToAll: boolean,
-): Selection {
-  const { graph, name } = source;
-  const { nodeCount } = graph;
-  const selected = where === undefined ? undefined : selectNodes(source, where, `${field}.where`);
-  const ways = { share, count: count === selected?.length ? undefined : count, nodes, where };
-  const [first, second] = listGivenFields(ways);
-  if (second !== undefined) {
-    throw fieldError(
-      `${field}.${second}`,
-      msg`${setting(`${field}.${first}`)} already selects the nodes: remove one of the two`,
-    );
-  }
-  if (first === undefined && !defaultsToAll) {
-    throw fieldError(
-      field,
-      msg`no nodes are selected: add one of ${joinFields(field, Object.keys(ways), ', ')}`,
-    );
-  }
-  if (selected !== undefined) return { kind: 'nodes', nodes: selected };
-  if (count !== undefined && count > nodeCount) {
-    throw fieldError(
-      `${field}.count`,
-      `${count} nodes are selected, but the graph ${name} has only ${nodeCount}: choose fewer nodes`,
-    );
-  }
-  if (nodes !== undefined) {
-    return { kind: 'nodes', nodes: nodes.map((text) => namedNode(source, text, `${field}.nodes`)) };
-  }
-  const chosen = count ?? Math.round((share ?? 1) * nodeCount);
-  if (chosen === 0) {
-    const shareOfOne = (1 / nodeCount).toFixed(Math.ceil(Math.log10(nodeCount + 1)));
-    throw fieldError(
-      `${field}.share`,
-      `a share of ${share} of the ${nodeCount} nodes of ${name} rounds to 0 nodes: use a share of ${shareOfOne} for one node`,
-    );
-  }
-  return { kind: 'random', count: chosen };
 }

@@ -6,6 +6,7 @@
 import { inputError, type Message, msg, setting } from '../../../base/errors/index.ts';
 import { toRecord } from '../../../base/schema/record.ts';
 import { amountText, durationText, microseconds, parseAmount } from '../../../base/schema/units.ts';
+import { checkFault, isLeave, listFaults } from '../../../model/faults/fault-list.ts';
 import { TIMED_ONLY_FAULTS } from '../../../model/faults/fault-spec.ts';
 import type { LoadedProtocol, TimedProtocol } from '../../../model/protocols/index.ts';
 import { TYPICAL_PROTOCOLS } from '../../../model/protocols/protocols.ts';
@@ -33,9 +34,9 @@ import {
 import { isReservedColumn } from '../../record/describe-runs.ts';
 import { withAddedOutcomes } from '../../record/outcomes.ts';
 import type { TimedKind } from '../../record/timed-outcomes.ts';
-import { ADDED_PARAMETERS, hasFormerWindows, hasUplinks } from '../rules.ts';
+import { ADDED_PARAMETERS, hasFormerWindows, hasRandomPhases, hasUplinks } from '../rules.ts';
 import { toCodeOrigin } from './behavior.ts';
-import { faultTimes } from './faults.ts';
+import { faultTimes } from './fault-times.ts';
 import { latestFault, resolveProtocolDefaults, resolveWorkload, specError } from './workload.ts';
 
 interface Planned {
@@ -139,14 +140,15 @@ export function checkFaultUnits({ faults }: SimulationSpec, mode: Mode): void {
       msg`${setting(field)}${kind} has no meaning in a round-based simulation: ${MAKE_TIMED}, or remove ${setting(`faults.${path[0]}`)}`,
     );
   }
-  for (const { field, value } of faultTimes(faults)) {
+  for (const { listed, field, value } of faultTimes({ faults })) {
     if ((typeof value === 'number') === (mode === 'rounds')) continue;
-    throw specError(
-      field,
+    const problem =
       mode === 'rounds'
         ? msg`${setting(field)}: ${value} is a duration, but the simulation runs in rounds: write a number of rounds, or ${MAKE_TIMED}`
-        : msg`${setting(field)}: ${value} has no unit, but the simulation is timed: add a unit, as in ${value}s`,
-    );
+        : msg`${setting(field)}: ${value} has no unit, but the simulation is timed: add a unit, as in ${value}s`;
+    checkFault(listed, () => {
+      throw specError(field, problem);
+    });
   }
 }
 
@@ -267,7 +269,10 @@ export function createTimeSettings(
       ? {
           kind: 'broadcast',
           protocol: toCodeOrigin(loaded),
-          parameters: parseTimedValues(protocol, { ...ADDED_PARAMETERS, ...execution }),
+          parameters: {
+            ...parseTimedValues(protocol, { ...ADDED_PARAMETERS, ...execution }),
+            ...(hasRandomPhases(spec, rules) && { hasRandomPhases: true }),
+          },
           ...(spec.live && { counters: Object.keys(timedKind!.counters) }),
           items: spec.items!,
           interval: time(spec.itemInterval),
@@ -319,6 +324,7 @@ export function inferTimedKind(
       spec.items! > 1 &&
       !('superseded' in counters || 'newest_delivered' in counters) && { hasUpdates: true }),
     ...(spec.deadline && { hasDeadline: true }),
+    ...(membership && listFaults(spec.faults).some(isLeave) && { hasLeaves: true }),
     kinds,
     counters,
     ...(description && { description }),

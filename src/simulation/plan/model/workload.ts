@@ -12,6 +12,7 @@ import {
   setting,
 } from '../../../base/errors/index.ts';
 import { amountText, durationText, microseconds, parseAmount } from '../../../base/schema/units.ts';
+import { listFaults } from '../../../model/faults/fault-list.ts';
 import type { LoadedProtocol, TimedProtocol } from '../../../model/protocols/index.ts';
 import { TYPICAL_PROTOCOLS } from '../../../model/protocols/protocols.ts';
 import { parseTimedValues, timedExecutions } from '../../../model/protocols/timed-parameters.ts';
@@ -25,7 +26,7 @@ import {
   MAX_TIME_MICROS,
 } from '../../../model/time/settings.ts';
 import { withoutAliases } from './executions.ts';
-import { faultTimes } from './faults.ts';
+import { faultTimes } from './fault-times.ts';
 
 const DEFAULTS: Required<Pick<TimedDefaults, 'items' | 'itemBytes' | 'streamTimeout'>> = {
   items: SETTINGS.items.assumed,
@@ -162,9 +163,7 @@ export function resolveWorkload(
   const itemsDuration = items === 0 ? 1 : items * interval + tail;
   // Decide whether to extend the run by `afterFaults`. Do not extend it if there are no faults and the protocol's
   // purpose is to spread items, because idle time after the last item would lower the average traffic.
-  const hasFaults = Object.entries(spec.faults ?? {}).some(
-    ([name, fault]) => name !== 'loss' && fault !== undefined,
-  );
+  const hasFaults = listFaults(spec.faults).length > 0;
   const waits =
     merged.afterFaults !== undefined && (hasFaults || items === 0 || merged.items === 0);
   const faultsDuration = waits
@@ -221,8 +220,10 @@ export function resolveItemCount(spec: SimulationSpec, defaults: TimedDefaults):
 }
 
 /** Returns the points in time that the fault settings specify, in microseconds. */
-function faultMoments({ faults }: SimulationSpec): number[] {
-  return faultTimes(faults).flatMap(({ value, isLength }) => (isLength ? [] : microseconds(value)));
+function faultMoments(spec: SimulationSpec): number[] {
+  return faultTimes(spec).flatMap(({ value, role }) =>
+    role === 'length' ? [] : microseconds(value),
+  );
 }
 
 /** Returns the latest point in time that the fault settings specify, in microseconds; 0 if there is none. */
@@ -232,6 +233,11 @@ export function latestFault(spec: SimulationSpec): number {
 
 /** Returns the times from `faultMoments`, and additionally the time by which most crashed nodes have recovered. */
 function faultChanges(spec: SimulationSpec): number[] {
-  const { at = '0s', recover = '0s' } = spec.faults?.crash ?? {};
-  return [...faultMoments(spec), microseconds(at) + RECOVERIES * microseconds(recover)];
+  const recoveries = listFaults(spec.faults)
+    .filter((listed) => listed.kind === 'crash')
+    .map(
+      ({ fault: { at = '0s', recover = '0s' } }) =>
+        microseconds(at) + RECOVERIES * microseconds(recover),
+    );
+  return [...faultMoments(spec), ...recoveries];
 }

@@ -158,7 +158,11 @@ export function followCauses(recorder: Recorder): Instrument {
       steps: (since) => traceSteps(current, since, now, run.time.network.jitter > 0, delay),
     });
 
-    const { start, timeout, unreachable, reachable, end } = protocol;
+    const follow = (name: 'unreachable' | 'reachable' | 'leave' | 'end') =>
+      protocol[name] &&
+      ((node: Node, peer?: number) =>
+        handle(node, name, (instrumented) => protocol[name]!(instrumented as never, peer!)));
+    const { start, timeout } = protocol;
     const wrapped: TimedProtocol = {
       ...protocol,
       start:
@@ -181,15 +185,10 @@ export function followCauses(recorder: Recorder): Instrument {
           const { cause, value } = timer as { cause: Cause; value: unknown };
           handle(node, cause, (instrumented) => protocol.timeout!(instrumented, value));
         }),
-      unreachable:
-        unreachable &&
-        ((node, peer) =>
-          handle(node, 'unreachable', (instrumented) => protocol.unreachable!(instrumented, peer))),
-      reachable:
-        reachable &&
-        ((node, peer) =>
-          handle(node, 'reachable', (instrumented) => protocol.reachable!(instrumented, peer))),
-      end: end && ((node) => handle(node, 'end', (instrumented) => protocol.end!(instrumented))),
+      unreachable: follow('unreachable'),
+      reachable: follow('reachable'),
+      leave: follow('leave'),
+      end: follow('end'),
     };
     return [
       { ...run, onMessage, onWaits: (list) => (listWaits = list) },

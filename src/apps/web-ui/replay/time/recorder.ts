@@ -194,7 +194,7 @@ function createCopies(faults: TimedFaults, followed: number, messages: Messages)
   }
 
   const counts = (node: number, item: number) =>
-    goneAt[node] === Infinity && !faults.isCrashed(node, items[item].published);
+    goneAt[node] === Infinity && !faults.isAbsent(node, items[item].published);
 
   const createRecordingDeliveries: typeof createDeliveries = (nodeCount, ...others) => {
     const deliveries = createDeliveries(nodeCount, ...others);

@@ -161,7 +161,7 @@ test('nodes that ask each other in a circle come to rest, also without latency',
   const parameters = { activeWalk: 0, shuffleInterval: 5000 };
   // With these first nodes and this seed, three of them do so in the warm-up.
   const join = { nodes: some(13), at: 7.4e6, over: 0.8e6, contact: null };
-  const changes = { seed: 1388674373, warmUp: 20 * SECOND, faults: { ...NO_FAULTS, join } };
+  const changes = { seed: 1388674373, warmUp: 20 * SECOND, faults: { ...NO_FAULTS, join: [join] } };
   assertSound(play(39, { ...changes, latency, parameters }).views);
 });
 
@@ -179,7 +179,7 @@ const crashes = fc.oneof(
     .record({ nodes, first: lasting(20) })
     .map((crash) => ({ ...crash, down: fixed(Infinity), up: fixed(1), forgets: false })),
 );
-const optional = (arbitrary) => fc.option(arbitrary, { nil: undefined, freq: 2 });
+const optional = (arbitrary) => fc.array(arbitrary, { maxLength: 1 });
 const delays = {
   slow: optional(fc.record({ nodes, delay: seconds(0.1, 3), ...during })),
   join: optional(

@@ -1,0 +1,116 @@
+/** Draws when the nodes of a timed run go down and come back. Times are in microseconds since the nodes started. */
+import { inputError, msg, setting } from '../../base/errors/index.ts';
+import { deriveKey, type Key, unit } from '../../base/random/index.ts';
+import { drawDuration, select } from '../faults/outages.ts';
+import type { Duration, LateJoin, Outage } from '../faults/settings.ts';
+
+/**
+ * The stops of one fault that begin during the run, sorted by node and then by time. In stop i, the node `nodes[i]` goes
+ * down or begins to leave at `times[2 * i]`. It comes back at `times[2 * i + 1]`, which may be after the run.
+ */
+export interface Stops extends Pick<Outage, 'forgets' | 'isPause' | 'grace'> {
+  readonly nodes: Uint32Array;
+  readonly times: Float64Array;
+}
+
+/** The size of a run, and the times at which its warm-up ends (`begin`) and at which it ends. */
+type Run = Readonly<Record<'nodeCount' | 'begin' | 'end', number>>;
+
+/** The maximum number of times that nodes can go down or come back in a run. */
+const MAX_CHANGES = 2 ** 23;
+
+/**
+ * Draws the stops of each outage.
+ *
+ * @param keyFor returns the key of the draws that some words identify
+ * @throws GossipError `input` if nodes go down and come back too often
+ */
+export function drawOutages(
+  outages: readonly Outage[],
+  keyFor: (words: readonly number[]) => Key,
+  run: Run,
+): Stops[] {
+  let room = MAX_CHANGES;
+  return outages.map((outage, index) => {
+    const stops = drawOutage(outage, keyFor(outage.drawKey ?? [index]), run, room);
+    room -= stops.times.length;
+    return stops;
+  });
+}
+
+function drawOutage(outage: Outage, key: Key, { nodeCount, begin, end }: Run, room: number): Stops {
+  const {
+    forgets,
+    isPause,
+    grace,
+    rollout: { batch, interval } = { batch: 1, interval: 0 },
+  } = outage;
+  const { k0, k1 } = deriveKey([0], key);
+  const [from, until] = [begin + (outage.from ?? 0), begin + (outage.until ?? Infinity)];
+  const places = placeNodes(select(outage.nodes, nodeCount, deriveKey([1], key)));
+  const [nodes, times]: number[][] = [[], []];
+  for (const node of Uint32Array.from(places.keys()).sort()) {
+    let draws = 0;
+    const next = (duration: Duration) =>
+      Math.round(drawDuration(duration, unit(k0, k1, node, draws++)));
+    let time = from + Math.floor(places.get(node)! / batch) * interval + next(outage.first);
+    while (time < end && time < until) {
+      nodes.push(node);
+      times.push(time);
+      time = Math.min(until, time + (grace ?? 0) + Math.max(1, next(outage.down)));
+      times.push(time);
+      time += Math.max(1, next(outage.up));
+      if (times.length <= room) continue;
+      throw inputError(
+        msg`nodes stop and come back more than ${MAX_CHANGES} times in a run: make nodes stay up or down for longer, or use a shorter ${setting('duration')}`,
+      );
+    }
+  }
+  return {
+    forgets,
+    isPause,
+    grace,
+    nodes: Uint32Array.from(nodes),
+    times: Float64Array.from(times),
+  };
+}
+
+/**
+ * Models each late joiner as crashed from time 0 until it joins. The nodes join in the order in which they are listed
+ * or drawn.
+ */
+export function drawJoins(
+  { nodes: selection, at, over, contact }: LateJoin,
+  key: Key,
+  { nodeCount, begin, end }: Run,
+): Stops {
+  const isSpared = contact !== null && selection.kind === 'random';
+  const places = placeNodes(
+    select(selection, nodeCount - +isSpared, key).map((node) =>
+      isSpared && node >= contact ? node + 1 : node,
+    ),
+  );
+  const nodes = Uint32Array.from(places.keys()).sort();
+  const times = new Float64Array(2 * nodes.length);
+  for (const [stop, node] of nodes.entries()) {
+    const later = Math.round((over * places.get(node)!) / Math.max(1, nodes.length - 1));
+    const start = Math.max(1, begin + at + later);
+    times[2 * stop + 1] = start < end ? start : Infinity;
+  }
+  return { forgets: true, nodes, times };
+}
+
+/** Returns stops that begin when their nodes stop running, rather than when they begin to leave. */
+export function afterGrace(stops: Stops): Stops {
+  const { times, grace } = stops;
+  return grace
+    ? { ...stops, times: times.map((time, at) => (at % 2 ? time : time + grace)) }
+    : stops;
+}
+
+/** Returns the position of each node among the distinct nodes of a list. */
+function placeNodes(nodes: Iterable<number>): Map<number, number> {
+  const places = new Map<number, number>();
+  for (const node of nodes) if (!places.has(node)) places.set(node, places.size);
+  return places;
+}
