@@ -13,6 +13,7 @@ import (
 	"os"
 	"sync"
 	"time"
+	"unsafe"
 
 	"github.com/hashicorp/memberlist"
 )
@@ -22,7 +23,8 @@ const declaration = `{
 	"summary": "hashicorp/memberlist 0.7 with DefaultLANConfig, without compression",
 	"membership": {"views": "full"},
 	"reports": ["bytes"],
-	"warmUp": 12000,
+	"receives": ["leave", "warmUp"],
+	"warmUp": 60000,
 	"defaults": {"items": 0, "itemBytes": 8, "streamTimeout": 10000, "afterFaults": 60000},
 	"parameters": {
 		"probeInterval": {"description": "ProbeInterval", "type": "duration", "default": 1000, "minimum": 1},
@@ -35,14 +37,11 @@ const declaration = `{
 		"caveats": [
 			{"text": "a suspected member counts as alive, because the library has no event for suspicions", "about": ["agreed_ms"]},
 			{"text": "names have 2 to 5 bytes and there is no metadata, so messages are smaller than those of swim", "about": ["bytes_per_s"]},
-			{"text": "the periodic exchange of member lists begins 30 to 60 s after a node starts, so a warm-up below 60 s leaves out some of its traffic", "about": ["bytes_per_s"], "when": {"warmUp": {"below": 60000}}},
-			{"text": "a long partition never heals, because reconnecting is part of Serf", "when": {"partition": true}}
+			{"text": "the periodic exchange of member lists begins 30 to 60 s after a node starts, so a warm-up below 60 s distorts traffic and the healing of partitions", "about": ["bytes_per_s", "agreed_ms"], "when": {"warmUp": {"below": 60000}}},
+			{"text": "nodes do not reconnect to failed members, which is part of Serf, so a partition can become permanent", "when": {"partition": true}}
 		]
 	}
 }`
-
-// rejoinDelay is half of the warm-up, the time within which all initial nodes start.
-const rejoinDelay = 6 * time.Second
 
 type message struct {
 	Src  string
@@ -59,6 +58,7 @@ type message struct {
 // settings is Gossip's addition to init.
 type settings struct {
 	Contact    string
+	WarmUp     float64 // what remains of it, in milliseconds
 	Parameters *struct {
 		ProbeInterval float64 // in milliseconds
 		SuspicionMult int
@@ -76,6 +76,7 @@ var (
 
 func main() {
 	network := newTransport()
+	var list *memberlist.Memberlist
 	in := json.NewDecoder(os.Stdin)
 	for {
 		var m message
@@ -84,17 +85,21 @@ func main() {
 		} else if err != nil {
 			log.Fatal(err)
 		}
-		if m.Body.Type != "init" {
+		switch m.Body.Type {
+		case "init":
+			self = m.Body.NodeID
+			send(m.Src, body{"type": "init_ok", "in_reply_to": m.Body.MsgID, "gossip": json.RawMessage(declaration)})
+			list = start(network, m.Body.Gossip)
+		case "leave":
+			// Leave needs no timeout, because Gossip stops the node after the grace period.
+			go list.Leave(0)
+		default:
 			network.receive(m)
-			continue
 		}
-		self = m.Body.NodeID
-		send(m.Src, body{"type": "init_ok", "in_reply_to": m.Body.MsgID, "gossip": json.RawMessage(declaration)})
-		start(network, m.Body.Gossip)
 	}
 }
 
-func start(network *transport, s settings) {
+func start(network *transport, s settings) *memberlist.Memberlist {
 	config := memberlist.DefaultLANConfig()
 	config.Name = self
 	config.Transport = network
@@ -103,7 +108,7 @@ func start(network *transport, s settings) {
 	// swim does not model compression.
 	config.EnableCompression = false
 	if p := s.Parameters; p != nil {
-		config.ProbeInterval = time.Duration(p.ProbeInterval * float64(time.Millisecond))
+		config.ProbeInterval = milliseconds(p.ProbeInterval)
 		config.SuspicionMult = p.SuspicionMult
 		config.DisableTcpPings = !p.TCPFallback
 	}
@@ -111,35 +116,56 @@ func start(network *transport, s settings) {
 	if err != nil {
 		log.Fatal(err)
 	}
-	if s.Contact != "" {
+	if s.WarmUp > 0 {
+		go formCluster(list, milliseconds(s.WarmUp))
+	} else {
 		go join(list, s.Contact)
+	}
+	return list
+}
+
+// formCluster lets an initial node meet all others, as Gossip assumes of full views. They start in the first half of the
+// warm-up. After that, each joins n0, and does so again when n0 knows them all.
+func formCluster(list *memberlist.Memberlist, warmUp time.Duration) {
+	time.Sleep(warmUp / 2)
+	go join(list, "n0")
+	time.Sleep(warmUp * 3 / 10)
+	join(list, "n0")
+}
+
+func join(list *memberlist.Memberlist, contact string) {
+	if contact == "" || contact == self {
+		return
+	}
+	if _, err := list.Join([]string{addressOf(contact).String()}); err != nil {
+		log.Print(err)
 	}
 }
 
-// join makes this node a member. With full views, Gossip assumes that the initial nodes all know each other when the
-// warm-up ends. Gossip about a join can miss a node, so every node also joins n0, and does so again when all nodes have
-// started. A node that restarts or joins late does the same, whereas in swim it joins only its contact.
-func join(list *memberlist.Memberlist, contact string) {
-	joinNode := func(name string) {
-		if name == self {
-			return
-		}
-		if _, err := list.Join([]string{addressOf(name).String()}); err != nil {
-			log.Print(err)
-		}
-	}
-	go joinNode(contact)
-	go joinNode("n0")
-	time.Sleep(rejoinDelay)
-	joinNode("n0")
+func milliseconds(count float64) time.Duration {
+	return time.Duration(count * float64(time.Millisecond))
 }
 
 // reporter tells Gossip about the library's events.
 type reporter struct{}
 
-func (reporter) NotifyJoin(node *memberlist.Node)  { believe(node.Name, "alive") }
-func (reporter) NotifyLeave(node *memberlist.Node) { believe(node.Name, "dead") }
-func (reporter) NotifyUpdate(*memberlist.Node)     {}
+func (reporter) NotifyJoin(node *memberlist.Node) { believe(node.Name, "alive") }
+func (reporter) NotifyUpdate(*memberlist.Node)    {}
+
+// NotifyLeave is called for failures too. Version 0.7.0 never sets node.State, so this reads the state from the library's
+// private nodeState, which begins with the node.
+func (reporter) NotifyLeave(node *memberlist.Node) {
+	type nodeState struct {
+		memberlist.Node
+		Incarnation uint32
+		State       memberlist.NodeStateType
+	}
+	if (*nodeState)(unsafe.Pointer(node)).State == memberlist.StateLeft {
+		believe(node.Name, "left")
+	} else {
+		believe(node.Name, "dead")
+	}
+}
 
 // Write receives the library's log, which is the only place where it mentions a failed probe.
 func (reporter) Write(line []byte) (int, error) {

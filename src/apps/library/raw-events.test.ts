@@ -18,6 +18,8 @@ const REGIONS = {
     [60, 8],
   ],
 };
+const STOPS = ['crash', 'restart', 'leave'];
+const GRACE = 300;
 const sum = (numbers) => numbers.reduce((total, number) => total + number, 0);
 const mean = (numbers) => (numbers.length === 0 ? null : sum(numbers) / numbers.length);
 const micros = (ms) => Math.round(1000 * ms);
@@ -39,7 +41,15 @@ function logging(protocol, runs) {
       set: (_, name, value) => Reflect.set(node, name, value),
     });
   const wrapped = { ...protocol };
-  for (const name of ['start', 'publish', 'receive', 'timeout', 'unreachable', 'reachable']) {
+  for (const name of [
+    'start',
+    'publish',
+    'receive',
+    'timeout',
+    'unreachable',
+    'reachable',
+    'leave',
+  ]) {
     if (protocol[name] === undefined) continue;
     wrapped[name] = (node, ...args) => {
       if (isOver) runs.push([]);
@@ -61,10 +71,7 @@ function logging(protocol, runs) {
 /** Returns the outcomes of one run, and the times of its expected deliveries. A missing one takes forever. */
 function measureItems(events, { nodes, items, interval, duration, fault }, supersedes) {
   const isDown = (node, at) =>
-    node === fault.node &&
-    ['crash', 'restart'].includes(fault.kind) &&
-    at >= fault.from &&
-    at < fault.until;
+    node === fault.node && STOPS.includes(fault.kind) && at >= fault.from && at < fault.until;
   const survivors = [...Array(nodes).keys()].filter((node) => !isDown(node, duration));
   const calls = (name) => events.filter(({ call }) => call === name);
   const sources = new Map(calls('publish').map(({ node, args }) => [args[0], node]));
@@ -111,15 +118,18 @@ function measureItems(events, { nodes, items, interval, duration, fault }, super
 /** Returns the membership outcomes of one run. False alarms are counts, to be divided by `hours`. */
 function measureViews(events, { nodes, duration, fault }, protocol) {
   const [from, until] = [fault.from, fault.until].map((ms) => micros(WARM_UP + ms));
-  const stops = ['crash', 'restart'].includes(fault.kind);
+  const stops = STOPS.includes(fault.kind);
+  const isAbsent = (node, time) => stops && node === fault.node && time >= from && time < until;
   const faults = {
     isFounder: () => true,
     isHealthy: (node) => node !== fault.node,
-    isCrashed: (node, time) => stops && node === fault.node && time >= from && time < until,
+    isAbsent,
+    isCrashed: (node, time) =>
+      isAbsent(node, time) && (fault.kind !== 'leave' || time >= from + micros(GRACE)),
     lastRecovery: until < Infinity ? until : null,
     forEachChange(visit) {
       if (stops) visit(fault.node, from, false);
-      if (fault.kind === 'restart') visit(fault.node, until, true);
+      if (stops && until < Infinity) visit(fault.node, until, true);
     },
   };
   const reports = events
@@ -154,6 +164,9 @@ function measureViews(events, { nodes, duration, fault }, protocol) {
     first_dead_ms: views.times.firstDead,
     all_dead_ms: views.times.allDead,
     agreed_ms: views.agreed,
+    leaves_known: views.leaves && views.leaves.known / views.leaves.count,
+    all_left_ms: views.leaves?.time,
+    mistaken_leaves: views.leaves && views.leaves.mistaken / views.leaves.count,
     hours: views.upTime / 3.6e6,
     false_suspicions: views.falseSuspicions,
     false_deaths: views.falseDeaths,
@@ -188,7 +201,7 @@ const cases = fc.record({
   deadline: fc.constantFrom(64, 333, 4000),
   source: fc.constantFrom('random', 0, 1),
   loss: fc.constantFrom(0, 0.1, 0.4),
-  kind: fc.constantFrom(undefined, 'crash', 'restart', 'partition', 'pause'),
+  kind: fc.constantFrom(undefined, 'crash', 'restart', 'leave', 'partition', 'pause'),
   from: fc.constantFrom(0, 150, 2000),
   length: fc.constantFrom(1000, 20_000),
   seed: fc.nat(),
@@ -199,8 +212,10 @@ test('each cell of the default table follows from the raw deliveries, sends and 
   const property = fc.asyncProperty(cases, async ({ name, kind, from, length, ...given }) => {
     const until = kind === undefined || kind === 'crash' ? Infinity : from + length;
     const settings = { ...given, fault: { kind, node: kind && 1, from, until } };
-    const times =
-      kind === 'crash' ? { at: `${from}ms` } : { from: `${from}ms`, until: `${until}ms` };
+    const times = {
+      crash: { at: `${from}ms` },
+      leave: { at: `${from}ms`, until: `${until}ms`, grace: `${GRACE}ms` },
+    }[kind] ?? { from: `${from}ms`, until: `${until}ms` };
     const [protocol, logs] = [withFlooding(TIMED_PROTOCOLS[name]), []];
     const { nodes, items, source, seed } = given;
     const { tables } = await compare({
@@ -241,7 +256,7 @@ test('each cell of the default table follows from the raw deliveries, sends and 
       checked.add(id);
     }
   });
-  await fc.assert(property, { seed: 84, includeErrorInReport: true, numRuns: runsOf(60, 600) });
+  await fc.assert(property, { seed: 84, includeErrorInReport: true, numRuns: runsOf(120, 600) });
   const columns = TIMED_OUTCOME_LIST.filter(({ priority, replacedBy }) => priority && !replacedBy);
   // These need a run without items, an exchange protocol or uplinks. engine/events/naive.test.ts recomputes them.
   assert.equal(

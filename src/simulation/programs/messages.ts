@@ -91,7 +91,7 @@ export const reportSchema = z.discriminatedUnion('type', [
   z.object({
     type: z.literal('believe'),
     peer: z.string(),
-    belief: z.enum(['alive', 'suspect', 'dead', 'unknown']),
+    belief: z.enum(['alive', 'suspect', 'dead', 'left', 'unknown']),
   }),
   z.object({ type: z.literal('accuse'), peer: z.string() }),
   z.object({ type: z.literal('count'), counter: z.string(), amount: z.number().optional() }),
@@ -118,6 +118,8 @@ export const declarationSchema = z.strictObject({
   broadcasts: z.boolean().optional(),
   /** With `deliveries`, the program reports each copy of an item. With `bytes`, it states the size of each message. */
   reports: z.array(z.enum(['deliveries', 'bytes'])).optional(),
+  /** With `leave`, the program gets a request of that type. With `warmUp`, `init` says how much of it remains. */
+  receives: z.array(z.enum(['leave', 'warmUp'])).optional(),
 });
 
 /** What a program says about itself. */

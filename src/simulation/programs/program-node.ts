@@ -47,6 +47,7 @@ export interface ProgramNode {
   publish(node: Node, item: number): void;
   receive(node: Node, line: string): void;
   timeout(node: Node, timer: Timer): void;
+  leave(node: Node): void;
   end(node: Node): void;
   close(): void;
 }
@@ -192,6 +193,7 @@ export function createProgramNode(
     publish: enter((item: number) => handle(request({ type: 'broadcast', message: item }))),
     receive: enter(receive),
     timeout: enter(timeout),
+    leave: enter(() => handle(request({ type: 'leave' }))),
     end: enter(end),
     close: () => instance?.close(),
   };
@@ -206,6 +208,9 @@ function createInit(node: Node, declaration: Declaration | undefined, contact?: 
       parameters: node.parameters,
       itemBytes: node.itemBytes,
       contact: contact === undefined ? undefined : nodeAddress(contact),
+      warmUp: declaration.receives?.includes('warmUp')
+        ? Math.max(0, node.warmUp - node.now)
+        : undefined,
     },
   };
 }

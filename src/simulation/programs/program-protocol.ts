@@ -112,7 +112,14 @@ export function createProgramProtocol(
   launch: Launch,
   declaration: Declaration | undefined,
 ): TimedProtocol {
-  const { reports = [], defaults, description, broadcasts: _, ...declared } = declaration ?? {};
+  const {
+    reports = [],
+    receives = [],
+    defaults,
+    description,
+    broadcasts: _,
+    ...declared
+  } = declaration ?? {};
   const { caveats = [] }: ProtocolDescription = description ?? {};
   // A protocol on top of a membership program has its own sizes and payloads.
   const jsonSizes: Caveat = {
@@ -135,6 +142,9 @@ export function createProgramProtocol(
     start: (node) => createProgramNode(node as unknown as Node, launch, declaration),
     receive: (node, _from, { line }) => node.state.receive(node as unknown as Node, line),
     timeout: (node, timer) => node.state.timeout(node as unknown as Node, timer),
+    ...(receives.includes('leave') && {
+      leave: (node) => node.state.leave(node as unknown as Node),
+    }),
     end: (node) => node.state.end(node as unknown as Node),
     disposeState: (state) => state.close(),
   };

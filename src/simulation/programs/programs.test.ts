@@ -106,7 +106,7 @@ test('with faults, a program delivers like flood, and each of its instances is c
     ['pause', { outages: [outage([2], 0, 1, { isPause: true })] }, 0],
     ['recovery', { outages: [outage([2], 1, 1)] }, 0],
     ['restart', { outages: [outage([2], 1, 1, { forgets: true })] }, 1],
-    ['late join', { join }, 0],
+    ['late join', { join: [join] }, 0],
   ]) {
     for (const warmUp of [0, 2e6]) {
       const { launch, seen } = watchFlooding();
@@ -240,5 +240,20 @@ test('an error names the node, the time and the last lines of stderr', () =>
   assertFailures(FAILURES));
 
 slow(test)('a program that runs away is stopped', () => assertFailures(RUNAWAYS));
+
+test('only a program that asks is told to leave, and how much of the warm-up remains', () => {
+  const faults = { ...NO_FAULTS, outages: [outage([2], 1, 1, { grace: 1e6, forgets: true })] };
+  const told = (declaration) => {
+    const { launch, seen } = watchFlooding();
+    const settings = { graph: randomGraph(4), warmUp: 2e6, faults };
+    playTraced(broadcastOf(createProgramProtocol(launch, declaration), settings));
+    const ofType = (wanted) => seen.inputs.filter(({ type }) => type === wanted);
+    return [ofType('leave').length, ofType('init').map(({ gossip }) => gossip.warmUp)];
+  };
+  const [leaves, warmUps] = told({ receives: ['leave', 'warmUp'] });
+  assert.equal([leaves, warmUps.pop()], [1, 0]);
+  assert.ok(warmUps.every((remaining) => remaining > 1000 && remaining <= 2000));
+  assert.equal([...new Set(told({}).flat())], [0, undefined]);
+});
 
 test.run();

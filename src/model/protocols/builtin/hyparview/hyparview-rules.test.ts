@@ -246,4 +246,33 @@ test('iroh: an isolated node does not join again', () => {
   assert.equal([...node.unreachable(1), ...node.advance(200_000)], []);
 });
 
+test('leave: a node says farewell to its neighbors, and to whoever asks it afterward', () => {
+  const node = start([1, 2], [10]);
+  const farewell = { ...DISCONNECT, hasLeft: true };
+  const sent = ofKind('disconnect', node.leave());
+  assert.equal(
+    [messages(sent), activeView(node)],
+    [
+      [
+        [1, farewell],
+        [2, farewell],
+      ],
+      [],
+    ],
+  );
+  for (const request of [HIGH_PRIORITY, JOIN])
+    assert.equal(messages(node.receive(3, request)), [[3, farewell]]);
+  assert.equal(
+    [...node.receive(3, farewell), ...node.unreachable(1), ...node.advance(120_000)],
+    [],
+  );
+});
+
+test('leave: a peer that has left is replaced, and not kept as a backup', () => {
+  const node = start(FULL, [10]);
+  const sent = node.receive(1, { ...DISCONNECT, hasLeft: true });
+  assert.equal(messages(sent), [[10, LOW_PRIORITY]]);
+  assert.equal([node.beliefOf(1), probePassiveView(node)], ['left', [10]]);
+});
+
 test.run();

@@ -12,6 +12,8 @@
  * - A node that receives a random walk from a non-neighbor also sends DISCONNECT.
  * - Shuffles go to the neighbors round-robin, so that every link is eventually written to.
  *
+ * As in iroh-gossip, a node that leaves sends a DISCONNECT that says so, and its peers do not keep it as a backup.
+ *
  * With `irohRules`, a node also follows iroh-gossip 0.101.0 where that library departs from the paper:
  * - A lost neighbor, a shuffle reply or an expired request triggers at most one NEIGHBOR request, and only if the
  *   neighbors and the pending requests do not fill the view. An isolated node does not join again.
@@ -47,6 +49,7 @@ interface State {
   contact: number | undefined;
   /** The peers that the node offered in its latest shuffle. */
   offered: readonly number[];
+  hasLeft: boolean;
 }
 
 interface ForwardJoin {
@@ -65,6 +68,12 @@ interface Neighbor {
   readonly isReply: boolean;
 }
 
+interface Disconnect {
+  readonly kind: 'disconnect';
+  readonly isReply: boolean;
+  readonly hasLeft?: true;
+}
+
 interface Shuffle {
   readonly kind: 'shuffle';
   readonly origin: number;
@@ -77,7 +86,7 @@ type Message =
   | Neighbor
   | Shuffle
   | { readonly kind: 'join' }
-  | { readonly kind: 'disconnect'; readonly isReply: boolean }
+  | Disconnect
   | { readonly kind: 'shuffle_reply'; readonly peers: readonly number[] };
 
 /** A numeric timer is the timeout of the NEIGHBOR request with that sequence number or, with `irohRules`, to that peer. */
@@ -103,6 +112,8 @@ const DISCONNECT_BYTES = 4;
  * incoming request, which fills its view. It must then reject the node that it asked, and the cycle starts again.
  */
 const MAX_REPAIRS = 100;
+
+const FAREWELL: Disconnect = { kind: 'disconnect', isReply: false, hasLeft: true };
 
 const KINDS = ['join', 'forward_join', 'neighbor', 'disconnect', 'shuffle', 'shuffle_reply'];
 /** The warm-up in milliseconds: five minutes for the joins, plus time for five shuffles per node. */
@@ -157,11 +168,13 @@ export default {
       requests: 0,
       pending: [],
       repairs: 0,
+      hasLeft: false,
       contact: node.contact(),
     };
   },
 
   receive(node, from, message) {
+    if (node.state.hasLeft) return refuse(node, from, message);
     switch (message.kind) {
       case 'join':
         return onJoin(node, from);
@@ -170,7 +183,7 @@ export default {
       case 'neighbor':
         return onNeighbor(node, from, message);
       case 'disconnect':
-        return onDisconnect(node, from, message.isReply);
+        return onDisconnect(node, from, message);
       case 'shuffle':
         return onShuffle(node, from, message);
       case 'shuffle_reply':
@@ -179,14 +192,19 @@ export default {
   },
 
   timeout(node, timer) {
-    const { contact, asked, requests, pending } = node.state;
+    const { contact, asked, requests, pending, hasLeft } = node.state;
+    if (hasLeft) return;
     if (timer === 'shuffle') shuffle(node);
     else if (timer === 'join') join(node, contact);
     else if (remove(pending, timer)) onOverdue(node, timer);
     else if (timer === requests && asked !== undefined) onOverdue(node, asked);
   },
 
-  unreachable: (node, peer) => onGone(node, peer, 'dead'),
+  unreachable(node, peer) {
+    if (!node.state.hasLeft) onGone(node, peer, 'dead');
+  },
+
+  leave,
 } satisfies MembershipProtocol<State, Message, Timer, Values>;
 
 // Joining
@@ -252,6 +270,24 @@ function walk(node: Node, from: number, origin: number, ttl: number): number | u
   return others[randomIndex(node, others)];
 }
 
+// Leaving
+
+function leave(node: Node): void {
+  const { state, parameters } = node;
+  state.hasLeft = true;
+  for (const peer of state.active) {
+    shuffleReply(node, 'send', peer, parameters.shuffleActive + parameters.shufflePassive);
+    node.send(peer, FAREWELL, DISCONNECT_BYTES);
+    node.believe(peer, 'unknown');
+  }
+}
+
+/** Answers a peer that takes a leaving node for a neighbor, or wants it as one. */
+function refuse(node: Node, peer: number, { kind }: Message): void {
+  if (kind !== 'disconnect' && kind !== 'shuffle_reply')
+    node.send(peer, FAREWELL, DISCONNECT_BYTES);
+}
+
 // The active view
 
 function sendNeighbor(node: Node, peer: number, isUrgent: boolean, isReply: boolean): void {
@@ -308,21 +344,21 @@ function disconnect(node: Node, peer: number, isReply = false): void {
  * the link, so it sends NEIGHBOR to restore the link on the other side. Dropping the link instead would need another
  * DISCONNECT, which could cause the same race again, indefinitely.
  */
-function onDisconnect(node: Node, peer: number, isReply: boolean): void {
+function onDisconnect(node: Node, peer: number, { isReply, hasLeft }: Disconnect): void {
   if (isReply && node.state.active.includes(peer)) sendNeighbor(node, peer, false, true);
-  else onGone(node, peer, 'unknown');
+  else onGone(node, peer, hasLeft ? 'left' : 'unknown');
 }
 
-/** Handles a peer that disconnected, rejected a request, or is considered dead because a write to it timed out. */
+/** Handles a peer that disconnected, left, rejected a request, or is considered dead because a write to it timed out. */
 function onGone(node: Node, peer: number, belief: Belief): void {
   const { state } = node;
   const wasNeighbor = remove(state.active, peer);
   remove(state.pending, peer);
-  if (belief === 'dead') remove(state.passive, peer);
-  else addPassive(node, [peer]);
+  if (belief === 'unknown') addPassive(node, [peer]);
+  else remove(state.passive, peer);
   if (wasNeighbor) {
     node.believe(peer, belief);
-    disconnect(node, peer, belief !== 'dead');
+    if (belief !== 'left') disconnect(node, peer, belief !== 'dead');
     if (node.parameters.irohRules) askOne(node, peer);
     else repair(node, peer);
   }

@@ -48,6 +48,10 @@ export const DESCRIPTION: ProtocolDescription = {
       when: { reconnectInterval: true },
     },
     {
+      text: "A node that leaves gossips that it has left, as in memberlist's Leave, and no longer refutes suspicions.",
+      when: { leave: true },
+    },
+    {
       text: 'In SWIM, each published item is an update of the metadata of the node that publishes it.',
       when: { items: true },
     },
@@ -58,7 +62,15 @@ export const DESCRIPTION: ProtocolDescription = {
       about: ['bytes_per_s', 'bytes_per_s_push_pull'],
     },
     {
-      text: 'a long partition never heals if reconnectInterval is 0',
+      text: 'nodes try to reconnect to failed members, as in Serf and Consul; plain memberlist (the preset memberlist) does not, and may stay split after a partition',
+      when: { partition: true, reconnectInterval: true },
+    },
+    {
+      text: 'nodes do not reconnect to failed members if reconnectInterval is 0, as in plain memberlist; in Serf and Consul, they do',
+      when: { partition: true, reconnectInterval: false },
+    },
+    {
+      text: 'a partition can become permanent once both sides have declared each other dead, because reconnectInterval is 0',
       when: { partition: true, reconnectInterval: false },
       about: ['agreed_ms'],
       explainsAbsence: true,

@@ -1,16 +1,16 @@
 /**
  * A node's member list. Every node has its own list, so the representation is compact. It takes 3 bytes per member, or
- * 6 bytes after any incarnation number in the list has reached 64.
+ * 6 bytes after any incarnation number in the list has reached 32.
  */
 import type { TimedNode } from '../../protocol.ts';
 
-/** The statuses of a member. */
-export const [UNLISTED, ALIVE, SUSPECT, DEAD] = [0, 1, 2, 3];
+/** The statuses of a member. From `DEAD` on, a member is gone. */
+export const [UNLISTED, ALIVE, SUSPECT, DEAD, LEFT] = [0, 1, 2, 3, 4];
 
-/** One packed entry per node: 4 * incarnation + status. */
+/** One packed entry per node: 8 * incarnation + status. */
 export type Entries = Uint8Array | Uint32Array;
 
-/** A member list. It includes the node itself, and dead members until they are purged. */
+/** A member list. It includes the node itself, and members that are gone until they are purged. */
 export interface Members {
   entries: Entries;
   /**
@@ -24,8 +24,8 @@ export interface Members {
 
 type Draws = Pick<TimedNode, 'random' | 'sample'>;
 
-export const statusIn = (entries: Entries, member: number): number => entries[member] & 3;
-export const incarnationIn = (entries: Entries, member: number): number => entries[member] >>> 2;
+export const statusIn = (entries: Entries, member: number): number => entries[member] & 7;
+export const incarnationIn = (entries: Entries, member: number): number => entries[member] >>> 3;
 
 /**
  * Creates a member list in which the `known` nodes are alive with incarnation 1. The list starts partway through its
@@ -35,7 +35,7 @@ export function createMembers(node: Draws, nodeCount: number, known: readonly nu
   const [entries, order] = [new Uint8Array(nodeCount), new Uint16Array(nodeCount)];
   const members = { entries, order, length: known.length, cursor: 0 };
   order.set(known);
-  for (const member of known) entries[member] = 4 + ALIVE;
+  for (const member of known) entries[member] = 8 + ALIVE;
   for (let done = Math.floor(node.random() * known.length); done > 0; done--)
     nextMember(node, members);
   return members;
@@ -49,7 +49,7 @@ export function updateMember(
   status: number,
   incarnation: number,
 ): void {
-  if (incarnation >= 64 && members.entries instanceof Uint8Array) {
+  if (incarnation >= 32 && members.entries instanceof Uint8Array) {
     members.entries = Uint32Array.from(members.entries);
   }
   const { entries, order } = members;
@@ -58,7 +58,7 @@ export function updateMember(
     order[members.length++] = order[place];
     order[place] = member;
   }
-  entries[member] = 4 * incarnation + status;
+  entries[member] = 8 * incarnation + status;
 }
 
 /**

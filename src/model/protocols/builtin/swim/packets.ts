@@ -4,14 +4,14 @@
  */
 import type { Item } from '../../protocol.ts';
 
-/** A membership update: a claim that a member is alive, suspect or dead. */
+/** A membership update: a claim that a member is alive, suspect or dead, or has left. */
 export interface MembershipUpdate {
   readonly status: number;
   readonly member: number;
   readonly incarnation: number;
   /**
    * The meaning depends on `status`. For an alive member, this is the id of the item that represents its latest
-   * metadata update, or -1 if there is none. For a suspect or dead member, it is the node that made the accusation.
+   * metadata update, or -1 if there is none. Otherwise, it is the node that made the claim.
    */
   readonly detail: Item | number;
 }
@@ -36,7 +36,7 @@ export const COORDINATE_BYTES = 132;
 /** Returns the size of a probe message, assuming IPv4 addresses. */
 export const probeBytes = (kind: ProbeKind, sequence: number): number =>
   PROBES[kind] + numberBytes(sequence);
-/** Returns the size of a suspect or dead update. */
+/** Returns the size of an update about a member that is suspect or dead, or has left. */
 export const accusationBytes = (incarnation: number): number =>
   26 + 2 * NAME + numberBytes(incarnation);
 /** Returns the size of an alive update. Metadata of 32 bytes or more needs 2 extra bytes for its length prefix. */

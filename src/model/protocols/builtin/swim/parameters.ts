@@ -19,7 +19,10 @@ export type SwimValues = Readonly<
     | 'reconnectInterval',
     number
   > &
-    Record<'tcpFallback' | 'lifeguard' | 'coordinates', boolean>
+    Record<'tcpFallback' | 'lifeguard' | 'coordinates', boolean> & {
+      /** Not a parameter: it repeats runs that were stored before the correction `phases`. */
+      hasRandomPhases?: boolean;
+    }
 >;
 
 const duration = (description: string, value: number, minimum: number) =>
@@ -31,6 +34,7 @@ const on = (description: string) => ({ description, type: 'boolean', default: tr
 /** memberlist's TCPTimeout in milliseconds, by preset. */
 const STREAM_TIMEOUTS: Readonly<Record<string, number>> = {
   lan: 10_000,
+  memberlist: 10_000,
   wan: 30_000,
   local: 1000,
   'consul-lan': 10_000,
@@ -51,7 +55,10 @@ const WAN = {
 /** The default size of a node's metadata, in bytes. */
 const METADATA_BYTES = 8;
 
-/** SWIM's parameters, presets and default settings. The parameter defaults match memberlist's DefaultLANConfig. */
+/**
+ * SWIM's parameters, presets and default settings. The parameter defaults match memberlist's DefaultLANConfig, under
+ * Serf. Only the preset `memberlist` leaves out Serf's reconnect attempts.
+ */
 export const SETTINGS = {
   parameters: {
     probeInterval: {
@@ -149,6 +156,7 @@ export const SETTINGS = {
   },
   presets: {
     lan: {},
+    memberlist: { reconnectInterval: 0 },
     wan: WAN,
     local: {
       probeTimeout: 200,

@@ -6,7 +6,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { presetValues } from '../../timed-parameters.ts';
 import { messages, ofKind, range, recipients, startNode, times } from '../single-node.fixture.ts';
-import { ALIVE, DEAD, SUSPECT } from './members.ts';
+import { ALIVE, DEAD, LEFT, SUSPECT } from './members.ts';
 import type { MembershipUpdate, ProbeKind } from './packets.ts';
 import swim from './swim.ts';
 
@@ -28,6 +28,7 @@ const accusation =
   });
 const suspect = accusation(SUSPECT);
 const dead = accusation(DEAD);
+const left = (member: number, incarnation: number) => accusation(LEFT)(member, incarnation, member);
 const packet = (kind: ProbeKind, sequence: number, target = SELF) => ({
   kind,
   sequence,
@@ -332,6 +333,37 @@ test('push-pull: entries are news, but dead and suspect ones become local suspic
   const node = start();
   assert.equal(recipients('push_pull', node.receive(1, request.message)), [1]);
   assert.equal(probeQueue(node), [alive(4, 2), suspect(3, 1, SELF), suspect(2, 1, SELF)]);
+});
+
+test('leave: a node gossips that it has left, and then refutes nothing', () => {
+  const node = start();
+  node.leave();
+  hear(node, suspect(SELF, 1), dead(SELF, 1), alive(SELF, 5));
+  const sent = node.advance(900);
+  assert.equal(
+    sent.map(({ message }) => message.news),
+    Array(8).fill([left(SELF, 1)]),
+  );
+});
+
+test('leave: a member that has left gets no probes, gossip or reconnects, until it is back', () => {
+  const node = start({ n: 3, parameters: { reconnectInterval: 1000 } });
+  hear(node, suspect(2, 1), left(2, 1), dead(2, 1));
+  assert.equal([node.beliefOf(2), probeQueue(node)], ['left', [left(2, 1)]]);
+  assert.equal([...new Set(node.advance(20_000).map(({ to }) => to))], [1]);
+  hear(node, alive(2, 1));
+  assert.is(node.beliefOf(2), 'left');
+  hear(node, alive(2, 2));
+  assert.is(node.beliefOf(2), 'alive');
+});
+
+test('leave: push-pull passes it on as it is, and a node that is back refutes it', () => {
+  const remote = start({ parameters: { pushPullInterval: 30_000 } });
+  hear(remote, left(2, 1));
+  const node = start();
+  node.receive(1, remote.advance(0)[0].message);
+  assert.equal(probeQueue(node), [left(2, 1)]);
+  assert.equal(queueAfter(left(SELF, 3)), [alive(SELF, 4)]);
 });
 
 test('sizes: probe messages have the sizes measured in memberlist', () => {

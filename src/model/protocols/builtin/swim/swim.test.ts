@@ -51,13 +51,20 @@ test('lists are swapped less often with each doubling of the members above 32', 
 
 test('a newcomer first swaps lists after up to one interval and a whole period', () => {
   const join = { nodes: { kind: 'nodes', nodes: [1] }, at: 1e6, over: 0, contact: 0 };
-  const changes = { faults: { join }, duration: 130e6, parameters: { probeInterval: 1e6 } };
+  const changes = { faults: { join: [join] }, duration: 130e6, parameters: { probeInterval: 1e6 } };
   const own = play(65, changes).trace.filter((one) => one.from === 1 && one.transport === 'dialed');
   assert.equal(
     own.map(({ message }) => message.purpose),
     ['join', 'periodic'],
   );
   assert.ok(own[1].sent > 91_000 && own[1].sent < 121_000);
+});
+
+test('the tickers of a node that restarts begin with its process', () => {
+  const { trace } = play(12, { faults: { outages: [outage([3], 1, 20.123, { forgets: true })] } });
+  const firstAfterStart = (wanted) =>
+    trace.find(({ from, kind, sent }) => from === 3 && kind === wanted && sent > 2000).sent;
+  assert.equal(['gossip', 'ping'].map(firstAfterStart), [21_323, 22_123]);
 });
 
 test('a confirmed suspicion lasts the multiplier times log10 of the members, in probe intervals', () => {

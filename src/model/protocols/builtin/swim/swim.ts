@@ -8,10 +8,13 @@
  * two nodes exchange their full member lists, which repairs whatever gossip missed. With Lifeguard, a node that may be
  * unhealthy itself probes more slowly, and a suspicion lasts longer unless other nodes confirm it.
  *
+ * A node that leaves gossips its own death. The others take that as a leave rather than a failure: they stop gossiping
+ * to the node at once, and do not reconnect to it.
+ *
  * Publishing an item means updating the metadata of the publishing node. A newer update replaces an older update, so a
  * node that receives the newer update first never delivers the older item.
  *
- * Not modeled: compression, encryption, graceful leave, application broadcasts, and the limit on the inbound queue.
+ * Not modeled: compression, encryption, application broadcasts, and the limit on the inbound queue.
  */
 import { type Item, log, type MembershipNode, type MembershipProtocol } from '../../protocol.ts';
 import { DESCRIPTION } from './description.ts';
@@ -22,6 +25,7 @@ import {
   DEAD,
   type Entries,
   incarnationIn,
+  LEFT,
   type Members,
   nextMember,
   restartPass,
@@ -68,6 +72,8 @@ const OLD_SEQUENCE = 256;
  */
 const REFUTATION = -1;
 const NO_UPDATE = -1;
+/** The belief that each status stands for. */
+const BELIEFS = ['unknown', 'alive', 'suspect', 'dead', 'left'] as const;
 const NOBODY: readonly number[] = [];
 
 interface Probe {
@@ -105,8 +111,8 @@ interface State {
   readonly members: Members;
   /** For each member that has updated its metadata, the item that represents its latest update. */
   readonly updates: Map<number, Item>;
-  /** When each dead member was declared dead. As in Serf, this is kept after the member is purged from the list. */
-  readonly diedAt: Map<number, number>;
+  /** When each member was found to be dead or to have left. As in Serf, this outlives its entry in the list. */
+  readonly goneAt: Map<number, number>;
   readonly suspicions: Map<number, Suspicion>;
   readonly queue: UpdateQueue;
   /**
@@ -183,7 +189,11 @@ export default {
     const hasJoined = known.length > 0;
     known.push(node.id);
     const members = createMembers(node, node.nodeCount, known);
-    const phase = Math.floor(node.random() * 1000 * Math.max(probeInterval, gossipInterval));
+    // The tickers start with the process. For the initial nodes, that was at some unknown time in the past.
+    const isNew = !hasJoined && node.now > 0 && !node.parameters.hasRandomPhases;
+    const phase = isNew
+      ? -Math.round(node.now * 1000)
+      : Math.floor(node.random() * 1000 * Math.max(probeInterval, gossipInterval));
     const pushPull: Timer = { kind: 'pushPull' };
     const wait = node.random() * pushPullPeriod(pushPullInterval, members.length);
     node.setTimer(untilTick(node.now, phase, probeInterval), TICK);
@@ -196,7 +206,7 @@ export default {
     return {
       members,
       updates: new Map(),
-      diedAt: new Map(),
+      goneAt: new Map(),
       suspicions: new Map(),
       queue: createQueue(),
       relays: new Map(),
@@ -251,6 +261,13 @@ export default {
     if (message.news !== null) for (const news of message.news) onGossip(node, from, news);
   },
 
+  leave(node) {
+    const { id: member, state } = node;
+    const incarnation = incarnationOf(node, member);
+    updateMember(node, state.members, member, LEFT, incarnation);
+    spread(node, { status: LEFT, member, incarnation, detail: member });
+  },
+
   timeout(node, timer) {
     switch (timer.kind) {
       case 'tick':
@@ -281,9 +298,11 @@ const latestItemOf = ({ state }: Node, member: number): Item =>
   state.updates.get(member) ?? NO_UPDATE;
 const isAlivePeer = (node: Node, member: number): boolean =>
   member !== node.id && statusOf(node, member) === ALIVE;
-const isLongDead = (node: Node, member: number): boolean =>
-  statusOf(node, member) === DEAD &&
-  node.now - node.state.diedAt.get(member)! > node.parameters.gossipToDead;
+const isGone = (node: Node, member: number): boolean => statusOf(node, member) >= DEAD;
+const isLongGone = (node: Node, member: number): boolean =>
+  member !== node.id &&
+  isGone(node, member) &&
+  node.now - node.state.goneAt.get(member)! > node.parameters.gossipToDead;
 
 /**
  * Returns the time until a periodic timer's next tick, in milliseconds. Ticks always fall on multiples of `interval`,
@@ -313,9 +332,9 @@ function nextTarget(node: Node): number | undefined {
   for (let passes = 0; passes < 2; passes++) {
     while (members.cursor < members.length) {
       const member = nextMember(node, members);
-      if (member !== node.id && statusOf(node, member) !== DEAD) return member;
+      if (member !== node.id && !isGone(node, member)) return member;
     }
-    restartPass(members, (member) => isLongDead(node, member));
+    restartPass(members, (member) => isLongGone(node, member));
   }
   return undefined;
 }
@@ -458,7 +477,8 @@ function sendProbe(
 
 function gossip(node: Node): void {
   const { state } = node;
-  const isTarget = (member: number) => member !== node.id && !isLongDead(node, member);
+  const isTarget = (member: number) =>
+    member !== node.id && statusOf(node, member) !== LEFT && !isLongGone(node, member);
   for (const peer of chooseMembers(node, state.members, node.parameters.gossipNodes, isTarget)) {
     const { news, bytes } = takeUpdates(node, BUDGET - BUNDLE);
     if (news.length === 0) break;
@@ -473,7 +493,7 @@ function gossip(node: Node): void {
 
 function onGossip(node: Node, from: number, news: MembershipUpdate): void {
   if (news.status === SUSPECT) onSuspect(node, news);
-  else if (news.status === DEAD) onDead(node, news);
+  else if (news.status >= DEAD) onGone(node, news);
   else {
     // Record a duplicate of an item that the node already has. This is only done for gossip, and not for full member
     // lists, because those lists would repeat the item forever.
@@ -485,13 +505,13 @@ function onGossip(node: Node, from: number, news: MembershipUpdate): void {
 /** Applies an update about another member to the member list, and gossips the update. */
 function accept(node: Node, news: MembershipUpdate): void {
   const { member, status, incarnation } = news;
-  const { members, suspicions, diedAt } = node.state;
+  const { members, suspicions, goneAt } = node.state;
   const before = statusOf(node, member);
   updateMember(node, members, member, status, incarnation);
   if (before === SUSPECT) suspicions.delete(member);
-  if (status === DEAD) diedAt.set(member, node.now);
-  else if (before === DEAD || before === UNLISTED) diedAt.delete(member);
-  node.believe(member, status === ALIVE ? 'alive' : status === SUSPECT ? 'suspect' : 'dead');
+  if (status >= DEAD) goneAt.set(member, node.now);
+  else if (before >= DEAD || before === UNLISTED) goneAt.delete(member);
+  node.believe(member, BELIEFS[status]);
   spread(node, news);
 }
 
@@ -506,7 +526,7 @@ function onAlive(node: Node, from: number, news: MembershipUpdate): void {
     // restart.
     const isOther =
       incarnation > known || (incarnation === known && item !== latestItemOf(node, member));
-    if (isOther) refute(node, news);
+    if (isOther && !isGone(node, member)) refute(node, news);
     return;
   }
   if (incarnation <= known) return;
@@ -519,7 +539,7 @@ function onAlive(node: Node, from: number, news: MembershipUpdate): void {
 function onSuspect(node: Node, news: MembershipUpdate): void {
   const { member, detail: accuser } = news;
   const { suspicions, members } = node.state;
-  if (isStale(node, news) || statusOf(node, member) === DEAD) return;
+  if (isStale(node, news) || isGone(node, member)) return;
   if (member === node.id) {
     refute(node, news);
     return;
@@ -572,11 +592,11 @@ function setSuspicionTimer(node: Node, suspicion: Suspicion, confirmers: readonl
 function onSuspicionTimeout(node: Node, suspicion: Suspicion): void {
   const { member } = suspicion;
   if (node.state.suspicions.get(member) !== suspicion) return;
-  onDead(node, { status: DEAD, member, incarnation: incarnationOf(node, member), detail: node.id });
+  onGone(node, { status: DEAD, member, incarnation: incarnationOf(node, member), detail: node.id });
 }
 
-function onDead(node: Node, news: MembershipUpdate): void {
-  if (isStale(node, news) || statusOf(node, news.member) === DEAD) return;
+function onGone(node: Node, news: MembershipUpdate): void {
+  if (isStale(node, news) || isGone(node, news.member)) return;
   if (news.member === node.id) refute(node, news);
   else accept(node, news);
 }
@@ -622,7 +642,7 @@ function onPushPullTimer(node: Node, timer: Timer): void {
 }
 
 function join(node: Node, timer: Timer): void {
-  if (node.state.hasJoined) return;
+  if (node.state.hasJoined || isGone(node, node.id)) return;
   if (incarnationOf(node, node.id) === 1) announce(node, node.id, 1);
   const contact = node.contact();
   if (contact !== undefined) pushPull(node, contact, 'join');
@@ -634,11 +654,12 @@ function join(node: Node, timer: Timer): void {
  * a whole tries each dead member once per interval.
  */
 function reconnect(node: Node, timer: Timer): void {
-  const { diedAt, members } = node.state;
+  const { goneAt, members } = node.state;
   node.setTimer(node.parameters.reconnectInterval, timer);
-  if (diedAt.size === 0) return;
-  const dead = [...diedAt.keys()];
-  const living = members.length - dead.filter((member) => statusOf(node, member) === DEAD).length;
+  const gone = [...goneAt.keys()];
+  const dead = gone.filter((member) => node.beliefOf(member) === 'dead');
+  if (dead.length === 0) return;
+  const living = members.length - gone.filter((member) => isGone(node, member)).length;
   if (node.random() < dead.length / living) pushPull(node, node.sample(dead, 1)[0], 'reconnect');
 }
 
@@ -673,7 +694,8 @@ function onPushPull(node: Node, from: number, list: PushPullMessage): void {
     if (status === UNLISTED) continue;
     // If the received list has a member as suspect or dead, this node only marks the member as suspect. The member then
     // still has time to refute the claim.
-    if (status !== ALIVE)
+    if (status === LEFT) onGone(node, { status, member, incarnation, detail: member });
+    else if (status !== ALIVE)
       onSuspect(node, { status: SUSPECT, member, incarnation, detail: node.id });
     else if (entries[member] !== members.entries[member] || member === node.id) {
       onAlive(node, from, {
