@@ -90,7 +90,7 @@ suite_long-theory() {
 suite long-libraries long 20 go 'all measured cases of Linux TCP and real libraries, and the real memberlist on up to 64 nodes'
 suite_long-libraries() {
   measure 'the measured cases are within their tolerances, and docs/appendix/real-libraries.md has their numbers' node e2e/real-libraries/check.ts
-  measure 'memberlist beside swim' node e2e/programs/memberlist.ts
+  measure 'memberlist beside swim' node e2e/programs/memberlist.ts all
 }
 
 suite long-published long 30 data 'published runs with three seeds and four wrong engines, averaging on 100 networks'

@@ -124,7 +124,7 @@ suite programs all 3 'deno go' 'Go programs as nodes: the real memberlist beside
 suite_programs() {
   check 'the examples are formatted' bash -c '! gofmt -l examples/programs | grep .'
   lines 'a broadcast in Go' node e2e/programs/broadcast.ts
-  lines 'memberlist beside swim, on 16 nodes' node e2e/programs/memberlist.ts 16
+  lines 'memberlist beside swim' node e2e/programs/memberlist.ts
 }
 
 suite fuzz all 1 page 'servers under random and hostile input'

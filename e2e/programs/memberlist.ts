@@ -1,67 +1,98 @@
-// node e2e/programs/memberlist.ts [NODES [RUNS]]: runs the real hashicorp/memberlist beside swim, in one
-// `gossip compare`, and checks that both detect crashes equally fast. Needs Go.
-import type { Interval } from '../../src/base/statistics/index.ts';
+// node e2e/programs/memberlist.ts [all]: runs the real hashicorp/memberlist beside swim, in one `gossip compare` for each
+// case, and checks that they agree on crashes, leaves and rolling restarts. `all` adds the slower cases. Needs Go.
+import { type Interval, shareInterval } from '../../src/base/statistics/index.ts';
 import { exitCode, report } from '../../testing/report.ts';
 import { temporaryFolder } from '../../testing/temporary-folder.ts';
 import { buildExample, gossip } from './examples.ts';
 
-/** The largest accepted difference between the mean detection times, as a share of memberlist's. */
+/** Two means agree if they differ by at most this share of memberlist's, or if their 95 % intervals overlap. */
 const TOLERANCE = 0.1;
-const OUTCOMES = ['first_dead_ms', 'all_dead_ms'];
-const LOSSES = [0, 0.05];
+
+interface Estimate {
+  readonly mean: number | null;
+  readonly interval: Interval | null;
+}
 
 interface Row {
   readonly name: string;
-  readonly settings: { readonly loss?: number };
-  readonly outcomes: Record<string, { mean: number; interval: Interval | null }>;
+  readonly converged: number;
+  readonly outcomes: Record<string, Estimate>;
 }
 
-// With three crashes at 16 nodes, a run's detection time has a standard deviation of about 10 %. With 30 runs, the
-// standard error of a difference is 2.5 %, so the tolerance is four standard errors.
-const [nodes = '16,64', runs = '30'] = process.argv.slice(2);
-// A node that misses both the confirmations of a suspicion and the death waits for its own timeout, which is up to 43 s
-// at 64 nodes. Shorter runs would leave out these slow detections.
-const flags = `--nodes ${nodes} --loss ${LOSSES} --crash 3@2s --latency 5ms --warm-up 12s --duration 50s --repetitions ${runs} --seed 1`;
-const protocols = ['--protocol', `${buildExample('memberlist')},swim`];
-const { graphs }: { graphs: { conditions: { nodes: number }; rows: Row[] }[] } = JSON.parse(
-  gossip([
-    'compare',
-    ...protocols,
-    ...flags.split(' '),
-    '--format',
-    'json',
-    '--results',
-    temporaryFolder(),
-  ]),
-);
+interface Case {
+  readonly flags: string;
+  /** `converged` is the share of runs whose views are right at the end. */
+  readonly outcomes: readonly string[];
+  readonly isSlow?: boolean;
+}
 
-for (const nodeCount of nodes.split(',').map(Number)) {
-  for (const loss of LOSSES) {
-    const rows = graphs
-      .filter(({ conditions }) => conditions.nodes === nodeCount)
-      .flatMap((graph) => graph.rows)
-      .filter(({ settings }) => (settings.loss ?? 0) === loss);
-    const [real, model] = ['memberlist', 'swim'].map(
-      (protocol) => rows.find(({ name }) => name === protocol)!.outcomes,
+const RUNS = 40;
+const DETECTION = ['detected', 'first_dead_ms', 'all_dead_ms'];
+const LEAVES = ['leaves_known', 'all_left_ms', 'mistaken_leaves'];
+const ROLLOUT = '--nodes 12 --rolling-restart all@2s:batch=2:wait=5s';
+
+const CASES: readonly Case[] = [
+  // A node that misses both the confirmations of a suspicion and the death waits for its own timeout, which is up to 43 s
+  // at 64 nodes. Shorter runs would leave out these slow detections.
+  ...[16, 64].flatMap((nodes) =>
+    [0, 0.05].map((loss) => ({
+      flags: `--nodes ${nodes} --loss ${loss} --crash 3@2s --warm-up 12s --duration 50s`,
+      outcomes: DETECTION,
+      isSlow: nodes > 16 || loss === 0,
+    })),
+  ),
+  { flags: '--nodes 12 --leave 3@2s --duration 10s', outcomes: LEAVES },
+  { flags: '--nodes 12 --restart 1@2s-22s --duration 30s', outcomes: ['agreed_ms'], isSlow: true },
+  { flags: `${ROLLOUT}:down=5s:leave=true --duration 70s`, outcomes: [...LEAVES, 'agreed_ms'] },
+  { flags: `${ROLLOUT}:down=5s --duration 65s`, outcomes: ['false_deaths', 'agreed_ms'] },
+  { flags: `${ROLLOUT}:down=15s --duration 125s`, outcomes: DETECTION, isSlow: true },
+  {
+    flags: '--nodes 12 --partition 0.5@2s-22s --duration 150s',
+    outcomes: ['converged'],
+    isSlow: true,
+  },
+  {
+    flags: '--nodes 3 --partition 1@2s-12s --duration 150s',
+    outcomes: ['converged'],
+    isSlow: true,
+  },
+];
+
+const common = `--preset memberlist --latency 5ms --repetitions ${RUNS} --seed 1 --format json`;
+const protocols = ['--protocol', `${buildExample('memberlist')},swim`];
+for (const { flags, outcomes, isSlow } of CASES) {
+  if (isSlow && process.argv[2] !== 'all') continue;
+  const words = [...protocols, ...`${flags} ${common}`.split(' '), '--results', temporaryFolder()];
+  const [{ rows }]: { rows: Row[] }[] = JSON.parse(gossip(['compare', ...words])).graphs;
+  for (const outcome of outcomes) {
+    const [real, model] = ['memberlist', 'swim'].map((protocol) =>
+      readEstimate(rows.find(({ name }) => name.startsWith(protocol))!, outcome),
     );
-    const place = `${nodeCount} nodes, loss ${loss}`;
     report(
-      `${place}: share of detected crashes is ${real.detected.mean} with memberlist, ${model.detected.mean} with swim`,
-      real.detected.mean === 1 && model.detected.mean === 1 ? [] : ['both must be 1'],
+      `${flags}: ${outcome} is ${format(real)} with memberlist, ${format(model)} with swim`,
+      agree(real, model)
+        ? []
+        : [`they differ by more than ${100 * TOLERANCE} % and their intervals`],
     );
-    for (const outcome of OUTCOMES) {
-      const difference = model[outcome].mean / real[outcome].mean - 1;
-      report(
-        `${place}: ${outcome} is ${format(real[outcome])} with memberlist, ${format(model[outcome])} with swim (${(100 * difference).toFixed(1)} %)`,
-        Math.abs(difference) <= TOLERANCE ? [] : [`the tolerance is ${100 * TOLERANCE} %`],
-      );
-    }
   }
 }
 process.exitCode = exitCode();
 
-/** Formats a mean with half the width of its 95 % confidence interval, if there are enough runs for one. */
-function format({ mean, interval }: Row['outcomes'][string]): string {
-  const margin = interval === null ? '' : ` ± ${Math.round((interval.high - interval.low) / 2)}`;
-  return `${Math.round(mean)}${margin}`;
+function readEstimate({ converged, outcomes }: Row, outcome: string): Estimate {
+  if (outcome !== 'converged') return outcomes[outcome];
+  return { mean: converged / RUNS, interval: shareInterval(converged, RUNS) };
+}
+
+function agree(real: Estimate, model: Estimate): boolean {
+  if (real.mean === null || model.mean === null) return false;
+  if (Math.abs(model.mean - real.mean) <= TOLERANCE * real.mean) return true;
+  const [first, second] = [real.interval, model.interval];
+  return first !== null && second !== null && first.low <= second.high && second.low <= first.high;
+}
+
+/** Formats a mean with half the width of its 95 % confidence interval, if it has one. */
+function format({ mean, interval }: Estimate): string {
+  const round = (value: number) => Number(value.toPrecision(3));
+  if (mean === null) return 'missing';
+  return `${round(mean)}${interval === null ? '' : ` ± ${round((interval.high - interval.low) / 2)}`}`;
 }

@@ -48,6 +48,22 @@ const VALID = {
   ],
   'faults.partition': [{ count: 0 }, { share: [0, 0.5], from: 1, until: 3 }],
   'faults.slow': [{ count: 1, delay: '5ms' }],
+  'faults.leave': [
+    { count: [0, 1], at: '1s' },
+    { count: 2, at: '0s', until: '1s', grace: '100ms' },
+  ],
+  'faults.rollingRestart': [
+    { at: '1s', wait: ['0s', '1s'] },
+    { count: 4, at: '0s', batch: 2, leave: true },
+  ],
+  'faults.schedule': [
+    [{ restart: { count: 1, from: '0s', until: '1s' } }],
+    [
+      { loss: { probability: [0, 0.3], from: '0s' } },
+      { crash: { count: 1, at: '1s' } },
+      { crash: { where: 'name=0', at: '0s', until: '1s' } },
+    ],
+  ],
 };
 
 /** Values that are never valid. */
@@ -71,6 +87,8 @@ const INVALID = {
   'faults.los': [0.1],
   'faults.crash': [0.5, { count: 1, at: 0 }, { cuont: 1, at: 2 }, { count: 99, at: 2 }],
   'faults.partition': [{ count: 1, from: 1 }],
+  'faults.rollingRestart': [{ at: '1s', batch: 0 }],
+  'faults.schedule': [[{ restart: { count: 1, from: '1s' } }], [{ restrat: {} }], [{}]],
 };
 
 const isList = (value) => Array.isArray(value) || /^\d+\.\.\d/.test(value);
@@ -97,6 +115,16 @@ const DIFFERENCES = [
     why: 'a resource cannot tell "redraw: graph" from its default, which timed exchanges replace',
     of: ['resource'],
     matches: ({ redraw }) => redraw === 'graph',
+  },
+  {
+    why: 'flags have no level above the faults, so --loss is never misplaced',
+    of: ['flags'],
+    matches: ({ loss }) => loss !== undefined,
+  },
+  {
+    why: 'the form has one check box for each algorithm',
+    of: ['form'],
+    matches: ({ algorithm }) => Array.isArray(algorithm) && algorithm[0] === algorithm[1],
   },
   {
     why: 'the fields of the form take lists of words and numbers, which cannot be empty',

@@ -748,7 +748,7 @@ const MAX_DESCRIBED_ENTRIES = 4;
 
 /** Formats the entries of a schedule. A long schedule is cut short, and a hash then tells it from others. */
 export function describeEntries(entries: readonly object[]): string {
-  if (entries.length <= MAX_DESCRIBED_ENTRIES) return entries.map(describeFields).join('; ');
+  if (entries.length <= MAX_DESCRIBED_ENTRIES) return entries.map(describeFields).join(', ');
   const hash = createSha256();
   hash.update(JSON.stringify(entries));
   return `${describeFields(entries[0])} and ${entries.length - 1} more faults, ${bytesToHex(hash.digest().subarray(0, 6))}`;

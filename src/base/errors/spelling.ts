@@ -2,13 +2,15 @@
 import type { Settings, Spelling } from './message.ts';
 
 /** Spells settings as options of the library: `"maxRounds"`, `{ start: 'source' }`. */
-export const spellOption: Spelling = (setting) =>
-  typeof setting === 'string' ? `"${setting}"` : formatValue(setting, quoteString);
+export const spellOption: Spelling = (setting, entry) =>
+  typeof setting === 'string'
+    ? formatPath(setting, entry, quoteString)
+    : formatValue(setting, quoteString);
 
 /** Spells settings as top-level fields of a YAML file, such as a study: `"maxRounds"`, `"start: source"`. */
-export const spellYaml: Spelling = (setting) =>
+export const spellYaml: Spelling = (setting, entry) =>
   typeof setting === 'string'
-    ? `"${setting}"`
+    ? formatPath(setting, entry, quoteIfNeeded)
     : formatFields(setting, quoteIfNeeded)
         .map((field) => `"${field}"`)
         .join(' and ');
@@ -28,6 +30,11 @@ const quoteIfNeeded: Quote = (text) =>
   /^\w[\w.=+/-]*$/.test(text) && !/^([\d.e+-]+|0[xo].*|true|false|null)$/i.test(text)
     ? text
     : quoteString(text);
+
+/** An index alone may not identify an entry, because a sweep can leave out the entries before it. */
+function formatPath(path: string, entry: unknown, quote: Quote): string {
+  return entry === undefined ? `"${path}"` : `"${path}" in ${formatValue(entry, quote)}`;
+}
 
 function formatFields(fields: Settings, quote: Quote): string[] {
   return Object.entries(fields)

@@ -254,7 +254,10 @@ function createNodes(run: RunContext, program: Program, scheduler: Scheduler) {
     if (statuses[id] === UP || forgets) resume(id, forgets);
     if (!leaves || isCrashed || hasLeft[id] === 1) return;
     hasLeft[id] = 1;
-    if (protocol.leave && holds(id)) call(LEAVE, id, 0, 0);
+    if (!protocol.leave || !holds(id)) return;
+    // At time 0, the node's start is still in the queue.
+    if (event.time === 0) scheduleAction(scheduler, 0, () => call(LEAVE, id, 0, 0), 0);
+    else call(LEAVE, id, 0, 0);
   }
 
   /** Makes a node's deferred calls or, if it has lost its state, drops them and starts it again. */

@@ -122,7 +122,8 @@ export function naiveNodes(configuration: HostConfiguration, repetition: number,
       for (const waiting of node.waiting.splice(0)) call(node, ...waiting);
     if (!leaves || node.hasLeft || faults.isCrashed(node.id, clock.now)) return;
     node.hasLeft = true;
-    if (protocol.leave) call(node, 'leave');
+    if (protocol.leave && clock.now === 0) at(0, () => call(node, 'leave'));
+    else if (protocol.leave) call(node, 'leave');
   }
 
   for (const { node, left, from, until, forgets } of faults.stops) {

@@ -227,7 +227,7 @@ test('a burst loses what is sent during it, and the highest of overlapping losse
   );
 });
 
-/** Returns the calls of node 1's handlers, to which node 0 writes twice. */
+/** Returns the calls of node 1's handlers after its first start, to which node 0 writes twice. */
 function lifeOf(outages) {
   const calls = [];
   const note = (name) => (node) => void (node.id === 1 && calls.push(`${name} ${node.now}`));
@@ -249,6 +249,7 @@ test('a node that leaves runs during its grace period, and overlapping outages a
   const leave = (at, down) => outage([1], at, down, { grace: 1e6, forgets: true });
   const restart = (at, down) => outage([1], at, down, { forgets: true });
   for (const [outages, calls] of [
+    [[leave(0, Infinity)], 'leave 0'],
     [[leave(1, Infinity)], 'leave 1000, receive 1550'],
     [[leave(1, 2), leave(1.2, 0.1)], 'leave 1000, receive 1550, start 4000'],
     [[leave(1, 1), leave(4, 1)], 'leave 1000, receive 1550, start 3000, leave 4000, start 6000'],

@@ -1,6 +1,7 @@
 import { splitCamelCase } from '../../base/errors/index.ts';
 import { PARAMETER_FIELDS } from '../../model/setting-defaults.gen.ts';
 import {
+  describeEntries,
   isInteger,
   SETTINGS,
   type Setting,
@@ -69,8 +70,13 @@ export const CONNECTION_COLUMNS: readonly string[] = [LEFT_OUT.name, ADDED.name]
  */
 export const LIVE_COLUMNS: readonly string[] = ['live', 'measurement'];
 
-/** The column with the whole schedule of faults, which the column `faults` may cut short. */
-const SCHEDULE_COLUMN = 'fault_schedule';
+/** The column with the schedule of faults, as JSON. */
+export const SCHEDULE_COLUMN = 'fault_schedule';
+/**
+ * The maximum length of that JSON in a stored table, which repeats it in each row and is read as one string. A longer
+ * schedule is only described there. The manifest and exported tables have all of it.
+ */
+const MAX_STORED_SCHEDULE_LENGTH = 4000;
 
 /** Number of digits of a graph's hash in a table: enough to distinguish graphs. */
 const SHORT_HASH_LENGTH = 12;
@@ -177,10 +183,7 @@ export function describeRuns(manifest: Manifest): RunsDescription {
     .filter(({ name }) => !RUN_COLUMNS.includes(name))
     .map(({ name, type }): Column => ({ name, type }));
   if (outcomes.some(isPooled)) counted.push({ name: HISTOGRAM_COLUMN, type: 'text' });
-  const settings = describeSettings(spec);
-  const { schedule } = spec.faults ?? {};
-  if (schedule)
-    settings.push({ name: SCHEDULE_COLUMN, type: 'text', cell: JSON.stringify(schedule) });
+  const settings = [...describeSettings(spec), ...describeSchedule(spec)];
   const connected = spec.connect === undefined ? [] : [spec.connect === 'edges' ? ADDED : LEFT_OUT];
   const taken: readonly string[] = [
     ...RUN_COLUMNS,
@@ -252,6 +255,15 @@ function describeSettings(spec: Manifest['spec']): (Column & { readonly cell: Ce
       return [{ name, type: 'text', cell: settingText(setting, value) }];
     return [{ name, type: isInteger(setting) ? 'integer' : 'number', cell: value }];
   });
+}
+
+function describeSchedule({
+  faults: { schedule } = {},
+}: Manifest['spec']): (Column & { readonly cell: Cell })[] {
+  if (schedule === undefined) return [];
+  const json = JSON.stringify(schedule);
+  const cell = json.length > MAX_STORED_SCHEDULE_LENGTH ? describeEntries(schedule) : json;
+  return [{ name: SCHEDULE_COLUMN, type: 'text', cell }];
 }
 
 /**

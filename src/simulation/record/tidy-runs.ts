@@ -18,7 +18,13 @@ import {
 import { type Manifest, timedKindOf } from '../manifests/manifest.ts';
 import { type Cell, type PartialRunRow, RUN_COLUMNS } from '../storage/runs-csv.ts';
 import { listRunOutcomes } from './create-record.ts';
-import { type Cells, type Column, describeRuns, mergeColumns } from './describe-runs.ts';
+import {
+  type Cells,
+  type Column,
+  describeRuns,
+  mergeColumns,
+  SCHEDULE_COLUMN,
+} from './describe-runs.ts';
 import { isTimedRow, OUTCOME, OUTCOMES, UNRESERVED } from './outcomes.ts';
 import { HISTOGRAM_COLUMN } from './timed-outcomes.ts';
 
@@ -214,7 +220,8 @@ export function tidyRuns(
       const cells: Record<string, Cell> = {};
       for (const column of [...described, ...appended]) {
         if (outcomes.has(column.name) && !(column.name in stored)) continue;
-        const given = stored[column.name] ?? known[column.name] ?? '';
+        const [first, second] = column.name === SCHEDULE_COLUMN ? [known, stored] : [stored, known];
+        const given = first[column.name] ?? second[column.name] ?? '';
         const isAbsent = given === '' || (given === NO_NUMBER && !(column.name in stored));
         const cell = hasNull && isAbsent ? null : given === '' ? absentCell(column) : given;
         if (cell !== null) cells[column.name] = cell;

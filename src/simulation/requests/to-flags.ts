@@ -52,13 +52,16 @@ export const spellFlag: Spelling = (setting, entry) => {
     return [...flags.map(shellWord), ...inFile].join(' ');
   }
   if (setting === 'faults') return 'the fault flags';
-  if (setting === 'faults.schedule') return 'the schedule of faults';
+  if (setting === 'faults.schedule')
+    return 'the schedule (repeated fault flags, and bursts of loss)';
   if (HAS_FLAG[setting] === false || ONLY_IN_FILES.test(setting))
     return `spec.${setting} of a Simulation file`;
   const value =
     isRecord(entry) &&
     (formatFlag(`faults.${setting.split('.')[2]}`, entry)?.[1] ?? JSON.stringify(entry));
   if (value) return `${toFlag(setting)} ${shellWord(value)}`;
+  const option = FAULT_OPTIONS.find((name) => /^faults\.\w+\.(\w+)$/.exec(setting)?.[1] === name);
+  if (option !== undefined) return `the option ${option} of ${toFlag(setting)}`;
   const [, parameter] = /^parameters\.(.+)/s.exec(setting) ?? [];
   return parameter === undefined ? toFlag(setting) : `${toFlag(setting)} ${shellWord(parameter)}`;
 };
@@ -102,7 +105,8 @@ function formatFlag(path: string, value: unknown): string[] | null {
 
 /** Returns the flags for the schedule of some faults, or null if flags cannot express it. */
 function formatSchedule({ schedule, ...singles }: Settings): string[] | null {
-  if (!Array.isArray(schedule) || !schedule.every(isRecord)) return null;
+  const isEntry = (entry: unknown) => isRecord(entry) && Object.keys(entry).length === 1;
+  if (!Array.isArray(schedule) || !schedule.every(isEntry)) return null;
   const byKind = Map.groupBy(schedule.flatMap(Object.entries), ([kind]) => kind);
   const flags = [...byKind].flatMap(([kind, entries]) => {
     const written = entries.map(([, fault]) => formatFlag(`faults.${kind}`, fault));
@@ -116,20 +120,21 @@ function formatSchedule({ schedule, ...singles }: Settings): string[] | null {
 
 const SPAN = '{nodes}@{from}-{until}';
 const AT = ['{nodes}@{at}', '{nodes}@{at}-{until}'];
+const withSpans = (form: string) => [form, `${form}@{from}`, `${form}@{from}-{until}`];
 
 /** The fields that a fault's flag has as `:name=value` after its times. */
 export const FAULT_OPTIONS = ['batch', 'down', 'wait', 'leave', 'grace'];
 
 /** The forms of the flags for nested settings. `nodes` stands for a share, a count or a selection. */
 const FORMS: Readonly<Record<string, readonly string[]>> = {
-  'faults.loss': ['{probability}@{from}', '{probability}@{from}-{until}'],
+  'faults.loss': withSpans('{probability}').slice(1),
   'faults.crash': AT,
   'faults.leave': AT,
   'faults.rollingRestart': ['{nodes}@{at}', 'all@{at}'],
   'faults.partition': [SPAN],
-  'faults.pause': [SPAN, '{nodes}:{length}/{every}'],
+  'faults.pause': [SPAN, ...withSpans('{nodes}:{length}/{every}')],
   'faults.restart': [SPAN],
-  'faults.slow': ['{nodes}:{delay}', '{nodes}:{delay}@{from}-{until}'],
+  'faults.slow': withSpans('{nodes}:{delay}'),
   'faults.join': ['{nodes}@{at}'],
   interest: ['{after},{by},{k}'],
   until: ['{among}', 'rounds={rounds}', 'coverage={coverage}', 'fixed={fixed}'],
@@ -143,13 +148,16 @@ function formatNested(path: string, value: Settings): string | null {
     Object.entries(value).filter(([, field]) => field !== false),
     ([name]) => (FAULT_OPTIONS.includes(name) ? 'options' : 'given'),
   );
-  const { share, count, where, ...others } = Object.fromEntries(given);
+  const { share, count, where, oneWay, inbound, datagrams, peers, ...others } =
+    Object.fromEntries(given);
   // Without a decimal point, the flag would read a share as a count.
   const selections = [share === 1 ? '1.0' : share, count, where].filter(
     (nodes) => nodes !== undefined,
   );
   if (selections.length > 1 || 'nodes' in others) return null;
-  const fields = toRecord(selections.length > 0 ? { ...others, nodes: selections[0] } : others);
+  const ways = [oneWay && 'one-way', inbound && 'inbound', datagrams && 'datagrams', peers];
+  const nodes = [selections[0], ...ways.filter(Boolean)].join(':');
+  const fields = toRecord(selections.length > 0 ? { ...others, nodes } : others);
   const names = `${Object.keys(fields).sort()}`;
   const form = FORMS[path]?.find((text) => `${text.match(/(?<={)\w+/g)!.sort()}` === names);
   if (form === undefined) return null;

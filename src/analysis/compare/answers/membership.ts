@@ -123,7 +123,8 @@ export function explainMissingTimes(undetected: OutcomeRow[], unagreed: OutcomeR
   const texts = [
     needsTime &&
       msg`A longer ${setting('duration')} gives these runs more time${unagreed.some(hasLastingFault) ? ', but views may never agree while loss or another fault persists' : ''}.`,
-    undetected.some(isRestarted) && 'A node that restarts soon enough is never marked failed.',
+    undetected.some(isRestarted) &&
+      'A crash goes undetected if its node is back before all nodes have marked it failed.',
     unagreed.some(endsAtRandom) &&
       'The time until views agree is undefined for a run in which no fault has ended yet.',
     ...absenceCaveats(undetected, 'all_dead_ms'),

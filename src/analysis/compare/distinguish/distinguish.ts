@@ -1,17 +1,16 @@
 /** The single place that determines how rows differ, based on their typed settings, parameters and graphs. */
 
-import { formatCount } from '../../../base/errors/index.ts';
 import { AMOUNTS } from '../../../model/faults/amounts.ts';
 import { FAULT_COLUMNS } from '../../../model/faults/fault-list.ts';
-import { appliesIn, describeEntries, settingsWhere } from '../../../model/settings.ts';
+import { appliesIn, settingsWhere } from '../../../model/settings.ts';
 import { nameTables } from '../../../model/table-names.ts';
-import { parseSchedule } from '../../results/faults.ts';
 import { type Conditions, conditionsKey, inferCutOffRule } from '../conditions.ts';
 import { haveSameDraws, isSameRun } from '../contrast.ts';
 import { kindOf } from '../kinds/index.ts';
 import type { Sample } from '../samples.ts';
 import { columnName } from '../statistic.ts';
 import { NETWORK_INPUTS } from './inputs.ts';
+import { completeSchedules } from './schedules.ts';
 import {
   type Design,
   type Level,
@@ -64,8 +63,7 @@ export function distinguish(
     }
   }
   const { settings, parameters } = kind.readLevels(samples, requestedNames);
-  if (settings.some((levels) => 'fault_schedule' in levels))
-    for (const levels of settings) levels.fault_schedule ??= 'none';
+  const schedules = completeSchedules(settings);
   const markers = [...FAULT_FIELDS, 'interest', 'until'].map((group) => [
     group,
     completeNestedSetting(settings, group),
@@ -105,10 +103,7 @@ export function distinguish(
     const isNumeric = levels.every((level) => typeof level === 'number');
     levels.sort(compareLevels);
     const label = name === 'fan_out' ? 'fan-out' : name.replaceAll('_', ' ');
-    const named =
-      name === 'fault_schedule'
-        ? nameSchedules(levels)
-        : [...tables].filter(([table]) => levels.includes(table));
+    const named = [...tables, ...schedules].filter(([level]) => levels.includes(level));
     const texts = named.length > 0 && { texts: Object.fromEntries(named) };
     return { name, label, ...role, levels, isNumeric, ...texts, ...kind.describeVariable(name) };
   });
@@ -125,24 +120,6 @@ export function distinguish(
     shared: all.filter(({ levels }) => levels.length === 1),
     following,
   };
-}
-
-/**
- * Returns a text for each schedule, in which the entries that all schedules have are only counted.
- */
-function nameSchedules(levels: readonly Level[]): [level: Level, text: string][] {
-  const schedules = levels.filter((level) => level !== 'none');
-  const entries = schedules.map((level) =>
-    parseSchedule(level).map((entry) => JSON.stringify(entry)),
-  );
-  const shared = entries.map((keys) => new Set(keys)).reduce((all, keys) => all.intersection(keys));
-  return schedules.map((level, index) => {
-    const describe = (keys: string[]) => describeEntries(keys.map((key) => JSON.parse(key)));
-    const own = entries[index].filter((key) => !shared.has(key));
-    if (schedules.length === 1 || shared.size === 0) return [level, describe(entries[index])];
-    const common = `the ${formatCount(shared.size, 'common fault')}`;
-    return [level, own.length === 0 ? `only ${common}` : `${describe(own)} and ${common}`];
-  });
 }
 
 /** Like `distinguish`, for a table in which each graph has separate rows. */

@@ -1,6 +1,7 @@
 /** Detects runs that never encountered the faults configured in their simulation. */
 import { msg, setting } from '../../../base/errors/index.ts';
 import { DEFAULT_TAIL_MS } from '../../../model/time/settings.ts';
+import { SCHEDULE } from '../../results/faults.ts';
 import {
   type Claim,
   type Experiment,
@@ -37,10 +38,16 @@ export function findMissedFault(experiment: Experiment, claim: Claim): Objection
   // overlap with the fault only if the claim is about items.
   const isAboutItems =
     isBroadcast && !isWithoutItems && (!views || ITEM_SUBJECTS.includes(claim.subject));
-  for (const window of faultWindows(experiment)) {
-    const miss = isAboutItems
-      ? missedByItems(experiment, window)
-      : missedByRuns(experiment, window);
+  const findMiss = (window: FaultWindow) =>
+    (isAboutItems ? missedByItems : missedByRuns)(experiment, window);
+  const windows = faultWindows(experiment);
+  // An incident has brief faults too. They may fall between items, as long as items meet some of its schedule.
+  const isScheduleMet =
+    isAboutItems && windows.some((window) => window.path === SCHEDULE && !findMiss(window));
+  const { lastItem } = readWorkload(experiment);
+  for (const window of windows) {
+    const isExcused = isScheduleMet && window.path === SCHEDULE && window.from <= lastItem;
+    const miss = isExcused ? null : findMiss(window);
     const found = miss ?? tooRare(experiment, window, isAboutItems === true);
     if (found !== null) return { reason: 'missed-fault', ...found };
   }

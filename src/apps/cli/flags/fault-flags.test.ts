@@ -25,6 +25,15 @@ test('each form of each flag gives the fields of its fault', () => {
     ['restart', '1@10s-1min', { count: 1, ...span }],
     ['slow', '4:2s', { count: 4, delay: '2s' }],
     ['slow', '0.1:2s@10s-1min', { share: 0.1, delay: '2s', ...span }],
+    ['crash', '1@10s-1min', { count: 1, at: '10s', until: '1min' }],
+    ['leave', 'name=a@10s', { where: 'name=a', at: '10s' }],
+    ['leave', '3@0-1min:grace=2s', { count: 3, at: '0s', until: '1min', grace: '2s' }],
+    ['rolling-restart', 'all@10s', { at: '10s' }],
+    [
+      'rolling-restart',
+      '0.5@10s:batch=2:down=5s:wait=30s:leave=true',
+      { share: 0.5, at: '10s', batch: 2, down: '5s', wait: '30s', leave: true },
+    ],
     ['join', '10@30s', { count: 10, at: '30s' }],
     ['join', '10@10s-1min', { count: 10, at: '10s', over: '50s' }],
   ]) {

@@ -24,6 +24,6 @@ export function spellFor(simulation: SimulationSource | null, flags: object): Sp
 export function spellFieldsOrFlags(isField: (path: string) => boolean, spell: Spelling): Spelling {
   return (setting, entry) => {
     const paths = typeof setting === 'string' ? [setting] : Object.keys(flattenPaths(setting));
-    return paths.every(isField) ? spell(setting) : spellFlag(setting, entry);
+    return paths.every(isField) ? spell(setting, entry) : spellFlag(setting, entry);
   };
 }

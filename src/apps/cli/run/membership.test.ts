@@ -104,7 +104,7 @@ test('a trend of detection times has the false alarms beside it', () =>
 
 test('a restart that nobody marks is not blamed on the duration', () =>
   played('--protocol swim --restart 1@1s-3s --duration 20s', (text) => {
-    assert.match(text, /or the node came back.*restarts soon enough is never marked failed/s);
+    assert.match(text, /or the node came back.*goes undetected if its node is back/s);
     assert.not.match(text, 'A longer --duration');
     assert.match(text, 'so rates depend on the duration');
   }));

@@ -3,6 +3,7 @@ import * as assert from 'uvu/assert';
 import { ring } from '../../../graph/generators/index.ts';
 import type { GraphSource } from '../../../graph/index.ts';
 import { faultSpec } from '../../../model/faults/fault-spec.ts';
+import { createTimedFaults } from '../../../model/time/faults.ts';
 import { faultTimes } from './fault-times.ts';
 import { resolveFaults } from './faults.ts';
 
@@ -64,6 +65,28 @@ test('translates the faults that exist only in time', () => {
   ]);
   assert.equal(slow, [{ nodes: some, delay: 500_000, from: 0, until: Infinity }]);
   assert.equal(join, [{ nodes: some, at: 3e6, over: 0, contact: 7 }]);
+});
+
+test('adding, removing or reordering entries of a schedule redraws no other fault', () => {
+  const span = (second) => ({ from: `${second}s`, until: `${second + 1}s` });
+  const entries = [1, 3, 5].map((second) => ({ restart: { count: 2, ...span(second) } }));
+  const stopsOf = (schedule, repetition) => {
+    const faults = read({ pause: { count: 2, ...span(7) }, schedule });
+    const configuration = { graph: { nodeCount: 10 }, seed: 1, graphWords: [], faults };
+    const stops = new Map();
+    createTimedFaults(configuration, { warmUp: 0, duration: 9e6 }, repetition).forEachChange(
+      (node, time) => stops.set(time / 1e6, [...(stops.get(time / 1e6) ?? []), node]),
+    );
+    return stops;
+  };
+  const drawn = new Set();
+  for (let repetition = 1; repetition <= 10; repetition++) {
+    const all = stopsOf(entries, repetition);
+    for (const schedule of [entries.toReversed(), entries.slice(1), [entries[2]], []])
+      for (const [time, nodes] of stopsOf(schedule, repetition)) assert.equal(nodes, all.get(time));
+    drawn.add(`${all.get(1)}` === `${all.get(3)}`);
+  }
+  assert.ok(drawn.has(false), 'entries draw their nodes independently');
 });
 
 test('faultTimes has every time of every fault, and the moment of the last join', () => {

@@ -135,9 +135,13 @@ export function checkFaultUnits({ faults }: SimulationSpec, mode: Mode): void {
     const field = `faults.${path.join('.')}`;
     // One flag sets all fields of a fault, so the field's name alone would rule out the whole fault.
     const kind = path.length > 1 ? `: this kind of ${path[0]}` : '';
+    const fix =
+      path[0] === 'schedule'
+        ? 'use at most one fault of each kind'
+        : msg`remove ${setting(`faults.${path[0]}`)}`;
     throw specError(
       field,
-      msg`${setting(field)}${kind} has no meaning in a round-based simulation: ${MAKE_TIMED}, or remove ${setting(`faults.${path[0]}`)}`,
+      msg`${setting(field)}${kind} has no meaning in a round-based simulation: ${MAKE_TIMED}, or ${fix}`,
     );
   }
   for (const { listed, field, value } of faultTimes({ faults })) {
