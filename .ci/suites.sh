@@ -158,10 +158,11 @@ suite_docs() {
   check 'docs/appendix/studies/karate.md has the current output' node scripts/studies/write.ts --check karate
 }
 
-suite questions all 1 '' 'two of the five studies of membership give the answers, tables and figures of their page'
+suite questions all 1 '' 'three of the six studies of membership give the answers, tables and figures of their pages'
 suite_questions() {
   check 'slow nodes' node scripts/studies/write.ts --check flapping
   check 'an isolated node' node scripts/studies/write.ts --check isolation
+  check 'a rolling restart' node scripts/studies/write.ts --check rollout
 }
 
 suite deploy all 1 'go lua cluster' 'the Helm chart, and the health of a Simulation in Flux and Argo CD'

@@ -83,6 +83,14 @@ try {
     ];
     return sameAsInMemory('members', flags, ['--parallelism', '2']);
   });
+  await check('a rolling restart with leaves, and a schedule', () => {
+    const rollout = '--rolling-restart all@5s:batch=5:wait=5s:leave=true';
+    const schedule = '--partition name=0@5s-10s --partition 2@20s-25s --loss 0.3@10s-20s';
+    return sameAsInMemory(
+      'rollout',
+      `--nodes 20 --protocol swim ${rollout} ${schedule}`.split(' '),
+    );
+  });
   await check('a custom protocol on top of hyparview', () => {
     const own = ['--protocols', join(folder, 'protocols'), '--protocol', 'relay+hyparview'];
     return sameAsInMemory('joined', ['--nodes', '60', '--items', '3', ...own]);

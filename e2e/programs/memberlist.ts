@@ -15,6 +15,7 @@ interface Estimate {
 
 interface Row {
   readonly name: string;
+  readonly runs: number;
   readonly converged: number;
   readonly outcomes: Record<string, Estimate>;
 }
@@ -24,9 +25,9 @@ interface Case {
   /** `converged` is the share of runs whose views are right at the end. */
   readonly outcomes: readonly string[];
   readonly isSlow?: boolean;
+  readonly runs?: number;
 }
 
-const RUNS = 40;
 const DETECTION = ['detected', 'first_dead_ms', 'all_dead_ms'];
 const LEAVES = ['leaves_known', 'all_left_ms', 'mistaken_leaves'];
 const ROLLOUT = '--nodes 12 --rolling-restart all@2s:batch=2:wait=5s';
@@ -47,6 +48,12 @@ const CASES: readonly Case[] = [
   { flags: `${ROLLOUT}:down=5s --duration 65s`, outcomes: ['false_deaths', 'agreed_ms'] },
   { flags: `${ROLLOUT}:down=15s --duration 125s`, outcomes: DETECTION, isSlow: true },
   {
+    flags: '--nodes 50 --loss 0.02 --rolling-restart all@0s:batch=10:down=60s:wait=10s:leave=true',
+    outcomes: ['leaves_known', 'mistaken_leaves', 'false_deaths'],
+    isSlow: true,
+    runs: 10,
+  },
+  {
     flags: '--nodes 12 --partition 0.5@2s-22s --duration 150s',
     outcomes: ['converged'],
     isSlow: true,
@@ -58,11 +65,16 @@ const CASES: readonly Case[] = [
   },
 ];
 
-const common = `--preset memberlist --latency 5ms --repetitions ${RUNS} --seed 1 --format json`;
+const common = '--preset memberlist --latency 5ms --seed 1 --format json';
 const protocols = ['--protocol', `${buildExample('memberlist')},swim`];
-for (const { flags, outcomes, isSlow } of CASES) {
+for (const { flags, outcomes, isSlow, runs = 40 } of CASES) {
   if (isSlow && process.argv[2] !== 'all') continue;
-  const words = [...protocols, ...`${flags} ${common}`.split(' '), '--results', temporaryFolder()];
+  const words = [
+    ...protocols,
+    ...`${flags} ${common} --repetitions ${runs}`.split(' '),
+    '--results',
+    temporaryFolder(),
+  ];
   const [{ rows }]: { rows: Row[] }[] = JSON.parse(gossip(['compare', ...words])).graphs;
   for (const outcome of outcomes) {
     const [real, model] = ['memberlist', 'swim'].map((protocol) =>
@@ -78,9 +90,9 @@ for (const { flags, outcomes, isSlow } of CASES) {
 }
 process.exitCode = exitCode();
 
-function readEstimate({ converged, outcomes }: Row, outcome: string): Estimate {
+function readEstimate({ converged, runs, outcomes }: Row, outcome: string): Estimate {
   if (outcome !== 'converged') return outcomes[outcome];
-  return { mean: converged / RUNS, interval: shareInterval(converged, RUNS) };
+  return { mean: converged / runs, interval: shareInterval(converged, runs) };
 }
 
 function agree(real: Estimate, model: Estimate): boolean {

@@ -1,9 +1,10 @@
 /**
- * The answers on the page of questions about membership. Their numbers come from the runs, and each statement without a
+ * The answers to questions about membership. Their numbers come from the runs, and each statement without a
  * number is asserted, so that a change of the model stops the script instead of leaving a stale sentence.
  */
 
 import assert from 'node:assert/strict';
+import { posix } from 'node:path';
 import { formatValue, percentText, rateDigits } from '../../src/analysis/answer/format.ts';
 import { markdownTable } from '../../src/analysis/answer/markdown.ts';
 import type { Candidate } from '../../src/analysis/compare/choice/choice.ts';
@@ -13,13 +14,15 @@ import { answerFigures } from '../../src/analysis/report/figures.ts';
 import { spellFlag } from '../../src/simulation/requests/to-flags.ts';
 import type { Answered } from './figure.ts';
 
-/** The page. What stands between the comments NAME and /NAME is written by `withAnswer`. */
-export const QUESTIONS_PAGE = 'docs/appendix/membership-questions.md';
+/** Returns the page with a study's answer. What stands between the comments NAME and /NAME is written by `withAnswer`. */
+export function pageFor(name: string): string {
+  return name === 'rollout' ? 'docs/guides/rollouts.md' : 'docs/appendix/membership-questions.md';
+}
 
 interface Answer {
   readonly sentences: readonly string[];
-  /** Comparisons whose tables follow that of the study. */
-  readonly further?: readonly Answered[];
+  /** The comparisons whose tables follow the figure. Default: the study's. */
+  readonly tables?: readonly Answered[];
 }
 
 /** Compares the runs of the same study by another outcome. */
@@ -31,6 +34,7 @@ export const ANSWERS: Readonly<Record<string, (own: Answered, ask: Ask) => Promi
   flapping,
   isolation,
   retransmits,
+  rollout,
   zones,
 };
 
@@ -39,16 +43,17 @@ export function withAnswer(
   page: string,
   name: string,
   comparison: Answered,
-  { sentences, further = [] }: Answer,
+  { sentences, tables = [comparison] }: Answer,
 ): string {
   const marks = [`<!-- ${name} -->`, `<!-- /${name} -->`];
   const [from, to] = marks.map((mark) => page.indexOf(mark));
-  assert(from >= 0 && to > from, `${QUESTIONS_PAGE} lacks ${marks.join(' and ')}`);
+  assert(from >= 0 && to > from, `${pageFor(name)} lacks ${marks.join(' and ')}`);
+  const figure = posix.relative(posix.dirname(pageFor(name)), `docs/appendix/studies/${name}.svg`);
   const parts = [
     marks[0],
     sentences.join('\n'),
-    `![${answerFigures(comparison, spellFlag)[0].title}, with 95 % intervals](studies/${name}.svg)`,
-    ...[comparison, ...further].map((one) => markdownTable(one.answer.tables[0])),
+    `![${answerFigures(comparison, spellFlag)[0].title}, with 95 % intervals](${figure})`,
+    ...tables.map((one) => markdownTable(one.answer.tables[0])),
   ];
   return `${page.slice(0, from)}${parts.join('\n\n')}\n\n${page.slice(to)}`;
 }
@@ -122,7 +127,7 @@ async function flapping(own: Answered, ask: Ask): Promise<Answer> {
       `Its price is that a real crash is first declared after ${time(at(detection, 'consul-wan', 2))} instead of ${time(at(detection, 'consul-lan', 2))} (at a delay of 2 s).`,
       'Use it if you can wait that long, and otherwise take load off the agents.',
     ],
-    further: [among],
+    tables: [own, among],
   };
 }
 
@@ -199,5 +204,32 @@ async function zones(own: Answered, ask: Ask): Promise<Answer> {
       `A multiplier of 2 saves ${percent(1 - at(own, 270, 2).value! / at(own, 270).value!)} of that, but only ${percentText(at(delivered, 270, 2).value!)} of the updates had arrived by the end of a run, against ${percentText(at(delivered, 270).value!)}.`,
       'It does not lower the share: that takes routing by zone.',
     ],
+  };
+}
+
+async function rollout(own: Answered, ask: Ask): Promise<Answer> {
+  const deaths = await ask('false_deaths');
+  const at = (of: Answered, down: number, wait: number) =>
+    pointAt(of, { rolling_restart_down_ms: 1000 * down, rolling_restart_wait_ms: 1000 * wait });
+  const quick = [2, 10, 20].flatMap((down) => [0, 10, 60].map((wait) => [down, wait]));
+  for (const [down, wait] of quick)
+    assert(
+      at(own, down, wait).value === 0 && at(deaths, down, wait).events === 0,
+      `${down} s are safe`,
+    );
+  const [worst, second] = [30, 45, 60, 90].sort(
+    (a, b) => at(own, b, 10).value! - at(own, a, 10).value!,
+  );
+  assert(worst === 60 && second === 45, 'the worst downtimes are 45 and 60 s');
+  const [hurried, patient] = [10, 60].map((wait) => percentText(at(own, worst, wait).value!));
+  assert(at(own, worst, 60).value! < at(own, worst, 10).value!, 'waiting helps');
+  const { runs } = at(own, worst, 10);
+  const perRun = rateDigits(at(deaths, worst, 10).events! / runs);
+  return {
+    sentences: [
+      `**Roll without any wait, as long as each node is back within 20 s.** In those ${runs * quick.length} runs, no leave was taken for a failure, and no running node was declared dead.`,
+      `**Longer downtimes are the risk, above all 45 to 60 s.** With ${worst} s of downtime and a wait of 10 s, some peer reported ${hurried} of the leaves as failures, and running nodes were declared dead ${perRun} times per rollout. A wait of 60 s lowers that share to ${patient}.`,
+    ],
+    tables: [],
   };
 }

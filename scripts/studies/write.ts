@@ -1,6 +1,6 @@
 /**
  * node scripts/studies/write.ts [--check] [--results FOLDER] [NAME…]: plays the studies in examples/studies, or the named
- * ones, and writes a page and a figure for each to docs/appendix/studies. Those of membership share one page.
+ * ones, and writes a page and a figure for each to docs/appendix/studies. Those of membership are sections of other pages.
  * --check writes nothing, and exits with 1 if a file differs from what the program says now. --results keeps the runs, and
  * uses those that are there.
  */
@@ -11,7 +11,7 @@ import { join } from 'node:path';
 import { parseArgs, promisify } from 'node:util';
 import type { Claim } from './claims.ts';
 import { type Answered, studyFigure } from './figure.ts';
-import { ANSWERS, QUESTIONS_PAGE, withAnswer } from './membership.ts';
+import { ANSWERS, pageFor, withAnswer } from './membership.ts';
 import { pageOf } from './page.ts';
 
 const STUDIES = 'examples/studies';
@@ -34,8 +34,8 @@ try {
     const comparison = await play(name);
     if (Object.hasOwn(ANSWERS, name)) {
       const answer = await ANSWERS[name](comparison, (outcome) => play(name, '--outcome', outcome));
-      const page = await readFile(QUESTIONS_PAGE, 'utf8');
-      await keep(QUESTIONS_PAGE, withAnswer(page, name, comparison, answer));
+      const page = await readFile(pageFor(name), 'utf8');
+      await keep(pageFor(name), withAnswer(page, name, comparison, answer));
     } else {
       const yaml = await readFile(`${STUDIES}/${name}.yaml`, 'utf8');
       const claims = published[name] ?? [];

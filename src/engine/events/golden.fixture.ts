@@ -78,6 +78,16 @@ const MEMBERS = {
     join: [{ nodes: some(5), at: 2e6, over: 6e6, contact: null }],
   },
 };
+const ROLLOUT = {
+  nodes: some(12),
+  first: { kind: 'fixed', rounds: 1e6 },
+  down: { kind: 'fixed', rounds: 2e6 },
+  up: forever,
+  forgets: true,
+  grace: 500_000,
+  rollout: { batch: 4, interval: 3e6 },
+  drawKey: [1, 2],
+};
 const BLOCKS = {
   ...ITEMS,
   ...ROUGH,
@@ -104,7 +114,21 @@ export const SCENARIOS = {
     ...WEIGHTED,
     latency: LATENCIES.uniform,
   }),
-  'swim in regions': broadcastOf(swim, { ...MEMBERS, duration: 15e6 }),
+  'swim in regions': broadcastOf(swim, {
+    ...MEMBERS,
+    duration: 15e6,
+    parameters: { hasRandomPhases: true },
+  }),
+  'swim in a rollout, rules 5': broadcastOf(swim, {
+    ...MEMBERS,
+    duration: 15e6,
+    faults: {
+      loss: 0.02,
+      outages: [ROLLOUT],
+      partitions: [],
+      bursts: [{ probability: 0.3, from: 2e6, until: 6e6 }],
+    },
+  }),
   'plumtree on hyparview': broadcastOf(onMembership(plumtree, hyparview), MEMBERS),
   'gossipsub over tcp': broadcastOf(gossipsub, {
     ...BLOCKS,

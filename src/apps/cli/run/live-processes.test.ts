@@ -108,6 +108,21 @@ slow(test)('--from completes a measurement in its folder, and begins another one
   }),
 );
 
+slow(test)(
+  'a rolling restart and a burst of loss run live, and their trace gives the same outcomes',
+  () =>
+    inFolder({}, async (results) => {
+      const faults = '--rolling-restart all@0s:batch=2:down=1s:wait=1s:leave=true --loss 0.1@1s-2s';
+      const flags = `--nodes 6 --protocol swim --warm-up 500ms --duration 11s --repetitions 1 ${faults}`;
+      await play(results, ...flags.split(' '), '--live');
+      const [{ leaves, crashes, all_left_ms: time }] = rowsOf(
+        join(results, readdirSync(results)[0]),
+      );
+      assert.equal([leaves, crashes, Number(time) > 0], ['6', '0', true]);
+      assert.is((await gossip('verify', results)).stdout, '1 of 1 equal\n');
+    }),
+);
+
 const THROWS = `export default {
   summary: 'throws',
   start() { throw new Error('out of order'); },

@@ -87,6 +87,15 @@ test('adding, removing or reordering entries of a schedule redraws no other faul
     drawn.add(`${all.get(1)}` === `${all.get(3)}`);
   }
   assert.ok(drawn.has(false), 'entries draw their nodes independently');
+  // Stored results depend on these keys.
+  const { outages } = read({ leave: { count: 1, at: '1s' }, schedule: [entries[0]] });
+  assert.equal(
+    outages.map(({ drawKey }) => drawKey),
+    [
+      [3264240454, 2149355456],
+      [412064471, 3896547951],
+    ],
+  );
 });
 
 test('faultTimes has every time of every fault, and the moment of the last join', () => {
