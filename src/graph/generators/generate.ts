@@ -32,8 +32,23 @@ const CONNECT = 2;
  *
  * @throws GossipError `input` if no graph has these parameters. The error's `field` names the offending parameter.
  */
-export function generate({ family, parameters, seed, connect: how }: GraphRequest): Connected {
-  const maker = getFamily(family);
+export function generate(request: GraphRequest): Connected {
+  return generateWith(getFamily(request.family), request);
+}
+
+/** Like `generate` and `toGraphSource`, for a known family. A bundle that calls only this contains no other family. */
+export function generateSource(
+  maker: Family,
+  request: GraphRequest,
+  naming: GraphNaming,
+): GraphSource {
+  return toSourceWith(maker, request, generateWith(maker, request), naming);
+}
+
+function generateWith(
+  maker: Family,
+  { family, parameters, seed, connect: how }: GraphRequest,
+): Connected {
   const checked = checkParameters(maker, parameters, family);
   checkedSize(maker, checked);
   const key = deriveKey([Purpose.graph, ...seedWords(seed)]);
@@ -121,11 +136,20 @@ export type GraphNaming = Pick<
  * `nodeCount` and `numEdges` are replaced by the actual counts.
  */
 export function toGraphSource(
+  request: GraphRequest & Pick<Origin, 'near'>,
+  connected: Connected,
+  naming: GraphNaming,
+): GraphSource {
+  return toSourceWith(getFamily(request.family), request, connected, naming);
+}
+
+function toSourceWith(
+  maker: Family,
   { family, parameters: given, seed, connect, near }: GraphRequest & Pick<Origin, 'near'>,
   { graph, communities }: Connected,
   naming: GraphNaming,
 ): GraphSource {
-  const parameters = byName(checkParameters(getFamily(family), given, family));
+  const parameters = byName(checkParameters(maker, given, family));
   // Like the original Python implementation, report the actual counts instead of the requested counts. They can differ
   // because making the graph connected adds edges or removes nodes.
   const counted = { nodeCount: graph.nodeCount, numEdges: graph.edgeCount };

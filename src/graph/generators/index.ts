@@ -1,7 +1,7 @@
 export { CONNECT, type Connect } from './connect.ts';
-export { complete } from './families/complete.ts';
+export { complete, default as completeFamily } from './families/complete.ts';
 export { FAMILIES } from './families/index.ts';
-export { randomRegular } from './families/random-regular.ts';
+export { default as randomRegularFamily, randomRegular } from './families/random-regular.ts';
 export { ring } from './families/ring.ts';
 export { star } from './families/star.ts';
 export type { Family, Size } from './family.ts';
@@ -13,6 +13,7 @@ export {
   type GraphNaming,
   type GraphRequest,
   generate,
+  generateSource,
   getFamily,
   regenerate,
   toGraphSource,

@@ -12,7 +12,12 @@ import {
   withErrorPlace,
 } from '../../base/errors/index.ts';
 import { nameFromGraphFile } from '../../graph/formats/name.ts';
-import { complete, generate, toGraphSource } from '../../graph/generators/index.ts';
+import {
+  complete,
+  completeFamily,
+  generateSource,
+  randomRegularFamily,
+} from '../../graph/generators/index.ts';
 import type { Graph, GraphSource } from '../../graph/index.ts';
 import { parseNodeTable, tableLabels } from '../../graph/node-data/node-table.ts';
 import { isMembership } from '../../model/protocols/timed-protocol.ts';
@@ -224,7 +229,11 @@ function make({ nodes, peers, isListed }: NodesShape, seed: number): GraphSource
       seed: peers === undefined ? 0 : seed,
       connect: 'edges' as const,
     };
-    return toGraphSource(request, generate(request), naming);
+    return generateSource(
+      peers === undefined ? completeFamily : randomRegularFamily,
+      request,
+      naming,
+    );
   }
   const rows = { offsets: new Uint32Array(nodes + 1), neighbors: new Uint32Array(0) };
   return {
