@@ -5,6 +5,7 @@
 
 import { capitalized } from '../../../analysis/answer/format.ts';
 import type { Spelling } from '../../../base/errors/index.ts';
+import { isRecord } from '../../../base/schema/record.ts';
 import { HAS_FLAG } from '../../../model/setting-defaults.gen.ts';
 import { flattenPaths } from '../../../simulation/requests/lists.ts';
 import { spellFlag } from '../../../simulation/requests/to-flags.ts';
@@ -120,6 +121,10 @@ const FIELD_TEXTS = new Map(
     'faults.crash': ['Crashes'],
     ...selection('crash', 'crash'),
     'faults.crash.at': ['Time of the crash', 'The nodes are down from then on.'],
+    'faults.crash.until': [
+      'End of the crash',
+      'The nodes are up again from then on. Use this instead of "Mean time until recovery".',
+    ],
     'faults.crash.rate': [
       'Chance of a crash',
       'The chance per round, or per second in a timed simulation. Use this instead of "Time of the crash".',
@@ -144,6 +149,26 @@ const FIELD_TEXTS = new Map(
     ...selection('restart', 'restart'),
     'faults.restart.from': ['Time at which nodes go down'],
     'faults.restart.until': ['Time at which nodes start again'],
+    'faults.leave': ['Graceful leaves'],
+    ...selection('leave', 'leave'),
+    'faults.leave.at': ['Time at which nodes begin to leave'],
+    'faults.leave.until': ['Time at which nodes return'],
+    'faults.leave.grace': ['Grace period of a leave'],
+    'faults.rollingRestart': ['Rolling restart'],
+    ...selection('rollingRestart', 'restart in turn'),
+    'faults.rollingRestart.at': [
+      'Start of the rolling restart',
+      'The time at which the first batch stops, or begins to leave. By default, all nodes restart.',
+    ],
+    'faults.rollingRestart.batch': ['Nodes in a batch'],
+    'faults.rollingRestart.down': ['Downtime of a batch'],
+    'faults.rollingRestart.wait': ['Wait between batches'],
+    'faults.rollingRestart.leave': ['Leave before restarting'],
+    'faults.rollingRestart.grace': ['Grace period before restarting'],
+    'faults.schedule': [
+      'Schedule of faults',
+      'A YAML list of faults that all happen in each run, one entry per line. To compare several values of a field, put them in brackets, as in count: [1, 3].',
+    ],
     'faults.slow': ['Slow nodes'],
     ...selection('slow', 'are slow'),
     'faults.slow.delay': ['Delay at a slow node'],
@@ -196,20 +221,47 @@ export function labelOf(name: string): string {
   return FIELD_TEXTS.get(name)?.[0] ?? capitalized(fieldName(name.replaceAll('.', ' ')));
 }
 
+/** Matches a path into the schedule of faults, and captures the entry's index, its kind and its field. */
+const ENTRY_PATH = /^faults\.schedule\[(\d+)](?:\.(\w+)(?:\.(.+))?)?$/;
+const MAX_ENTRY_LENGTH = 120;
+
 /**
  * Spells settings as the labels of their controls: `"Round limit"`, `"Start values: source"`. A setting that has no
  * control is spelled as a flag of the command.
  */
-export const spellLabel: Spelling = (setting) => {
+export const spellLabel: Spelling = (setting, entry) => {
+  const inSchedule = typeof setting === 'string' && ENTRY_PATH.exec(setting);
+  if (inSchedule) return spellEntry(inSchedule, entry);
   const given = typeof setting === 'string' ? { [setting]: undefined } : flattenPaths(setting);
   if (!Object.keys(given).every(hasControl)) return `the command's flag ${spellFlag(setting)}`;
   return Object.entries(given)
     .map(([path, value]) => {
       const label = labelOf(path.replace(/^parameters\./, ''));
-      return value === undefined ? `"${label}"` : `"${label}: ${value}"`;
+      return value === undefined || path === 'faults.schedule'
+        ? `"${label}"`
+        : `"${label}: ${value}"`;
     })
     .join(' and ');
 };
+
+/** Shows an entry by its content if that is known, because planning drops entries of size 0, which shifts the indices. */
+function spellEntry([, index, kind, field]: RegExpExecArray, entry: unknown): string {
+  if (kind === undefined) return `entry ${Number(index) + 1} of the schedule`;
+  // Only the first setting of a message has the entry.
+  if (entry === undefined) return `"${field ?? kind}"`;
+  const text = `${kind}: ${formatYaml(entry)}`;
+  const shown = text.length > MAX_ENTRY_LENGTH ? `${text.slice(0, MAX_ENTRY_LENGTH)}…` : text;
+  return `${field ? `"${field}" in ` : ''}the schedule's entry "${shown.toWellFormed()}"`;
+}
+
+function formatYaml(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.map(formatYaml).join(', ')}]`;
+  if (!isRecord(value)) return String(value);
+  const fields = Object.entries(value).filter(
+    ([, field]) => field !== undefined && field !== false,
+  );
+  return `{${fields.map(([name, field]) => `${name}: ${formatYaml(field)}`).join(', ')}}`;
+}
 
 function hasControl(path: string): boolean {
   return FIELD_TEXTS.has(path) || (path !== 'live' && HAS_FLAG[path.split('.')[0]] === true);

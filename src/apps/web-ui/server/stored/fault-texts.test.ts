@@ -3,6 +3,8 @@ import * as assert from 'uvu/assert';
 import { faultSpec } from '../../../../model/faults/fault-spec.ts';
 import { describeFaults } from './fault-texts.ts';
 
+const crashAt = (seconds: number) => ({ crash: { count: 1, at: `${seconds}s` } });
+
 test('faults read as words, and lose nothing', () => {
   for (const [faults, ...texts] of [
     [{}],
@@ -21,6 +23,20 @@ test('faults read as words, and lose nothing', () => {
     ],
     [{ crash: { nodes: 3, at: 1 } }, 'crash of node 3 in round 1'],
     [{ join: { count: 2, at: '1s', contact: 'a' } }, 'join of 2 nodes at 1 s contact a'],
+    [{ leave: { count: 3, at: '1s', grace: '2s' } }, 'leave of 3 nodes at 1 s (grace 2 s)'],
+    [
+      { rollingRestart: { at: '10s', leave: true } },
+      'rolling restart at 10 s in batches of 1, down 5 s, 30 s apart with leaves',
+    ],
+    [
+      { schedule: [{ loss: { probability: 0.3, from: '10s', until: '20s' } }, crashAt(1)] },
+      'crash of 1 node at 1 s',
+      '30 % loss from 10 s until 20 s',
+    ],
+    [
+      { schedule: Array.from({ length: 2000 }, (_, at) => crashAt(at)) },
+      'schedule of 2,000 faults (crash)',
+    ],
   ])
     assert.equal(describeFaults(faultSpec.parse(faults)), texts);
 });

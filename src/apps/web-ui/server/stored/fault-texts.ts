@@ -1,5 +1,11 @@
 /** Describes the faults of a simulation in words, for titles in the web UI. */
 import { formatCount } from '../../../../base/errors/index.ts';
+import {
+  type FaultKind,
+  type ListedFault,
+  listFaults,
+  sortEntries,
+} from '../../../../model/faults/fault-list.ts';
 import type { FaultSpec, LengthsSpec } from '../../../../model/faults/fault-spec.ts';
 
 const percent = (share: number) => `${Number((100 * share).toPrecision(10))} %`;
@@ -38,21 +44,48 @@ const FIELDS: Readonly<Record<string, (value: never) => string>> = {
   over: (time: string) => `over ${duration(time)}`,
   session: (session: LengthsSpec) => `(up ${lengths(session)},`,
   pause: (pause: LengthsSpec) => `down ${lengths(pause)})`,
+  probability: (probability: number) => `${percent(probability)} loss`,
+  batch: (batch: number) => `in batches of ${batch},`,
+  down: (time: string) => `down ${duration(time)},`,
+  wait: (time: string) => `${duration(time)} apart`,
+  leave: () => 'with leaves',
+  grace: (time: string) => `(grace ${duration(time)})`,
   amnesia: () => 'with amnesia',
   oneWay: () => 'one way',
   inbound: () => 'only inbound',
   datagrams: () => 'only datagrams',
 };
 
+/** A longer schedule is described by its kinds of faults. */
+const MAX_DESCRIBED_ENTRIES = 3;
+
+const NAMES: Partial<Record<FaultKind, string>> = {
+  slow: 'delay',
+  rollingRestart: 'rolling restart',
+};
+const nameOf = (kind: FaultKind) => NAMES[kind] ?? kind;
+
 /** Returns one description for each fault, such as "10 % loss" or "crash of 10 % in round 2". */
-export function describeFaults({ loss, ...others }: FaultSpec = {}): string[] {
-  const texts = Object.entries(others).flatMap(([fault, fields]) => {
-    const words = Object.entries(fields ?? {})
-      .filter(([, value]) => value !== undefined && value !== false)
-      .map(([name, value]) => FIELDS[name]?.(value as never) ?? `${name} ${value}`);
-    return fields === undefined ? [] : [fault === 'slow' ? 'delay' : fault, ...words].join(' ');
-  });
-  return [...(loss === undefined ? [] : [`${percent(loss)} loss`]), ...texts].map((text) =>
-    text.toWellFormed(),
-  );
+export function describeFaults({ loss, schedule = [], ...singles }: FaultSpec = {}): string[] {
+  const entries = sortEntries({ schedule });
+  return [
+    ...(loss === undefined ? [] : [`${percent(loss)} loss`]),
+    ...listFaults(singles).map(describeFault),
+    ...(entries.length > MAX_DESCRIBED_ENTRIES ? [summarize(entries)] : entries.map(describeFault)),
+  ].map((text) => text.toWellFormed());
+}
+
+function describeFault({ kind, fault }: ListedFault): string {
+  const words = Object.entries(fault)
+    .filter(([, value]) => value !== undefined && value !== false)
+    .map(([name, value]) => FIELDS[name]?.(value as never) ?? `${name} ${value}`);
+  return (kind === 'loss' ? words : [nameOf(kind), ...words]).join(' ');
+}
+
+/** Returns a text such as "schedule of 12 faults (restart, loss)". */
+function summarize(entries: readonly ListedFault[]): string {
+  const kinds = [...new Set(entries.map(({ kind }) => nameOf(kind)))];
+  const named = kinds.slice(0, MAX_DESCRIBED_ENTRIES).join(', ');
+  const more = kinds.length > MAX_DESCRIBED_ENTRIES ? ', …' : '';
+  return `schedule of ${formatCount(entries.length, 'fault')} (${named}${more})`;
 }

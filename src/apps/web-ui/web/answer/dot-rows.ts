@@ -7,8 +7,12 @@ export function dotColor(bestRank: unknown): string {
   return bestRank === 1 ? 'var(--accent)' : 'var(--text)';
 }
 
-/** The columns that say how much of the work a time covers. */
-const SHARES = ['delivered', 'detected'];
+/** The columns that say how much of the work a time covers, with the words that follow their values. */
+const SHARES = new Map([
+  ['delivered', 'delivered'],
+  ['detected', 'detected'],
+  ['leaves_known', 'of leaves known'],
+]);
 
 /**
  * Returns a row for each value of an outcome in the tables of an answer, in the order of the tables.
@@ -41,8 +45,8 @@ function toDotRow(
     .filter(({ type, value }) => type === 'name' && value !== null)
     .map(({ id, label, text }) => (/^(protocol|algorithm)$/.test(id) ? text : `${label} ${text}`));
   const shares = named
-    .filter(({ id, value }) => SHARES.includes(id) && value !== 1 && value !== null)
-    .map(({ id, lines }) => `${lines[0]} ${id}`);
+    .filter(({ id, value }) => SHARES.has(id) && value !== 1 && value !== null)
+    .map(({ id, lines }) => `${lines[0]} ${SHARES.get(id)}`);
   const { value, interval, lines } = cells[index];
   return {
     label: humanizeText([...names, place].filter(Boolean).join(' · ')),

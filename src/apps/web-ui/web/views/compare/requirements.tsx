@@ -6,7 +6,14 @@ import { isMeanOverItems, toOutcomeOptions } from './outcome-options.ts';
 import type { AnswerRequest } from './request.ts';
 
 /** The outcomes to offer first for a limit, since they say how fast a protocol is. */
-const LIKELY = ['delivered_in_time', 'delivery_p99_ms', 'p99_ms', 'all_dead_ms', 'rounds'];
+const LIKELY = [
+  'delivered_in_time',
+  'delivery_p99_ms',
+  'p99_ms',
+  'all_dead_ms',
+  'all_left_ms',
+  'rounds',
+];
 
 /** Adds and removes the limits that the cheapest setting must meet, and selects what counts as its cost. */
 export function Requirements({

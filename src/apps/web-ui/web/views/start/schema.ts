@@ -41,12 +41,12 @@ export function parseSchemaProperties(schema: string): Schemas {
 const NOT_IN_FORM = ['algorithm', 'favor', 'regions', 'live', 'measurement'];
 
 /**
- * Returns the fields that a form can show: strings, numbers, booleans and enums. Nested fields are flattened to dotted
- * names, such as "faults.loss", and apply where their parent does.
+ * Returns the fields that a form can show: strings, numbers, booleans, enums and the schedule of faults. Nested fields
+ * are flattened to dotted names, such as "faults.loss", and apply where their parent does.
  */
 export function formFields(schemas: Schemas, parent: FieldSchema = {}): Schemas {
   const all = Object.entries(schemas).flatMap(([name, own]): [string, FieldSchema][] => {
-    if (own.type === 'array' || NOT_IN_FORM.includes(name)) return [];
+    if ((own.type === 'array' && name !== 'schedule') || NOT_IN_FORM.includes(name)) return [];
     const schema = { ...parent, ...own };
     if (schema.type !== 'object') return [[name, schema]];
     const nested = formFields(schema.properties ?? {}, {

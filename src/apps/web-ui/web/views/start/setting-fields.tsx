@@ -1,4 +1,5 @@
 import type { ComponentChildren } from 'preact';
+import { formatCount } from '../../../../../base/errors/index.ts';
 import type { ListStrategiesResponse } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { labelOf } from '../../labels.ts';
 import { nameText } from '../../simulation-titles.ts';
@@ -7,6 +8,8 @@ import type { Applicable } from './applicable.ts';
 import type { RequestFile } from './check.ts';
 import { CollapsibleSection, Pills, SchemaField } from './field.tsx';
 import { CONTROL, type Form, splitList } from './form.ts';
+import { SCHEDULE } from './schedule.ts';
+import { ScheduleField } from './schedule-field.tsx';
 import { Regions, TableButton } from './tables.tsx';
 
 /** The fields that have controls of their own. */
@@ -30,8 +33,11 @@ const SECTIONS = [
   [labelOf('faults.churn'), /^faults\.churn\./],
   [labelOf('faults.pause'), /^faults\.pause\./],
   [labelOf('faults.restart'), /^faults\.restart\./],
+  [labelOf('faults.leave'), /^faults\.leave\./],
+  [labelOf('faults.rollingRestart'), /^faults\.rollingRestart\./],
   [labelOf('faults.slow'), /^faults\.slow\./],
   [labelOf('faults.join'), /^faults\.join\./],
+  [labelOf(SCHEDULE), /^faults\.schedule$/],
   ['Network', /^(peers|jitter|upload|uplink|stream)/],
   ['Items and duration', /^(item|warmUp|duration|deadline|period)/],
   [labelOf('interest'), /^interest\./],
@@ -123,7 +129,20 @@ export function SettingFields(props: SettingFieldsProps) {
               says={summarize(names, textOf)}
               isOpen={names.some(problemOf)}
             >
-              <div class="fields">{names.map((field) => input(field))}</div>
+              <div class="fields">
+                {names.map((field) =>
+                  field === SCHEDULE ? (
+                    <ScheduleField
+                      key={field}
+                      value={textOf(field)}
+                      problem={problemOf(field)}
+                      onInput={set(field)}
+                    />
+                  ) : (
+                    input(field)
+                  ),
+                )}
+              </div>
             </CollapsibleSection>
           )
         );
@@ -182,6 +201,10 @@ function CodeSections({ form, applicable, offered, problemOf, onChange }: Settin
 function summarize(fields: readonly string[], textOf: (field: string) => string): string {
   return fields
     .filter(textOf)
-    .map((field) => `${labelOf(field)}: ${textOf(field)}`)
+    .map((field) =>
+      field === SCHEDULE
+        ? formatCount(textOf(field).trim().split('\n').length, 'line')
+        : `${labelOf(field)}: ${textOf(field)}`,
+    )
     .join(' · ');
 }

@@ -12,7 +12,8 @@ import { findApplicable, parseOffer } from './applicable.ts';
 import { formatRunCommand } from './command.ts';
 import { FORM_FILE, parseForm } from './form.ts';
 import { INTENTS, withIntent } from './intents.ts';
-import { findFormField } from './problems.ts';
+import { extractServerProblems, findFormField } from './problems.ts';
+import { appendExample, EXAMPLE_ENTRIES } from './schedule.ts';
 import { createFormSettings } from './settings.ts';
 
 const offer = parseOffer(await reader(memoryStorage().storage).listStrategies({}));
@@ -23,6 +24,9 @@ const formOf = (query: string) => parseForm(new URLSearchParams(query));
 const made = (form) => createFormSettings(form, findApplicable(form, offer));
 const flagsOf = (query: string) => made(formOf(query)).flags.join(' ');
 const fieldsOf = (query: string) => Object.keys(findApplicable(formOf(query), offer).fields);
+
+const FLOOD = 'graph=none&nodes=10&protocol=flood&items=1';
+const RESTART = '- restart: {count: 1, from: 1s, until: 2s}';
 
 const TABLES = {
   'sites.csv': 'from,to,rtt_ms\nann,bob,40\nann,cy,100\nbob,cy,70\n',
@@ -51,8 +55,14 @@ for (const query of [
   'graph=none&nodes=10&protocol=flood,gossipsub&latency=sites.csv, 20 ms, regions:east-us,west-europe&parameter.d=4,6&items=1',
   'graph=none&nodes=10&protocol=flood&items=1&faults.crash.count=1&faults.crash.rate=1 %25&faults.loss=7%25',
   'graph=none&nodeTable=nodes.csv&protocol=swim&preset=lan,wan&faults.crash.where=class=home&faults.crash.at=1s&duration=3s&faults.slow.share=1&faults.slow.delay=5ms',
+  `${FLOOD}&faults.crash.count=1&faults.crash.at=1s&faults.crash.until=2s,3s&faults.leave.count=1&faults.leave.at=1s&faults.leave.grace=1s,2s`,
+  `${FLOOD}&faults.rollingRestart.at=1s&faults.rollingRestart.batch=2,5&faults.rollingRestart.leave=true&faults.rollingRestart.wait=1s`,
+  `${FLOOD}&faults.schedule=${RESTART}`,
+  `${FLOOD}&faults.loss=0.1&faults.schedule=${RESTART}\n- loss: {probability: [0, 0.3], from: 1s}\n${RESTART.replace('1s', '0s')}`,
+  `${FLOOD}&faults.schedule=${RESTART.replace('1,', '0..2,')}\n- crash: {nodes: [1, 2], at: 1s}&control=yes`,
+  `${FLOOD}&faults.schedule=${RESTART}&faults.restart.count=2&faults.restart.from=1s&faults.restart.until=3s`,
 ]) {
-  test(`the form and its command give the same simulations: ${query}`, () =>
+  test(`the form and its command give the same simulations: ${query.replaceAll('\n', ' ')}`, () =>
     inFolder(TABLES, async (folder) => {
       const form = formOf(`${query}&seed=1&repetitions=1`);
       const { flags, yaml } = made(form);
@@ -70,9 +80,10 @@ for (const query of [
         join(folder, 'results'),
       );
       assert.is(code, 0, stderr);
-      // The id at the end of a folder's name is the hash of all its settings. A listed table is named by its path.
+      // The id at the end of a folder's name is the hash of all its settings. A listed table is named by its path,
+      // and flags sort a schedule by kind.
       const ids = (folders) =>
-        folders.map((name) => (query.includes('sites.csv') ? name.slice(-8) : name)).sort();
+        folders.map((name) => (/sites.csv|- loss/.test(query) ? name.slice(-8) : name)).sort();
       assert.equal(ids(await check(form)), ids(readdirSync(join(folder, 'results'))));
     }));
 }
@@ -138,6 +149,57 @@ test('assigns problems to fields', () => {
   );
   const list = Array.from({ length: 17 }, (_, at) => at + 1);
   assert.equal(problemsOf(`graph=file/g&fanOut=${list}&seed=${list}`), ['fanOut']);
+});
+
+test('keeps a single fault beside an entry of its kind, which a flag would replace', () => {
+  const single = 'faults.crash.count=2&faults.crash.at=1s';
+  const { yaml, flags } = made(
+    formOf(`${FLOOD}&${single}&faults.schedule=- crash: {count: 1, at: 2s}`),
+  );
+  const { crash, schedule } = parseAllDocuments(yaml)[0].toJS().spec.faults;
+  assert.equal([crash.count, schedule.length, flags.includes('--crash')], [2, 1, false]);
+});
+
+test('shows a problem in the schedule at its control, and names the entry', async () => {
+  const problemOf = async (text: string) => {
+    const form = formOf(`${FLOOD}&faults.schedule=${encodeURIComponent(text)}`);
+    const [
+      problem = await check(form).then(
+        assert.unreachable,
+        (error) => extractServerProblems(error)[0],
+      ),
+    ] = made(form).problems;
+    assert.is(findFormField(problem), 'faults.schedule', text);
+    return problem.text;
+  };
+  for (const [text, expected] of [
+    ['- restart: {count: 1', /not valid YAML: .* line 1/],
+    ['- &a {crash: {count: 1, at: 1s}}\n- *a', /not valid YAML/],
+    ['restart: 1', /must be a list of faults/],
+    [`${RESTART}\n- reboot: {}`, /^entry 2 of the schedule has no field "reboot"/],
+    [
+      `${RESTART}\n- restart: {count: 1, from: 1s}`,
+      /^"until" in the schedule's entry "restart: {count: 1, from: 1s}": /,
+    ],
+    // Only the server finds these, after it has dropped the entry of size 0.
+    [
+      `${RESTART.replace('1,', '0,')}\n- restart: {count: 1, from: 5s, until: 4s}`,
+      /^"until" in .* "restart: {count: 1, from: 5s, until: 4s}": the end/,
+    ],
+    ['- crash: {count: 1}', /"crash: {count: 1}": .* add "at" or "rate"$/],
+    ['- crash: {count: 1, at: 3}', /"crash: {count: 1, at: 3}"/],
+    ['- crash: {count: 11, at: 3s}', /"crash: {count: 11, at: 3s}"/],
+    ['- crash: {nodes: x, at: 3s}', /"crash: {nodes: .x., at: 3s}"/],
+  ] as const)
+    assert.match(await problemOf(text), expected, await problemOf(text));
+});
+
+test('the server accepts the example of each kind of fault in a schedule', async () => {
+  const text = Object.keys(EXAMPLE_ENTRIES).reduce(appendExample, '');
+  assert.is(
+    (await check(formOf(`graph=none&nodes=10&protocol=swim&faults.schedule=${text}`))).length,
+    1,
+  );
 });
 
 test('escapes hostile names in YAML and in commands', () => {

@@ -3,6 +3,7 @@
  * express goes into a YAML file that both use.
  */
 import { GossipError, type Settings, spellError } from '../../../../../base/errors/index.ts';
+import { toRecord } from '../../../../../base/schema/record.ts';
 import { PARAMETER_FIELDS } from '../../../../../model/setting-defaults.gen.ts';
 import { splitLatencies } from '../../../../../model/time/latency-list.ts';
 import {
@@ -19,6 +20,7 @@ import type { Applicable } from './applicable.ts';
 import { CONTROL, type Form, splitList } from './form.ts';
 import { generatedResource } from './graph/generated.ts';
 import type { ServerProblem } from './problems.ts';
+import { parseSchedule, SCHEDULE } from './schedule.ts';
 import { type FieldSchema, parseValues } from './schema.ts';
 
 /** What a form starts. */
@@ -34,6 +36,7 @@ export interface FormSettings {
 
 /** The server's limit on the combinations of listed values. */
 const MAX_COMBINATIONS = 256;
+const NO_SETTINGS = { settings: {}, flags: [], yaml: '' };
 
 /**
  * Returns what a form starts.
@@ -45,10 +48,12 @@ export function createFormSettings(
   applicable: Applicable,
   graphsInFile = 1,
 ): FormSettings {
-  const given = Object.entries(applicable.fields).flatMap(([path, schema]) => {
-    const values = parseField(path, schema, form.fields[path]);
-    return values.length === 0 ? [] : [[path, values.length > 1 ? values : values[0]] as const];
-  });
+  let given: ReturnType<typeof readFields>;
+  try {
+    given = readFields(form, applicable);
+  } catch (error) {
+    return { ...NO_SETTINGS, problems: toProblems(error) };
+  }
   const toSettings = (entries: typeof given = []) => nestPaths(Object.fromEntries(entries));
   const all = toSettings(given);
   const name = form.name.trim() || undefined;
@@ -60,12 +65,16 @@ export function createFormSettings(
     ...(form.graph === null ? [createProblem('spec.graphSelector', 'Choose a graph.')] : []),
     ...checkRequest({ ...all, ...algorithms, name }),
   ];
-  if (problems.length > 0) return { settings: {}, flags: [], yaml: '', problems };
+  if (problems.length > 0) return { ...NO_SETTINGS, problems };
 
   const withoutFlag = flattenPaths(toFlags(all).rest);
-  // A flag would add its fault to the control too.
+  // A flag would add its fault to the control too, and would replace the file's faults of its kind.
+  const areFaultsInFile =
+    form.fields[CONTROL] ||
+    (SCHEDULE in flattenPaths(all) &&
+      Object.keys(withoutFlag).some((path) => path.startsWith('faults.')));
   const needsFile = (path: string) =>
-    path in withoutFlag || (form.fields[CONTROL] && path.startsWith('faults.'));
+    path in withoutFlag || (areFaultsInFile && path.startsWith('faults.'));
   const { inFile, inFlags } = Object.groupBy(given, ([path]) =>
     needsFile(path) ? 'inFile' : 'inFlags',
   );
@@ -78,6 +87,14 @@ export function createFormSettings(
     );
   const yaml = hasFile ? formatFile(form, toSettings(inFile), nodes) : '';
   return { settings, flags: toFlags(settings).flags, yaml, problems };
+}
+
+/** Returns the path and the value of each field that is filled in. Throws GossipError `input` like `parseSchedule`. */
+function readFields(form: Form, { fields }: Applicable) {
+  return Object.entries(fields).flatMap(([path, schema]) => {
+    const values = parseField(path, schema, form.fields[path]);
+    return values.length === 0 ? [] : [[path, values.length > 1 ? values : values[0]] as const];
+  });
 }
 
 function readParameters(form: Form, { parameters }: Applicable): Settings {
@@ -101,12 +118,14 @@ function checkRequest(settings: Settings): ServerProblem[] {
     const text = `The lists have ${count} combinations. Enter at most ${MAX_COMBINATIONS}, or use the command gossip run.`;
     return [createProblem(`spec.${field}`, text)];
   } catch (error) {
-    if (!(error instanceof GossipError)) throw error;
-    const spelled = spellError(error, spellLabel);
-    return [spelled, ...spelled.others].map(({ field, words }) =>
-      createProblem(field ?? '', words),
-    );
+    return toProblems(error);
   }
+}
+
+function toProblems(error: unknown): ServerProblem[] {
+  if (!(error instanceof GossipError)) throw error;
+  const spelled = spellError(error, spellLabel);
+  return [spelled, ...spelled.others].map(({ field, words }) => createProblem(field ?? '', words));
 }
 
 function createProblem(field: string, text: string): ServerProblem {
@@ -116,6 +135,7 @@ function createProblem(field: string, text: string): ServerProblem {
 /** Parses the values of a field in the same way as its flag does. */
 function parseField(field: string, schema: FieldSchema, text = ''): unknown[] {
   if (field === 'latency') return splitLatencies(text).filter(Boolean);
+  if (field === SCHEDULE) return [parseSchedule(text)].filter((schedule) => schedule !== null);
   // Commas separate the names of several sources, unless each item is a selection such as class=home.
   const isList =
     field === 'source' ? splitList(text).every((item) => item.includes('=')) : schema['x-list'];
@@ -126,6 +146,16 @@ function parseField(field: string, schema: FieldSchema, text = ''): unknown[] {
   );
 }
 
+/** Returns each combination of listed values. The entries of a schedule are a list, but no alternatives. */
+function listSpecs(settings: Settings): Settings[] {
+  const { schedule, ...singles } = toRecord(settings.faults);
+  if (schedule === undefined) return listAlternatives(settings) as Settings[];
+  const schedules = parseRequest({ faults: { schedule } }).lists.faults as Settings[];
+  return listSpecs({ ...settings, faults: singles }).flatMap((spec) =>
+    schedules.map((faults) => ({ ...spec, faults: { ...toRecord(spec.faults), ...faults } })),
+  );
+}
+
 /** Returns a YAML file with a generated graph, the control, and one Simulation for each combination. */
 function formatFile(
   { graph, name: typed, fields }: Form,
@@ -133,7 +163,7 @@ function formatFile(
   nodes: unknown,
 ): string {
   const name = typed.trim() || graph?.name || 'gossip';
-  const specs = listAlternatives(graph?.name ? settings : { nodes, ...settings }) as Settings[];
+  const specs = listSpecs(graph?.name ? settings : { nodes, ...settings });
   const simulations = specs.map((spec, at) => ({
     name: specs.length > 1 ? `${name}-${at + 1}` : name,
     spec,
