@@ -1,6 +1,7 @@
 /** Opens runs in time by keyboard. What the page says must be what runs.csv has, which is read without the code under test. */
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import type { Locator, Page } from 'playwright-core';
 import { lookAt } from '../look.ts';
 import { serve } from '../served.ts';
@@ -170,7 +171,7 @@ export async function timedBeliefs(stage: Stage): Promise<string[]> {
 export async function timedLive(stage: Stage): Promise<string[]> {
   const results = join(stage.folder, 'results-live');
   const flags =
-    '--nodes 30 --peers 6 --protocol flood --latency 40ms..120ms --items 30 --item-interval 1s --duration 30s';
+    '--nodes 30 --peers 6 --protocol flood --latency 40ms..120ms --items 30 --item-interval 1s --duration 30s --leave 1@2s-6s';
   return served(stage, results, async (tab) => {
     const { page } = tab;
     const running = gossip(
@@ -184,6 +185,7 @@ export async function timedLive(stage: Stage): Promise<string[]> {
       await press(page, page.getByRole('link', { name: 'Watch it' }));
       await page.getByText('This run is in progress.').waitFor();
       await page.getByText(/ [1-9][\d,]* messages so far/).waitFor();
+      await page.getByRole('img', { name: /^leave. From 2.00 s/ }).waitFor();
       const wrong = await lookAt(tab, 'time-live');
       await page.getByRole('heading', { name: 'Its prediction' }).waitFor();
       await running;
@@ -198,5 +200,62 @@ export async function timedLive(stage: Stage): Promise<string[]> {
     } finally {
       await running;
     }
+  });
+}
+
+/** Builds a schedule in the form, starts it, and finds each fault on the timeline. */
+export async function timedFaults(stage: Stage): Promise<string[]> {
+  const results = join(stage.folder, 'results-schedule');
+  return served(stage, results, async (tab) => {
+    const { page } = tab;
+    const form = 'graph=none&nodes=40&protocol=swim&duration=60s&repetitions=1&seed=1';
+    await page.goto(`${page.url().split('#')[0]}#/start?${form}`);
+    await page.locator('summary', { hasText: 'Schedule of faults' }).click();
+    await press(page, page.getByRole('button', { name: 'graceful leave' }));
+    const schedule = page.getByRole('textbox', { name: 'Schedule of faults' });
+    const lines = [
+      await schedule.inputValue(),
+      '- partition: {count: 6, from: 25s, until: 35s, oneWay: true}',
+      '- partition: {count: 2, peers: name=1+2+3, from: 30s, until: 40s}',
+      '- loss: {probability: 0.3, from: 28s, until: 45s}',
+      '- rollingRestart: {count: 5, at: 30s, down: 2s, wait: 3s}',
+    ].join('\n');
+    await schedule.fill(lines.replace('35s', '5s'));
+    await page.getByText(/"until" in the schedule's entry "partition: {count: 6/).waitFor();
+    const wrong = await lookAt(tab, 'schedule-form');
+    await schedule.fill(lines);
+    await page.getByText('form.yaml', { exact: true }).waitFor();
+    await page.getByRole('button', { name: /^Start/ }).click();
+    await page.getByText('left for all').waitFor();
+    await page
+      .getByRole('row', { name: /schedule of 5 faults/ })
+      .getByRole('link')
+      .click();
+
+    await page
+      .getByRole('img', { name: /^rolling restart. From 30.0 s, node \d+ is away/ })
+      .waitFor();
+    const lanes = await page.locator('.lane > span').allInnerTexts();
+    if (`${lanes}` !== 'partition,loss,rolling restart,leave') wrong.push(`the lanes are ${lanes}`);
+    const entry = (words: string) => page.locator('.entries li', { hasText: words }).first();
+    await press(page, entry('removed from all views').getByRole('button'));
+    await page.getByText(/39 believe that node \d+ has left, 0 consider it dead/).waitFor();
+    wrong.push(...(await lookAt(tab, 'time-leave')));
+    await page.getByLabel('Time', { exact: true }).fill('31000');
+    await page
+      .locator('.active-faults')
+      .getByText('6 nodes cannot send messages to the other 34')
+      .waitFor();
+    wrong.push(...(await lookAt(tab, 'time-partitions')));
+
+    const file = join(stage.folder, 'schedule.html');
+    await gossip('page', 'export', results, '--output', file);
+    const readBands = () =>
+      page.locator('.band').evaluateAll((bands) => bands.map((band) => band.outerHTML).join());
+    const bands = await readBands();
+    await page.goto(pathToFileURL(file).href + new URL(page.url()).hash);
+    await page.getByRole('row', { name: 'Time until all know of a leave' }).waitFor();
+    if ((await readBands()) !== bands) wrong.push('the export has other bands');
+    return wrong;
   });
 }

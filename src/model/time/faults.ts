@@ -1,11 +1,12 @@
 import { deriveStreamKey, type Key, Purpose } from '../../base/random/index.ts';
 import { firstAbove } from '../../graph/index.ts';
+import type { FaultKind } from '../faults/fault-list.ts';
 import type { FaultsConfiguration } from '../faults/faults.ts';
 import { select } from '../faults/outages.ts';
 import type { Partition, Selection, SlowNodes } from '../faults/settings.ts';
 import { type Downtime, hasStops, mergeDowntime, stopsAt, upAt } from './downtime.ts';
 import type { TimeSettings } from './settings.ts';
-import { afterGrace, drawJoins, drawOutages, type Stops } from './stops.ts';
+import { afterGrace, drawJoins, drawOutages, groupStops, type Stops } from './stops.ts';
 
 /**
  * All faults of a timed run except steady message loss. They are drawn in advance, so they can be queried for any point
@@ -67,6 +68,26 @@ export interface TimedFaults {
   forEachChange(
     visit: (node: number, time: number, forgets: boolean, leaves: boolean) => void,
   ): void;
+  /** Yields the faults that begin during the run, in no particular order. Nothing is computed before the call. */
+  list(): Iterable<DrawnFault>;
+}
+
+/**
+ * One interval of a fault. Nodes that stop at different times, as under churn, have separate ones. A leave includes
+ * its grace period, and a join lasts from 0 until its nodes start. `until` may be after the run, or Infinity.
+ */
+export interface DrawnFault
+  extends Span,
+    Partial<Pick<Partition, 'isOneWay' | 'isInbound' | 'isOfDatagrams'>> {
+  readonly kind: FaultKind;
+  /** The selected nodes in ascending order. A burst of loss has none. */
+  readonly nodes: readonly number[];
+  /** The other side of a partition, unless that is all other nodes. It may overlap `nodes`. */
+  readonly peers?: readonly number[];
+  /** How long messages wait at slow nodes. */
+  readonly delay?: number;
+  /** The probability of loss in a burst. */
+  readonly probability?: number;
 }
 
 /** A fault that is active during a single interval. */
@@ -180,7 +201,24 @@ export function createTimedFaults(
         }
       }
     },
+    *list() {
+      for (const stops of outages) yield* groupStops(stops);
+      const begins = ({ from }: Span) => from < end;
+      for (const { side, otherSide, peers, ...partition } of partitions.filter(begins)) {
+        const sides = { nodes: listNodes(side), peers: peers && listNodes(otherSide) };
+        yield { ...partition, ...sides, kind: 'partition' };
+      }
+      for (const { side, ...slow } of slowdowns.filter(begins))
+        yield { ...slow, kind: 'slow', nodes: listNodes(side) };
+      for (const burst of bursts.filter(begins)) yield { ...burst, kind: 'loss', nodes: [] };
+    },
   };
+}
+
+function listNodes(set: NodeSet): number[] {
+  const nodes: number[] = [];
+  for (let node = 0; node < 8 * set.length; node++) if (has(set, node)) nodes.push(node);
+  return nodes;
 }
 
 function drawNodeSet(nodes: Selection, nodeCount: number, key: Key): NodeSet {

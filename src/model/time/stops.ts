@@ -1,6 +1,7 @@
 /** Draws when the nodes of a timed run go down and come back. Times are in microseconds since the nodes started. */
 import { inputError, msg, setting } from '../../base/errors/index.ts';
 import { deriveKey, type Key, unit } from '../../base/random/index.ts';
+import type { FaultKind } from '../faults/fault-list.ts';
 import { drawDuration, select } from '../faults/outages.ts';
 import type { Duration, LateJoin, Outage } from '../faults/settings.ts';
 
@@ -9,6 +10,7 @@ import type { Duration, LateJoin, Outage } from '../faults/settings.ts';
  * down or begins to leave at `times[2 * i]`. It comes back at `times[2 * i + 1]`, which may be after the run.
  */
 export interface Stops extends Pick<Outage, 'forgets' | 'isPause' | 'grace'> {
+  readonly kind: FaultKind;
   readonly nodes: Uint32Array;
   readonly times: Float64Array;
 }
@@ -67,12 +69,25 @@ function drawOutage(outage: Outage, key: Key, { nodeCount, begin, end }: Run, ro
     }
   }
   return {
+    kind: classify(outage),
     forgets,
     isPause,
     grace,
     nodes: Uint32Array.from(nodes),
     times: Float64Array.from(times),
   };
+}
+
+/**
+ * Names an outage after what it does. So a crash that repeats is churn, and one that loses state and has a fixed end is
+ * a restart.
+ */
+function classify({ isPause, rollout, grace, forgets, down, up }: Outage): FaultKind {
+  if (isPause) return 'pause';
+  if (rollout) return 'rollingRestart';
+  if (grace !== undefined) return 'leave';
+  if (down.kind === 'fixed') return forgets && down.rounds < Infinity ? 'restart' : 'crash';
+  return up.kind === 'fixed' ? 'crash' : 'churn';
 }
 
 /**
@@ -97,7 +112,7 @@ export function drawJoins(
     const start = Math.max(1, begin + at + later);
     times[2 * stop + 1] = start < end ? start : Infinity;
   }
-  return { forgets: true, nodes, times };
+  return { kind: 'join', forgets: true, nodes, times };
 }
 
 /** Returns stops that begin when their nodes stop running, rather than when they begin to leave. */
@@ -106,6 +121,15 @@ export function afterGrace(stops: Stops): Stops {
   return grace
     ? { ...stops, times: times.map((time, at) => (at % 2 ? time : time + grace)) }
     : stops;
+}
+
+/** Yields each interval in which a fault keeps nodes away, with those nodes. */
+export function* groupStops({ kind, nodes, times }: Stops) {
+  const groups = Map.groupBy(nodes.keys(), (stop) => `${times[2 * stop]} ${times[2 * stop + 1]}`);
+  for (const stops of groups.values()) {
+    const [from, until] = times.subarray(2 * stops[0]);
+    yield { kind, from, until, nodes: stops.map((stop) => nodes[stop]) };
+  }
 }
 
 /** Returns the position of each node among the distinct nodes of a list. */

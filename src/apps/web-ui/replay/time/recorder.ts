@@ -17,6 +17,7 @@ import { createViews } from '../../../../engine/events/views.ts';
 import type { HostConfiguration } from '../../../../model/index.ts';
 import { hasFullViews, isMembership } from '../../../../model/protocols/timed-protocol.ts';
 import { createTimedFaults, type TimedFaults } from '../../../../model/time/faults.ts';
+import { findExplainingTime, listOutages, recordFaults } from './faults.ts';
 import { createChanges, createEdges, createMessages, type Edges, type Messages } from './lists.ts';
 
 /** The fields of a Recording, as a plain object. */
@@ -94,11 +95,8 @@ export function createRecorder(
       const ms = (at: number) => (at - first) / 1000;
       const items = copies.items(now);
       const isSpreading = !isOver && items[item - 1]?.reached !== items[item - 1]?.receivers;
-      const wanted =
-        item === 0 || isSpreading
-          ? Infinity
-          : computeShownDuration(first, copies.hops, copies.duplicates);
-      const end = Math.max(first, Math.min(now, first + wanted));
+      const wanted = item === 0 || isSpreading ? Infinity : findItemEnd(faults, copies, first, now);
+      const end = Math.max(first, Math.min(now, wanted));
       const joiners = Array.from(faults.goneAt.keys()).filter((node) => !faults.isFounder(node));
       return {
         items,
@@ -113,12 +111,30 @@ export function createRecorder(
         hasUnknownDuplicates: timedProtocol?.reportsDuplicates === false,
         edges: edges.changes.until(end, ms),
         outages: listOutages(faults, joiners).until(end, ms),
+        ...recordFaults(faults, first, end),
         ...(beliefs && {
           beliefs: { hasFullViews: isFull, joiners, changes: beliefs.until(end, ms) },
         }),
       };
     },
   };
+}
+
+/** Returns when the recording of an item ends: after its spread, and after the faults that may explain its misses. */
+function findItemEnd(
+  faults: TimedFaults,
+  { hops, duplicates }: { hops: readonly Hop[]; duplicates: readonly number[] },
+  published: number,
+  end: number,
+): number {
+  const spread = published + computeShownDuration(published, hops, duplicates);
+  const reached = new Set(hops.map(({ node }) => node));
+  const missed = Array.from(faults.goneAt.keys()).filter(
+    (node) => !reached.has(node) && !faults.isAbsent(node, published),
+  );
+  const explained = findExplainingTime(faults, new Set(missed), { published, spread, end });
+  // The margin leaves room for the band of a fault that never ends.
+  return Math.max(spread, published + Math.ceil(1.2 * (explained - published)));
 }
 
 /** How long to show an item that reaches no node, in microseconds. */
@@ -316,14 +332,4 @@ function createBeliefs(warmUp: number) {
     return changes.until(...given);
   };
   return { createViews: recording, until };
-}
-
-function listOutages(faults: TimedFaults, joiners: readonly number[]) {
-  const all = joiners.map((node) => [0, node]);
-  faults.forEachChange((node, time) => all.push([time, node]));
-  const changes = createChanges();
-  for (const [time, node] of all.sort(([timeA], [timeB]) => timeA - timeB)) {
-    changes.add(time, node, 0, faults.isCrashed(node, time) ? 2 : +faults.isPaused(node, time));
-  }
-  return changes;
 }

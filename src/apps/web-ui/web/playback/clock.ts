@@ -12,6 +12,8 @@ export interface Playable {
   readonly length: number;
   /** Whether `length` can still grow. Playback then waits at the end instead of stopping. */
   readonly isGrowing?: boolean;
+  /** The length of a short part that users must be able to watch slowly. Default: `length`. */
+  readonly detail?: number;
   now(): number;
   seek(time: number): void;
   /** Moves by one step. With the Shift key, the step can have another size. */
@@ -51,10 +53,10 @@ const MAX_FRAME_MS = 250;
 
 /** Returns a playback clock, and binds the keys that control it. */
 export function useClock(playable: Playable): Clock {
-  const { scale, length, isGrowing = false } = playable;
+  const { scale, length, isGrowing = false, detail } = playable;
   const [isPlaying, setPlaying] = useState(false);
   const [chosen, setSpeed] = useState<number | null>(null);
-  const { offered, fitting } = scale.listSpeeds(length, isGrowing);
+  const { offered, fitting } = scale.listSpeeds(length, isGrowing, detail || length);
   const speed = chosen !== null && offered.includes(chosen) ? chosen : fitting;
   const latest = useRef({ ...playable, speed });
   latest.current = { ...playable, speed };

@@ -11,8 +11,12 @@ export interface Scale {
   readonly speedTitle: string;
   /** How many units pass in one second at speed 1. */
   readonly unitsPerSecond: number;
-  /** Returns the speeds to offer for a timeline, and its default speed. */
-  listSpeeds(length: number, isGrowing: boolean): { offered: number[]; fitting: number };
+  /** Returns the speeds to offer for a timeline, and its default speed. See `Playable` for the arguments. */
+  listSpeeds(
+    length: number,
+    isGrowing: boolean,
+    detail: number,
+  ): { offered: number[]; fitting: number };
   formatSpeed(speed: number): string;
   /** Returns the labels of the axis. */
   listTicks(length: number): (readonly [time: number, label: string])[];
@@ -45,10 +49,12 @@ export const TIME: Scale = {
   step: 'moment',
   speedTitle: 'Speed relative to real time',
   unitsPerSecond: 1000,
-  listSpeeds(length, isGrowing) {
-    const fits = (ratio: number) => length / ratio <= 1000 * MAX_TIME_SECONDS;
-    const fitting = isGrowing ? 1 : (RATIOS.find(fits) ?? 1);
-    const isNear = (ratio: number) => ratio >= fitting / 40 && ratio <= fitting * 11;
+  listSpeeds(length, isGrowing, detail) {
+    const fit = (time: number) =>
+      RATIOS.find((ratio) => time / ratio <= 1000 * MAX_TIME_SECONDS) ?? 1;
+    const fitting = isGrowing ? 1 : fit(length);
+    const slowest = Math.min(fitting / 40, fit(detail));
+    const isNear = (ratio: number) => ratio >= slowest && ratio <= fitting * 11;
     return { offered: RATIOS.filter((ratio) => ratio === 1 || isNear(ratio)), fitting };
   },
   formatSpeed: (ratio) => `${ratio < 1 ? `1/${Math.round(1 / ratio)}` : ratio}×`,

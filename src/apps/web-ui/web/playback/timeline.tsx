@@ -12,14 +12,17 @@ interface TimelineProps {
   readonly snap?: (time: number) => number;
   /** What to draw on the track, such as a `Curve`. */
   readonly children?: ComponentChildren;
+  /** Further rows of the timeline's grid, whose third column is the track. */
+  readonly rows?: ComponentChildren;
 }
 
 /** The controls of a clock: buttons, a track on which users select a time, and the speed. */
-export function Timeline({ clock, time, text, snap = (same) => same, children }: TimelineProps) {
+export function Timeline(props: TimelineProps) {
+  const { clock, time, text, snap = (same) => same, children, rows } = props;
   const { scale, length, isPlaying } = clock;
   const place = (at: number) => `${(100 * at) / (length || 1)}%`;
   return (
-    <fieldset class="timeline">
+    <fieldset class="timeline" style={{ '--passed': place(time) }}>
       <legend class="unseen">Playback</legend>
       <button
         type="button"
@@ -45,7 +48,7 @@ export function Timeline({ clock, time, text, snap = (same) => same, children }:
           </button>
         ))}
       </div>
-      <div class="track" style={{ '--passed': place(time) }}>
+      <div class="track">
         {children}
         <span class="playhead" />
         <input
@@ -78,6 +81,7 @@ export function Timeline({ clock, time, text, snap = (same) => same, children }:
           </option>
         ))}
       </select>
+      {rows}
     </fieldset>
   );
 }

@@ -12,7 +12,7 @@ import type { Message, UnknownEnum } from "@bufbuild/protobuf";
  * Describes the file gossip/v1/recording.proto.
  */
 export const file_gossip_v1_recording: GenFile = /*@__PURE__*/
-  fileDesc("Chlnb3NzaXAvdjEvcmVjb3JkaW5nLnByb3RvEglnb3NzaXAudjEikAUKCVJlY29yZGluZxIrCgduZXR3b3JrGAEgASgLMhouZ29zc2lwLnYxLlJlY29yZGVkTmV0d29yaxImCgVpdGVtcxgCIAMoCzIXLmdvc3NpcC52MS5SZWNvcmRlZEl0ZW0SDAoEaXRlbRgDIAEoDRINCgViZWdpbhgEIAEoARIOCgZsZW5ndGgYBSABKAESLQoIbWVzc2FnZXMYBiABKAsyGy5nb3NzaXAudjEuUmVjb3JkZWRNZXNzYWdlcxIkCgRob3BzGAcgAygLMhYuZ29zc2lwLnYxLlJlY29yZGVkSG9wEhIKCmR1cGxpY2F0ZXMYCCADKAISEgoKZWRnZXNfbmFtZRgJIAEoCRIpCgVlZGdlcxgKIAEoCzIaLmdvc3NpcC52MS5SZWNvcmRlZENoYW5nZXMSKwoHb3V0YWdlcxgLIAEoCzIaLmdvc3NpcC52MS5SZWNvcmRlZENoYW5nZXMSKwoHYmVsaWVmcxgMIAEoCzIaLmdvc3NpcC52MS5SZWNvcmRlZEJlbGllZnMSDwoHaXNfbGl2ZRgNIAEoCBI0CghvdXRjb21lcxgOIAMoCzIiLmdvc3NpcC52MS5SZWNvcmRpbmcuT3V0Y29tZXNFbnRyeRISCgppc19ydW5uaW5nGA8gASgIEhsKE2hhc191bmtub3duX3NlbmRlcnMYECABKAgSHgoWaGFzX3Vua25vd25fZHVwbGljYXRlcxgRIAEoCBIfChJkZWxpdmVyeV9oaXN0b2dyYW0YEiABKAlIAIgBARovCg1PdXRjb21lc0VudHJ5EgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoAToCOAFCFQoTX2RlbGl2ZXJ5X2hpc3RvZ3JhbSKNAQoPUmVjb3JkZWROZXR3b3JrEg0KBW5hbWVzGAEgAygJEg8KB3NvdXJjZXMYAiADKA0SDwoHdGFyZ2V0cxgDIAMoDRIPCgdyZWdpb25zGAQgAygJEhEKCXJlZ2lvbl9vZhgFIAMoDRIRCglsYXRpdHVkZXMYBiADKAISEgoKbG9uZ2l0dWRlcxgHIAMoAiJACgxSZWNvcmRlZEl0ZW0SEQoJcmVjZWl2ZXJzGAEgASgNEg8KB3JlYWNoZWQYAiABKA0SDAoEbGFzdBgDIAEoASK/AQoQUmVjb3JkZWRNZXNzYWdlcxIPCgdzZW5kZXJzGAEgAygNEhEKCXJlY2VpdmVycxgCIAMoDRIMCgRsZWZ0GAMgAygCEg8KB2Fycml2ZWQYBCADKAISDQoFa2luZHMYBSADKA0SJQoFZmF0ZXMYBiADKA4yFi5nb3NzaXAudjEuTWVzc2FnZUZhdGUSEgoKa2luZF9uYW1lcxgHIAMoCRITCgZjdXRfYXQYCCABKAFIAIgBAUIJCgdfY3V0X2F0IpQBCgtSZWNvcmRlZEhvcBIMCgRub2RlGAEgASgNEgwKBHRpbWUYAiABKAESEwoGYmVmb3JlGAMgASgNSACIAQESEQoJaXNfc291cmNlGAQgASgIEg4KBmNvdW50cxgFIAEoCBImCgVzdGVwcxgGIAMoCzIXLmdvc3NpcC52MS5SZWNvcmRlZFN0ZXBCCQoHX2JlZm9yZSJ8CgxSZWNvcmRlZFN0ZXASIQoEa2luZBgBIAEoDjITLmdvc3NpcC52MS5TdGVwS2luZBIQCghkdXJhdGlvbhgCIAEoARIMCgRub2RlGAMgASgNEgwKBHBlZXIYBCABKA0SDAoEbmFtZRgFIAEoCRINCgVjYXVzZRgGIAEoCSJuCg9SZWNvcmRlZENoYW5nZXMSDQoFdGltZXMYASADKAESDQoFbm9kZXMYAiADKA0SDQoFcGVlcnMYAyADKA0SDgoGdmFsdWVzGAQgAygNEhMKBmN1dF9hdBgFIAEoAUgAiAEBQgkKB19jdXRfYXQiZwoPUmVjb3JkZWRCZWxpZWZzEhYKDmhhc19mdWxsX3ZpZXdzGAEgASgIEg8KB2pvaW5lcnMYAiADKA0SKwoHY2hhbmdlcxgDIAEoCzIaLmdvc3NpcC52MS5SZWNvcmRlZENoYW5nZXMqewoLTWVzc2FnZUZhdGUSHAoYTUVTU0FHRV9GQVRFX1VOU1BFQ0lGSUVEEAASGgoWTUVTU0FHRV9GQVRFX0RVUExJQ0FURRABEhsKF01FU1NBR0VfRkFURV9GSVJTVF9DT1BZEAISFQoRTUVTU0FHRV9GQVRFX0xPU1QQAyrDAQoIU3RlcEtpbmQSGQoVU1RFUF9LSU5EX1VOU1BFQ0lGSUVEEAASEgoOU1RFUF9LSU5EX0xJTksQARIUChBTVEVQX0tJTkRfVVBMSU5LEAISEwoPU1RFUF9LSU5EX1RJTUVSEAMSEwoPU1RFUF9LSU5EX0RFTEFZEAQSFAoQU1RFUF9LSU5EX09VVEFHRRAFEhQKEFNURVBfS0lORF9XSU5ET1cQBhIcChhTVEVQX0tJTkRfUkVUUkFOU01JU1NJT04QB2IGcHJvdG8z");
+  fileDesc("Chlnb3NzaXAvdjEvcmVjb3JkaW5nLnByb3RvEglnb3NzaXAudjEi6AUKCVJlY29yZGluZxIrCgduZXR3b3JrGAEgASgLMhouZ29zc2lwLnYxLlJlY29yZGVkTmV0d29yaxImCgVpdGVtcxgCIAMoCzIXLmdvc3NpcC52MS5SZWNvcmRlZEl0ZW0SDAoEaXRlbRgDIAEoDRINCgViZWdpbhgEIAEoARIOCgZsZW5ndGgYBSABKAESLQoIbWVzc2FnZXMYBiABKAsyGy5nb3NzaXAudjEuUmVjb3JkZWRNZXNzYWdlcxIkCgRob3BzGAcgAygLMhYuZ29zc2lwLnYxLlJlY29yZGVkSG9wEhIKCmR1cGxpY2F0ZXMYCCADKAISEgoKZWRnZXNfbmFtZRgJIAEoCRIpCgVlZGdlcxgKIAEoCzIaLmdvc3NpcC52MS5SZWNvcmRlZENoYW5nZXMSKwoHb3V0YWdlcxgLIAEoCzIaLmdvc3NpcC52MS5SZWNvcmRlZENoYW5nZXMSKwoHYmVsaWVmcxgMIAEoCzIaLmdvc3NpcC52MS5SZWNvcmRlZEJlbGllZnMSDwoHaXNfbGl2ZRgNIAEoCBI0CghvdXRjb21lcxgOIAMoCzIiLmdvc3NpcC52MS5SZWNvcmRpbmcuT3V0Y29tZXNFbnRyeRISCgppc19ydW5uaW5nGA8gASgIEhsKE2hhc191bmtub3duX3NlbmRlcnMYECABKAgSHgoWaGFzX3Vua25vd25fZHVwbGljYXRlcxgRIAEoCBIfChJkZWxpdmVyeV9oaXN0b2dyYW0YEiABKAlIAIgBARIoCgZmYXVsdHMYEyADKAsyGC5nb3NzaXAudjEuUmVjb3JkZWRGYXVsdBIaCg1mYXVsdHNfY3V0X2F0GBQgASgBSAGIAQEaLwoNT3V0Y29tZXNFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAE6AjgBQhUKE19kZWxpdmVyeV9oaXN0b2dyYW1CEAoOX2ZhdWx0c19jdXRfYXQi9AEKDVJlY29yZGVkRmF1bHQSDAoEa2luZBgBIAEoCRIMCgRmcm9tGAIgASgBEhIKBXVudGlsGAMgASgBSACIAQESEgoKbm9kZV9jb3VudBgEIAEoDRITCgtmaXJzdF9ub2RlcxgFIAMoDRIMCgRzaWRlGAYgASgMEg0KBXBlZXJzGAcgASgMEhIKCmlzX29uZV93YXkYCCABKAgSEgoKaXNfaW5ib3VuZBgJIAEoCBIXCg9pc19vZl9kYXRhZ3JhbXMYCiABKAgSDQoFZGVsYXkYCyABKAESEwoLcHJvYmFiaWxpdHkYDCABKAFCCAoGX3VudGlsIo0BCg9SZWNvcmRlZE5ldHdvcmsSDQoFbmFtZXMYASADKAkSDwoHc291cmNlcxgCIAMoDRIPCgd0YXJnZXRzGAMgAygNEg8KB3JlZ2lvbnMYBCADKAkSEQoJcmVnaW9uX29mGAUgAygNEhEKCWxhdGl0dWRlcxgGIAMoAhISCgpsb25naXR1ZGVzGAcgAygCIkAKDFJlY29yZGVkSXRlbRIRCglyZWNlaXZlcnMYASABKA0SDwoHcmVhY2hlZBgCIAEoDRIMCgRsYXN0GAMgASgBIr8BChBSZWNvcmRlZE1lc3NhZ2VzEg8KB3NlbmRlcnMYASADKA0SEQoJcmVjZWl2ZXJzGAIgAygNEgwKBGxlZnQYAyADKAISDwoHYXJyaXZlZBgEIAMoAhINCgVraW5kcxgFIAMoDRIlCgVmYXRlcxgGIAMoDjIWLmdvc3NpcC52MS5NZXNzYWdlRmF0ZRISCgpraW5kX25hbWVzGAcgAygJEhMKBmN1dF9hdBgIIAEoAUgAiAEBQgkKB19jdXRfYXQilAEKC1JlY29yZGVkSG9wEgwKBG5vZGUYASABKA0SDAoEdGltZRgCIAEoARITCgZiZWZvcmUYAyABKA1IAIgBARIRCglpc19zb3VyY2UYBCABKAgSDgoGY291bnRzGAUgASgIEiYKBXN0ZXBzGAYgAygLMhcuZ29zc2lwLnYxLlJlY29yZGVkU3RlcEIJCgdfYmVmb3JlInwKDFJlY29yZGVkU3RlcBIhCgRraW5kGAEgASgOMhMuZ29zc2lwLnYxLlN0ZXBLaW5kEhAKCGR1cmF0aW9uGAIgASgBEgwKBG5vZGUYAyABKA0SDAoEcGVlchgEIAEoDRIMCgRuYW1lGAUgASgJEg0KBWNhdXNlGAYgASgJIm4KD1JlY29yZGVkQ2hhbmdlcxINCgV0aW1lcxgBIAMoARINCgVub2RlcxgCIAMoDRINCgVwZWVycxgDIAMoDRIOCgZ2YWx1ZXMYBCADKA0SEwoGY3V0X2F0GAUgASgBSACIAQFCCQoHX2N1dF9hdCJnCg9SZWNvcmRlZEJlbGllZnMSFgoOaGFzX2Z1bGxfdmlld3MYASABKAgSDwoHam9pbmVycxgCIAMoDRIrCgdjaGFuZ2VzGAMgASgLMhouZ29zc2lwLnYxLlJlY29yZGVkQ2hhbmdlcyp7CgtNZXNzYWdlRmF0ZRIcChhNRVNTQUdFX0ZBVEVfVU5TUEVDSUZJRUQQABIaChZNRVNTQUdFX0ZBVEVfRFVQTElDQVRFEAESGwoXTUVTU0FHRV9GQVRFX0ZJUlNUX0NPUFkQAhIVChFNRVNTQUdFX0ZBVEVfTE9TVBADKsMBCghTdGVwS2luZBIZChVTVEVQX0tJTkRfVU5TUEVDSUZJRUQQABISCg5TVEVQX0tJTkRfTElOSxABEhQKEFNURVBfS0lORF9VUExJTksQAhITCg9TVEVQX0tJTkRfVElNRVIQAxITCg9TVEVQX0tJTkRfREVMQVkQBBIUChBTVEVQX0tJTkRfT1VUQUdFEAUSFAoQU1RFUF9LSU5EX1dJTkRPVxAGEhwKGFNURVBfS0lORF9SRVRSQU5TTUlTU0lPThAHYgZwcm90bzM");
 
 /**
  * A part of a run in time: the spread of one item, or the whole run. Times are in milliseconds, and count from `begin`.
@@ -47,7 +47,8 @@ export type Recording = Message<"gossip.v1.Recording"> & {
   begin: number;
 
   /**
-   * It ends with the run, or a while after the last node has got the item.
+   * It ends with the run, or a while after the last node has got the item. If a node never got it, it also covers the
+   * faults that may explain why.
    *
    * @generated from field: double length = 5;
    */
@@ -87,7 +88,8 @@ export type Recording = Message<"gossip.v1.Recording"> & {
   edges?: RecordedChanges | undefined;
 
   /**
-   * When a node crashed (2), was paused (1), or went on (0). `peers` is empty. A node is crashed until it joins.
+   * When a node crashed (2), was paused (1), went on (0), began to leave (3), or stopped after leaving (4). `peers` is
+   * empty. A node is crashed until it joins.
    *
    * @generated from field: gossip.v1.RecordedChanges outages = 11;
    */
@@ -142,6 +144,20 @@ export type Recording = Message<"gossip.v1.Recording"> & {
    * @generated from field: optional string delivery_histogram = 18;
    */
   deliveryHistogram?: string | undefined;
+
+  /**
+   * The faults that are active at some time of the recording, in the order of `from`. Steady loss is not among them.
+   *
+   * @generated from field: repeated gossip.v1.RecordedFault faults = 19;
+   */
+  faults: RecordedFault[];
+
+  /**
+   * If there were too many faults of a kind: the time from which some are left out.
+   *
+   * @generated from field: optional double faults_cut_at = 20;
+   */
+  faultsCutAt?: number | undefined;
 };
 
 /**
@@ -150,6 +166,97 @@ export type Recording = Message<"gossip.v1.Recording"> & {
  */
 export const RecordingSchema: GenMessage<Recording> = /*@__PURE__*/
   messageDesc(file_gossip_v1_recording, 0);
+
+/**
+ * One interval of a fault, as it was drawn for the run. Nodes that stop at different times have separate ones.
+ *
+ * @generated from message gossip.v1.RecordedFault
+ */
+export type RecordedFault = Message<"gossip.v1.RecordedFault"> & {
+  /**
+   * As in an entry of `faults.schedule`, such as "crash", "rollingRestart" or "loss".
+   *
+   * @generated from field: string kind = 1;
+   */
+  kind: string;
+
+  /**
+   * Negative if it began before the recording. A join lasts until its nodes start.
+   *
+   * @generated from field: double from = 2;
+   */
+  from: number;
+
+  /**
+   * It may be after the recording. Absent if the fault never ends.
+   *
+   * @generated from field: optional double until = 3;
+   */
+  until?: number | undefined;
+
+  /**
+   * How many nodes it selects, and the first three of them.
+   *
+   * @generated from field: uint32 node_count = 4;
+   */
+  nodeCount: number;
+
+  /**
+   * @generated from field: repeated uint32 first_nodes = 5;
+   */
+  firstNodes: number[];
+
+  /**
+   * The selected nodes of a partition, and its other side. Node i is in a set if bit i % 8 of byte i / 8 is set. The
+   * sets may overlap. `peers` is empty if the other side is all other nodes.
+   *
+   * @generated from field: bytes side = 6;
+   */
+  side: Uint8Array;
+
+  /**
+   * @generated from field: bytes peers = 7;
+   */
+  peers: Uint8Array;
+
+  /**
+   * Whether a partition drops only the messages from the selected nodes, only those to them, and only datagrams.
+   *
+   * @generated from field: bool is_one_way = 8;
+   */
+  isOneWay: boolean;
+
+  /**
+   * @generated from field: bool is_inbound = 9;
+   */
+  isInbound: boolean;
+
+  /**
+   * @generated from field: bool is_of_datagrams = 10;
+   */
+  isOfDatagrams: boolean;
+
+  /**
+   * How long messages wait at slow nodes.
+   *
+   * @generated from field: double delay = 11;
+   */
+  delay: number;
+
+  /**
+   * The probability of loss in a burst.
+   *
+   * @generated from field: double probability = 12;
+   */
+  probability: number;
+};
+
+/**
+ * Describes the message gossip.v1.RecordedFault.
+ * Use `create(RecordedFaultSchema)` to create a new message.
+ */
+export const RecordedFaultSchema: GenMessage<RecordedFault> = /*@__PURE__*/
+  messageDesc(file_gossip_v1_recording, 1);
 
 /**
  * The nodes of a run, counted from 0.
@@ -204,7 +311,7 @@ export type RecordedNetwork = Message<"gossip.v1.RecordedNetwork"> & {
  * Use `create(RecordedNetworkSchema)` to create a new message.
  */
 export const RecordedNetworkSchema: GenMessage<RecordedNetwork> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_recording, 1);
+  messageDesc(file_gossip_v1_recording, 2);
 
 /**
  * How an item has spread among the nodes that count: the live ones that were up when another node published it.
@@ -237,7 +344,7 @@ export type RecordedItem = Message<"gossip.v1.RecordedItem"> & {
  * Use `create(RecordedItemSchema)` to create a new message.
  */
 export const RecordedItemSchema: GenMessage<RecordedItem> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_recording, 2);
+  messageDesc(file_gossip_v1_recording, 3);
 
 /**
  * The messages that are on their way at some time of a recording, as parallel lists, in the order of `left`.
@@ -297,7 +404,7 @@ export type RecordedMessages = Message<"gossip.v1.RecordedMessages"> & {
  * Use `create(RecordedMessagesSchema)` to create a new message.
  */
 export const RecordedMessagesSchema: GenMessage<RecordedMessages> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_recording, 3);
+  messageDesc(file_gossip_v1_recording, 4);
 
 /**
  * A node gets its first copy of an item. With exchanges, it can get another after amnesia, which replaces it.
@@ -348,7 +455,7 @@ export type RecordedHop = Message<"gossip.v1.RecordedHop"> & {
  * Use `create(RecordedHopSchema)` to create a new message.
  */
 export const RecordedHopSchema: GenMessage<RecordedHop> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_recording, 4);
+  messageDesc(file_gossip_v1_recording, 5);
 
 /**
  * A part of the time of a hop.
@@ -399,7 +506,7 @@ export type RecordedStep = Message<"gossip.v1.RecordedStep"> & {
  * Use `create(RecordedStepSchema)` to create a new message.
  */
 export const RecordedStepSchema: GenMessage<RecordedStep> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_recording, 5);
+  messageDesc(file_gossip_v1_recording, 6);
 
 /**
  * Changes of something that nodes hold, as parallel lists in the order of time. Those up to time 0 give its first state.
@@ -440,7 +547,7 @@ export type RecordedChanges = Message<"gossip.v1.RecordedChanges"> & {
  * Use `create(RecordedChangesSchema)` to create a new message.
  */
 export const RecordedChangesSchema: GenMessage<RecordedChanges> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_recording, 6);
+  messageDesc(file_gossip_v1_recording, 7);
 
 /**
  * What nodes believe of each other.
@@ -461,8 +568,8 @@ export type RecordedBeliefs = Message<"gossip.v1.RecordedBeliefs"> & {
   joiners: number[];
 
   /**
-   * When a node began to hold a peer alive (0), suspect (1), dead (2) or unknown (3). If the peer is the node itself, it
-   * has forgotten all others.
+   * When a node began to hold a peer alive (0), suspect (1), dead (2), unknown (3) or left (4). If the peer is the node
+   * itself, it has forgotten all others.
    *
    * @generated from field: gossip.v1.RecordedChanges changes = 3;
    */
@@ -474,7 +581,7 @@ export type RecordedBeliefs = Message<"gossip.v1.RecordedBeliefs"> & {
  * Use `create(RecordedBeliefsSchema)` to create a new message.
  */
 export const RecordedBeliefsSchema: GenMessage<RecordedBeliefs> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_recording, 7);
+  messageDesc(file_gossip_v1_recording, 8);
 
 /**
  * What became of a message. Copies are those of the item that is followed, or of any in a whole run.

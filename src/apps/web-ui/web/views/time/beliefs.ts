@@ -2,15 +2,16 @@
  * Tracks what the other nodes believe about one node, the subject, over time. Times are in milliseconds since the start
  * of the recording.
  */
-import { CRASHED, type Scene } from './scene.ts';
+import { CRASHED, LEAVING, LEFT, PAUSED, UP } from '../../../replay/time/statuses.ts';
+import type { Scene } from './scene.ts';
 
 /** The numeric codes for what a node believes about a peer, as stored in `RecordedBeliefs.changes`. */
-export const [ALIVE, SUSPECT, DEAD] = [0, 1, 2];
+export const [ALIVE, SUSPECT, DEAD, HAS_LEFT] = [0, 1, 2, 4];
 const UNKNOWN = 3;
 
 /**
- * An event that changes how many nodes hold each belief about the subject: a node changes its belief, crashes or
- * recovers. Crashed nodes are not counted.
+ * An event that changes how many nodes hold each belief about the subject: a node changes its belief, crashes,
+ * leaves or recovers. Nodes that have crashed or begun to leave are not counted.
  */
 interface BeliefEvent {
   readonly time: number;
@@ -40,7 +41,7 @@ export function computeReputation({ recording, names }: Scene, subject: number):
   for (const node of joiners) first[node] = UNKNOWN;
   const held = first.slice();
   const isUp = new Uint8Array(names.length).fill(1);
-  const counts = [0, 0, 0, 0];
+  const counts = [0, 0, 0, 0, 0];
   for (const [node, belief] of held.entries()) if (node !== subject) counts[belief]++;
 
   const events = [
@@ -48,7 +49,7 @@ export function computeReputation({ recording, names }: Scene, subject: number):
       time,
       node: outages.nodes[at],
       belief: null,
-      up: +(outages.values[at] !== CRASHED),
+      up: +[UP, PAUSED].includes(outages.values[at]),
     })),
     ...times.flatMap((time, at) =>
       peers[at] === subject || peers[at] === nodes[at]
@@ -73,7 +74,7 @@ export function computeReputation({ recording, names }: Scene, subject: number):
 
 /**
  * Returns the nodes worth inspecting, in this order:
- * 1. nodes that go down,
+ * 1. nodes that go down or leave,
  * 2. nodes that are suspected or declared dead, sorted by how often that happens (most often first),
  * 3. nodes that join late.
  */
@@ -99,15 +100,29 @@ export interface Milestone {
     | 'crashes'
     | 'pauses'
     | 'is up'
+    | 'leaves'
+    | 'stops'
+    | 'seen to leave'
     | 'suspected'
     | 'declared dead'
     | 'dropped by all'
     | 'trusted';
-  /** The first node to suspect the subject or declare it dead. */
+  /** The first node to suspect the subject, to declare it dead, or to learn that it has left. */
   readonly by?: number;
-  /** The time since the subject crashed. Set only if the subject is still down at this milestone. */
-  readonly sinceCrash?: number;
+  /** The time since the subject crashed or began to leave. Set only if it is still away at this milestone. */
+  readonly since?: number;
+  /** Whether the subject is away because it has left, or some nodes still believe that. */
+  readonly isLeave?: boolean;
 }
+
+/** The milestone at which a subject gets each status. */
+const STATUS_MILESTONES: Readonly<Record<number, Milestone['what']>> = {
+  [UP]: 'is up',
+  [PAUSED]: 'pauses',
+  [CRASHED]: 'crashes',
+  [LEAVING]: 'leaves',
+  [LEFT]: 'stops',
+};
 
 /** Returns the milestones of a subject in chronological order. */
 export function findMilestones(
@@ -116,27 +131,36 @@ export function findMilestones(
   { turns }: Reputation,
 ): Milestone[] {
   const { times, nodes, values } = recording.outages!;
+  // A joiner's first status is that of a crashed node, although it has never run.
+  const unjoined = recording.beliefs!.joiners.includes(subject) ? nodes.indexOf(subject) : -1;
   const outageMilestones = times.flatMap((time, at): Milestone[] =>
-    nodes[at] === subject && time >= 0
-      ? [{ time, what: (['is up', 'pauses', 'crashes'] as const)[values[at]] }]
+    nodes[at] === subject && time >= 0 && at !== unjoined
+      ? [{ time, what: STATUS_MILESTONES[values[at]] }]
       : [],
   );
   const doubts = (counts: readonly number[]) => counts[SUSPECT] + counts[DEAD];
+  const wrongs = (counts: readonly number[]) => doubts(counts) + counts[HAS_LEFT];
   const listed = (counts: readonly number[]) => counts[ALIVE] + counts[SUSPECT];
   const beliefMilestones = turns
     .slice(1)
     .flatMap(({ time, node: by, counts, isNew }, at): Milestone[] => {
       const before = turns[at].counts;
-      const latest = outageMilestones.findLast((milestone) => milestone.time <= time);
-      const base = { time, ...(latest?.what === 'crashes' && { sinceCrash: time - latest.time }) };
+      const latest = outageMilestones.findLast(
+        (milestone) => milestone.time <= time && milestone.what !== 'stops',
+      );
+      const isAway = latest?.what === 'crashes' || latest?.what === 'leaves';
+      const isLeave = isAway ? latest.what === 'leaves' : counts[HAS_LEFT] > 0;
+      const base = { time, isLeave, ...(isAway && { since: time - latest.time }) };
       const found: Milestone[] = [];
       if (isNew && doubts(before) === 0 && counts[SUSPECT] > 0)
         found.push({ ...base, by, what: 'suspected' });
       if (isNew && before[DEAD] === 0 && counts[DEAD] > 0)
         found.push({ ...base, by, what: 'declared dead' });
+      if (isNew && before[HAS_LEFT] === 0 && counts[HAS_LEFT] > 0)
+        found.push({ ...base, by, what: 'seen to leave' });
       if (listed(before) > 0 && listed(counts) === 0)
         found.push({ ...base, what: 'dropped by all' });
-      if (doubts(before) > 0 && doubts(counts) === 0 && listed(counts) > 0)
+      if (wrongs(before) > 0 && wrongs(counts) === 0 && listed(counts) > 0)
         found.push({ time, what: 'trusted' });
       return time < 0 ? [] : found;
     });

@@ -2,10 +2,13 @@
  * Draws a moment of a recording on two stacked canvases. The lower canvas holds what rarely changes; the upper canvas
  * holds the nodes and messages.
  */
-import { MessageFate } from '../../../../../base/gen/gossip/v1/recording_pb.ts';
+import { MessageFate, type RecordedFault } from '../../../../../base/gen/gossip/v1/recording_pb.ts';
+import { hasNode } from '../../../replay/affected.ts';
+import { CRASHED, LEAVING, LEFT, PAUSED, UP } from '../../../replay/time/statuses.ts';
 import { resolveColor, seriesStyle } from '../../charts/colors.ts';
 import { shortName } from '../../graph/names.ts';
 import type { Guide } from './arrangement.ts';
+import { hasMarkedPeers } from './faults.ts';
 import { STATES } from './progress.ts';
 import { pathTo, type Scene } from './scene.ts';
 
@@ -30,15 +33,20 @@ export interface Moment {
   readonly states: Uint8Array;
   /** The number of messages in flight, which is the number of valid entries in `scene.flying`. */
   readonly flying: number;
+  /** The partitions whose sides are marked. */
+  readonly partitions: readonly RecordedFault[];
   readonly hidden: Hidden;
   readonly selected: number | null;
 }
+
+/** How many partitions can be marked at once: a node has four corners for their numbers. */
+export const MAX_MARKED_PARTITIONS = 4;
 
 /** Above this number of messages, dots and rings are drawn as small pixel-aligned squares, which is much faster. */
 const MAX_DETAILED_MESSAGES = 2000;
 
 type Context = CanvasRenderingContext2D;
-const TOKENS = ['ground', 'text', 'quiet', 'line', 'edge', ...STATES] as const;
+const TOKENS = ['ground', 'text', 'quiet', 'line', 'edge', 'wrong', ...STATES] as const;
 type Palette = Readonly<Record<(typeof TOKENS)[number], string>> & {
   readonly kinds: readonly string[];
   readonly font: string;
@@ -91,6 +99,8 @@ function addCross(context: Context, x: number, y: number, size: number): void {
   context.lineTo(x + size, y - size);
 }
 
+const isRunning = (status: number) => status === UP || status === LEAVING;
+
 /** Returns the opacity for a set of lines: the more lines, the fainter they are. */
 const computeLineAlpha = (lines: number) => Math.min(0.7, Math.max(0.04, 7 / Math.sqrt(lines)));
 
@@ -117,7 +127,7 @@ export function drawBelow(
   let lines = 0;
   context.beginPath();
   for (let edge = 0; edge < nodes.length; edge++) {
-    if (from[edge] > time || until[edge] <= time || outages[nodes[edge]] > 0) continue;
+    if (from[edge] > time || until[edge] <= time || !isRunning(outages[nodes[edge]])) continue;
     addLine(context, at, nodes[edge], peers[edge]);
     lines++;
   }
@@ -155,6 +165,7 @@ export function drawAbove(
   stroke(context, palette.ground, 6);
   stroke(context, palette.text, 2.5);
   drawNodes(context, at, moment, palette);
+  drawPartitions(context, at, moment, palette);
   drawMessages(context, at, moment, palette);
 
   context.font = `600 12px ${palette.font}`;
@@ -214,17 +225,61 @@ function drawNodes(
     context.strokeStyle = isHollow ? palette.edge : palette.ground;
     context.lineWidth = isHollow ? 1.5 : 1;
     for (let node = 0; node < states.length; node++) {
-      if (states[node] !== state || outages[node] > 0) continue;
+      if (states[node] !== state || !isRunning(outages[node])) continue;
       if (radius < 2) context.fillRect(Math.round(x[node]) - 2, Math.round(y[node]) - 2, 4, 4);
       else drawDisc(context, x[node], y[node], radius);
       if (radius >= 3) context.stroke();
     }
   }
+  const size = Math.max(3, 0.8 * radius);
   context.beginPath();
   for (let node = 0; node < states.length; node++) {
-    if (outages[node] > 0) addCross(context, x[node], y[node], Math.max(3, 0.8 * radius));
+    const status = outages[node];
+    if (status === PAUSED || status === CRASHED) addCross(context, x[node], y[node], size);
+    if (status !== LEAVING && status !== LEFT) continue;
+    context.moveTo(x[node] - 1.5 * size, y[node]);
+    context.lineTo(x[node] + 1.5 * size, y[node]);
   }
   stroke(context, palette.text, 2);
+}
+
+/**
+ * Draws a square around the nodes that a partition selects, and a diamond around its peers, if it names some. With
+ * several partitions, each has a corner of the nodes for its number.
+ */
+function drawPartitions(
+  context: Context,
+  { x, y, radius }: Projection,
+  { partitions }: Moment,
+  palette: Palette,
+): void {
+  const half = Math.max(2, radius) + 2;
+  context.font = `600 10px ${palette.font}`;
+  context.textAlign = 'center';
+  context.fillStyle = palette.wrong;
+  for (const [index, partition] of partitions.entries()) {
+    const peers = hasMarkedPeers(partition, x.length) ? partition.peers : undefined;
+    const [right, down] = [index % 2 ? 1 : -1, index < 2 ? -1 : 1];
+    context.beginPath();
+    for (let node = 0; node < x.length; node++) {
+      const [isSelected, isPeer] = [hasNode(partition.side, node), hasNode(peers, node)];
+      if (isSelected) context.rect(x[node] - half, y[node] - half, 2 * half, 2 * half);
+      if (isPeer) addDiamond(context, x[node], y[node], Math.SQRT2 * half);
+      if (partitions.length === 1 || !(isSelected || isPeer)) continue;
+      // A node can be a square in one partition and a diamond in another, so the number says which.
+      const label = `${index + 1}${isPeer && !isSelected ? '′' : ''}`;
+      context.fillText(label, x[node] + right * (half + 5), y[node] + down * half + 3);
+    }
+    stroke(context, palette.wrong, radius < 3 ? 1 : 1.5);
+  }
+}
+
+function addDiamond(context: Context, x: number, y: number, size: number): void {
+  context.moveTo(x - size, y);
+  context.lineTo(x, y - size);
+  context.lineTo(x + size, y);
+  context.lineTo(x, y + size);
+  context.closePath();
 }
 
 /**

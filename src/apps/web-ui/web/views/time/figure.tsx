@@ -3,7 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Recording } from '../../../../../base/gen/gossip/v1/recording_pb.ts';
 import { Name } from '../../name.tsx';
-import { type Clock, useClock } from '../../playback/clock.ts';
+import { type Clock, type Playable, useClock } from '../../playback/clock.ts';
 import { TIME } from '../../playback/scales.ts';
 import { Timeline } from '../../playback/timeline.tsx';
 import { NodeSearch } from '../run/panel/node-search.tsx';
@@ -11,6 +11,9 @@ import { ARRANGEMENTS, listArrangements } from './arrangement.ts';
 import { notableNodes } from './beliefs.ts';
 import { Menu } from './controls.tsx';
 import { Curves } from './curves.tsx';
+import { Entries, type Entry } from './entries.tsx';
+import { FaultLanes } from './fault-lanes.tsx';
+import { faultText } from './faults.ts';
 import { type ExplanationProps, Path, Spread } from './path.tsx';
 import { FULL_VIEWPORT } from './picture.tsx';
 import { createSceneProgress } from './progress.ts';
@@ -69,7 +72,10 @@ export function TimedFigure(props: TimedFigureProps) {
     [first, second],
   );
   const length = Math.max(...scenes.map(({ recording }) => recording.length));
-  const [time, clock] = usePlayback(length, choices.time, props.subject ?? first, isGrowing);
+  const latest = Math.max(...scenes.map(({ recording }) => recording.hops.at(-1)?.time ?? 0));
+  // Faults can make the timeline of an item much longer than its spread.
+  const timeline = { length, isGrowing, detail: latest };
+  const [time, clock] = usePlayback(timeline, choices.time, props.subject ?? first);
   const { isPlaying, goTo } = clock;
   useEffect(() => {
     if (isPlaying || props.onChoose === undefined) return;
@@ -98,7 +104,6 @@ export function TimedFigure(props: TimedFigureProps) {
     [scenes, isGrowing],
   );
   const arrangement = offered.find((name) => name === choices.arrangement) ?? offered[0];
-  const latest = Math.max(...scenes.map(({ recording }) => recording.hops.at(-1)?.time ?? 0));
   const [section, onSection] = useState(FULL_VIEWPORT);
   const onSelect = (node: number | null) => onChoose({ node });
   const labels = sides.map(({ label }) => label);
@@ -149,7 +154,12 @@ export function TimedFigure(props: TimedFigureProps) {
             </Stage>
           ))}
         </div>
-        <Timeline clock={clock} time={time} text={timeText(time)}>
+        <Timeline
+          clock={clock}
+          time={time}
+          text={timeText(time)}
+          rows={<FaultLanes scenes={scenes} length={length} />}
+        >
           <Curves sides={tracks} length={length} />
         </Timeline>
         {panel}
@@ -165,10 +175,9 @@ export function TimedFigure(props: TimedFigureProps) {
  * @param subject playback restarts when this value changes
  */
 function usePlayback(
-  length: number,
+  { length, isGrowing, detail }: Pick<Playable, 'length' | 'isGrowing' | 'detail'>,
   requested: number | null,
   subject: unknown,
-  isGrowing: boolean,
 ): [number, Clock] {
   const [reached, seek] = useState(requested ?? 0);
   const time = Math.min(reached, length);
@@ -176,6 +185,7 @@ function usePlayback(
     scale: TIME,
     length,
     isGrowing,
+    detail,
     now: () => time,
     seek,
     step: (direction, hasShift) => clock.goTo(time + (direction * length) / (hasShift ? 10 : 100)),
@@ -222,9 +232,14 @@ function Explanations({ scenes, labels, subjects, node, onSelect, onTime }: Expl
   return (
     <div class="explanations" ref={box} tabIndex={-1}>
       {scenes.map((scene, side) => {
-        const { item, beliefs, messages, edges } = scene.recording;
+        const { item, beliefs, messages, edges, faults, faultsCutAt } = scene.recording;
         const [subject, given] = [subjects[side], { scene, onSelect, onTime }];
-        const lists = { Messages: messages, Edges: edges, Beliefs: beliefs?.changes };
+        const lists = {
+          Messages: messages,
+          Edges: edges,
+          Beliefs: beliefs?.changes,
+          'Some faults': { cutAt: faultsCutAt },
+        };
         return (
           <div key={side} class={`side-${side}`}>
             {scenes.length > 1 && <p class="side">{labels[side]}</p>}
@@ -246,6 +261,15 @@ function Explanations({ scenes, labels, subjects, node, onSelect, onTime }: Expl
             {beliefs && <Notable {...given} />}
             {item === 0 && !beliefs && subject !== null && scene.recording.items.length > 0 && (
               <p class="quiet">Select an item to see the path that it took to reach this node.</p>
+            )}
+            {faults.length > 0 && (
+              <Entries
+                title="Faults"
+                entries={faults.map(
+                  (fault): Entry => [Math.max(0, fault.from), faultText(fault, scene.names)],
+                )}
+                onTime={onTime}
+              />
             )}
             {Object.entries(lists).map(
               ([name, list]) =>

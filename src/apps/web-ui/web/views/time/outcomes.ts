@@ -59,7 +59,7 @@ export function outcomeTitle(outcome: RunOutcome): string {
   const { heading, label = heading, dimension, subject } = outcome;
   const isMeanOverItems = subject === 'delivery time' && !isPooled(outcome);
   if (isMeanOverItems) return `Mean ${label}`;
-  const name = isPooled(outcome) || subject === 'alarms' ? label : heading;
+  const name = isPooled(outcome) || subject === 'alarms' || subject === 'leaves' ? label : heading;
   // Do not capitalize percentile names such as p99.
   return `${/^p\d/.test(name) ? name : capitalized(name)}${PER[dimension] ?? ''}`;
 }

@@ -1,4 +1,5 @@
 import '../../graph/graph.css';
+import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { useTheme } from '../../charts/colors.ts';
 import { type Movable, moveCamera, ZOOMS } from '../../graph/camera.ts';
@@ -21,6 +22,8 @@ interface PictureProps {
   readonly section: Viewport;
   readonly onSection: (section: Viewport) => void;
   readonly onSelect: (node: number | null) => void;
+  /** What lies over the picture. */
+  readonly children: ComponentChildren;
 }
 
 /**
@@ -38,6 +41,7 @@ export function Picture({
   section,
   onSection,
   onSelect,
+  children,
 }: PictureProps) {
   const box = useRef<HTMLDivElement>(null);
   const [size, setSize] = useState<Size>([0, 0]);
@@ -116,6 +120,7 @@ export function Picture({
         <canvas />
         <canvas />
       </div>
+      {children}
       <div class="graph-zoom">
         {ZOOMS.slice(0, section.ratio < 1 ? 3 : 2).map(([key, sign, name]) => (
           <button

@@ -5,20 +5,20 @@
  */
 import { formatCount } from '../../../../../base/errors/index.ts';
 import { count } from '../../format.ts';
-import { ALIVE, computeReputation, DEAD, SUSPECT } from './beliefs.ts';
+import { ALIVE, computeReputation, DEAD, HAS_LEFT, SUSPECT } from './beliefs.ts';
 import { countUpTo, type Scene } from './scene.ts';
 
 /** The display states of nodes. Each is drawn in the color of the CSS variable with the same name. */
-export const STATES = ['unheard', 'news', 'heard'] as const;
-const [UNHEARD, NEWS, HEARD] = STATES.keys();
+export const STATES = ['unheard', 'news', 'heard', 'left'] as const;
+const [UNHEARD, NEWS, HEARD, KNOWS_OF_LEAVE] = STATES.keys();
 
 /**
  * Describes how a recording develops over time. Depending on the recording, it tracks the spread of an item, the
  * beliefs about a node, or the message traffic.
  */
 export interface Progress {
-  /** The legend text for each state, or an empty string if the state is not used. */
-  readonly legend: readonly [string, string, string];
+  /** The legend text for each state. It is empty or missing if the state is not used. */
+  readonly legend: readonly string[];
   /** A label for the quantity that the curves show, such as "share of nodes". */
   readonly unit: string;
   /** The points of a step function. Each point is a pair of a time and a value from 0 to 1. */
@@ -29,8 +29,8 @@ export interface Progress {
   at(time: number, states: Uint8Array): { figure: string; text: string };
 }
 
-/** How long a node is highlighted after it first receives the item, as a fraction of the recording's length. */
-const HIGHLIGHT_SHARE = 0.05;
+/** How long a node is highlighted after it first receives the item, as a fraction of the time that the spread takes. */
+const HIGHLIGHT_SHARE = 0.07;
 
 /**
  * Creates the `Progress` for a scene. If the recording tracks beliefs, the result shows what the other nodes believe
@@ -59,7 +59,7 @@ function createItemProgress({ recording, hopOf, deliveries }: Scene): Progress {
     unit: 'share of nodes',
     curve: times.map((time, at) => [time, (at + 1) / receivers]),
     at(time, states) {
-      const fresh = time - HIGHLIGHT_SHARE * recording.length;
+      const fresh = time - HIGHLIGHT_SHARE * (times.at(-1) || recording.length);
       for (let node = 0; node < states.length; node++) {
         const since = hopOf[node]?.time ?? Infinity;
         states[node] = since > time ? UNHEARD : since > fresh ? NEWS : HEARD;
@@ -81,41 +81,49 @@ function createBeliefProgress(scene: Scene, subject: number): Progress {
   const { hasFullViews, changes } = scene.recording.beliefs!;
   // A protocol may suspect members without reporting it, so mention suspicions only if the recording has some.
   const hasSuspicions = changes!.values.includes(SUSPECT);
+  const hasLeft = turns.some(({ counts }) => counts[HAS_LEFT] > 0);
   const times = turns.map(({ time }) => time);
   const name = `node ${scene.names[subject]}`;
+  const gone = hasLeft ? 'gone' : 'dead';
   const sum = (counts: readonly number[]) => counts.reduce((total, value) => total + value);
   const maxAlive = turns.reduce((high, { counts }) => Math.max(high, counts[ALIVE]), 1);
-  const computeCurve = (belief: number): Progress['curve'] =>
+  const computeCurve = (...beliefs: number[]): Progress['curve'] =>
     turns.map(({ time, counts }) => [
       time,
-      counts[belief] / (hasFullViews ? sum(counts) || 1 : maxAlive),
+      sum(beliefs.map((belief) => counts[belief])) / (hasFullViews ? sum(counts) || 1 : maxAlive),
     ]);
   const stateByBelief = hasFullViews
-    ? [UNHEARD, NEWS, HEARD, UNHEARD]
+    ? [UNHEARD, NEWS, HEARD, UNHEARD, KNOWS_OF_LEAVE]
     : [HEARD, NEWS, UNHEARD, UNHEARD];
   return {
     ...(hasFullViews
       ? {
-          legend: hasSuspicions
-            ? [`does not suspect ${name}`, 'suspects it', 'considers it dead']
-            : [`does not consider ${name} dead`, '', 'considers it dead'],
-          unit: `consider ${name} dead`,
+          legend: [
+            hasSuspicions ? `does not suspect ${name}` : `does not consider ${name} ${gone}`,
+            hasSuspicions ? 'suspects it' : '',
+            'considers it dead',
+            hasLeft ? 'believes that it has left' : '',
+          ],
+          unit: `consider ${name} ${gone}`,
           ...(hasSuspicions && { doubts: computeCurve(SUSPECT) }),
         }
       : { legend: ['others', '', `has ${name} in its view`], unit: `views with ${name}` }),
-    curve: computeCurve(hasFullViews ? DEAD : ALIVE),
+    curve: hasFullViews ? computeCurve(DEAD, HAS_LEFT) : computeCurve(ALIVE),
     at(time, states) {
       const end = countUpTo(times, time);
       for (let node = 0; node < states.length; node++) states[node] = stateByBelief[first[node]];
       for (let at = 1; at < end; at++) states[turns[at].node] = stateByBelief[turns[at].belief];
       states[subject] = UNHEARD;
       const { counts } = turns[end - 1];
-      const [alive, suspect, dead] = counts.map(count);
+      const [alive, suspect, dead, , left] = counts.map(count);
+      const removing = hasLeft
+        ? `${left} believe that ${name} has left, ${dead} consider it dead`
+        : `${dead} consider ${name} dead`;
       const suspecting = hasSuspicions ? `, ${suspect} suspect it` : '';
       return hasFullViews
         ? {
-            figure: percent(counts[DEAD], sum(counts) || 1),
-            text: `${dead} consider ${name} dead${suspecting}, ${alive} consider it alive`,
+            figure: percent(counts[DEAD] + counts[HAS_LEFT], sum(counts) || 1),
+            text: `${removing}${suspecting}, ${alive} consider it alive`,
           }
         : { figure: alive, text: `${name} is in ${formatCount(counts[ALIVE], 'view')}` };
     },
@@ -134,7 +142,7 @@ function createTrafficProgress({ recording }: Scene): Progress {
   const maxSent = Math.max(1, ...sent);
   const before = countUpTo(left, -1e-6);
   return {
-    legend: ['', '', ''],
+    legend: [],
     unit: 'messages sent',
     curve: sent.map((messageCount, at) => [at * step, messageCount / maxSent]),
     at(time, states) {

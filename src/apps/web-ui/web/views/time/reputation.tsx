@@ -1,22 +1,24 @@
 import { useMemo } from 'preact/hooks';
+import { LEAVING } from '../../../replay/time/statuses.ts';
 import { count } from '../../format.ts';
 import { Name } from '../../name.tsx';
 import { computeReputation, findMilestones, type Milestone, notableNodes } from './beliefs.ts';
+import { Entries, type Entry } from './entries.tsx';
 import type { ExplanationProps } from './path.tsx';
 import { timeText } from './words.ts';
 
-/** A list of at most `MAX_EXPANDED_ENTRIES` entries starts expanded. No list shows more than `MAX_ENTRIES`. */
-const [MAX_EXPANDED_ENTRIES, MAX_ENTRIES] = [8, 40];
 const MAX_NOTABLE = 12;
 
-/** Shows a button for each node that is down or suspected at some point. */
+/** Shows a button for each node that is down, leaving or suspected at some point. */
 export function Notable({ scene, onSelect }: ExplanationProps) {
   const nodes = useMemo(() => notableNodes(scene), [scene]);
   if (nodes.length === 0)
     return <p class="finding">No node is ever down or reported as suspect.</p>;
   return (
     <p class="row">
-      Down or suspected:
+      {scene.recording.outages!.values.includes(LEAVING)
+        ? 'Leaving, down or suspected:'
+        : 'Down or suspected:'}
       {nodes.slice(0, MAX_NOTABLE).map((node) => (
         <button key={node} type="button" onClick={() => onSelect(node)}>
           <Name text={scene.names[node]} />
@@ -36,10 +38,10 @@ export function Beliefs({ scene, node, onTime }: ExplanationProps & { node: numb
   const { hasFullViews, changes } = recording.beliefs!;
   const milestones = findMilestones(scene, node, computeReputation(scene, node));
   const noticed = milestones.find(
-    ({ what, sinceCrash }) => what === 'dropped by all' && sinceCrash !== undefined,
+    ({ what, since }) => what === 'dropped by all' && since !== undefined,
   );
   const verbs = hasFullViews
-    ? ['considers # alive', 'suspects #', 'considers # dead', 'forgets #']
+    ? ['considers # alive', 'suspects #', 'considers # dead', 'forgets #', 'learns that # has left']
     : ['adds #', 'suspects #', '', 'drops #'];
   const viewChanges = changes!.times.flatMap((time, at): Entry[] => {
     if (changes!.nodes[at] !== node || time <= 0) return [];
@@ -51,7 +53,8 @@ export function Beliefs({ scene, node, onTime }: ExplanationProps & { node: numb
     <>
       {noticed && (
         <p class="finding">
-          All nodes have noticed this node's crash after {timeText(noticed.sinceCrash!)}.
+          All nodes have noticed this node's {noticed.isLeave ? 'leave' : 'crash'} after{' '}
+          {timeText(noticed.since!)}.
         </p>
       )}
       <Entries
@@ -77,7 +80,7 @@ export function Beliefs({ scene, node, onTime }: ExplanationProps & { node: numb
 }
 
 function milestoneText(
-  { what, by, sinceCrash }: Milestone,
+  { what, by, since, isLeave }: Milestone,
   names: readonly string[],
   isFull: boolean,
 ): string {
@@ -85,44 +88,15 @@ function milestoneText(
     crashes: 'it crashes',
     pauses: 'it pauses',
     'is up': 'it is up',
+    leaves: 'it begins to leave',
+    stops: 'it has left, and stops',
+    'seen to leave': `first known to have left, by node ${names[by!]}`,
     suspected: `first suspected, by node ${names[by!]}`,
-    'declared dead': `first declared dead, by node ${names[by!]}`,
-    'dropped by all': isFull ? 'considered dead by all nodes' : 'removed from all views',
+    'declared dead': `first ${isLeave ? 'mistaken for' : 'declared'} dead, by node ${names[by!]}`,
+    'dropped by all':
+      isFull && !isLeave ? 'considered dead by all nodes' : 'removed from all views',
     trusted: 'considered alive by all nodes again',
   }[what];
-  return sinceCrash === undefined ? words : `${words}: ${timeText(sinceCrash)} after the crash`;
-}
-
-type Entry = readonly [time: number, text: string];
-
-interface EntriesProps extends Pick<ExplanationProps, 'onTime'> {
-  readonly title: string;
-  readonly entries: readonly Entry[];
-  /** The text to show if there are no entries. */
-  readonly none: string;
-}
-
-function Entries({ title, entries, none, onTime }: EntriesProps) {
-  return (
-    <details open={entries.length <= MAX_EXPANDED_ENTRIES}>
-      <summary class="caption">
-        {title}
-        {entries.length > MAX_EXPANDED_ENTRIES && ` (${count(entries.length)})`}
-      </summary>
-      {entries.length === 0 && <p class="quiet">{none}</p>}
-      <ol class="entries">
-        {entries.slice(0, MAX_ENTRIES).map(([time, text], at) => (
-          <li key={at}>
-            <button type="button" class="link" onClick={() => onTime(time)}>
-              {timeText(time)}
-            </button>
-            <span>{text}</span>
-          </li>
-        ))}
-      </ol>
-      {entries.length > MAX_ENTRIES && (
-        <p class="quiet">and {count(entries.length - MAX_ENTRIES)} more</p>
-      )}
-    </details>
-  );
+  if (since === undefined) return words;
+  return `${words}: ${timeText(since)} after ${isLeave ? 'it began to leave' : 'the crash'}`;
 }

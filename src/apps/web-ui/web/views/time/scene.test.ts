@@ -97,7 +97,7 @@ test('tells the story of a crash with the times of the row, and of the return', 
   const [subject] = notableNodes(scene);
   const milestones = findMilestones(scene, subject, computeReputation(scene, subject));
   assert.equal(
-    milestones.map(({ what, sinceCrash }) => [what, sinceCrash && Number(sinceCrash.toFixed(4))]),
+    milestones.map(({ what, since }) => [what, since && Number(since.toFixed(4))]),
     [
       ['crashes', undefined],
       ['suspected', row.first_suspect_ms],

@@ -28,12 +28,9 @@ export interface Scene {
   /** Writes the indices of the messages that are in flight at `time` into `flying`, and returns their count. */
   findFlying(time: number): number;
   readonly flying: Uint32Array;
-  /** Returns each node's status at `time`: up (0), paused (1) or crashed (2). The array is reused between calls. */
+  /** Returns each node's status at `time`, as in `Recording.outages`. The array is reused between calls. */
   outagesAt(time: number): Uint8Array;
 }
-
-/** The status of a crashed node in the result of `outagesAt`. */
-export const CRASHED = 2;
 
 /** Returns how many entries of the sorted array `times` are at most `time`. */
 export function countUpTo(times: ArrayLike<number>, time: number): number {

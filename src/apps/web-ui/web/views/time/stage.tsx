@@ -1,11 +1,14 @@
 import type { ComponentChildren, ComponentProps } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { MessageFate } from '../../../../../base/gen/gossip/v1/recording_pb.ts';
+import { CRASHED, LEAVING, PAUSED } from '../../../replay/time/statuses.ts';
 import { count } from '../../format.ts';
 import type { NodePositions } from '../../graph/geometry.ts';
 import { layOut } from '../../graph/layout/use-picture.ts';
+import { ActiveFaults } from './active-faults.tsx';
 import { type ArrangementName, arrange } from './arrangement.ts';
-import { type Hidden, kindColor } from './draw.ts';
+import { type Hidden, kindColor, MAX_MARKED_PARTITIONS } from './draw.ts';
+import { listActive } from './faults.ts';
 import { Picture } from './picture.tsx';
 import { type Progress, STATES } from './progress.ts';
 import type { Scene } from './scene.ts';
@@ -49,13 +52,18 @@ export function Stage(props: StageProps) {
     [name, scene, latest, links],
   );
   const states = useMemo(() => new Uint8Array(scene.names.length), [scene]);
-  const { figure, text, moment } = useMemo(() => {
+  const { figure, text, active, moment } = useMemo(() => {
     // If a longer recording is shown side by side with this one, the playback time can pass the end of this recording.
     // In that case, draw no messages.
     const flying = props.time > length ? 0 : scene.findFlying(time);
+    const active = listActive(scene.recording.faults, time);
+    const partitions = active
+      .filter(({ kind }) => kind === 'partition')
+      .slice(0, MAX_MARKED_PARTITIONS);
     return {
       ...progress.at(time, states),
-      moment: { scene, time, states, flying, hidden, selected },
+      active,
+      moment: { scene, time, states, flying, partitions, hidden, selected },
     };
   }, [progress, props.time, hidden, selected]);
   const statusText =
@@ -74,7 +82,9 @@ export function Stage(props: StageProps) {
           <b class="share">{figure}</b> <span>{statusText}</span>
         </p>
       </div>
-      <Picture {...view} moment={moment} arrangement={arrangement} label={statusText} />
+      <Picture {...view} moment={moment} arrangement={arrangement} label={statusText}>
+        <ActiveFaults active={active} marked={moment.partitions} names={scene.names} />
+      </Picture>
       {legend}
     </div>
   );
@@ -100,6 +110,7 @@ interface LegendProps extends Pick<StageProps, 'scene' | 'progress'> {
 function Legend({ scene, progress, hidden, onHidden }: LegendProps) {
   const { messages, network, edgesName, hops, outages } = scene.recording;
   const [kinds, fates] = [new Set(messages!.kinds), new Set(messages!.fates)];
+  const statuses = new Set(outages!.values);
   const toggle = (
     name: Parameters<Hidden['has']>[0],
     text: string,
@@ -133,9 +144,10 @@ function Legend({ scene, progress, hidden, onHidden }: LegendProps) {
       <p>
         <b>Nodes</b>
         {STATES.map(
-          (state, at) => progress.legend[at] !== '' && explain(progress.legend[at], state),
+          (state, at) => Boolean(progress.legend[at]) && explain(progress.legend[at], state),
         )}
-        {outages!.times.length > 0 && explain('down', 'cross')}
+        {(statuses.has(PAUSED) || statuses.has(CRASHED)) && explain('down', 'cross')}
+        {statuses.has(LEAVING) && explain('is leaving or has left', 'line away')}
       </p>
       <p>
         <b>Messages</b>
