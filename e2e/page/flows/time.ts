@@ -221,10 +221,10 @@ export async function timedFaults(stage: Stage): Promise<string[]> {
       '- rollingRestart: {count: 5, at: 30s, down: 2s, wait: 3s}',
     ].join('\n');
     await schedule.fill(lines.replace('35s', '5s'));
-    await page.getByText(/"until" in the schedule's entry "partition: {count: 6/).waitFor();
+    await page.getByText(/"partition.until" in .*count: 6/).waitFor();
     const wrong = await lookAt(tab, 'schedule-form');
     await schedule.fill(lines);
-    await page.getByText('form.yaml', { exact: true }).waitFor();
+    await page.getByText(/^gossip run .*--partition 6.*@25s-35s/).waitFor();
     await page.getByRole('button', { name: /^Start/ }).click();
     await page.getByText('left for all').waitFor();
     await page

@@ -124,7 +124,11 @@ export function afterGrace(stops: Stops): Stops {
 }
 
 /** Yields each interval in which a fault keeps nodes away, with those nodes. */
-export function* groupStops({ kind, nodes, times }: Stops) {
+export function* groupStops({
+  kind,
+  nodes,
+  times,
+}: Stops): Iterable<{ kind: FaultKind; from: number; until: number; nodes: number[] }> {
   const groups = Map.groupBy(nodes.keys(), (stop) => `${times[2 * stop]} ${times[2 * stop + 1]}`);
   for (const stops of groups.values()) {
     const [from, until] = times.subarray(2 * stops[0]);

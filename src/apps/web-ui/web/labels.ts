@@ -4,8 +4,7 @@
  */
 
 import { capitalized } from '../../../analysis/answer/format.ts';
-import type { Spelling } from '../../../base/errors/index.ts';
-import { isRecord } from '../../../base/schema/record.ts';
+import { type Spelling, spellYaml } from '../../../base/errors/index.ts';
 import { HAS_FLAG } from '../../../model/setting-defaults.gen.ts';
 import { flattenPaths } from '../../../simulation/requests/lists.ts';
 import { spellFlag } from '../../../simulation/requests/to-flags.ts';
@@ -221,17 +220,17 @@ export function labelOf(name: string): string {
   return FIELD_TEXTS.get(name)?.[0] ?? capitalized(fieldName(name.replaceAll('.', ' ')));
 }
 
-/** Matches a path into the schedule of faults, and captures the entry's index, its kind and its field. */
-const ENTRY_PATH = /^faults\.schedule\[(\d+)](?:\.(\w+)(?:\.(.+))?)?$/;
-const MAX_ENTRY_LENGTH = 120;
+/** Matches a path into the schedule of faults, and captures the entry's index and the rest. */
+const ENTRY_PATH = /^faults\.schedule\[(\d+)](?:\.(.+))?$/;
 
 /**
  * Spells settings as the labels of their controls: `"Round limit"`, `"Start values: source"`. A setting that has no
- * control is spelled as a flag of the command.
+ * control is spelled as a flag of the command, and a field in the schedule of faults as in its YAML.
  */
 export const spellLabel: Spelling = (setting, entry) => {
-  const inSchedule = typeof setting === 'string' && ENTRY_PATH.exec(setting);
-  if (inSchedule) return spellEntry(inSchedule, entry);
+  const [, index, inEntry] = (typeof setting === 'string' && ENTRY_PATH.exec(setting)) || [];
+  if (inEntry !== undefined) return spellYaml(inEntry, entry);
+  if (index !== undefined) return `entry ${Number(index) + 1} of the schedule`;
   const given = typeof setting === 'string' ? { [setting]: undefined } : flattenPaths(setting);
   if (!Object.keys(given).every(hasControl)) return `the command's flag ${spellFlag(setting)}`;
   return Object.entries(given)
@@ -243,25 +242,6 @@ export const spellLabel: Spelling = (setting, entry) => {
     })
     .join(' and ');
 };
-
-/** Shows an entry by its content if that is known, because planning drops entries of size 0, which shifts the indices. */
-function spellEntry([, index, kind, field]: RegExpExecArray, entry: unknown): string {
-  if (kind === undefined) return `entry ${Number(index) + 1} of the schedule`;
-  // Only the first setting of a message has the entry.
-  if (entry === undefined) return `"${field ?? kind}"`;
-  const text = `${kind}: ${formatYaml(entry)}`;
-  const shown = text.length > MAX_ENTRY_LENGTH ? `${text.slice(0, MAX_ENTRY_LENGTH)}…` : text;
-  return `${field ? `"${field}" in ` : ''}the schedule's entry "${shown.toWellFormed()}"`;
-}
-
-function formatYaml(value: unknown): string {
-  if (Array.isArray(value)) return `[${value.map(formatYaml).join(', ')}]`;
-  if (!isRecord(value)) return String(value);
-  const fields = Object.entries(value).filter(
-    ([, field]) => field !== undefined && field !== false,
-  );
-  return `{${fields.map(([name, field]) => `${name}: ${formatYaml(field)}`).join(', ')}}`;
-}
 
 function hasControl(path: string): boolean {
   return FIELD_TEXTS.has(path) || (path !== 'live' && HAS_FLAG[path.split('.')[0]] === true);

@@ -1,7 +1,11 @@
 /** Adds the faults of a run to its recording. Times are microseconds since the nodes started. */
+import type { MessageInitShape } from '@bufbuild/protobuf';
+import type { RecordedFaultSchema } from '../../../../base/gen/gossip/v1/recording_pb.ts';
 import type { DrawnFault, TimedFaults } from '../../../../model/time/faults.ts';
 import { createChanges } from './lists.ts';
 import { CRASHED, LEAVING, LEFT, PAUSED, UP } from './statuses.ts';
+
+type FaultFields = MessageInitShape<typeof RecordedFaultSchema>;
 
 /** The maximum number of recorded faults of one kind. A schedule has fewer entries, so no partition is left out. */
 const MAX_OF_KIND = 10_000;
@@ -31,7 +35,11 @@ export function listOutages(
 }
 
 /** Returns the fields of a Recording for the faults that are active at some time from `begin` to `end`. */
-export function recordFaults(faults: TimedFaults, begin: number, end: number) {
+export function recordFaults(
+  faults: TimedFaults,
+  begin: number,
+  end: number,
+): { faults: FaultFields[]; faultsCutAt?: number } {
   const recorded = [];
   for (const fault of faults.list()) {
     if (fault.until > begin && fault.from <= end)

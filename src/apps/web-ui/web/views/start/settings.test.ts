@@ -177,21 +177,20 @@ test('shows a problem in the schedule at its control, and names the entry', asyn
     ['- &a {crash: {count: 1, at: 1s}}\n- *a', /not valid YAML/],
     ['restart: 1', /must be a list of faults/],
     [`${RESTART}\n- reboot: {}`, /^entry 2 of the schedule has no field "reboot"/],
-    [
-      `${RESTART}\n- restart: {count: 1, from: 1s}`,
-      /^"until" in the schedule's entry "restart: {count: 1, from: 1s}": /,
-    ],
+    [`${RESTART}\n- restart: {count: 1, from: 3s}`, /^"restart.until" in .*from: 3s/],
     // Only the server finds these, after it has dropped the entry of size 0.
     [
       `${RESTART.replace('1,', '0,')}\n- restart: {count: 1, from: 5s, until: 4s}`,
-      /^"until" in .* "restart: {count: 1, from: 5s, until: 4s}": the end/,
+      /^"restart.until" in .*from: 5s.*: the end/,
     ],
-    ['- crash: {count: 1}', /"crash: {count: 1}": .* add "at" or "rate"$/],
-    ['- crash: {count: 1, at: 3}', /"crash: {count: 1, at: 3}"/],
-    ['- crash: {count: 11, at: 3s}', /"crash: {count: 11, at: 3s}"/],
-    ['- crash: {nodes: x, at: 3s}', /"crash: {nodes: .x., at: 3s}"/],
-  ] as const)
-    assert.match(await problemOf(text), expected, await problemOf(text));
+    ['- crash: {count: 2}', /^"crash" in .*count: 2.* add "crash.at" or "crash.rate"$/],
+    ['- crash: {count: 2, at: 3}', /"crash.at" in .*count: 2/],
+    ['- crash: {count: 11, at: 3s}', /^"crash.count" in .*count: 11/],
+    ['- crash: {nodes: x, at: 3s}', /^"crash.nodes" in .*at: 3s/],
+  ] as const) {
+    const problem = await problemOf(text);
+    assert.match(problem, expected, problem);
+  }
 });
 
 test('the server accepts the example of each kind of fault in a schedule', async () => {

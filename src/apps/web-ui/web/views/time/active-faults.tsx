@@ -1,5 +1,6 @@
 import { formatCount } from '../../../../../base/errors/index.ts';
 import type { RecordedFault } from '../../../../../base/gen/gossip/v1/recording_pb.ts';
+import { PARTITION_LETTERS } from './draw.ts';
 import { countText, describePartition, effectText, hasMarkedPeers } from './faults.ts';
 
 interface ActiveFaultsProps {
@@ -23,12 +24,12 @@ export function ActiveFaults({ active, marked, names }: ActiveFaultsProps) {
     <div class="active-faults">
       {marked.map((partition, at) => {
         const [side, verb, otherSide] = describePartition(partition, names);
-        const number = marked.length > 1 && at + 1;
+        const letter = marked.length > 1 && PARTITION_LETTERS[at];
         return (
           <p key={at}>
-            <b class="square">{number}</b> {side} {verb}{' '}
+            <b class="square">{letter}</b> {side} {verb}{' '}
             {hasMarkedPeers(partition, names.length) && (
-              <b class="diamond">{number && `${number}′`}</b>
+              <b class="diamond">{letter && `${letter}′`}</b>
             )}{' '}
             {otherSide}
           </p>

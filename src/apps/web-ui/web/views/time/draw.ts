@@ -39,8 +39,8 @@ export interface Moment {
   readonly selected: number | null;
 }
 
-/** How many partitions can be marked at once: a node has four corners for their numbers. */
-export const MAX_MARKED_PARTITIONS = 4;
+/** The letters of the partitions that can be marked at once. A node has four corners for them. */
+export const PARTITION_LETTERS = 'ABCD';
 
 /** Above this number of messages, dots and rings are drawn as small pixel-aligned squares, which is much faster. */
 const MAX_DETAILED_MESSAGES = 2000;
@@ -245,7 +245,7 @@ function drawNodes(
 
 /**
  * Draws a square around the nodes that a partition selects, and a diamond around its peers, if it names some. With
- * several partitions, each has a corner of the nodes for its number.
+ * several partitions, each has a corner of the nodes for its letter.
  */
 function drawPartitions(
   context: Context,
@@ -266,8 +266,8 @@ function drawPartitions(
       if (isSelected) context.rect(x[node] - half, y[node] - half, 2 * half, 2 * half);
       if (isPeer) addDiamond(context, x[node], y[node], Math.SQRT2 * half);
       if (partitions.length === 1 || !(isSelected || isPeer)) continue;
-      // A node can be a square in one partition and a diamond in another, so the number says which.
-      const label = `${index + 1}${isPeer && !isSelected ? '′' : ''}`;
+      // A node can be a square in one partition and a diamond in another, so the letter says which.
+      const label = `${PARTITION_LETTERS[index]}${isPeer && !isSelected ? '′' : ''}`;
       context.fillText(label, x[node] + right * (half + 5), y[node] + down * half + 3);
     }
     stroke(context, palette.wrong, radius < 3 ? 1 : 1.5);

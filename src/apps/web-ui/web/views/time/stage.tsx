@@ -7,7 +7,7 @@ import type { NodePositions } from '../../graph/geometry.ts';
 import { layOut } from '../../graph/layout/use-picture.ts';
 import { ActiveFaults } from './active-faults.tsx';
 import { type ArrangementName, arrange } from './arrangement.ts';
-import { type Hidden, kindColor, MAX_MARKED_PARTITIONS } from './draw.ts';
+import { type Hidden, kindColor, PARTITION_LETTERS } from './draw.ts';
 import { listActive } from './faults.ts';
 import { Picture } from './picture.tsx';
 import { type Progress, STATES } from './progress.ts';
@@ -59,7 +59,7 @@ export function Stage(props: StageProps) {
     const active = listActive(scene.recording.faults, time);
     const partitions = active
       .filter(({ kind }) => kind === 'partition')
-      .slice(0, MAX_MARKED_PARTITIONS);
+      .slice(0, PARTITION_LETTERS.length);
     return {
       ...progress.at(time, states),
       active,

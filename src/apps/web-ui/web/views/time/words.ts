@@ -47,6 +47,7 @@ export function stepText(
     case StepKind.DELAY:
       return `${message} delayed by ${cause}`;
     default:
+      if (name === 'leave') return `until ${nodeName} begins to leave`;
       return /reachable/.test(name)
         ? `until ${nodeName} finds a peer ${name}`
         : `until ${nodeName} is up`;
