@@ -61,6 +61,8 @@ export interface Estimate extends Omit<Mean, 'value'> {
   readonly delivered?: number;
   /** The mean share of crashes that were detected. Set only for detection times, and only if it is below 1. */
   readonly detected?: number;
+  /** The mean share of leaves that became known to all. Set only for the time that this takes, and only if below 1. */
+  readonly known?: number;
   /** Set only for a rate: the event count and the node-hours that it is computed from. */
   readonly events?: number;
   readonly nodeHours?: number;
@@ -86,6 +88,7 @@ export function estimate(
       ? summarizeValues(measuredIn(experiments, statistic), statistic, level)
       : null;
   const detected = isDetection(statistic) ? detectedIn(experiments) : 1;
+  const known = statistic.outcome === 'all_left_ms' ? meanShare(experiments, 'leaves_known') : 1;
   const share = poolsRuns(statistic) ? arrivedShare(experiments) : deliveredIn(experiments);
   const delivered = statistic.outcome === 'delivered' ? 1 : (share ?? 1);
   return {
@@ -96,6 +99,7 @@ export function estimate(
     ...(isLowerBound(experiments, statistic) && { isLowerBound: true }),
     ...(delivered < 1 && { delivered }),
     ...(detected < 1 && { detected }),
+    ...(known < 1 && { known }),
     ...(whole && statistic.kind === 'rate' && estimateRate(experiments, statistic, level)),
   };
 }
@@ -215,7 +219,7 @@ const EMPTY_MEAN = { value: null, interval: null, runs: 0, isAlike: false };
  * @param unknown the text to show for a missing value
  */
 export function estimateCell(estimate: Estimate, statistic: Statistic, unknown = '-'): Cell {
-  const { runs, unfinished, partial, detected, delivered } = estimate;
+  const { runs, unfinished, partial, detected, known, delivered } = estimate;
   const { value, interval, isAlike } = measuredPart(estimate);
   const { policy, reason } = statistic.missing ?? {};
   if (value === null) {
@@ -244,6 +248,7 @@ export function estimateCell(estimate: Estimate, statistic: Statistic, unknown =
     detected !== undefined &&
       Math.abs(detected - share) > 1e-9 &&
       `${percentText(detected)} detected`,
+    known !== undefined && `${percentText(known)} of leaves known`,
     delivered !== undefined && `${percentText(delivered)} delivered`,
   ].filter((remark) => remark !== false);
   if (isCensored || estimate.isLowerBound)

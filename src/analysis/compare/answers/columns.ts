@@ -115,10 +115,11 @@ export function outcomeColumn(outcome: RunOutcome): OutcomeColumn {
     if (given === undefined) return range ? rangeCell(range, statistic) : EMPTY_CELL;
     const { nodes } = row.conditions;
     if (isPerNode && nodes === null) return EMPTY_CELL;
-    // The delivered and detected shares have separate columns.
+    // The delivered, detected and known shares have separate columns.
     const {
       delivered: _,
       detected: __,
+      known: ___,
       ...cellEstimate
     } = isPerNode ? divideByNodes(given, nodes!) : given;
     const whole = estimateCell(cellEstimate, statistic);

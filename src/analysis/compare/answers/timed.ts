@@ -107,11 +107,14 @@ export const TIMED_WORDING: Wording = {
     );
   },
   qualify(leaders, rankedBy, { rowName }) {
-    const name = isDetection(rankedBy) ? 'detected' : 'delivered';
+    const isOfLeaves = rankedBy.outcome === 'all_left_ms';
+    const name = isOfLeaves ? 'leaves_known' : isDetection(rankedBy) ? 'detected' : 'delivered';
+    const describe = (share: string) =>
+      isOfLeaves ? `made only ${share} of the leaves known to all` : `${name} only ${share}`;
     const shares = leaders.flatMap((row) => {
       const share = knownMean(row, name).value ?? 1;
       return share < 1
-        ? `${leaders.length > 1 ? rowName(row) : 'it'} ${name} only ${percentText(share)}`
+        ? `${leaders.length > 1 ? rowName(row) : 'it'} ${describe(percentText(share))}`
         : [];
     });
     return shares.length === 0 ? '' : `, but ${listText(shares)}`;
@@ -183,6 +186,8 @@ export const TIMED_WORDING: Wording = {
         'partial',
         isPartial('detected') &&
           'The time for each detection stage covers only the crashes that reached that stage.',
+        isPartial('leaves_known') &&
+          'The time until all know of a leave covers only the leaves that became known to all.',
       ),
       ...warnings('partial', ...explainMissingTimes(gaps('detection'), gaps('agreement'))),
       ...warnings('wrong-views', ...wrongViewsText(rows)),

@@ -71,6 +71,11 @@ const QUESTIONS: Readonly<Record<string, Question>> = {
     outcomes: ['all_left_ms'],
     label: 'mean time since the node began to leave',
     appliesTo: hasLeaves,
+    note(row) {
+      const known = knownMean(row, 'leaves_known').value ?? 1;
+      return known === 1 ? '' : `${percentText(known)} known to all`;
+    },
+    notesCaption: 'A hollow dot is the mean of only those leaves that became known to all nodes.',
   },
   'Leaves taken for a failure': {
     outcomes: ['mistaken_leaves'],

@@ -111,6 +111,16 @@ test('a leave is neither a crash nor a false death, unless nobody hears of it', 
     );
   }));
 
+test('a time until all know says so if it leaves out some leaves', () =>
+  inFolder({}, async (folder) => {
+    const flags =
+      '--protocol swim --leave 1@1s --leave 1@9.95s --duration 10s --repetitions 5 --loss 0,0.01';
+    const { stdout } = await run(folder, flags);
+    assert.match(stdout, 'covers only the leaves that became known to all');
+    const trend = await gossip('compare', folder, '--outcome', 'all_left_ms', '--by', 'loss');
+    assert.match(trend.stdout, /\d ms \(\d+ % of leaves known\) with loss 0/);
+  }));
+
 test('answers about a partition say whether swim reconnects, which decides whether it heals', () =>
   inFolder({}, async (folder) => {
     const flags = '--protocol swim --partition 0.5@0s-20s --duration 150s --repetitions 5';
