@@ -2,26 +2,29 @@
  * Rewrites a WebAssembly module so that it can neither run forever nor take all memory. Each function call and loop
  * iteration uses one unit of fuel, and the module traps when the fuel is used up. Unlike a watchdog timer, fuel stops a
  * program at the same instruction on every machine, and it needs no second thread.
- *
- * The binary format is defined at https://webassembly.github.io/spec/core/binary/.
  */
 import { Buffer } from 'node:buffer';
 import { PROGRAM_LIMITS } from './program.ts';
+import {
+  type Cursor,
+  encodeNumber,
+  readNumber,
+  readSections,
+  readSized,
+  SECTION,
+  writeSections,
+} from './wasm-binary.ts';
 
 /** The name of the exported global that holds the remaining fuel. It is negative once the fuel is used up. */
 export const FUEL_EXPORT = 'gossip:fuel';
 
-const SECTION = { memory: 5, global: 6, export: 7, code: 10 } as const;
-const HEADER_BYTES = 8;
+/** The name under which a module's start function is exported. It no longer runs by itself, outside of any step. */
+export const START_EXPORT = 'gossip:start';
+
 const PAGE_BYTES = 2 ** 16;
 const [UNREACHABLE, LOOP, IF, END, GLOBAL_GET, GLOBAL_SET] = [0x00, 0x03, 0x04, 0x0b, 0x23, 0x24];
 const [I32_CONST, I32_LT_S, I32_SUB, I32_SHR_U] = [0x41, 0x48, 0x6b, 0x76];
-const [I32, NO_RESULT, MUTABLE, GLOBAL_EXPORT] = [0x7f, 0x40, 1, 3];
-
-interface Cursor {
-  readonly bytes: Uint8Array;
-  at: number;
-}
+const [I32, NO_RESULT, MUTABLE, FUNCTION_EXPORT, GLOBAL_EXPORT] = [0x7f, 0x40, 1, 0, 3];
 
 /**
  * Returns a copy of a module with a fuel counter and a memory limit. The module must be valid, must import only
@@ -39,29 +42,20 @@ export function limitModule(bytes: Uint8Array): Uint8Array<ArrayBuffer> {
   const globals = sections.find(({ id }) => id === SECTION.global)!;
   const fuel = readNumber({ bytes: globals.content, at: 0 });
   const global = [I32, MUTABLE, I32_CONST, ...encodeNumber(PROGRAM_LIMITS.fuel), END];
-  const name = [FUEL_EXPORT.length, ...Buffer.from(FUEL_EXPORT)];
+  const encodeName = (name: string) => [name.length, ...Buffer.from(name)];
+  const exports = [[...encodeName(FUEL_EXPORT), GLOBAL_EXPORT, ...encodeNumber(fuel)]];
+  const start = sections.find(({ id }) => id === SECTION.start);
+  if (start) exports.push([...encodeName(START_EXPORT), FUNCTION_EXPORT, ...start.content]);
 
   function rewrite(id: number, content: Uint8Array): Uint8Array {
     if (id === SECTION.memory) return limitMemory(content);
     if (id === SECTION.global) return append(content, [global, global]);
-    if (id === SECTION.export)
-      return append(content, [[...name, GLOBAL_EXPORT, ...encodeNumber(fuel)]]);
+    if (id === SECTION.export) return append(content, exports);
     return id === SECTION.code ? meterCode(content, fuel, fuel + 1) : content;
   }
 
-  const rewritten = sections.flatMap(({ id, content }) => {
-    const changed = rewrite(id, content);
-    return [Uint8Array.of(id, ...encodeNumber(changed.length)), changed];
-  });
-  return Buffer.concat([bytes.subarray(0, HEADER_BYTES), ...rewritten]);
-}
-
-function readSections(bytes: Uint8Array): { id: number; content: Uint8Array }[] {
-  const sections = [];
-  for (const cursor = { bytes, at: HEADER_BYTES }; cursor.at < bytes.length; ) {
-    sections.push({ id: bytes[cursor.at++], content: readSized(cursor) });
-  }
-  return sections;
+  const kept = sections.filter((section) => section !== start);
+  return writeSections(kept.map(({ id, content }) => ({ id, content: rewrite(id, content) })));
 }
 
 /** Adds entries to a section that consists of a count and a list. */
@@ -203,27 +197,6 @@ function skipType(cursor: Cursor): void {
 
 function skipNumbers(cursor: Cursor, count: number): void {
   for (let left = count; left > 0; left--) readNumber(cursor);
-}
-
-/** Reads an unsigned LEB128 number. It also moves past a signed number, but then returns a meaningless value. */
-function readNumber(cursor: Cursor): number {
-  let value = 0;
-  for (let scale = 1; ; scale *= 128) {
-    const byte = cursor.bytes[cursor.at++];
-    value += (byte & 0x7f) * scale;
-    if (!(byte >= 0x80)) return value;
-  }
-}
-
-function readSized(cursor: Cursor): Uint8Array {
-  const size = readNumber(cursor);
-  cursor.at += size;
-  return cursor.bytes.subarray(cursor.at - size, cursor.at);
-}
-
-/** Encodes a number below 2^31 in a form of LEB128 that is valid as both signed and unsigned. */
-function encodeNumber(value: number): number[] {
-  return value < 0x40 ? [value] : [0x80 | (value & 0x7f), ...encodeNumber(value >>> 7)];
 }
 
 function unsupported(feature: string): Error {

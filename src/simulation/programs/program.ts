@@ -44,10 +44,8 @@ export type Launch = (environment: Environment) => Instance;
 /** The limits of one instance. A step lasts from an input or a deadline until the program waits again. */
 export const PROGRAM_LIMITS = {
   memoryBytes: 2 ** 28,
-  /** Function calls and loop iterations per step, which take a few seconds at this limit. */
-  fuel: 2 ** 30,
-  /** System calls per step. */
-  systemCalls: 2 ** 20,
-  /** Bytes on stdout and stderr per step, and in an unfinished line. */
+  /** The work of one step, which takes a few seconds at this limit. A function call or a loop iteration uses one unit. */
+  fuel: 2 ** 29,
+  /** The bytes in a line, and those that wait on a stream of an executable. */
   outputBytes: 2 ** 25,
 } as const;

@@ -18,6 +18,8 @@ export interface System {
   /** Returns a view of the instance's current memory. */
   memory(): DataView;
   random(): number;
+  /** Accounts for a call that is about to process this many bytes. Throws if the instance has worked for too long. */
+  charge(bytes: number): void;
   /** Takes bytes for a file descriptor. They are valid only during the call. */
   write(fd: number, bytes: Uint8Array): void;
 }
@@ -43,8 +45,6 @@ const [NONBLOCK, CREATE, ABSOLUTE_TIME, REALTIME] = [4, 1, 1, 0];
 const EVENT = { clock: 0, read: 1, write: 2 };
 const [SUBSCRIPTION_BYTES, EVENT_BYTES, IOVEC_BYTES, FILESTAT_BYTES] = [48, 32, 8, 64];
 const PROGRAM_NAME = Buffer.from('node\0');
-/** The limit on one call for random bytes. It keeps a loop of such calls from running for hours. */
-const MAX_RANDOM_BYTES = 2 ** 20;
 
 /**
  * Returns a clock's reading when the nodes start, in nanoseconds. The wall clock starts on 2025-01-01. The other clocks
@@ -97,8 +97,8 @@ function createProcessCalls(system: System): Record<string, SystemCall> {
     clock_time_get: (clock: number, _: bigint, result: number) =>
       store64(system, result, clockOrigin(clock) + BigInt(system.now) * 1000n),
     random_get(start: number, length: number) {
-      if (length > MAX_RANDOM_BYTES) return ERRNO.inval;
       const bytes = bytesAt(system, start, length);
+      system.charge(length);
       for (let at = 0; at < length; at++) bytes[at] = 256 * system.random();
       return ERRNO.success;
     },
@@ -154,6 +154,7 @@ function createFileCalls(system: System): Record<string, SystemCall> {
 function createStreamCalls(system: System): Record<string, SystemCall> {
   function bufferAt(iovecs: number, index: number): Uint8Array {
     const [memory, at] = [system.memory(), iovecs + index * IOVEC_BYTES];
+    system.charge(IOVEC_BYTES);
     return bytesAt(system, memory.getUint32(at, true), memory.getUint32(at + 4, true));
   }
 
@@ -182,6 +183,7 @@ function createStreamCalls(system: System): Record<string, SystemCall> {
       let written = 0;
       for (let index = 0; index < count; index++) {
         const buffer = bufferAt(iovecs, index);
+        system.charge(buffer.length);
         system.write(fd, buffer);
         written += buffer.length;
       }
@@ -194,6 +196,7 @@ function createStreamCalls(system: System): Record<string, SystemCall> {
 type Poll = Readonly<Record<'subscriptions' | 'events' | 'count' | 'result', number>>;
 
 function poll(system: System, { subscriptions, events, count, result }: Poll): number | Blocked {
+  system.charge((count >>> 0) * (SUBSCRIPTION_BYTES + EVENT_BYTES));
   const memory = system.memory();
   const awaited: { userData: bigint; type: number; isInput: boolean; due: number }[] = [];
   let deadline = Infinity;

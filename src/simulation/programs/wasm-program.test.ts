@@ -1,5 +1,7 @@
+import { readFileSync } from 'node:fs';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { slow } from '../../base/slow.fixture.ts';
 import { loadWasmProtocol } from './index.ts';
 import { moduleFromText } from './programs.fixture.ts';
 import { compileProgram } from './wasm-program.ts';
@@ -97,5 +99,67 @@ test('counting fuel keeps the meaning of instructions whose immediates look like
     assert.is(await evaluate('', expression, more), expected, expression);
   }
 });
+
+test('a start function runs before _start, and may make system calls', async () => {
+  const begin = `(func $begin (drop (call $args_sizes_get (i32.const 0) (i32.const 4)))) (start $begin)`;
+  assert.is(
+    await evaluate(wasi('args_sizes_get', 'i32 i32'), '(i32.load (i32.const 0))', begin),
+    1,
+  );
+});
+
+test('joining data segments keeps the content of the memory', async () => {
+  for (const [segments, address, expected] of [
+    [
+      [
+        [3, 'd'],
+        [0, 'a'],
+      ],
+      0,
+      'a\0\0d',
+    ],
+    [
+      [
+        [0, 'a'],
+        [3, 'd'],
+        [1, 'b'],
+      ],
+      0,
+      'ab\0d',
+    ],
+    [
+      [
+        [1, 'xx'],
+        [0, 'abcd'],
+      ],
+      0,
+      'abcd',
+    ],
+    [
+      [
+        [0, 'a'],
+        [5000, 'bc'],
+        [5002, 'de'],
+      ],
+      5000,
+      'bcde',
+    ],
+  ]) {
+    const data = segments.map(([at, text]) => `(data (i32.const ${at}) "${text}")`).join(' ');
+    const word = await evaluate('', `(i32.load (i32.const ${address}))`, data);
+    assert.is(word, Buffer.from(expected).readInt32LE(), data);
+  }
+});
+
+slow(test)(
+  'loops of random bytes, of empty lines and in a start function run out of fuel',
+  async () => {
+    for (const name of ['rand', 'nl', 'startloop']) {
+      const file = new URL(`../../../testing/programs/${name}.wat`, import.meta.url);
+      const bytes = await moduleFromText(readFileSync(file, 'utf8'));
+      assert.throws(() => loadWasmProtocol(bytes), /units of fuel without waiting/, name);
+    }
+  },
+);
 
 test.run();

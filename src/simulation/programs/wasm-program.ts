@@ -3,7 +3,8 @@ import { Buffer } from 'node:buffer';
 import { formatCount, quoted } from '../../base/errors/index.ts';
 import { getMemoryLimits } from '../../base/runtime/memory.ts';
 import { canSuspend, createCoroutine, SUSPEND } from './coroutine.ts';
-import { FUEL_EXPORT, limitModule } from './limit-module.ts';
+import { FUEL_EXPORT, limitModule, START_EXPORT } from './limit-module.ts';
+import { mergeData } from './merge-data.ts';
 import { createLineSplitter } from './output.ts';
 import { type Environment, type Instance, type Launch, PROGRAM_LIMITS } from './program.ts';
 import { BLOCKING_CALLS, type Blocked, createSystemCalls, type System } from './wasi.ts';
@@ -11,8 +12,9 @@ import { BLOCKING_CALLS, type Blocked, createSystemCalls, type System } from './
 const WASI = 'wasi_snapshot_preview1';
 const BUILD_HINT =
   'build it for WASI preview 1, with GOOS=wasip1 GOARCH=wasm for Go or cargo build --target wasm32-wasip1 for Rust';
-const BUSY_HINT =
-  'virtual time passes only while a program sleeps or waits for input, so look for a busy loop';
+const OUT_OF_FUEL = `the program used more than ${formatCount(PROGRAM_LIMITS.fuel, 'unit')} of fuel without waiting: virtual time passes only while a program sleeps or waits for input, so look for a busy loop`;
+/** The fuel for a system call, for each byte that it writes or draws, and for each line of output. */
+const FUEL = { call: 512, byte: 16, line: 1024 };
 /** The advice for a Rust program that has panicked in `thread::spawn`. */
 const NO_THREADS =
   'A module cannot start threads: use one loop, or build an executable and use gossip run --live --on processes.';
@@ -30,7 +32,7 @@ export function compileProgram(bytes: Uint8Array): Launch {
   }
   const original = compile(bytes);
   checkInterface(original);
-  const module = compile(limitModule(bytes));
+  const module = compile(limitModule(mergeData(bytes)));
   // Go runs all goroutines on one thread. It runs other goroutines during a read only if stdin does not block.
   const isGo = WebAssembly.Module.customSections(original, 'producers').some((section) =>
     Buffer.from(section).includes('Go cmd/compile'),
@@ -70,14 +72,16 @@ function createInstance(
   { random, onLog }: Environment,
 ): Instance {
   let lines: string[] = [];
-  const stdout = createLineSplitter((line) => lines.push(line));
+  const stdout = createLineSplitter((line) => {
+    useFuel(FUEL.line);
+    lines.push(line);
+  });
   let hint = '';
   const stderr = createLineSplitter((line) => {
     if (line.includes('failed to spawn thread')) hint = `\n${NO_THREADS}`;
     onLog(line);
+    useFuel(FUEL.line);
   });
-  /** What the current step has used. */
-  const used = { systemCalls: 0, outputBytes: 0 };
   let view: DataView = new DataView(new ArrayBuffer(0));
   let buffer = new Uint8Array(0);
   let blocked: Blocked | null = null;
@@ -89,6 +93,7 @@ function createInstance(
     input: [],
     isNonBlocking,
     random,
+    charge: (bytes) => useFuel(FUEL.byte * bytes),
     memory() {
       // Growing the memory detaches its buffer, and the length of `buffer` then becomes 0.
       if (buffer.length === 0) {
@@ -98,12 +103,6 @@ function createInstance(
       return view;
     },
     write(fd, bytes) {
-      used.outputBytes += bytes.length;
-      if (used.outputBytes > PROGRAM_LIMITS.outputBytes) {
-        throw new Error(
-          `the program wrote more than ${PROGRAM_LIMITS.outputBytes / 2 ** 20} MiB without waiting: ${BUSY_HINT}`,
-        );
-      }
       if (fd <= 2) (fd === 1 ? stdout : stderr).write(bytes);
     },
   };
@@ -111,11 +110,7 @@ function createInstance(
     name,
     (...parameters: never[]) => {
       if (isClosed) throw new Error('the node has stopped');
-      if (++used.systemCalls > PROGRAM_LIMITS.systemCalls) {
-        throw new Error(
-          `the program made more than ${formatCount(PROGRAM_LIMITS.systemCalls, 'system call')} without waiting: ${BUSY_HINT}`,
-        );
-      }
+      useFuel(FUEL.call);
       const result = call(...parameters);
       if (typeof result === 'number') return result;
       blocked = result;
@@ -126,10 +121,18 @@ function createInstance(
   const memory = coroutine.exports.memory as WebAssembly.Memory;
   const fuel = coroutine.exports[FUEL_EXPORT] as WebAssembly.Global;
 
+  function useFuel(amount: number): void {
+    const left = Math.max(-1, fuel.value - amount);
+    fuel.value = left;
+    if (left < 0) throw new Error(OUT_OF_FUEL);
+  }
+
   function run(): void {
     const result = blocked?.retry();
-    if (result === undefined) coroutine.start();
-    else if (result !== null) coroutine.resume(result);
+    if (result === undefined) {
+      (coroutine.exports[START_EXPORT] as (() => void) | undefined)?.();
+      coroutine.start();
+    } else if (result !== null) coroutine.resume(result);
   }
 
   return {
@@ -137,13 +140,15 @@ function createInstance(
       system.now = now;
       if (line !== undefined) system.input.push(Buffer.from(`${line}\n`));
       lines = [];
-      used.systemCalls = used.outputBytes = 0;
       fuel.value = PROGRAM_LIMITS.fuel;
       try {
         run();
       } catch (cause) {
+        const problem =
+          fuel.value < 0 ? OUT_OF_FUEL : describeFailure(cause as Error, memory.buffer.byteLength);
+        // The unfinished line needs fuel too.
+        fuel.value = FUEL.line;
         stderr.flush();
-        const problem = describeFailure(cause as Error, fuel.value < 0, memory.buffer.byteLength);
         throw new Error(problem + hint, { cause });
       }
       const growth = system.memory().byteLength - countedBytes;
@@ -160,10 +165,7 @@ function createInstance(
   };
 }
 
-function describeFailure(cause: Error, isOutOfFuel: boolean, memoryBytes: number): string {
-  if (isOutOfFuel) {
-    return `the program made more than ${formatCount(PROGRAM_LIMITS.fuel, 'call or loop iteration', 'calls and loop iterations')} without waiting: ${BUSY_HINT}`;
-  }
+function describeFailure(cause: Error, memoryBytes: number): string {
   // Traps and stack overflows have their own error classes; the errors of system calls and limits do not.
   const what = cause.name === 'Error' ? cause.message : `the program crashed (${cause.message})`;
   const [used, limit] = [memoryBytes, PROGRAM_LIMITS.memoryBytes].map((bytes) => bytes / 2 ** 20);
