@@ -80,6 +80,7 @@ export const HAS_FLAG: Readonly<Record<string, boolean>> = {
   warmUp: true,
   duration: true,
   deadline: true,
+  readInterval: true,
   period: true,
   preset: true,
   live: true,

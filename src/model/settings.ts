@@ -578,6 +578,14 @@ export const SETTINGS = {
     help: 'adds the outcome "delivered_in_time": the share of the expected deliveries that happen within this time of the publication of their item',
     role: 'condition',
   },
+  readInterval: {
+    ...time,
+    help: 'for a program, the longest time between an event of a node and the read that finds its new items, which is the resolution of delivery times; 0ms reads after every event, which is exact but slow with many items',
+    defaultText:
+      '0ms for up to 100 items and in live runs; otherwise 1ms per 10 items, but at most a twentieth of the deadline',
+    role: 'other',
+    modes: BROADCASTS,
+  },
   period: {
     ...positiveTime,
     help: 'for an exchange protocol, the time between two turns of a node',

@@ -288,6 +288,7 @@ const time = z.strictObject({
   warmUp: delay,
   duration: delay,
   deadline: delay.optional(),
+  readInterval: delay.optional(),
   isLive: z.literal(true).optional(),
 });
 

@@ -1,6 +1,6 @@
 // node testing/results/make.ts CHECKOUT FOLDER [GROUP]: creates small results folders of each kind with the code of a
 // checkout. GROUP is rounds (the default), time, membership, live, imports, rules-1, rules-2, no-window, window, study,
-// unconverted, networks, described, programs, means, sweeps, bypass, overlay-study or phases.
+// unconverted, networks, described, programs, means, sweeps, bypass, overlay-study, phases, exact-reads or sparse-reads.
 // README.md says what the results prove, and when to add some.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -41,6 +41,7 @@ try {
   else if (process.argv[4] === 'networks') makeNetworks();
   else if (process.argv[4] === 'described') makeDescribed();
   else if (process.argv[4] === 'programs') await makePrograms();
+  else if (process.argv[4]?.endsWith('-reads')) await makeModule(process.argv[4], 101);
   else if (process.argv[4] === 'means') makeCorrected('means', WITHOUT_HISTOGRAMS);
   else if (process.argv[4] === 'sweeps') makeSweeps();
   else if (process.argv[4] === 'bypass') makeCorrected('bypass', FORMER_STREAMS);
@@ -172,14 +173,19 @@ function makeDescribed(): void {
 
 /** Binaries are not committed, so this removes the copy of the module. The tests assemble it again from its text. */
 async function makePrograms(): Promise<void> {
-  const text = readFileSync(join(STUDY, 'programs/ring.wat'), 'utf8');
-  writeFileSync(join(STUDY, 'programs/ring.wasm'), await moduleFromText(text));
+  await makeModule('module', 1);
   const common = '--nodes 4 --latency 10ms..50ms --items 1 --repetitions 2 --protocol';
-  play('module', ...`${common} programs/ring.wasm`.split(' '));
-  const [simulation] = readdirSync(join(folder, 'module'));
-  rmSync(join(folder, 'module', simulation, '_gossip/_protocols'), { recursive: true });
   const live = '--live --on processes --processes 1 --duration 1s';
   play('executable', ...`${common} programs/chain ${live}`.split(' '));
+}
+
+async function makeModule(name: string, items: number): Promise<void> {
+  const text = readFileSync(join(STUDY, 'programs/ring.wat'), 'utf8');
+  writeFileSync(join(STUDY, 'programs/ring.wasm'), await moduleFromText(text));
+  const flags = `--nodes 4 --latency 10ms..50ms --items ${items} --repetitions 2 --protocol programs/ring.wasm`;
+  play(name, ...flags.split(' '));
+  const [simulation] = readdirSync(join(folder, name));
+  rmSync(join(folder, name, simulation, '_gossip/_protocols'), { recursive: true });
 }
 
 function makeSweeps(): void {

@@ -235,6 +235,9 @@ spec:
                 - rule: has(self.deadline) == has(oldSelf.deadline) && (!has(self.deadline) || self.deadline == oldSelf.deadline)
                   message: "spec.deadline cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
+                - rule: has(self.readInterval) == has(oldSelf.readInterval) && (!has(self.readInterval) || self.readInterval == oldSelf.readInterval)
+                  message: "spec.readInterval cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
                 - rule: has(self.period) == has(oldSelf.period) && (!has(self.period) || self.period == oldSelf.period)
                   message: "spec.period cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
@@ -1718,6 +1721,12 @@ spec:
                   x-kubernetes-int-or-string: true
                 deadline:
                   description: 'adds the outcome "delivered_in_time": the share of the expected deliveries that happen within this time of the publication of their item (default: none)'
+                  minimum: -9007199254740991
+                  maximum: 9007199254740991
+                  maxLength: 1000
+                  x-kubernetes-int-or-string: true
+                readInterval:
+                  description: "for a program, the longest time between an event of a node and the read that finds its new items, which is the resolution of delivery times; 0ms reads after every event, which is exact but slow with many items (default: 0ms for up to 100 items and in live runs; otherwise 1ms per 10 items, but at most a twentieth of the deadline)"
                   minimum: -9007199254740991
                   maximum: 9007199254740991
                   maxLength: 1000

@@ -1994,6 +1994,12 @@ spec:
                 randomInitialization:
                   description: "draw random start values from 0 to 100 (default: true if the graph has no valueList)"
                   type: boolean
+                readInterval:
+                  description: "for a program, the longest time between an event of a node and the read that finds its new items, which is the resolution of delivery times; 0ms reads after every event, which is exact but slow with many items (default: 0ms for up to 100 items and in live runs; otherwise 1ms per 10 items, but at most a twentieth of the deadline)"
+                  maxLength: 1000
+                  maximum: 9007199254740991
+                  minimum: -9007199254740991
+                  x-kubernetes-int-or-string: true
                 redraw:
                   description: "draw start values once per graph, or again for each run (default: graph)"
                   enum:
@@ -2349,6 +2355,9 @@ spec:
                 - message: "spec.deadline cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
                   rule: has(self.deadline) == has(oldSelf.deadline) && (!has(self.deadline) || self.deadline == oldSelf.deadline)
+                - message: "spec.readInterval cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                  rule: has(self.readInterval) == has(oldSelf.readInterval) && (!has(self.readInterval) || self.readInterval == oldSelf.readInterval)
                 - message: "spec.period cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
                   rule: has(self.period) == has(oldSelf.period) && (!has(self.period) || self.period == oldSelf.period)

@@ -52,7 +52,7 @@ export interface Estimate extends Omit<Mean, 'value'> {
    * lack a complete value. No conclusion is based on this mean.
    */
   readonly partial?: Mean & { readonly allRuns: number };
-  /** Whether the value is only a lower bound, because runs ended too early. */
+  /** Whether the value is only a lower bound, because runs ended too early or their reads were sparse. */
   readonly isLowerBound?: true;
   /**
    * The mean share of (item, node) pairs that timed runs delivered. Set only if it is below 1 and the statistic is not

@@ -74,6 +74,11 @@ export function outlierShare(experiments: readonly Pick<Experiment, 'settings'>[
   return Math.max(...shares);
 }
 
+/** Returns by how many milliseconds a delivery time may be off, because the nodes of a program were read sparsely. */
+export function readResolution({ settings }: Pick<Experiment, 'settings'>): number {
+  return Number(settings.read_interval_ms ?? 0);
+}
+
 /** Counts the deliveries that took longer than `limit` ms or, if `isStrict`, at least that long. */
 export function countLate(
   { delays }: RunDeliveries,
@@ -181,7 +186,8 @@ export function withDeadline(samples: readonly Sample[], deadline: number): Samp
     const { addedOutcomes = [] } = timedKind;
     const hasHistograms = hasOutcome(sample, 'delivery_max_ms');
     const judge = (run: ComparedRun): ComparedRun => {
-      const { late, total } = countLate({ run, delays: delaysOf(run), deadline }, deadline);
+      const limit = deadline - readResolution(sample);
+      const { late, total } = countLate({ run, delays: delaysOf(run), deadline }, limit);
       return { ...run, delivered_in_time: total === 0 ? null : (total - late) / total };
     };
     return {

@@ -10,7 +10,7 @@ import { reader, refused } from '../web-ui/server/stored/reading.fixture.ts';
 import { filesBelow, gossip, inFolder } from './command.fixture.ts';
 import { openCustomCode } from './flags/named-code.ts';
 
-// The results were written by the first version with programs, and committed (testing/results/make.ts).
+// The results were written by earlier versions, and committed (testing/results/make.ts).
 const TESTING = fileURLToPath(new URL('../../../testing/results', import.meta.url));
 const [MODULE, EXECUTABLE] = ['module', 'executable'].map((kind) =>
   join(TESTING, 'programs', kind),
@@ -25,36 +25,54 @@ async function output(...args: string[]): Promise<string> {
 }
 
 /** Passes the module's file to `use`, and its results with the copy of the module, which is not committed. */
-function withModule(use: (file: string, results: string, simulation: string) => Promise<void>) {
+function withModule(
+  use: (file: string, results: string, simulation: string) => Promise<void>,
+  stored = MODULE,
+) {
   return inFolder({}, (folder) => {
     const [file, results] = [join(folder, 'ring.wasm'), join(folder, 'results')];
-    const [simulation] = readdirSync(MODULE);
+    const [simulation] = readdirSync(stored);
     writeFileSync(file, RING);
-    cpSync(MODULE, results, { recursive: true });
+    cpSync(stored, results, { recursive: true });
     cpSync(file, join(results, simulation, '_gossip/_protocols/ring.wasm'));
     return use(file, results, simulation);
   });
 }
 
-test('lists, verifies, repeats and resumes the results of a module', () =>
-  withModule(async (file, results, simulation) => {
-    const expected = filesBelow(results);
-    const code = ['--programs', file, '--jobs', '1'];
-    assert.match(await output('results', results), ' 2 of 2 ');
-    assert.match(await output('verify', results, ...code), '2 of 2 equal');
+for (const [name, items] of [
+  ['module', 1],
+  ['exact-reads', 101],
+  ['sparse-reads', 101],
+])
+  test(`lists, verifies, repeats and resumes the results in programs/${name}`, () =>
+    withModule(
+      async (file, results, simulation) => {
+        const expected = filesBelow(results);
+        const code = ['--programs', file, '--jobs', '1'];
+        assert.match(await output('results', results), ' 2 of 2 ');
+        assert.match(await output('verify', results, ...code), '2 of 2 equal');
 
-    const again = join(results, '../again');
-    const manifest = join(results, simulation, 'manifest.json');
-    await output('run', '--from', manifest, ...code, '--results', again);
-    assert.equal(filesBelow(again), expected);
+        const again = join(results, '../again');
+        const manifest = join(results, simulation, 'manifest.json');
+        await output('run', '--from', manifest, ...code, '--results', again);
+        assert.equal(filesBelow(again), expected);
 
-    for (const key of ['runs.csv', '_gossip/4-nodes/runs-2-2.jsonl'])
-      rmSync(join(results, simulation, key));
-    const flags = '--nodes 4 --latency 10ms..50ms --items 1 --repetitions 2 --jobs 1 --resume';
-    const resumed = output('run', ...flags.split(' '), '--protocol', file, '--results', results);
-    assert.match(await resumed, '1 of 2 runs');
-    assert.equal(filesBelow(results), expected);
-  }));
+        for (const key of ['runs.csv', '_gossip/4-nodes/runs-2-2.jsonl'])
+          rmSync(join(results, simulation, key));
+        const flags = `--nodes 4 --latency 10ms..50ms --items ${items} --repetitions 2 --jobs 1 --resume`;
+        const resumed = output(
+          'run',
+          ...flags.split(' '),
+          '--protocol',
+          file,
+          '--results',
+          results,
+        );
+        assert.match(await resumed, '1 of 2 runs');
+        assert.equal(filesBelow(results), expected);
+      },
+      join(TESTING, 'programs', name),
+    ));
 
 test('lists and verifies the results of an executable, whose suspicions are unknown', async () => {
   const rows = JSON.parse((await gossip('results', EXECUTABLE, '--format', 'json')).stdout);
@@ -86,5 +104,17 @@ test('the web UI shows the outcomes of programs, and replays only a module that 
     const { hops, messages } = (await named.getRecording({ place })).recording;
     assert.equal([hops.length, messages.kindNames], [4, ['message']]);
   }));
+
+test('the web UI replays a run with sparse reads', () =>
+  withModule(
+    async (file, results, folder) => {
+      const strategies = openCustomCode({ protocols: join(file, '..') });
+      const client = reader(createDirectoryStorage(results), { strategies });
+      const { recording } = await client.getRecording({ place: { folder, graph: '4-nodes' } });
+      const times = recording.hops.map(({ time }) => time);
+      assert.equal([times.length, times], [4, times.toSorted((a, b) => a - b)]);
+    },
+    join(TESTING, 'programs/sparse-reads'),
+  ));
 
 test.run();

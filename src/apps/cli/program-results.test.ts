@@ -175,4 +175,69 @@ test('a membership program has no suspicions unless it declares that it reports 
   }
 });
 
+test('reads are exact for up to 100 items, and the answer states the resolution of others', () =>
+  withModule(FLOOD, async (folder, flags) => {
+    const run = (...more) => output('run', ...flags, '--repetitions', '1', '--protocol', ...more);
+    const intervals = () => column(folder, 'mine', 'read_interval_ms');
+    assert.not.match(await run('mine', '--items', '100'), 'resolution');
+    await run('mine', '--items', '100', '--read-interval', '0s');
+    assert.is(readdirSync(join(folder, 'results')).length, 1);
+
+    assert.match(await run('mine,flood', '--items', '120'), /With mine, .* resolution of 12ms/);
+    assert.match(await run('mine', '--items', '120', '--deadline', '100ms'), 'resolution of 5ms');
+    assert.match(
+      await run('mine,flood', '--items', '2', '--read-interval', '1s'),
+      'resolution of 1s',
+    );
+    assert.not.match(await run('mine', '--items', '120', '--read-interval', '0ms'), 'resolution');
+    assert.equal(
+      (await intervals()).map(Number).sort((a, b) => a - b),
+      [-1, 0, 5, 12, 1000],
+    );
+
+    for (const [more, reason] of [
+      [['flood'], 'for flood, which reports its deliveries itself'],
+      [['mine', '--live'], 'in a live run'],
+    ]) {
+      const { code, stderr } = await gossip(
+        'run',
+        ...flags,
+        '--read-interval',
+        '1s',
+        '--protocol',
+        ...more,
+      );
+      assert.is(code, 2);
+      assert.match(stderr, `--read-interval has no meaning ${reason}`);
+    }
+  }));
+
+test('with sparse reads, a limit has a verdict only if it is beyond their resolution', () =>
+  withModule(FLOOD, async (folder, flags) => {
+    // Every delivery takes 10 ms.
+    const sparse = ['--protocol', 'mine', '--items', '20', '--read-interval', '4ms'];
+    await output('run', ...flags, ...sparse, '--repetitions', '30');
+    const ask = async (...question) => {
+      const { stdout } = await gossip(
+        'compare',
+        join(folder, 'results'),
+        '--format',
+        'json',
+        ...question,
+      );
+      const [, verdict] = /"verdict": "(\w+)"/.exec(stdout)!;
+      return stdout.includes('"sparse-reads"') ? 'coarse' : verdict;
+    };
+    for (const outcome of ['delivery_max_ms', 'delivery_p50_ms', 'mean_ms']) {
+      const verdicts = [];
+      for (const limit of [3, 8, 12, 17])
+        verdicts.push(await ask('--require', `${outcome}<=${limit}`));
+      assert.equal(verdicts, ['fails', 'coarse', 'coarse', 'meets'], outcome);
+    }
+    const verdicts = [];
+    for (const deadline of ['3ms', '8ms', '12ms', '17ms'])
+      verdicts.push(await ask('--deadline', deadline, '--require', 'delivered_in_time>=0.5'));
+    assert.equal(verdicts, ['fails', 'coarse', 'coarse', 'meets']);
+  }));
+
 test.run();

@@ -5,12 +5,14 @@ import { sourceNode } from '../../model/node/start.ts';
 import { createChoice } from '../../model/partners/choice.ts';
 import { forget, remember } from '../../model/partners/memory.ts';
 import { createPartners } from '../../model/partners/partners.ts';
+import { isPolled } from '../../model/protocols/polled-protocol.ts';
 import { hasFullViews, isMembership } from '../../model/protocols/timed-protocol.ts';
 import type { Broadcast } from '../../model/time/settings.ts';
 import { createDeliveries } from './deliveries.ts';
-import { createDriver, type Workload } from './driver.ts';
+import { createDriver, type Driver, type Workload } from './driver.ts';
 import type { Program } from './node.ts';
 import type { RunContext } from './post.ts';
+import { createReads } from './reads.ts';
 import { createViews } from './views.ts';
 
 /**
@@ -31,15 +33,20 @@ export function createBroadcast(
   const views = isMembership(protocol)
     ? factories.createViews(run, hasFullViews(protocol))
     : undefined;
-  const driver = createDriver(run, {
+  const { has, deliver } = deliveries;
+  const { readInterval = 0 } = time;
+  const published: number[] = [];
+  const reading = { nodeCount, readInterval, published, has, deliver, driver: () => driver };
+  const driver: Driver = createDriver(run, {
     protocol,
     parameters,
     views,
     file: origin.file ?? origin.name,
-    has: deliveries.has,
-    deliver: deliveries.deliver,
+    has,
+    deliver,
     pick: throwPickUnsupported,
-    ...(protocol.picks && createPicks(run, deliveries.deliver)),
+    ...(protocol.picks && createPicks(run, deliver)),
+    ...(isPolled(protocol) && createReads(protocol, reading)),
   });
 
   const publishTime = (item: number) => time.warmUp + item * interval;
@@ -48,6 +55,7 @@ export function createBroadcast(
     // Use the scheduled time rather than the current time, so that all hosts of a live run choose the same source even
     // if they are late.
     const source = chooseSource(run, item, publishTime(item));
+    published.push(driver.now());
     deliveries.publish(source === null ? [] : [source], driver.now());
     if (source !== null && !faults.isAbsent(source, driver.now())) driver.publish(source, item);
   }

@@ -42,7 +42,7 @@ interface Item {
  */
 export function createDeliveryTimes(
   nodeCount: number,
-  { duration, deadline = Infinity }: Pick<TimeSettings, 'duration' | 'deadline'>,
+  { duration, deadline = Infinity, readInterval = 0 }: TimeSettings,
   isExpected: (node: number, published: number) => boolean,
   supersedes: boolean,
 ): DeliveryTimes {
@@ -54,7 +54,7 @@ export function createDeliveryTimes(
   function record(state: Item, delay: number): void {
     state.missing--;
     delays.addArrived(delay);
-    if (delay <= deadline) inTime++;
+    if (delay + readInterval <= deadline) inTime++;
   }
 
   return {

@@ -6,6 +6,7 @@
 import { errorText, inputError, msg } from '../../base/errors/index.ts';
 import { amountText } from '../../base/schema/units.ts';
 import { NodeFailure } from '../../model/protocols/node-failure.ts';
+import type { PolledProtocol } from '../../model/protocols/polled-protocol.ts';
 import type { Agreement } from './agreement.ts';
 import type { Deliveries } from './deliveries.ts';
 import type { TimedMeasurements } from './measurements.ts';
@@ -21,6 +22,7 @@ import {
   LEAVE,
   PUBLISH,
   REACHABLE,
+  READ,
   RECEIVE,
   type Scheduler,
   START,
@@ -42,6 +44,8 @@ export interface Driver {
    * never if it has crashed.
    */
   publish(node: number, item: number): void;
+  /** Calls the `readItems` handler of a running node. Only for a polled protocol. */
+  read(node: number): void;
   /** Ends the run after the current event. */
   stop(): void;
   /**
@@ -151,6 +155,7 @@ export function createDriver(
     now: () => event.time,
     at: (when, action, argument) => scheduleAction(scheduler, when, action, argument),
     publish,
+    read: (id) => call(READ, id, 0, 0),
     stop() {
       isStopped = true;
     },
@@ -218,6 +223,7 @@ function createNodes(run: RunContext, program: Program, scheduler: Scheduler) {
     else if (type === PUBLISH) protocol.publish(node, argument);
     else if (type === REACHABLE) protocol.reachable!(node, argument);
     else if (type === LEAVE) protocol.leave!(node);
+    else if (type === READ) (protocol as PolledProtocol).readItems(node);
     else {
       protocol.unreachable?.(node, argument);
       const joined = protocol.reachable ? faults.joinedAt(id, argument, event.time) : Infinity;
@@ -247,6 +253,7 @@ function createNodes(run: RunContext, program: Program, scheduler: Scheduler) {
    */
   function onChange(change: number): void {
     const [id, forgets, leaves] = [change >> 2, (change & 1) !== 0, (change & 2) !== 0];
+    program.flush?.();
     const isCrashed = faults.isCrashed(id, event.time);
     statuses[id] = isCrashed ? CRASHED : faults.isPaused(id, event.time) ? PAUSED : UP;
     if (isCrashed) post.discard(id);
@@ -276,6 +283,7 @@ function createNodes(run: RunContext, program: Program, scheduler: Scheduler) {
   }
 
   function end(duration: number): ReturnType<Driver['end']> {
+    program.flush?.();
     const traffic = post.end(time.warmUp + duration);
     let liveNodes = 0;
     for (let id = 0; id < nodeCount; id++) {

@@ -70,8 +70,8 @@ export interface Spread {
   readonly items: number;
   /**
    * `pairs` is the number of expected deliveries, counted as (item, node) pairs. A node is expected to receive an item
-   * if the node survives the run and had neither crashed nor left when another node published the item. `delivered` is how many of
-   * the expected deliveries happened.
+   * if the node survives the run and had neither crashed nor left when another node published the item. `delivered` is
+   * how many of the expected deliveries happened.
    */
   readonly pairs: number;
   readonly delivered: number;
@@ -105,7 +105,10 @@ export interface Spread {
    * counts as delivered when the newer one arrives.
    */
   readonly delays: Delays;
-  /** How many of these deliveries happened within the deadline. Without a deadline, all that happened. */
+  /**
+   * How many of these deliveries happened within the deadline, even if sparse reads have timed them too early. Without a
+   * deadline, all that happened.
+   */
   readonly inTime: number;
   /** Present only if an item supersedes earlier items from the same source. */
   readonly updates?: Updates;
@@ -252,6 +255,7 @@ export interface TracedMessage {
   readonly from: number;
   readonly to: number;
   readonly transport: 'stream' | 'dialed' | 'datagram';
+  /** One of the protocol's `kinds`. If it declares none, the message's own `kind`, or else `item`. */
   readonly kind: string;
   readonly bytes: number;
   /** The message that the receiver gets. The listener must neither change nor keep it. */

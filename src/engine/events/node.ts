@@ -23,6 +23,8 @@ export interface Program {
   has(node: number, item: number): boolean;
   deliver(node: number, item: number, from: number | null, time: number): boolean;
   pick(node: number): number | undefined;
+  /** Records the deliveries that are still unknown. Called before any node stops or resumes, and before the run ends. */
+  flush?(): void;
 }
 
 type Node = MembershipNode<undefined, unknown, unknown, TimedValues>;

@@ -2,6 +2,7 @@
  * Carries each message from the sending handler through its connection, the sender's uplink and the network into the
  * event queue.
  */
+import { toRecord } from '../../base/schema/record.ts';
 import type { HostConfiguration } from '../../model/index.ts';
 import type { TimedProtocol } from '../../model/protocols/timed-protocol.ts';
 import { copyMessage } from '../../model/time/copy-message.ts';
@@ -157,7 +158,9 @@ export function createPost(
     const arrives = arrival < 0 || faults.isCrashed(to, arrival) ? null : ms(arrival);
     const times = { sent: ms(sent), left: ms(event.time), arrives };
     if (arrives !== null) onWaits?.(() => listWaits(from, to, transport, sent, arrival));
-    onMessage!({ ...times, from, to, transport, kind: kinds[kind] ?? 'item', bytes, message });
+    const own = toRecord(message).kind;
+    const name = kinds[kind] ?? (typeof own === 'string' ? own : 'item');
+    onMessage!({ ...times, from, to, transport, kind: name, bytes, message });
   }
 
   function listWaits(

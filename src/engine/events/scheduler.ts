@@ -15,10 +15,11 @@ export const EVENTS = [
   'reachable',
   'end',
   'action',
-  // It is never queued, so its code need not fit into the 3 bits of a queued event.
+  // These are never queued, so their codes need not fit into the 3 bits of a queued event.
   'leave',
+  'readItems',
 ];
-export const [RECEIVE, TIMEOUT, START, PUBLISH, UNREACHABLE, REACHABLE, END, ACTION, LEAVE] =
+export const [RECEIVE, TIMEOUT, START, PUBLISH, UNREACHABLE, REACHABLE, END, ACTION, LEAVE, READ] =
   EVENTS.keys();
 
 /** The scheduler of a run. Times are microseconds since the nodes started. */

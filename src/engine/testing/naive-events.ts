@@ -73,7 +73,7 @@ export function naiveNodes(configuration: HostConfiguration, repetition: number,
     const sender =
       (transport: string, isUrgent = false) =>
       (to: number, message, bytes: number) => {
-        const kind = protocol.kinds ? (message?.kind ?? protocol.kinds[0]) : 'item';
+        const kind = message?.kind ?? protocol.kinds?.[0] ?? 'item';
         const copy = structuredClone(message);
         const sent = { sent: clock.now, from: id, to, transport, kind, bytes, message: copy };
         if (!clock.isOver) node.sender.send({ ...sent, isUrgent });

@@ -140,6 +140,8 @@ export interface TimeSettings {
   readonly duration: number;
   /** The time after its publication within which an item counts as delivered in time. */
   readonly deadline?: number;
+  /** For a polled protocol: the longest time from a node's event until its items are read. Default: 0, which is exact. */
+  readonly readInterval?: number;
   /** Whether hosts execute the runs with real timers and connections, instead of the event engine simulating them. */
   readonly isLive?: true;
 }

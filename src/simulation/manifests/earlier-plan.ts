@@ -34,6 +34,7 @@ export interface Defaulted {
   readonly duration: boolean;
   readonly streams: boolean;
   readonly streamTimeout: boolean;
+  readonly readInterval: boolean;
   /**
    * Whether the command lists a membership protocol. For such a command, earlier versions applied the membership
    * protocol's run duration to every listed protocol that publishes items.
@@ -64,6 +65,8 @@ export function findEarlierPlan(
   const spec = {
     ...withFormerStreams(plan.spec, manifest.spec, defaulted),
     ...formerWorkload(plan, manifest.spec, defaulted),
+    // Earlier versions always read programs exactly.
+    ...(defaulted.readInterval && !manifest.spec.readInterval && { readInterval: undefined }),
   };
   const id = simulationId(spec, earlier.executions, earlier, plan.graphs);
   if (id !== manifest.id || rules > plan.rules) return null;

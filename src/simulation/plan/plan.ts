@@ -38,6 +38,7 @@ import { resolveBehavior } from './model/behavior.ts';
 import { listExecutions, withoutAliases } from './model/executions.ts';
 import { withRolloutSizes } from './model/fault-times.ts';
 import { isWithoutEffect } from './model/faults.ts';
+import { resolveReadInterval } from './model/read-interval.ts';
 import {
   createTimeSettings,
   inferModeWith,
@@ -173,11 +174,15 @@ export async function planOn(
   warnings.push(...collectNotices({ ...parts, spec: { ...spec, items, duration, faults: sized } }));
   if (spec.visualize) warnings.push(...planned.flatMap(({ source }) => checkVisualizable(source)));
   const { connect } = given;
+  const readInterval = await withErrorPlace(place, () =>
+    resolveReadInterval({ ...spec, items }, protocol, simulation.isStored === true),
+  );
   const full = plannedSpec(
     {
       ...spec,
       items,
       duration,
+      readInterval,
       faults,
       connect,
       seed,

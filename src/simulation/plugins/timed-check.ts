@@ -6,6 +6,7 @@ import { createTimedRun } from '../../engine/events/run.ts';
 import { type Graph, graphFromEdges } from '../../graph/index.ts';
 import type { HostConfiguration } from '../../model/configuration.ts';
 import type { FaultSettings, Outage } from '../../model/faults/settings.ts';
+import { isPolled } from '../../model/protocols/polled-protocol.ts';
 import { withFlooding } from '../../model/protocols/protocols.ts';
 import {
   isMembership,
@@ -51,6 +52,7 @@ const knownFieldNames = (protocol: TimedProtocol): string[] => [
   ...HANDLERS,
   ...FIELDS,
   ...(isMembership(protocol) ? MEMBERSHIP_FIELDS : []),
+  ...(isPolled(protocol) ? ['readItems', 'findItems'] : []),
 ];
 
 const SECOND = 1e6;

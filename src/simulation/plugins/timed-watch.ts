@@ -5,6 +5,7 @@
 
 import { inspect, isDeepStrictEqual } from 'node:util';
 import { isObject } from '../../base/schema/record.ts';
+import { isPolled } from '../../model/protocols/polled-protocol.ts';
 import {
   isMembership,
   type MembershipNode,
@@ -23,7 +24,7 @@ export const HANDLERS = [
   'leave',
   'end',
 ] as const;
-type Handler = (typeof HANDLERS)[number];
+type Handler = (typeof HANDLERS)[number] | 'readItems';
 
 /** `EVENTS` lists the methods of `node` that schedule an event. `METHODS` lists all methods of `node`. */
 const EVENTS = ['send', 'sendUrgent', 'dial', 'sendDatagram', 'setTimer'];
@@ -165,7 +166,9 @@ export function watchProtocol(
     return handler === 'start' ? nodes[id].state : undefined;
   }
 
-  const handlers = HANDLERS.filter((handler) => protocol[handler] !== undefined).map((handler) => [
+  const names: Handler[] = HANDLERS.filter((handler) => protocol[handler] !== undefined);
+  if (isPolled(protocol)) names.push('readItems');
+  const handlers = names.map((handler) => [
     handler,
     { value: (node: MembershipNode, ...given: unknown[]) => handle(handler, node, given) },
   ]);
@@ -236,7 +239,7 @@ function callHandler(
   });
   const passed = handler === 'timeout' ? [kept.timers.get(given[0])] : given;
   if (handler === 'timeout') kept.timers.delete(given[0]);
-  const result = Reflect.apply(protocol[handler]!, protocol, [node, ...passed]);
+  const result = Reflect.apply(Reflect.get(protocol, handler), protocol, [node, ...passed]);
   isOver = true;
   if (handler === 'start') kept.state = result;
   if (result instanceof Promise) {

@@ -4,7 +4,7 @@
  * - program.ts is the interface to a running program; wasm-program.ts implements it for WASI modules, and
  *   process-program.ts for other executables.
  * - messages.ts defines the lines that a program reads and writes.
- * - program-protocol.ts and program-node.ts make a `TimedProtocol` of a program, so the engine has no special case.
+ * - program-protocol.ts, program-node.ts and route.ts make a `TimedProtocol` of a program.
  * - program-cost.ts measures what a node costs, for `gossip plan` and for the choice of threads.
  */
 import type { TimedProtocol } from '../../model/protocols/timed-protocol.ts';

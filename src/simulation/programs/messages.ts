@@ -16,6 +16,10 @@ export interface Message {
 /** The address to which a program sends its reports. */
 export const REPORT_ADDRESS = 'gossip';
 
+/** The advice for a program that does not understand Gossip's requests. */
+export const BROADCAST_ONLY =
+  "Gossip needs a program for Maelstrom's broadcast workload, which handles topology, broadcast and read. Programs for other workloads, such as echo, do not run.";
+
 /** Returns the address of the node with this index. */
 export function nodeAddress(node: number): string {
   return `n${node}`;
@@ -46,6 +50,14 @@ export function formatRequest(node: number, id: number, body: object | string): 
 export function withId(line: string, id: number): string {
   const hasId = line.includes('"id"') && Object.hasOwn(JSON.parse(line), 'id');
   return hasId ? line : `${line.trimEnd().slice(0, -1)},"id":${id}}`;
+}
+
+/** Matches a whole number in a line, unless it is part of a word, such as an address, or one of Maelstrom's ids. */
+const NUMBER = /(?<![\w.]|"(?:id|msg_id|in_reply_to)":\s?)\d+/g;
+
+/** Returns the numbers in a message that may be items. */
+export function findItems(line: string): number[] {
+  return line.match(NUMBER)?.map(Number) ?? [];
 }
 
 /** All nodes of a run get the same topology, which can have megabytes, so it is serialized only once. */
@@ -118,8 +130,8 @@ export const declarationSchema = z.strictObject({
   broadcasts: z.boolean().optional(),
   /** With `deliveries`, the program reports each copy of an item. With `bytes`, it states the size of each message. */
   reports: z.array(z.enum(['deliveries', 'bytes'])).optional(),
-  /** With `leave`, the program gets a request of that type. With `warmUp`, `init` says how much of it remains. */
-  receives: z.array(z.enum(['leave', 'warmUp'])).optional(),
+  /** With `warmUp`, `init` says how much of it remains. The others are handlers, whose calls become requests. */
+  receives: z.array(z.enum(['leave', 'unreachable', 'reachable', 'warmUp'])).optional(),
 });
 
 /** What a program says about itself. */

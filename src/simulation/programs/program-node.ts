@@ -1,53 +1,27 @@
-/** One node of a program: it translates between a protocol's handlers and the lines of the program's instance. */
-import { Buffer } from 'node:buffer';
-import {
-  errorText,
-  formatCount,
-  msg,
-  quoted,
-  setting,
-  visibleLine,
-} from '../../base/errors/index.ts';
+import { formatCount, msg, quoted, setting } from '../../base/errors/index.ts';
 import { NodeFailure } from '../../model/protocols/node-failure.ts';
-import type { MembershipNode, TimedValues } from '../../model/protocols/timed-protocol.ts';
+import { createLogTail } from './log-tail.ts';
 import {
   type Declaration,
-  findNode,
   formatRequest,
   formatTopology,
   isClient,
   type Message,
   nodeAddress,
-  parseField,
   parseMessage,
-  REPORT_ADDRESS,
-  reportSchema,
-  sendOptionsSchema,
   withId,
 } from './messages.ts';
-import type { Environment, Instance, Launch } from './program.ts';
-
-/** A line on its way to another node. It is exactly what the program wrote. */
-export interface Packet {
-  readonly line: string;
-  readonly kind?: string;
-}
-
-/**
- * Why a node wakes up: to start, to check that it has started, for a message to itself, or for the program's deadline,
- * in microseconds since the nodes started.
- */
-export type Timer = 'start' | 'check' | Packet | number;
-
-/** The node object of a program's handlers. */
-export type Node = MembershipNode<unknown, Packet, Timer, TimedValues>;
+import type { Instance, Launch } from './program.ts';
+import { type Node, recordItems, route, type Timer } from './route.ts';
 
 /** The state of a node. Its methods take the node object of the current handler, and throw if the program fails. */
 export interface ProgramNode {
   publish(node: Node, item: number): void;
   receive(node: Node, line: string): void;
   timeout(node: Node, timer: Timer): void;
-  leave(node: Node): void;
+  /** Sends the program one of the optional requests that it has asked for. */
+  notify(node: Node, body: Message['body']): void;
+  readItems(node: Node): void;
   end(node: Node): void;
   close(): void;
 }
@@ -56,35 +30,17 @@ export interface ProgramNode {
 export const INIT_TIMEOUT_MS = 10_000;
 /** The error for a program that has not answered `init`. */
 export const NO_INIT_OK = `the program did not answer init with init_ok within ${INIT_TIMEOUT_MS / 1000} s: write the reply as one line to stdout, and flush it`;
-/** How many lines of stderr an error shows, and how many characters of each. */
-const [LOG_LINES, LOG_LINE_LENGTH] = [10, 200];
 /** Limits the messages that a node sends to itself at one instant. They take no time, so a loop would never end. */
-const MAX_SELF_MESSAGES = 100_000;
+const MAX_SELF_MESSAGES = 10_000;
 /** Maelstrom's error code for a request that the node does not support. */
 const NOT_SUPPORTED = 10;
-
-/** Keeps the last lines of an instance's stderr, for error messages. */
-export function createLogTail(): Pick<Environment, 'onLog'> & { explain(cause: unknown): Error } {
-  const lines: string[] = [];
-  return {
-    onLog(line) {
-      const shown = line.length > LOG_LINE_LENGTH ? `${line.slice(0, LOG_LINE_LENGTH)}…` : line;
-      if (lines.push(shown) > LOG_LINES) lines.shift();
-    },
-    explain(cause) {
-      const tail = lines.map((line) => `\n  ${visibleLine(line)}`).join('');
-      const log = tail === '' ? 'It wrote nothing to stderr.' : `Its last lines on stderr:${tail}`;
-      return new NodeFailure(msg`${errorText(cause)}\n${log}`, { cause });
-    },
-  };
-}
 
 /** Checks whether a program handles the broadcast workload. */
 export function broadcasts({ broadcasts, membership }: Declaration = {}): boolean {
   return broadcasts ?? membership === undefined;
 }
 
-/** Checks whether the only way to see a program's deliveries is to send `read` after every message and timer. */
+/** Checks whether the only way to see a program's deliveries is to send it `read`. */
 export function needsReads(declaration: Declaration | undefined): boolean {
   return broadcasts(declaration) && !declaration?.reports?.includes('deliveries');
 }
@@ -111,12 +67,14 @@ export function createProgramNode(
   // Only at time 0 do the contacts of the initial nodes form one tree.
   const contact = declaration?.membership === undefined ? undefined : node.contact();
   const log = createLogTail();
-  const route = createRouter(declaration);
   const { arm, isDue } = createAlarm();
   let instance: Instance | undefined;
   /** The lines that wait for `init_ok`; null afterward. */
   let held: string[] | null = [];
   let inputs = 0;
+  /** The time of the program's latest step, in microseconds, and whether it may have new items since it was last read. */
+  let [clock, isUnread] = [0, false];
+  let selfMessages = 0;
   const request = (body: object | string) => formatRequest(node.id, ++inputs, body);
   const receive = (line: string) => handle(withId(line, ++inputs));
 
@@ -125,15 +83,17 @@ export function createProgramNode(
     node.log(line);
   }
 
-  function step(input?: string): void {
-    const { lines, deadline } = instance!.step(Math.round(node.now * 1000), input);
+  function step(input?: string, now = Math.round(node.now * 1000)): void {
+    if (now > clock) selfMessages = 0;
+    clock = now;
+    const { lines, deadline } = instance!.step(now, input);
     arm(node, deadline);
     let isInitialized = held === null;
     for (const line of lines) {
       if (line.trim() === '') continue;
       const message = parseMessage(line);
       const { dest, body } = message;
-      if (!isClient(dest)) route(node, message, line);
+      if (!isClient(dest)) route(node, message, line, declaration);
       else if (body.type === 'init_ok') isInitialized = true;
       else if (body.type === 'read_ok' && isPolled) recordItems(node, body.messages);
       else checkReply(body, isInitialized);
@@ -145,18 +105,35 @@ export function createProgramNode(
     if (held !== null && line !== undefined) return void held.push(line);
     step(line);
     if (!isPolled || held !== null) return;
-    if (instance!.isReadDue?.(Math.round(node.now * 1000), line !== undefined) ?? true)
-      step(request({ type: 'read' }));
+    if (instance!.isReadDue?.(clock, line !== undefined) ?? true) isUnread = true;
+  }
+
+  /** The program's clock stands still during a read, so that a late read does not fire its timers. */
+  function readItems(): void {
+    if (!isUnread) return;
+    isUnread = false;
+    step(request({ type: 'read' }), clock);
   }
 
   function release(lines: readonly string[]): void {
     held = null;
-    if (declaration?.membership === undefined) handle(request(formatTopology(node.topology())));
-    for (const line of lines) handle(line);
+    const hasTopology = declaration?.membership === undefined;
+    for (const line of hasTopology ? [request(formatTopology(node.topology())), ...lines] : lines) {
+      handle(line);
+      readItems();
+    }
+  }
+
+  function receiveOwn(line: string): void {
+    receive(line);
+    if (++selfMessages <= MAX_SELF_MESSAGES) return;
+    throw new Error(
+      `the program sent more than ${formatCount(MAX_SELF_MESSAGES, 'message')} to itself at one instant: sleep between them`,
+    );
   }
 
   function timeout(timer: Timer): void {
-    if (typeof timer === 'object') receive(timer.line);
+    if (typeof timer === 'object') receiveOwn(timer.line);
     else if (typeof timer === 'number') {
       if (isDue(node, timer)) handle();
     } else if (timer === 'check') {
@@ -193,7 +170,8 @@ export function createProgramNode(
     publish: enter((item: number) => handle(request({ type: 'broadcast', message: item }))),
     receive: enter(receive),
     timeout: enter(timeout),
-    leave: enter(() => handle(request({ type: 'leave' }))),
+    notify: enter((body: Message['body']) => handle(request(body))),
+    readItems: enter(readItems),
     end: enter(end),
     close: () => instance?.close(),
   };
@@ -213,27 +191,6 @@ function createInit(node: Node, declaration: Declaration | undefined, contact?: 
         : undefined,
     },
   };
-}
-
-/** Records the items of a `read_ok` that are new to the node. */
-function recordItems(node: Node, messages: unknown): void {
-  // Go encodes an empty list as null.
-  if (messages === null) return;
-  if (!Array.isArray(messages))
-    throw new Error('the program wrote a read_ok without a list named "messages"');
-  for (const item of messages) if (!hasItem(node, item)) node.deliver(item, null);
-}
-
-/** Checks whether a node has an item that its program has named. Throws if there is no such item. */
-function hasItem(node: Node, item: unknown): boolean {
-  try {
-    if (typeof item === 'number' && item >>> 0 === item) return node.has(item);
-  } catch {
-    // The error below speaks in the program's terms.
-  }
-  throw new Error(
-    `the program reported the item ${visibleLine(JSON.stringify(item).slice(0, 60))}, which was never broadcast: report the "message" of a broadcast request unchanged, as a number`,
-  );
 }
 
 /**
@@ -263,61 +220,4 @@ function createAlarm(): {
       return false;
     },
   };
-}
-
-/** Returns a function that sends a program's message to another node, or records the report that it contains. */
-function createRouter({
-  kinds,
-  reports,
-}: Declaration = {}): (node: Node, message: Message, line: string) => void {
-  const statesBytes = reports?.includes('bytes');
-  const toSelf = { instant: 0, count: 0 };
-
-  function sendToSelf(node: Node, line: string): void {
-    toSelf.count = toSelf.instant === node.now ? toSelf.count + 1 : 1;
-    toSelf.instant = node.now;
-    node.setTimer(0, { line });
-    if (toSelf.count <= MAX_SELF_MESSAGES) return;
-    throw new Error(
-      `the program sent more than ${formatCount(MAX_SELF_MESSAGES, 'message')} to itself at one instant: sleep between them`,
-    );
-  }
-
-  return (node, { dest, body }, line) => {
-    if (dest === REPORT_ADDRESS) return recordReport(node, body);
-    const peer = requireNode(node, dest);
-    if (peer === node.id) return sendToSelf(node, line);
-    const options =
-      body.gossip === undefined ? {} : parseField(sendOptionsSchema, body.gossip, 'body.gossip');
-    if (statesBytes && options.bytes === undefined) {
-      throw new Error(
-        `the program wrote ${quoted(line)} without body.gossip.bytes: state the size of every message, or remove "bytes" from gossip.reports`,
-      );
-    }
-    const packet = kinds ? { line, kind: options.kind ?? String(body.type) } : { line };
-    const bytes = options.bytes ?? Buffer.byteLength(line);
-    if (options.transport === 'stream') node.send(peer, packet, bytes);
-    else if (options.transport === 'dialed') node.dial(peer, packet, bytes);
-    // Datagrams are the default, because Maelstrom may also drop and reorder messages.
-    else node.sendDatagram(peer, packet, bytes);
-  };
-}
-
-function recordReport(node: Node, body: Message['body']): void {
-  const report = parseField(reportSchema, body, 'body');
-  if (report.type === 'believe') node.believe(requireNode(node, report.peer), report.belief);
-  else if (report.type === 'accuse') node.accuse(requireNode(node, report.peer));
-  else if (report.type === 'count') node.count(report.counter, report.amount);
-  // The source of an item gets it from a client, which is not a copy.
-  else if (!hasItem(node, report.message) || !isClient(report.from))
-    node.deliver(report.message, requireNode(node, report.from));
-}
-
-function requireNode({ nodeCount }: Node, address: string): number {
-  const found = findNode(address, nodeCount);
-  if (found !== null) return found;
-  const hint = /^(lin|seq|lww)-/.test(address) ? "; Gossip has none of Maelstrom's services" : '';
-  throw new Error(
-    `the program used the unknown address ${quoted(address)}: the nodes are n0 to ${nodeAddress(nodeCount - 1)}${hint}`,
-  );
 }

@@ -1,10 +1,14 @@
 /** Turns a program into a timed protocol, with one instance of the program per node. */
 import { setTimeout as sleep } from 'node:timers/promises';
+import { toRecord } from '../../base/schema/record.ts';
 import type { Caveat, ProtocolDescription } from '../../model/protocols/description.ts';
 import type { TimedProtocol } from '../../model/protocols/timed-protocol.ts';
+import { createLogTail } from './log-tail.ts';
 import {
+  BROADCAST_ONLY,
   type Declaration,
   declarationSchema,
+  findItems,
   formatRequest,
   formatTopology,
   isClient,
@@ -17,16 +21,13 @@ import type { Launch } from './program.ts';
 import {
   broadcasts,
   checkReply,
-  createLogTail,
   createProgramNode,
   INIT_TIMEOUT_MS,
   NO_INIT_OK,
-  type Node,
   needsReads,
-  type Packet,
   type ProgramNode,
-  type Timer,
 } from './program-node.ts';
+import type { Node, Packet, Timer } from './route.ts';
 
 /** The default warm-up, in milliseconds. */
 const WARM_UP_MS = 2000;
@@ -71,6 +72,7 @@ function* probe(launch: Launch): Generator<number, Declaration | undefined> {
   const log = createLogTail();
   const instance = launch({ random: createProbeRandom(), onLog: log.onLog });
   let [now, requests] = [0, 0];
+  let advice = '';
   const step = (body?: object | string) =>
     instance.step(now, body === undefined ? undefined : formatRequest(0, ++requests, body));
 
@@ -95,13 +97,16 @@ function* probe(launch: Launch): Generator<number, Declaration | undefined> {
     const { gossip } = yield* ask(init, NO_INIT_OK);
     const declaration = parseField(declarationSchema.optional(), gossip, 'body.gossip');
     if (!needsReads(declaration)) return declaration;
+    advice = `\n${BROADCAST_ONLY}`;
     if (declaration?.membership === undefined)
       step(formatTopology(nodes.map((node) => nodes.filter((peer) => peer !== node))));
     yield* ask({ type: 'read' }, NO_READ_OK);
     return declaration;
   } catch (error) {
     const { message } = log.explain(error);
-    throw new Error(`node n0 failed ${now / 1e6} s after its start: ${message}`, { cause: error });
+    throw new Error(`node n0 failed ${now / 1e6} s after its start: ${message}${advice}`, {
+      cause: error,
+    });
   } finally {
     instance.close();
   }
@@ -127,6 +132,11 @@ export function createProgramProtocol(
       ? 'a message counts as the size of its line of JSON, and items have no payload'
       : 'a membership message counts as the size of its line of JSON',
   };
+  const notifyOf = (type: 'unreachable' | 'reachable') =>
+    receives.includes(type)
+      ? (node: { state: ProgramNode }, peer: number) =>
+          node.state.notify(node as Node, { type, peer: nodeAddress(peer) })
+      : undefined;
   const protocol: Omit<TimedProtocol<ProgramNode, Packet, Timer>, 'publish'> = {
     summary: "a program that follows Maelstrom's node protocol",
     warmUp: WARM_UP_MS,
@@ -138,21 +148,28 @@ export function createProgramProtocol(
       caveats: reports.includes('bytes') ? caveats : [caveats, jsonSizes].flat(),
     },
     drawing: { timerName: (timer) => (typeof timer === 'object' ? 'message to itself' : 'timer') },
-    ...(needsReads(declaration) && { reportsDuplicates: false }),
     start: (node) => createProgramNode(node as unknown as Node, launch, declaration),
     receive: (node, _from, { line }) => node.state.receive(node as unknown as Node, line),
     timeout: (node, timer) => node.state.timeout(node as unknown as Node, timer),
     ...(receives.includes('leave') && {
-      leave: (node) => node.state.leave(node as unknown as Node),
+      leave: (node) => node.state.notify(node as unknown as Node, { type: 'leave' }),
     }),
+    unreachable: notifyOf('unreachable'),
+    reachable: notifyOf('reachable'),
     end: (node) => node.state.end(node as unknown as Node),
     disposeState: (state) => state.close(),
   };
   const publish = (node: Node & { state: ProgramNode }, item: number) =>
     node.state.publish(node, item);
+  const polling = {
+    reportsDuplicates: false,
+    readItems: (node: Node & { state: ProgramNode }) => node.state.readItems(node),
+    findItems: (payload: unknown) => findItems(`${toRecord(payload).line ?? ''}`),
+  };
   return {
     ...protocol,
     ...declared,
+    ...(needsReads(declaration) && polling),
     ...(defaults && { defaults: () => defaults }),
     ...(broadcasts(declaration) && { publish }),
   } as unknown as TimedProtocol;

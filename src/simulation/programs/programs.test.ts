@@ -6,6 +6,7 @@ import { broadcastOf, playTraced } from '../../engine/events/run.fixture.ts';
 import { buildFromEdges } from '../../graph/csr.ts';
 import flood from '../../model/protocols/builtin/flood.ts';
 import { loadWasmProtocol } from './index.ts';
+import { findItems } from './messages.ts';
 import type { Launch } from './program.ts';
 import { createProgramProtocol, readDeclaration } from './program-protocol.ts';
 import { floodModule } from './programs.fixture.ts';
@@ -121,7 +122,10 @@ test('with faults, a program delivers like flood, and each of its instances is c
 
 test('a program that does not answer read or init fails, however short the run is', () => {
   const silent = watchFlooding(/read_ok/);
-  assert.throws(() => readDeclaration(silent.launch), /did not answer read with read_ok/);
+  assert.throws(
+    () => readDeclaration(silent.launch),
+    /did not answer read with read_ok.*broadcast workload/s,
+  );
   assert.is(silent.seen.closed, 1);
   for (const [duration, expected] of [
     [1e6, /node 1 failed .* had not answered init with init_ok when the run ended/],
@@ -199,7 +203,7 @@ const FAILURES = [
   ['send("lin-kv", "")', /unknown address "lin-kv".*none of Maelstrom's services/],
   [`send("n0", '"gossip":{"bytes":-1}')`, /invalid body\.gossip\.bytes/],
   [`send("gossip", '"type":"guess"')`, /invalid body\.type/],
-  [`send("c1", '"type":"read_ok"')`, /read_ok without a list named "messages"/],
+  [`send("c1", '"type":"read_ok"')`, /without a list named "messages". Gossip needs a program/],
   [`send("c1", '"type":"read_ok","messages":[7]')`, /the item 7, which was never broadcast/],
   [`send("c1", '"type":"read_ok","messages":["0"]')`, /the item "0", which was never/],
   [`send("gossip", '"type":"deliver","message":7,"from":"n0"')`, /the item 7, which was never/],
@@ -209,11 +213,14 @@ const FAILURES = [
   ['log("failed to spawn thread"); unreachable()', /\nA module cannot start threads/],
 ];
 const RUNAWAYS = [
-  ['while (true) {}', /more than 1,073,741,824 calls and loop iterations without waiting/],
-  ['while (true) memory.fill(input, 0, INPUT_BYTES)', /calls and loop iterations without waiting/],
-  ['while (true) now()', /more than 1,048,576 system calls without waiting/],
+  ...[
+    'while (true) {}',
+    'while (true) memory.fill(input, 0, INPUT_BYTES)',
+    'while (true) now()',
+    'while (true) random_get(input, INPUT_BYTES)',
+    '{ const text = "x".repeat(60000); while (true) write(1, text); }',
+  ].map((code) => [code, /more than 536,870,912 units of fuel without waiting/]),
   ['while (memory.grow(16) > 0) {} proc_exit(2)', /status 2, using 25\d of at most 256 MiB/],
-  ['{ const text = "x".repeat(60000); while (true) write(1, text); }', /more than 32 MiB/],
 ];
 
 async function assertFailures(failures) {
@@ -241,6 +248,12 @@ test('an error names the node, the time and the last lines of stderr', () =>
 
 slow(test)('a program that runs away is stopped', () => assertFailures(RUNAWAYS));
 
+test('a program that keeps sending to itself is stopped', async () => {
+  const again = `send(id, '"type":"broadcast","message":0,"ttl":0'); if (item != "") return`;
+  const configuration = broadcastOf(loadWasmProtocol(await floodModule(again)));
+  assert.throws(() => playTraced(configuration), /more than 10,000 messages to itself/);
+});
+
 test('only a program that asks is told to leave, and how much of the warm-up remains', () => {
   const faults = { ...NO_FAULTS, outages: [outage([2], 1, 1, { grace: 1e6, forgets: true })] };
   const told = (declaration) => {
@@ -254,6 +267,55 @@ test('only a program that asks is told to leave, and how much of the warm-up rem
   assert.equal([leaves, warmUps.pop()], [1, 0]);
   assert.ok(warmUps.every((remaining) => remaining > 1000 && remaining <= 2000));
   assert.equal([...new Set(told({}).flat())], [0, undefined]);
+});
+
+test('a program that asks learns when a peer on a stream is unreachable, and reachable again', async () => {
+  const stream = `if (id == "n0") send("n1", '"type":"x","gossip":{"transport":"stream"}')`;
+  const launchModule = compileProgram(await floodModule(stream));
+  const told = (receives) => {
+    const requests = [];
+    const launch = (environment) => {
+      const instance = launchModule(environment);
+      const step = (now, line = undefined) => {
+        const { dest, body } = JSON.parse(line ?? '{}');
+        if (body?.peer) requests.push([now / 1e6, dest, body.type, body.peer]);
+        return instance.step(now, line);
+      };
+      return { step, close: instance.close };
+    };
+    const faults = { ...NO_FAULTS, outages: [outage([1], 0, 5)] };
+    const settings = { graph: randomGraph(4), warmUp: 2e6, streamTimeout: 1e6, faults };
+    playTraced(broadcastOf(createProgramProtocol(launch, { receives }), settings));
+    return requests;
+  };
+  assert.equal(told(['unreachable', 'reachable']), [
+    [3, 'n0', 'unreachable', 'n1'],
+    [7, 'n0', 'reachable', 'n1'],
+  ]);
+  assert.equal(told(['unreachable']), [[3, 'n0', 'unreachable', 'n1']]);
+  assert.equal(told([]), []);
+});
+
+test('without declared kinds, a trace names each message after its type', async () => {
+  const acknowledge = `if (from.startsWith("n")) send(from, '"type":"ack"')`;
+  const protocol = loadWasmProtocol(await floodModule(acknowledge));
+  const { trace } = playTraced(broadcastOf(protocol, { graph: randomGraph(3) }));
+  assert.equal([...new Set(trace.map(({ kind }) => kind))], ['broadcast', 'ack']);
+});
+
+test('an error shows the message of a panic, however long its stack trace is', async () => {
+  const panic = 'log("panic: boom"); for (let i = 0; i < 30; i++) log("frame " + i.toString())';
+  const protocol = loadWasmProtocol(await floodModule(`${panic}; proc_exit(2)`));
+  assert.throws(
+    () => playTraced(broadcastOf(protocol, { graph: randomGraph(3) })),
+    /stderr:\n {2}panic: boom\n {2}frame 0\n.*frame 8\n {2}…\n {2}frame 20\n.*frame 29$/s,
+  );
+});
+
+test("the items of a message are its whole numbers, except addresses and Maelstrom's ids", () => {
+  const line =
+    '{"id":1,"src":"n20","body":{"msg_id": 33,"in_reply_to":44,"all":[5,66],"by":{"77":true}}}';
+  assert.equal(findItems(line), [5, 66, 77]);
 });
 
 test.run();

@@ -97,6 +97,7 @@ const ADDED_SETTINGS = [
   'latencyUnit',
   'latencyColumn',
   'deadline',
+  'readInterval',
 ] as const;
 
 /**

@@ -5,6 +5,7 @@
  */
 import { collectErrors, type GossipError, type Settings } from '../../base/errors/index.ts';
 import type { LoadedProtocol } from '../../model/protocols/index.ts';
+import { isPolled } from '../../model/protocols/polled-protocol.ts';
 import { isMembership, isTimedProtocol } from '../../model/protocols/timed-protocol.ts';
 import { appliesIn, SETTINGS, type Setting, type SimulationSpec } from '../../model/settings.ts';
 import type { LoadedStrategy, Strategies } from '../../model/strategies/index.ts';
@@ -157,6 +158,7 @@ function uses(
   if (!isBroadcast) return field === 'source' ? listed.hasSource : field !== 'warmUp';
   if (isMembership(protocol) && changesEdges(field, value)) return false;
   if (field === 'preset') return Object.hasOwn(protocol.presets ?? {}, `${value}`);
+  if (field === 'readInterval') return isPolled(protocol);
   if (field === 'start') return value === 'source';
   if (field !== 'algorithm' || value === 'default') return true;
   return protocol.picks === true && !listed.algorithms.get(`${value}`)?.strategy.learning;

@@ -9,6 +9,7 @@ import type { OutcomeName } from '../../../simulation/record/outcomes.ts';
 import { capitalized, listText, percentText, settingAmount } from '../../answer/format.ts';
 import { hasFault, STOPS } from '../../results/faults.ts';
 import { ranWithFormerWindows } from '../kinds/timed-levels.ts';
+import { readResolution } from '../pooled.ts';
 import type { Sample } from '../samples.ts';
 import type { RunsSummary } from '../summarize.ts';
 
@@ -18,11 +19,24 @@ type Row = Pick<RunsSummary, 'outcomes' | 'runs' | 'unpublished'> &
 /** Returns the caveats of these rows, one sentence each. */
 export function caveatSentences(rows: readonly Row[]): Message[] {
   return [
+    ...resolutionSentences(rows),
     ...unpublishedSentences(rows),
     ...supersededSentences(rows),
     ...counterSentences(rows),
     ...timeoutSentences(rows),
     ...stalledSentences(rows),
+  ];
+}
+
+/** States how exact the delivery times of programs are, if their nodes were read sparsely. */
+function resolutionSentences(rows: readonly Row[]): Message[] {
+  const sparse = rows.filter((row) => readResolution(row) > 0);
+  if (sparse.length === 0) return [];
+  const protocols = listText([...new Set(sparse.map(({ settings }) => `${settings.protocol}`))]);
+  const all = new Set(sparse.map(readResolution));
+  const resolution = `${all.size > 1 ? 'up to ' : ''}${settingAmount(Math.max(...all), 'ms')}`;
+  return [
+    msg`With ${protocols}, delivery times are estimates with a resolution of ${resolution}; for exact times, use ${setting({ readInterval: '0ms' })}, which is slower.`,
   ];
 }
 

@@ -5,7 +5,7 @@ import type { OutcomeName } from '../../../simulation/record/outcomes.ts';
 import { context, type DraftNote, warnings } from '../../answer/answer.ts';
 import { capitalized, listText, NOT_REACHED } from '../../answer/format.ts';
 import { hasFault } from '../../results/faults.ts';
-import { outlierShare, poolsRuns } from '../pooled.ts';
+import { outlierShare, poolsRuns, readResolution } from '../pooled.ts';
 import type { Statistic } from '../statistic.ts';
 import { estimateIn } from '../summarize.ts';
 import { readWorkload, timeText } from '../support/timeline.ts';
@@ -46,10 +46,17 @@ export function readingAids(rows: Rows, statistics: readonly Statistic[]): Draft
 }
 
 function lowerBounds(rows: Rows, statistics: readonly Statistic[]): Message[] {
+  const isSparse = (row: Rows[number], outcome: string) =>
+    outcome === 'delivered_in_time' && readResolution(row) > 0;
   const bounded = statistics.filter(({ outcome }) =>
-    rows.some((row) => estimateIn(row, outcome as OutcomeName)?.isLowerBound),
+    rows.some(
+      (row) => estimateIn(row, outcome as OutcomeName)?.isLowerBound && !isSparse(row, outcome),
+    ),
   );
-  if (bounded.length === 0) return [];
+  const reads = statistics.some(({ outcome }) => rows.some((row) => isSparse(row, outcome)))
+    ? ['≥ in time: a delivery within the resolution of the deadline counts as late.']
+    : [];
+  if (bounded.length === 0) return reads;
   const isOnlyLoad =
     bounded.every(({ outcome }) => outcome === 'load_bytes_per_s') &&
     !rows.some(({ estimates }) => estimates.bytes_per_s?.isLowerBound);
@@ -57,6 +64,7 @@ function lowerBounds(rows: Rows, statistics: readonly Statistic[]): Message[] {
     isOnlyLoad
       ? msg`≥: a lower bound, since much of the traffic came after publishing had ended; to measure the load, raise ${setting('items')}.`
       : '≥: a lower bound, since runs ended too early.',
+    ...reads,
   ];
 }
 

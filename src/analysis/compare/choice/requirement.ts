@@ -7,13 +7,15 @@ import {
   boundedMeanTest,
   mean,
   rateInterval,
+  surroundingEdges,
 } from '../../../base/statistics/index.ts';
 import { MAX_TIME_MICROS } from '../../../model/time/settings.ts';
 import type { OutcomeDimension } from '../../../simulation/record/outcome-declaration.ts';
 import { hasOutcome, OUTCOME, type OutcomeName } from '../../../simulation/record/outcomes.ts';
+import { settingAmount } from '../../answer/format.ts';
 import { isSteady, readFaults } from '../../results/faults.ts';
 import { estimate, estimateText, eventsIn } from '../estimate.ts';
-import { poolsRuns } from '../pooled.ts';
+import { poolsRuns, readResolution, withDeadline } from '../pooled.ts';
 import type { Sample } from '../samples.ts';
 import {
   defaultStatistic,
@@ -203,7 +205,8 @@ export function evaluateRequirement(
   const objection =
     (isFlattered ? checkCounterpart(samples, requirement, level) : null) ??
     found ??
-    evidence.objection;
+    evidence.objection ??
+    checkResolution(samples, requirement, level, evidence);
   if (objection) return { verdict: 'undecided', isPromising, runsToDecide: null, objection };
   const isMean = statistic.kind === 'mean' && requirement.counterpart === undefined;
   const provisos =
@@ -211,6 +214,34 @@ export function evaluateRequirement(
       ? samples.flatMap((sample) => findProvisos(sample, statistic, isMean))
       : [];
   return provisos.length === 0 ? evidence : { ...evidence, provisos: distinctMessages(provisos) };
+}
+
+/** Objects if a verdict would not hold with every delivery time off by the resolution of sparse reads. */
+function checkResolution(
+  samples: readonly Sample[],
+  requirement: Requirement,
+  level: number,
+  { verdict, isPromising }: Evidence,
+): Objection | null {
+  const resolution = Math.max(...samples.map(readResolution));
+  if (resolution === 0) return null;
+  const { statistic, limit } = requirement;
+  const isBelow = isPromising === isUpper(requirement);
+  let worst: Evidence;
+  if (statistic.subject === 'delivery time') {
+    const moved = { ...requirement, limit: isBelow ? limit - resolution : limit + resolution };
+    worst = testRequirement(samples, moved, level);
+  } else if (statistic.outcome === 'delivered_in_time' && isBelow) {
+    // The share counts only what was surely in time, so its upper bound has a deadline that is two resolutions later.
+    const [, later] = surroundingEdges(Number(samples[0].settings.deadline_ms) + 2 * resolution);
+    worst = testRequirement(withDeadline(samples, later), requirement, level);
+  } else return null;
+  if (worst.verdict === verdict && worst.isPromising === isPromising) return null;
+  return {
+    reason: 'sparse-reads',
+    problem: `delivery times are known to within ${settingAmount(resolution, 'ms')}, which is too coarse for this limit`,
+    fix: msg`lower ${setting('readInterval')}, or read after every event with ${setting({ readInterval: '0ms' })}`,
+  };
 }
 
 const MEANS_ONLY: readonly Objection['reason'][] = ['incomplete', 'diluted'];

@@ -63,7 +63,7 @@ function readTimedSettings(samples: readonly Sample[]): Record<string, Level>[] 
     'uplink',
     'preset',
   ].map(has);
-  const [hasRates, hasTable] = ['upload', 'node_table'].map(has);
+  const [hasRates, hasTable, hasReads] = ['upload', 'node_table', 'read_interval_ms'].map(has);
   const hasLive = samples.some(({ timedKind }) => timedKind?.isLive);
   const hasItems = has('items');
   const latest = Math.max(...new Set(samples.map(({ settings }) => Number(settings.rules))));
@@ -79,6 +79,7 @@ function readTimedSettings(samples: readonly Sample[]): Record<string, Level>[] 
       ...((hasUpload || hasRates) && { upload_mbit: upload ?? 'unlimited' }),
       ...(hasTable && { node_table: 'none' }),
       ...(hasUplink && { uplink: 'fair' }),
+      ...(hasReads && { read_interval_ms: 0 }),
       // An exchange protocol spreads one item, so it is comparable only with broadcasts of one item.
       ...(hasItems && !timedKind?.isBroadcast && { items: 1 }),
       ...others,
@@ -227,6 +228,8 @@ export function findFollowing(
   if (duration === undefined || isRequested(duration))
     for (const variable of named(/^items$/))
       follow(variable, named(/^(max_duration|item_interval)_ms$/));
+  for (const variable of named(/^read_interval_ms$/))
+    follow(variable, named(/^(protocol|items|deadline_ms)$/));
   const faults = varying.filter(({ role }) => role === 'fault');
   if (duration !== undefined)
     follow(duration, [

@@ -62,6 +62,7 @@ export interface Objection {
     | 'cut-short'
     | 'incomplete'
     | 'averaged'
+    | 'sparse-reads'
     | 'idle'
     | 'diluted';
   /** A clause that says what went wrong in the runs. */

@@ -16,7 +16,13 @@ import {
   hasRecoveries,
   isRecovering,
 } from '../../results/faults.ts';
-import { countMissedDeadline, type LateDeliveries, poolsRuns, readDeliveries } from '../pooled.ts';
+import {
+  countMissedDeadline,
+  type LateDeliveries,
+  poolsRuns,
+  readDeliveries,
+  readResolution,
+} from '../pooled.ts';
 import type { ComparedRun } from '../samples.ts';
 import {
   type Claim,
@@ -49,7 +55,9 @@ export function findCutShort(experiment: Experiment, claim: Claim): Objection | 
 /** Checks whether the measured time, delivered share or traffic of the given runs is only a lower bound. */
 export function isLowerBound(experiments: readonly Experiment[], claim: Claim): boolean {
   return experiments.some(
-    (experiment) => experiment.timedKind && findUnsettledItems(experiment, claim),
+    (experiment) =>
+      (claim.outcome === 'delivered_in_time' && readResolution(experiment) > 0) ||
+      (experiment.timedKind && findUnsettledItems(experiment, claim)),
   );
 }
 

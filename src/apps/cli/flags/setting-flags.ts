@@ -120,7 +120,7 @@ const SETTINGS_BY_TOPIC: Readonly<Partial<Record<Topic, readonly SettingName[]>>
     'streams',
     'streamTimeout',
   ],
-  workload: ['items', 'itemSize', 'itemInterval', 'warmUp', 'duration', 'deadline'],
+  workload: ['items', 'itemSize', 'itemInterval', 'warmUp', 'duration', 'deadline', 'readInterval'],
   output: ['visualize'],
 };
 

@@ -1,4 +1,5 @@
 import { inputError, type Message } from '../../../base/errors/index.ts';
+import { microseconds } from '../../../base/schema/units.ts';
 import { hasWindow } from '../../../model/time/settings.ts';
 import {
   defaultedStreams,
@@ -152,6 +153,7 @@ function describeEarlier(earlier: SimulationPlan, current: SimulationPlan): stri
         earlier.spec[field] !== current.spec[field] && `"${field}: ${earlier.spec[field]}"`,
     ),
     earlier.spec.streams !== current.spec.streams && '"streams: retransmitted"',
+    earlier.spec.readInterval !== current.spec.readInterval && '"readInterval: 0ms"',
     ...Object.entries(ADDED_PARAMETERS).map(
       ([name, value]) =>
         name in current.executions[0] && !(name in earlier.executions[0]) && `"${name}: ${value}"`,
@@ -187,6 +189,7 @@ async function findStarts(
   const defaulted = {
     items: given.items === undefined,
     duration: given.duration === undefined,
+    readInterval: microseconds(given.readInterval ?? '0ms') === 0,
     ...defaultedStreams(request.plan, given),
     hasMembership,
   };

@@ -286,6 +286,7 @@ export function createTimeSettings(
     warmUp: time(spec.warmUp),
     duration: time(spec.duration),
     ...(spec.deadline && { deadline: time(spec.deadline) }),
+    ...(spec.readInterval && { readInterval: time(spec.readInterval) }),
     ...(spec.live && { isLive: true }),
   };
 }

@@ -10,6 +10,7 @@ import { toRecord } from '../../../../base/schema/record.ts';
 import type { Instrument } from '../../../../engine/events/driver.ts';
 import type { TracedMessage } from '../../../../engine/events/measurements.ts';
 import type { Wait } from '../../../../engine/events/waits.ts';
+import type { PolledProtocol } from '../../../../model/protocols/polled-protocol.ts';
 import type {
   TimedNode,
   TimedProtocol,
@@ -163,8 +164,7 @@ export function followCauses(recorder: Recorder): Instrument {
       ((node: Node, peer?: number) =>
         handle(node, name, (instrumented) => protocol[name]!(instrumented as never, peer!)));
     const { start, timeout } = protocol;
-    const wrapped: TimedProtocol = {
-      ...protocol,
+    const handlers: Partial<PolledProtocol> = {
       start:
         start &&
         ((node) => handle(node, 'start', (instrumented) => protocol.start!(instrumented as never))),
@@ -189,10 +189,11 @@ export function followCauses(recorder: Recorder): Instrument {
       reachable: follow('reachable'),
       leave: follow('leave'),
       end: follow('end'),
+      readItems: (node) => handle(node, 'read', (protocol as PolledProtocol).readItems),
     };
     return [
       { ...run, onMessage, onWaits: (list) => (listWaits = list) },
-      { ...program, protocol: wrapped },
+      { ...program, protocol: Object.setPrototypeOf(handlers, protocol) },
     ];
   };
 }
