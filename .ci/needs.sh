@@ -94,6 +94,12 @@ need_namespaces() {
 # need_go: Go, which builds actionlint, grpcurl, Helm, kstatus and the example programs
 need_go() { command -v go || missing 'Go is not on the PATH: install it from https://go.dev/dl'; }
 
+# need_rust: Rust with its target for WASI, which builds an example program
+need_rust() {
+  command -v rustup || missing 'rustup is not on the PATH: install it from https://rustup.rs' || return
+  rustup target add wasm32-wasip1 && rustup component add rustfmt
+}
+
 # need_cc: a C compiler
 need_cc() { command -v cc || from_debian gcc; }
 

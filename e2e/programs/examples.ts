@@ -1,4 +1,4 @@
-/** Builds the Go programs of examples/programs, and runs commands with them. */
+/** Builds the programs of examples/programs, and runs commands with them. */
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { NODE } from '../../testing/played-files.ts';
@@ -9,7 +9,7 @@ const TARGETS = {
   native: { flags: [], env: {} },
 };
 
-/** Builds an example into a temporary folder, and returns the path of the module or executable. */
+/** Builds an example in Go into a temporary folder, and returns the path of the module or executable. */
 export function buildExample(name: string, target: keyof typeof TARGETS = 'wasm'): string {
   const { flags, env } = TARGETS[target];
   const file = join(temporaryFolder(), `${name}.${target}`);
@@ -20,6 +20,17 @@ export function buildExample(name: string, target: keyof typeof TARGETS = 'wasm'
     stdio: 'inherit',
   });
   return file;
+}
+
+/** Builds an example in Rust into a temporary folder, and returns the path of the module. */
+export function buildRustExample(name: string): string {
+  const folder = temporaryFolder();
+  const flags = '--quiet --locked --release --target wasm32-wasip1 --target-dir'.split(' ');
+  execFileSync('cargo', ['build', ...flags, folder], {
+    cwd: join('examples/programs', name),
+    stdio: 'inherit',
+  });
+  return join(folder, 'wasm32-wasip1/release', `${name}.wasm`);
 }
 
 /** Runs a command of Gossip and returns its stdout. Throws if it fails. */
