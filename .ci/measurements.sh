@@ -29,9 +29,10 @@ suite_bench-live() {
   measure 'a live host beside bare Node' node bench/live.ts
 }
 
-suite bench-programs long 2 go 'a Go program as a module: CPU per message beside its native build, and memory'
+suite bench-programs long 5 go 'a Go program as a module: CPU per message beside its native build, memory, and the cost of reads'
 suite_bench-programs() {
   measure 'a Go module beside its native build, 200 nodes, and 100 runs' node bench/programs.ts
+  measure 'reads with up to 3,000 items' node bench/program-reads.ts
 }
 
 suite live long 16 'faketime namespaces root' 'live runs beside their predictions, on links that delay, with busy cores, and with a wrong clock'

@@ -20,6 +20,7 @@ const MAX_GROWTH = 1.2;
 /** The size of the cluster in the broadcast challenges of Gossip Glomers. */
 const CLUSTER_NODES = 25;
 const PAIRS = 3;
+const STARTS = 300;
 /** The number of items, over all nodes, before the measurement, while V8 optimizes the module, and during it. */
 const [WARM_UP_ITEMS, ITEMS] = [2500, 7500];
 const NEIGHBORS = ['n1', 'n2', 'n3', 'n4'];
@@ -82,6 +83,19 @@ function measureModule(launch: Launch, nodes: number): number {
   return (after - before) / (measured.length * nodes);
 }
 
+/** Returns the CPU time to create an instance and have it answer `init`, in milliseconds. */
+function measureStart(launch: Launch): number {
+  const [[init]] = createInputs(1);
+  const before = process.cpuUsage();
+  for (let start = 0; start < STARTS; start++) {
+    const instance = launch({ random: Math.random, onLog: console.error });
+    instance.step(0, init.line);
+    instance.close();
+  }
+  const { user, system } = process.cpuUsage(before);
+  return (user + system) / STARTS / 1000;
+}
+
 /** Returns the executable's CPU time per received message, in microseconds, without that of the process that feeds it. */
 async function measureNative(file: string, nodes: number): Promise<number> {
   const children = Array.from({ length: nodes }, () =>
@@ -128,6 +142,8 @@ async function compareCpu(
   return pairs.sort((a, b) => a.ratio - b.ratio)[PAIRS >> 1];
 }
 
+/** V8 would otherwise enlarge its young generation by about 60 MiB in a long command, which is no leak. */
+const V8_FLAGS = ['--expose-gc', '--max-semi-space-size=16'];
 /** Prints the resident memory of a process that exits, in KiB: at its peak, and after a garbage collection. */
 const PRINT_MEMORY = `data:text/javascript,process.on('exit', () => {
   gc(); gc(); console.log(process.resourceUsage().maxRSS, process.memoryUsage.rss() / 1024);
@@ -138,7 +154,7 @@ function measureMemory(file: string, nodes: number, runs: number): { peak: numbe
   const flags = `--nodes ${nodes} --peers 4 --items 2 --repetitions ${runs} --jobs 1 --seed 1`;
   const output = gossip(
     ['run', '--protocol', file, ...flags.split(' '), '--results', temporaryFolder()],
-    [process.execPath, '--expose-gc', '--import', PRINT_MEMORY, 'bin/gossip.js'],
+    [process.execPath, ...V8_FLAGS, '--import', PRINT_MEMORY, 'bin/gossip.js'],
   );
   const figures = output.trimEnd().split('\n').at(-1)!.split(' ');
   const [peak, after] = figures.map((kib) => Math.round(Number(kib) / 1024));
@@ -153,6 +169,7 @@ const launch = compileProgram(readFileSync(module));
 console.log((await compareCpu(launch, executable, 1)).text);
 const { ratio, text } = await compareCpu(launch, executable, CLUSTER_NODES);
 report(text, ratio <= MAX_CPU_RATIO ? [] : [`the limit is ${MAX_CPU_RATIO}`]);
+console.log(`CPU to start an instance: ${measureStart(launch).toFixed(1)} ms`);
 const large = measureMemory(module, 200, 1).peak;
 report(
   `peak memory of 200 nodes: ${large} MiB`,
