@@ -12,7 +12,7 @@ import { createDeliveries } from './deliveries.ts';
 import { createDriver, type Driver, type Workload } from './driver.ts';
 import type { Program } from './node.ts';
 import type { RunContext } from './post.ts';
-import { createReads } from './reads.ts';
+import { createReads, type ReadContext } from './reads.ts';
 import { createViews } from './views.ts';
 
 /**
@@ -36,7 +36,23 @@ export function createBroadcast(
   const { has, deliver } = deliveries;
   const { readInterval = 0 } = time;
   const published: number[] = [];
-  const reading = { nodeCount, readInterval, published, has, deliver, driver: () => driver };
+  const unpublished = new Set<number>();
+  let forgotten = 0;
+  const reading: ReadContext = {
+    nodeCount,
+    readInterval,
+    mayForget: faults.hasOutages,
+    published,
+    has,
+    deliver,
+    driver: () => driver,
+    onLastRead(node, listed) {
+      run.onEvent?.({ event: 'read', time: time.duration / 1000, node, items: listed });
+      const held = new Set(listed);
+      for (const item of published.keys())
+        if (!held.has(item) && !unpublished.has(item) && has(node, item)) forgotten++;
+    },
+  };
   const driver: Driver = createDriver(run, {
     protocol,
     parameters,
@@ -58,6 +74,7 @@ export function createBroadcast(
     published.push(driver.now());
     deliveries.publish(source === null ? [] : [source], driver.now());
     if (source !== null && !faults.isAbsent(source, driver.now())) driver.publish(source, item);
+    else unpublished.add(item);
   }
 
   faults.stoppedAt.forEach((when, node) => {
@@ -70,6 +87,7 @@ export function createBroadcast(
     spread: {
       ...deliveries.end(time.warmUp + time.duration),
       ...(protocol.reportsDuplicates === false && { duplicates: null, firstDuplicates: null }),
+      ...(forgotten > 0 && { forgotten }),
     },
     value: null,
     meanError: null,

@@ -143,6 +143,8 @@ export function createDriver(
     } catch (error) {
       close();
       const when = latest.type === END ? scheduler.end : event.time;
+      if (latest.type !== ACTION)
+        run.onEvent?.({ event: 'fail', time: (when - time.warmUp) / 1000, node: latest.id });
       throw locateError(error, run, program.file, { ...latest, when });
     }
   }

@@ -110,6 +110,8 @@ export interface Spread {
    * deadline, all that happened.
    */
   readonly inTime: number;
+  /** The items that surviving nodes of a polled protocol had, but no longer list at the end. Absent if there are none. */
+  readonly forgotten?: number;
   /** Present only if an item supersedes earlier items from the same source. */
   readonly updates?: Updates;
 }

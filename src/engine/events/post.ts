@@ -2,7 +2,6 @@
  * Carries each message from the sending handler through its connection, the sender's uplink and the network into the
  * event queue.
  */
-import { toRecord } from '../../base/schema/record.ts';
 import type { HostConfiguration } from '../../model/index.ts';
 import type { TimedProtocol } from '../../model/protocols/timed-protocol.ts';
 import { copyMessage } from '../../model/time/copy-message.ts';
@@ -10,11 +9,13 @@ import type { TimedFaults } from '../../model/time/faults.ts';
 import { createNetwork, TIMED_OUT, type Transport } from '../../model/time/network.ts';
 import type { TimeSettings } from '../../model/time/settings.ts';
 import type { LogEntry, TracedMessage, Traffic } from './measurements.ts';
+import { createMessageTracer } from './message-tracer.ts';
 import { RECEIVE, type Scheduler, schedule, UNREACHABLE } from './scheduler.ts';
 import { createConnections } from './streams/connections.ts';
+import type { TraceEvent } from './trace.ts';
 import { createTrafficMeter } from './traffic.ts';
 import { createUplinks, type Outgoing } from './uplinks.ts';
-import { listNetworkWaits, type Wait } from './waits.ts';
+import type { Wait } from './waits.ts';
 
 /** The state that all components of a run share. Times are microseconds since the nodes started. */
 export interface RunContext {
@@ -29,6 +30,7 @@ export interface RunContext {
    */
   readonly onWaits?: (listWaits: () => Wait[]) => void;
   readonly onLog?: (entry: LogEntry) => void;
+  readonly onEvent?: (event: TraceEvent) => void;
   /** Only in a live run. */
   readonly hosting?: Hosting;
 }
@@ -90,7 +92,7 @@ export function createPost(
   scheduler: Scheduler,
   incarnations: Uint32Array,
 ): Post {
-  const { configuration, time, repetition, faults, onMessage, onWaits, hosting } = run;
+  const { configuration, time, repetition, faults, onWaits, hosting } = run;
   const { kinds = [], immutableMessages = false } = protocol;
   const { event } = scheduler.queue;
   const { nodeCount } = configuration.graph;
@@ -109,21 +111,19 @@ export function createPost(
     uplinks,
     measuresWaits: onWaits !== undefined,
     onSent,
-    onTimeout,
+    onTimeout(outgoing, when) {
+      onTimeout(outgoing.from, outgoing.to, when);
+      tracer?.timeOut(outgoing);
+    },
   });
   const sendAtOnce = connections?.sendAtOnce;
+  const tracer = createMessageTracer(run, network, kinds);
   let isOver = false;
-  /** The waits of the message that is leaving, if they were measured on its connection. */
-  let connectionWaits: readonly Wait[] | undefined;
 
-  function onSent(
-    { from, to, transport, message, bytes, kind, sent }: Outgoing,
-    arrival: number,
-    waits?: readonly Wait[],
-  ): void {
-    connectionWaits = waits;
-    leave(arrival, from, to, transport, message, bytes, kind, sent);
-    connectionWaits = undefined;
+  function onSent(outgoing: Outgoing, arrival: number, waits?: readonly Wait[]): void {
+    const { from, to, transport, message, bytes, kind } = outgoing;
+    leave(arrival, from, to, transport, message, bytes, kind);
+    tracer?.leave(outgoing, event.time, arrival, waits);
   }
 
   function onTimeout(from: number, to: number, when: number): void {
@@ -142,39 +142,12 @@ export function createPost(
     message: unknown,
     bytes: number,
     kind: number,
-    sent: number,
   ): void {
     const now = event.time;
     if (now >= warmUp) count(from, to, transport, kind, bytes, now);
     if (hosting !== undefined) hosting.carry(arrival, from, to, transport, message, bytes, kind);
     else if (arrival >= 0) schedule(scheduler, arrival, RECEIVE, to, from, message);
     if (arrival === TIMED_OUT) onTimeout(from, to, now + streamTimeout);
-    if (onMessage !== undefined) trace(arrival, from, to, transport, message, bytes, kind, sent);
-  }
-
-  function trace(...outgoing: Parameters<typeof leave>): void {
-    const [arrival, from, to, transport, message, bytes, kind, sent] = outgoing;
-    const ms = (at: number) => (at - warmUp) / 1000;
-    const arrives = arrival < 0 || faults.isCrashed(to, arrival) ? null : ms(arrival);
-    const times = { sent: ms(sent), left: ms(event.time), arrives };
-    if (arrives !== null) onWaits?.(() => listWaits(from, to, transport, sent, arrival));
-    const own = toRecord(message).kind;
-    const name = kinds[kind] ?? (typeof own === 'string' ? own : 'item');
-    onMessage!({ ...times, from, to, transport, kind: name, bytes, message });
-  }
-
-  function listWaits(
-    from: number,
-    to: number,
-    transport: Transport,
-    sent: number,
-    arrival: number,
-  ): Wait[] {
-    const left = event.time;
-    // A connection makes its handshake before it sends segments, so its waits include the handshake.
-    const passage = network.retrace(from, to, left, transport === 'dialed' && !connectionWaits);
-    const before = connectionWaits ?? [['uplink', left - sent]];
-    return [...before, ...listNetworkWaits(left, passage, arrival)];
   }
 
   function throwInvalidSend(from: number, to: number, bytes: number): never {
@@ -195,14 +168,17 @@ export function createPost(
       const sent = event.time;
       if (transport === 'stream' && sendAtOnce?.(from, to, bytes)) {
         const arrival = complete(from, to, transport, sent);
-        return leave(arrival, from, to, transport, message, bytes, kind, sent);
+        leave(arrival, from, to, transport, message, bytes, kind);
+        return tracer?.leave({ from, to, transport, message, bytes, kind, sent }, sent, arrival);
       }
       const isWindowed = connections?.carries(from, to, transport, bytes);
       if (!isWindowed && uplinks === null) {
         const arrival = travel(from, to, transport, sent);
-        return leave(arrival, from, to, transport, message, bytes, kind, sent);
+        leave(arrival, from, to, transport, message, bytes, kind);
+        return tracer?.leave({ from, to, transport, message, bytes, kind, sent }, sent, arrival);
       }
       const outgoing = { from, to, transport, message, bytes, kind, sent, isUrgent };
+      tracer?.queue(outgoing);
       if (isWindowed) connections!.write(outgoing);
       else uplinks!.add(outgoing);
     },
@@ -211,9 +187,11 @@ export function createPost(
     discard(node) {
       connections?.discard(node);
       uplinks?.discard(node);
+      tracer?.discard(node);
     },
     end(when) {
       isOver = true;
+      tracer?.end();
       const backlogBytes = (connections?.backlogBytes() ?? 0) + (uplinks?.backlogBytes() ?? 0);
       return { ...end(when), ...(backlogBytes > 0 && { backlogBytes }) };
     },

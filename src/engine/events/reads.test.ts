@@ -46,6 +46,7 @@ function run(
       reads++;
       for (const item of node.state) if (!node.has(item)) node.deliver(item, null);
     },
+    listItems: (state) => [...state],
     findItems: (payload) => (isOpaque || payload.item === undefined ? [] : [payload.item]),
   };
   const { time, ...configuration } = broadcastOf(protocol, { ...NETWORK, ...changes });

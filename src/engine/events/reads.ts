@@ -18,10 +18,14 @@ export interface ReadContext extends Pick<Deliveries, 'has' | 'deliver'> {
   readonly nodeCount: number;
   /** The longest time from an event until its node is read; 0 for exact reads. */
   readonly readInterval: number;
+  /** Whether nodes may lose their state, and so lack items that they have had. */
+  readonly mayForget: boolean;
   /** The publication time of each item so far. */
   readonly published: readonly number[];
   /** Returns the run's driver, which does not exist until the program does. */
   driver(): Pick<Driver, 'now' | 'at' | 'read'>;
+  /** Receives the items of each surviving node when the run ends. */
+  onLastRead(node: number, items: readonly number[]): void;
 }
 
 interface NodeEvent {
@@ -42,13 +46,18 @@ export function createReads(
   protocol: PolledProtocol,
   context: ReadContext,
 ): Pick<Program, 'protocol'> & Partial<Program> {
-  if (context.readInterval > 0) return createSparseReads(protocol, context);
-  return { protocol: afterEachEvent(protocol, (node) => protocol.readItems(node)) };
+  const end: TimedProtocol['end'] = (node) => {
+    protocol.end?.(node);
+    context.onLastRead(node.id, protocol.listItems(node.state));
+  };
+  const ending: PolledProtocol = Object.setPrototypeOf({ end }, protocol);
+  if (context.readInterval > 0) return createSparseReads(ending, context);
+  return { protocol: afterEachEvent(ending, (node) => protocol.readItems(node)) };
 }
 
 function createSparseReads(
   protocol: PolledProtocol,
-  { nodeCount, readInterval, published, driver, has, deliver }: ReadContext,
+  { nodeCount, readInterval, mayForget, published, driver, has, deliver }: ReadContext,
 ): Pick<Program, 'protocol' | 'has' | 'deliver' | 'flush'> {
   /** The events of each node since it was last read, and the new items that it has reported since then. */
   const unread = new Map<number, { events: NodeEvent[]; items: Set<number> }>();
@@ -117,7 +126,7 @@ function createSparseReads(
 
   return {
     protocol: afterEachEvent(protocol, ({ id }, payload) => {
-      if (lacksItem(id)) markUnread(id).events.push({ time: driver().now(), payload });
+      if (mayForget || lacksItem(id)) markUnread(id).events.push({ time: driver().now(), payload });
     }),
     has: (node, item) => has(node, item) || unread.get(node)?.items.has(item) === true,
     deliver(node, item) {

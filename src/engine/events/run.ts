@@ -6,6 +6,7 @@ import type { createDeliveries } from './deliveries.ts';
 import type { Instrument } from './driver.ts';
 import { createExchanges } from './exchanges.ts';
 import type { LogEntry, TimedRun, TracedMessage } from './measurements.ts';
+import { createTracingMeters, listFaultEvents, type TraceEvent } from './trace.ts';
 import type { createViews } from './views.ts';
 
 /**
@@ -21,6 +22,8 @@ export interface Observer {
   readonly instrument?: Instrument;
   /** Called whenever a node calls `log`. */
   readonly onLog?: (entry: LogEntry) => void;
+  /** Receives the run's trace. With `meters`, or with an exchange protocol, that has only faults and messages. */
+  readonly onEvent?: (event: TraceEvent) => void;
 }
 
 /**
@@ -34,15 +37,16 @@ export function createTimedRun(
   configuration: HostConfiguration,
   repetition: number,
   onMessage?: (message: TracedMessage) => void,
-  { meters, instrument, onLog }: Partial<Observer> = {},
+  { meters, instrument, onLog, onEvent }: Partial<Observer> = {},
 ): TimedRun {
   const time = configuration.time!;
   const faults = createTimedFaults(configuration, time, repetition);
-  const run = { configuration, time, repetition, faults, onMessage, onLog, instrument };
+  const run = { configuration, time, repetition, faults, onMessage, onLog, onEvent, instrument };
+  if (onEvent) for (const fault of listFaultEvents(faults, time.warmUp)) onEvent(fault);
   const { workload } = time;
   const { driver, end, views } =
     workload.kind === 'broadcast'
-      ? createBroadcast(run, workload, meters)
+      ? createBroadcast(run, workload, meters ?? (onEvent && createTracingMeters(run, onEvent)))
       : createExchanges(run, workload, meters);
   return {
     advance: (events) => (driver.advance(events) ? null : { ...driver.end(), ...end() }),

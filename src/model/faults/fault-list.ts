@@ -63,6 +63,14 @@ export function isLeave({ kind, fault }: ListedFault): boolean {
   return kind === 'leave' || (kind === 'rollingRestart' && fault.leave);
 }
 
+/** Whether the nodes of a fault come back without their state. */
+export function isAmnesia({ kind, fault }: ListedFault): boolean {
+  if (kind === 'crash' || kind === 'churn') return fault.amnesia === true;
+  return kind === 'leave'
+    ? fault.until !== undefined
+    : kind === 'restart' || kind === 'rollingRestart';
+}
+
 /** Returns the result of `make` for a fault. If the fault is an entry of a schedule, an error names that entry. */
 export function checkFault<T>(listed: ListedFault, make: () => T): T {
   return listed.isScheduled ? checkEntry(listed.fault, make) : make();

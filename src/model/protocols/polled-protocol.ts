@@ -7,6 +7,8 @@ import type { TimedNode, TimedProtocol, TimedValues } from './timed-protocol.ts'
 export interface PolledProtocol extends TimedProtocol {
   /** Makes the node call `deliver(item, null)` for each item that it has and has not yet reported. */
   readItems(node: TimedNode<unknown, unknown, unknown, TimedValues>): void;
+  /** Returns the items that a node listed in its latest reply. After `end`, that reply is up to date. */
+  listItems(state: unknown): readonly number[];
   /** Returns the numbers in a message or timer that may be items. */
   findItems(payload: unknown): Iterable<number>;
 }

@@ -84,6 +84,9 @@ export interface DrawnFault
   readonly nodes: readonly number[];
   /** The other side of a partition, unless that is all other nodes. It may overlap `nodes`. */
   readonly peers?: readonly number[];
+  /** Whether nodes that stop come back without their state, and whether they leave gracefully. */
+  readonly forgets?: boolean;
+  readonly leaves?: boolean;
   /** How long messages wait at slow nodes. */
   readonly delay?: number;
   /** The probability of loss in a burst. */
@@ -202,7 +205,11 @@ export function createTimedFaults(
       }
     },
     *list() {
-      for (const stops of outages) yield* groupStops(stops);
+      for (const stops of outages) {
+        const { forgets, grace } = stops;
+        for (const group of groupStops(stops))
+          yield { ...group, forgets, leaves: grace !== undefined };
+      }
       const begins = ({ from }: Span) => from < end;
       for (const { side, otherSide, peers, ...partition } of partitions.filter(begins)) {
         const sides = { nodes: listNodes(side), peers: peers && listNodes(otherSide) };

@@ -22,6 +22,8 @@ export type Transport = 'stream' | 'dialed' | 'datagram';
 export const LOST = -1;
 /** Returned instead of an arrival time if a message on a stream is not delivered within the stream timeout. */
 export const TIMED_OUT = -2;
+/** Stands for the arrival time of a message whose connection has given up, and reports that timeout itself. */
+export const ABORTED = -3;
 
 /** The stages by which a message reached its receiver. All but `latency` are points in time. */
 export interface Passage {

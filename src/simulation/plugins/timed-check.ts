@@ -52,7 +52,7 @@ const knownFieldNames = (protocol: TimedProtocol): string[] => [
   ...HANDLERS,
   ...FIELDS,
   ...(isMembership(protocol) ? MEMBERSHIP_FIELDS : []),
-  ...(isPolled(protocol) ? ['readItems', 'findItems'] : []),
+  ...(isPolled(protocol) ? ['readItems', 'listItems', 'findItems'] : []),
 ];
 
 const SECOND = 1e6;

@@ -22,6 +22,7 @@ export interface ProgramNode {
   /** Sends the program one of the optional requests that it has asked for. */
   notify(node: Node, body: Message['body']): void;
   readItems(node: Node): void;
+  listItems(): readonly number[];
   end(node: Node): void;
   close(): void;
 }
@@ -75,6 +76,7 @@ export function createProgramNode(
   /** The time of the program's latest step, in microseconds, and whether it may have new items since it was last read. */
   let [clock, isUnread] = [0, false];
   let selfMessages = 0;
+  let items: readonly number[] = [];
   const request = (body: object | string) => formatRequest(node.id, ++inputs, body);
   const receive = (line: string) => handle(withId(line, ++inputs));
 
@@ -95,7 +97,7 @@ export function createProgramNode(
       const { dest, body } = message;
       if (!isClient(dest)) route(node, message, line, declaration);
       else if (body.type === 'init_ok') isInitialized = true;
-      else if (body.type === 'read_ok' && isPolled) recordItems(node, body.messages);
+      else if (body.type === 'read_ok' && isPolled) items = recordItems(node, body.messages);
       else checkReply(body, isInitialized);
     }
     if (isInitialized && held !== null) release(held);
@@ -147,6 +149,7 @@ export function createProgramNode(
 
   /** A short run ends before the timer `check`. A node that restarts or joins may have had no time to answer. */
   function end(): void {
+    readItems();
     if (!isInitial || instance === undefined || held === null) return;
     throw new NodeFailure(
       msg`the program had not answered init with init_ok when the run ended: if it starts slowly, use a longer ${setting('warmUp')}`,
@@ -172,6 +175,7 @@ export function createProgramNode(
     timeout: enter(timeout),
     notify: enter((body: Message['body']) => handle(request(body))),
     readItems: enter(readItems),
+    listItems: () => items,
     end: enter(end),
     close: () => instance?.close(),
   };

@@ -164,6 +164,7 @@ export function createProgramProtocol(
   const polling = {
     reportsDuplicates: false,
     readItems: (node: Node & { state: ProgramNode }) => node.state.readItems(node),
+    listItems: (state: ProgramNode) => state.listItems(),
     findItems: (payload: unknown) => findItems(`${toRecord(payload).line ?? ''}`),
   };
   return {

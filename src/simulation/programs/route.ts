@@ -64,15 +64,16 @@ function send(
   else node.sendDatagram(peer, packet, bytes);
 }
 
-/** Records the items of a `read_ok` that are new to the node. */
-export function recordItems(node: Node, messages: unknown): void {
+/** Records the items of a `read_ok` that are new to the node, and returns all of them. */
+export function recordItems(node: Node, messages: unknown): readonly number[] {
   // Go encodes an empty list as null.
-  if (messages === null) return;
+  if (messages === null) return [];
   if (!Array.isArray(messages))
     throw new Error(
       `the program wrote a read_ok without a list named "messages". ${BROADCAST_ONLY}`,
     );
   for (const item of messages) if (!hasItem(node, item)) node.deliver(item, null);
+  return messages;
 }
 
 /** Checks whether a node has an item that its program has named. Throws if there is no such item. */
@@ -92,9 +93,11 @@ function recordReport(node: Node, body: Message['body']): void {
   if (report.type === 'believe') node.believe(requireNode(node, report.peer), report.belief);
   else if (report.type === 'accuse') node.accuse(requireNode(node, report.peer));
   else if (report.type === 'count') node.count(report.counter, report.amount);
-  // The source of an item gets it from a client, which is not a copy.
-  else if (!hasItem(node, report.message) || !isClient(report.from))
-    node.deliver(report.message, requireNode(node, report.from));
+  else {
+    // This rejects an unknown item. The source gets its item from a client, which is not a copy.
+    hasItem(node, report.message);
+    if (!isClient(report.from)) node.deliver(report.message, requireNode(node, report.from));
+  }
 }
 
 function requireNode({ nodeCount }: Node, address: string): number {

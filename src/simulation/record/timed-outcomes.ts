@@ -34,6 +34,8 @@ export interface TimedKind {
   readonly hasDeadline?: true;
   /** Set if the nodes of a membership protocol leave gracefully. */
   readonly hasLeaves?: true;
+  /** Set if nodes may lose their state, and list their items at the end. */
+  readonly hasForgetting?: true;
   /** The names of the outcomes that are marked `isAdded` in their declaration and that these runs record. */
   readonly addedOutcomes?: readonly string[];
   /** The kinds of messages and the counters that a timed protocol declares. */
@@ -755,6 +757,19 @@ export const TIMED_OUTCOMES = {
     label: 'share of leaves taken for a failure',
     definition:
       'share of the leaves after which some running node declared the node dead, before that node came back or the run ended',
+    summary: interval(1),
+  },
+  forgotten: {
+    ...SHARE,
+    heading: 'forgotten',
+    label: 'share of items forgotten',
+    unit: 'share of pairs',
+    definition:
+      'share of the pairs of a published item and a surviving node in which the node had the item, but no longer lists it when the run ends',
+    exists: ({ hasForgetting }) => hasForgetting === true,
+    existsWith: 'a program that answers read, and a fault in which nodes lose their state',
+    isAdded: true,
+    of: ({ spread, liveNodes }) => share(spread.forgotten ?? 0, spread.published * liveNodes),
     summary: interval(1),
   },
 } as const satisfies Record<string, TimedOutcomeDeclaration>;

@@ -5,7 +5,7 @@
 import { formatCount, type Message, msg, setting } from '../../../base/errors/index.ts';
 import { SEGMENT_BYTES } from '../../../model/time/congestion.ts';
 import { hasWindow } from '../../../model/time/settings.ts';
-import type { OutcomeName } from '../../../simulation/record/outcomes.ts';
+import { hasOutcome, type OutcomeName } from '../../../simulation/record/outcomes.ts';
 import { capitalized, listText, percentText, settingAmount } from '../../answer/format.ts';
 import { hasFault, STOPS } from '../../results/faults.ts';
 import { ranWithFormerWindows } from '../kinds/timed-levels.ts';
@@ -19,12 +19,27 @@ type Row = Pick<RunsSummary, 'outcomes' | 'runs' | 'unpublished'> &
 /** Returns the caveats of these rows, one sentence each. */
 export function caveatSentences(rows: readonly Row[]): Message[] {
   return [
+    ...forgottenSentences(rows),
     ...resolutionSentences(rows),
     ...unpublishedSentences(rows),
     ...supersededSentences(rows),
     ...counterSentences(rows),
     ...timeoutSentences(rows),
     ...stalledSentences(rows),
+  ];
+}
+
+/** Warns that delivered items were lost again. The number comes from the row that lost the most. */
+function forgottenSentences(rows: readonly Row[]): string[] {
+  const share = (row: Row) => (hasOutcome(row, 'forgotten') && row.outcomes?.forgotten?.mean) || 0;
+  const [worst, ...others] = rows.filter(share).sort((a, b) => share(b) - share(a));
+  if (worst === undefined) return [];
+  const where =
+    rows.length === 1
+      ? 'Nodes'
+      : `With ${worst.name}${others.length > 0 ? ', at worst' : ''}, nodes`;
+  return [
+    `${where} no longer hold all items after losing their state: in ${Number((100 * share(worst)).toPrecision(3))} % of the (item, node) pairs, the node had the item but does not list it at the end (forgotten). Such an item still counts as delivered.`,
   ];
 }
 

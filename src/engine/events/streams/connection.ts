@@ -21,7 +21,7 @@ import {
   restartAfterIdle,
   SEGMENT_BYTES,
 } from '../../../model/time/congestion.ts';
-import { LOST, type Network } from '../../../model/time/network.ts';
+import { ABORTED, type Network } from '../../../model/time/network.ts';
 import type { NetworkSettings } from '../../../model/time/settings.ts';
 import { hold, type Scheduler, scheduleAction } from '../scheduler.ts';
 import type { Outgoing, Uplinks } from '../uplinks.ts';
@@ -56,7 +56,7 @@ export interface ConnectionContext {
    */
   onSent(outgoing: Outgoing, arrival: number, waits?: readonly Wait[]): void;
   /** Reports that a message times out at `time`. */
-  onTimeout(from: number, to: number, time: number): void;
+  onTimeout(outgoing: Outgoing, time: number): void;
   onClose(connection: Connection): void;
 }
 
@@ -328,8 +328,8 @@ function drawLosses(
 function abort(context: ConnectionContext, connection: Connection, now: number): void {
   const left = countTransmitted(connection.queue);
   for (const [index, outgoing] of listMessages(connection.queue).entries()) {
-    if (index < left) context.onSent(outgoing, LOST);
-    context.onTimeout(connection.from, connection.to, now);
+    if (index < left) context.onSent(outgoing, ABORTED);
+    context.onTimeout(outgoing, now);
   }
   close(context, connection);
 }

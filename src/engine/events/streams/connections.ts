@@ -87,7 +87,7 @@ export function createConnections(
   function dial(outgoing: Outgoing): void {
     const { from, to } = outgoing;
     const opened = network.handshake(from, to, event.time);
-    if (opened === TIMED_OUT) context.onTimeout(from, to, event.time + settings.streamTimeout);
+    if (opened === TIMED_OUT) context.onTimeout(outgoing, event.time + settings.streamTimeout);
     if (opened < 0) return;
     const send = (earlier: number) => {
       if (earlier === discards[from]) sendDialed(outgoing);

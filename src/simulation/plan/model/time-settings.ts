@@ -6,9 +6,10 @@
 import { inputError, type Message, msg, setting } from '../../../base/errors/index.ts';
 import { toRecord } from '../../../base/schema/record.ts';
 import { amountText, durationText, microseconds, parseAmount } from '../../../base/schema/units.ts';
-import { checkFault, isLeave, listFaults } from '../../../model/faults/fault-list.ts';
+import { checkFault, isAmnesia, isLeave, listFaults } from '../../../model/faults/fault-list.ts';
 import { TIMED_ONLY_FAULTS } from '../../../model/faults/fault-spec.ts';
 import type { LoadedProtocol, TimedProtocol } from '../../../model/protocols/index.ts';
+import { isPolled } from '../../../model/protocols/polled-protocol.ts';
 import { TYPICAL_PROTOCOLS } from '../../../model/protocols/protocols.ts';
 import { storeDescription } from '../../../model/protocols/stored-description.ts';
 import { parseTimedValues } from '../../../model/protocols/timed-parameters.ts';
@@ -330,6 +331,10 @@ export function inferTimedKind(
       !('superseded' in counters || 'newest_delivered' in counters) && { hasUpdates: true }),
     ...(spec.deadline && { hasDeadline: true }),
     ...(membership && listFaults(spec.faults).some(isLeave) && { hasLeaves: true }),
+    ...(isPolled(protocol) &&
+      !spec.live &&
+      spec.items! > 0 &&
+      listFaults(spec.faults).some(isAmnesia) && { hasForgetting: true }),
     kinds,
     counters,
     ...(description && { description }),

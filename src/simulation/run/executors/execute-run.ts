@@ -6,6 +6,7 @@ import type {
   TimedRun,
   TracedMessage,
 } from '../../../engine/events/measurements.ts';
+import type { TraceEvent } from '../../../engine/events/trace.ts';
 import type { Host, Lanes } from '../../../engine/index.ts';
 import type { TraceSoFar } from '../../../engine/live/trace.ts';
 import {
@@ -202,6 +203,7 @@ export interface TimedListeners {
   readonly signal?: AbortSignal;
   readonly onMessage?: (message: TracedMessage) => void;
   readonly onLog?: (entry: LogEntry) => void;
+  readonly onEvent?: (event: TraceEvent) => void;
   /**
    * Called about 20 times per second with the completed fraction of the run's duration. For a live run, `live` gives
    * access to the trace so far.
@@ -223,11 +225,10 @@ const [MAX_SLICE_EVENTS, SLICE_MS] = [4096, 0.25];
 export async function startTimedRun(
   host: HostConfiguration,
   repetition: number,
-  onMessage?: TimedListeners['onMessage'],
-  onLog?: TimedListeners['onLog'],
+  { onMessage, onLog, onEvent }: TimedListeners = {},
 ): Promise<TimedRun> {
   const { createTimedRun } = await import('../../../engine/events/run.ts');
-  return createTimedRun(host, repetition, onMessage, { onLog });
+  return createTimedRun(host, repetition, onMessage, { onLog, onEvent });
 }
 
 /**
@@ -254,9 +255,10 @@ const MANY_MEMBERS = 2000;
 async function runToEnd(
   host: HostConfiguration,
   repetition: number,
-  { signal, onMessage, onLog, onProgress, onEnd }: TimedListeners,
+  listeners: TimedListeners,
 ): Promise<TimedMeasurements> {
-  const run = await startTimedRun(host, repetition, onMessage, onLog);
+  const { signal, onProgress, onEnd } = listeners;
+  const run = await startTimedRun(host, repetition, listeners);
   try {
     for (let slice = 1; ; ) {
       if (isYieldDue()) {

@@ -1,0 +1,101 @@
+/**
+ * The trace of a simulated run: its faults, messages, deliveries and beliefs. Times are in milliseconds since the end of
+ * the warm-up, and negative during it.
+ */
+import type { Belief } from '../../model/protocols/timed-protocol.ts';
+import type { DrawnFault, TimedFaults } from '../../model/time/faults.ts';
+import { createDeliveries } from './deliveries.ts';
+import type { TracedMessage } from './measurements.ts';
+import type { RunContext } from './post.ts';
+import { createViews } from './views.ts';
+
+/**
+ * Why a message never arrived:
+ * - `partition`, `loss`, `receiver-down`: what a datagram met. A slow node that crashes also drops its waiting messages.
+ * - `timeout`: a stream could not get it through within the stream timeout.
+ * - `sender-down`: its sender stopped while the message was queued or being retransmitted.
+ * - `run-ended`: it was still queued or being retransmitted at the end.
+ */
+export type Drop = 'partition' | 'loss' | 'receiver-down' | 'timeout' | 'sender-down' | 'run-ended';
+
+/** A message, reported as soon as its fate is known. */
+export interface MessageEvent extends Omit<TracedMessage, 'left'> {
+  readonly event: 'message';
+  /** Null if the message never left its sender. */
+  readonly left: number | null;
+  readonly dropped: Drop | null;
+}
+
+/** A fault. All faults are reported before any other event, in the order of their starts. */
+export interface FaultEvent extends DrawnFault {
+  readonly event: 'fault';
+}
+
+/** Something that happens at one node. An item whose source is down has no `publish`. */
+export type NodeEvent = { readonly time: number; readonly node: number } & (
+  | { readonly event: 'publish'; readonly item: number }
+  | { readonly event: 'deliver'; readonly item: number; readonly from: number | null }
+  | { readonly event: 'believe'; readonly peer: number; readonly belief: Belief }
+  /** A handler has thrown, which ends the run. */
+  | { readonly event: 'fail' }
+  /** The items that a polled node lists at the end of the run. */
+  | { readonly event: 'read'; readonly items: readonly number[] }
+);
+
+/** An entry of a trace. */
+export type TraceEvent = MessageEvent | FaultEvent | NodeEvent;
+
+/** Lists the faults of a run whose warm-up takes `warmUp` microseconds. */
+export function listFaultEvents(faults: TimedFaults, warmUp: number): FaultEvent[] {
+  return Array.from(
+    faults.list(),
+    (fault): FaultEvent => ({
+      ...fault,
+      event: 'fault',
+      from: (fault.from - warmUp) / 1000,
+      until: (fault.until - warmUp) / 1000,
+      delay: fault.delay && fault.delay / 1000,
+    }),
+  ).sort((a, b) => a.from - b.from);
+}
+
+/** Returns the meters of a broadcast run that also report what they record to `onEvent`. */
+export function createTracingMeters(
+  { time: { warmUp }, faults }: RunContext,
+  onEvent: (event: TraceEvent) => void,
+): { createDeliveries: typeof createDeliveries; createViews: typeof createViews } {
+  const ms = (time: number) => (time - warmUp) / 1000;
+  return {
+    createDeliveries(...given) {
+      const deliveries = createDeliveries(...given);
+      let items = 0;
+      return {
+        ...deliveries,
+        publish(sources, time) {
+          deliveries.publish(sources, time);
+          const item = items++;
+          for (const node of sources)
+            if (!faults.isAbsent(node, time))
+              onEvent({ event: 'publish', time: ms(time), node, item });
+        },
+        deliver(node, item, from, time) {
+          const isFirst = deliveries.deliver(node, item, from, time);
+          onEvent({ event: 'deliver', time: ms(time), node, item, from });
+          return isFirst;
+        },
+      };
+    },
+    createViews(...given) {
+      const views = createViews(...given);
+      return {
+        ...views,
+        believe(node, peer, belief, time) {
+          const before = views.beliefOf(node, peer);
+          views.believe(node, peer, belief, time);
+          if (views.beliefOf(node, peer) !== before)
+            onEvent({ event: 'believe', time: ms(time), node, peer, belief });
+        },
+      };
+    },
+  };
+}
