@@ -6,6 +6,7 @@ export const COMMANDS: Commands = {
   run: async () => (await import('./run.ts')).runCommand,
   compare: async () => (await import('./compare.ts')).compareCommand,
   study: async () => (await import('./study.ts')).studyCommand,
+  fuzz: async () => (await import('./fuzz.ts')).fuzzCommand,
   plan: async () => (await import('./plan.ts')).planCommand,
   strategies: async () => (await import('./plugins.ts')).strategiesCommand,
   protocols: async () => (await import('./plugins.ts')).protocolsCommand,
@@ -25,7 +26,7 @@ export const COMMANDS: Commands = {
 
 /** The headings of `gossip --help` and the commands under each, in the order of `COMMANDS`. */
 const GROUPS = {
-  'Simulations:': ['run', 'compare', 'study', 'plan', 'strategies', 'protocols'],
+  'Simulations:': ['run', 'compare', 'study', 'fuzz', 'plan', 'strategies', 'protocols'],
   'Graphs:': ['generate', 'measure'],
   'Results:': ['results', 'verify', 'serve', 'page'],
   'Hosts:': ['node', 'runner', 'inspect', 'certificates'],

@@ -4,6 +4,7 @@ import { inputError, type Message } from '../../base/errors/index.ts';
 import type { ProcessSettings } from '../../cluster/index.ts';
 import { MAX_LIVE_HOSTS } from '../../model/time/settings.ts';
 import type { SimulationPlan } from '../../simulation/plan/index.ts';
+import { checkOptions } from './flags/check-flags.ts';
 import { type CodeFlags, codeArguments } from './flags/code-folders.ts';
 import { createChoiceOption, integerFlag } from './flags/flags.ts';
 import {
@@ -71,10 +72,14 @@ export function runCommand(done: (code: number) => void): Command {
       },
       sections: SIMULATION_SECTIONS,
     });
-  runOptions(command)
+  checkOptions(runOptions(command))
     .option(
       '--trace <file>',
       'in a timed simulation, write a log of all messages of the first run to this file, as JSON Lines',
+    )
+    .option(
+      '--trace-all',
+      'add faults, publications, deliveries, beliefs and messages that never left their sender to the file of --trace; --check implies this',
     )
     .option(
       '--log <file>',
@@ -91,12 +96,12 @@ export function runCommand(done: (code: number) => void): Command {
   return whereOptions(command).action(async (paths: string[], flags: RunFlags & WhereFlags) => {
     checkKubernetesFlags(flags, (flag) => command.getOptionValueSource(flag) === 'cli');
     if (flags.on === 'kubernetes') {
-      const flag = (['trace', 'log', 'only', 'overlay'] as const).find(
+      const flag = (['trace', 'log', 'only', 'overlay', 'check'] as const).find(
         (name) => flags[name] !== undefined,
       );
       // Skip this error if --live is set. The planner then reports a more helpful error, which says where live runs
       // store their traces.
-      if (flag !== undefined && !flags.live) {
+      if (flag !== undefined && (!flags.live || flag === 'check')) {
         throw inputError(
           `--${flag} requires --on memory: with the same --seed, runs in memory are identical to runs in the cluster`,
         );

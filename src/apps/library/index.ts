@@ -1,5 +1,6 @@
 /** The public API of the package `gossip`. It runs on Node, on Deno and in browsers, and imports no Node modules. */
 export type { Answer, Cell, Column, Note, Table } from '../../analysis/answer/answer.ts';
+export type { FuzzResult } from '../../analysis/explain/finding.ts';
 export { GossipError } from '../../base/errors/index.ts';
 export type { Reading } from '../../graph/formats/reading.ts';
 export { onMembership } from '../../model/protocols/on-membership.ts';
@@ -10,7 +11,9 @@ export type {
   TimedProtocol,
 } from '../../model/protocols/protocol.ts';
 export type { Strategy } from '../../model/strategies/strategy.ts';
+export type { Violation } from '../../simulation/checks/properties.ts';
 export { type CompareOptions, type ComparisonResult, compare } from './compare.ts';
+export { type FuzzOptions, fuzz } from './fuzz.ts';
 export type { SimulateOptions, Sweep, TimedOptions } from './options.ts';
 export type { GraphologyGraph, GraphSource } from './read-graph.ts';
 export { type GraphInput, readGraph } from './read-graph.ts';

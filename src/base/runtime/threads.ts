@@ -42,7 +42,7 @@ function translateThreadError(error: unknown): unknown {
  * The reply of a worker thread. Errors are sent as messages, because an error object loses its class when it is posted
  * to another thread.
  */
-type Reply<Done> = { readonly done: Done } | { readonly refused: Message };
+export type Reply<Done> = { readonly done: Done } | { readonly refused: Message };
 
 /**
  * Runs one task in a new worker thread, and then terminates the thread.

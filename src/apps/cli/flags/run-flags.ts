@@ -3,6 +3,7 @@ import type { Reading } from '../../../graph/formats/index.ts';
 import type { HistoryKind } from '../../../simulation/manifests/index.ts';
 import { toFlag } from '../../../simulation/requests/to-flags.ts';
 import { TOPICS } from '../help/topics.ts';
+import type { CheckFlags } from './check-flags.ts';
 import { PROTOCOLS_FLAG, STRATEGIES_FLAG } from './code-folders.ts';
 import { createChoiceOption, integerFlag, listFlag, RESULTS_FLAG } from './flags.ts';
 import { createJobsOption } from './jobs-flag.ts';
@@ -11,7 +12,7 @@ import { readingOptions } from './reading-flags.ts';
 import { SETTING_FLAGS, type SettingFlags, settingOptions } from './setting-flags.ts';
 
 /** The flags of `gossip run` and `gossip runner` for simulations and results, as commander parses them. */
-export interface RunFlags extends SettingFlags, Reading {
+export interface RunFlags extends SettingFlags, Reading, CheckFlags {
   readonly name?: string;
   readonly values?: string;
   readonly strategies?: string;
@@ -24,8 +25,9 @@ export interface RunFlags extends SettingFlags, Reading {
   readonly results?: string;
   readonly resume?: boolean;
   readonly history?: HistoryKind;
-  /** Only `gossip run` has `trace`, `log`, `only` and `overlay`. */
+  /** Only `gossip run` has `trace`, `traceAll`, `log`, `only`, `overlay` and the flags of `CheckFlags`. */
   readonly trace?: string;
+  readonly traceAll?: boolean;
   readonly log?: string;
   readonly only?: string;
   readonly overlay?: string;

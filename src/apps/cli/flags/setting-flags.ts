@@ -127,14 +127,20 @@ const SETTINGS_BY_TOPIC: Readonly<Partial<Record<Topic, readonly SettingName[]>>
 /**
  * Adds the setting flags that belong to a help topic. Options that the caller adds afterwards appear under the same
  * topic.
+ *
+ * @param only the settings that the command has. Default: all
  */
-export function settingOptions(command: Command, topic: Topic): Command {
+export function settingOptions(
+  command: Command,
+  topic: Topic,
+  only?: readonly SettingName[],
+): Command {
   const listed = Object.values(SETTINGS_BY_TOPIC).flat();
   const names =
     SETTINGS_BY_TOPIC[topic] ??
     WITH_FLAGS.map(([name]) => name).filter((name) => !listed.includes(name));
   command.optionsGroup(TOPICS[topic]);
-  for (const name of names) {
+  for (const name of names.filter((setting) => only?.includes(setting) ?? true)) {
     for (const [flag, help, parse] of SYNTAX[name] ?? [plainFlag(name, SETTINGS[name])]) {
       command.addOption(new Option(flag, help).argParser(parse as (text: string) => unknown));
     }

@@ -16,6 +16,7 @@ import { measureNames } from '../flags/measure-names.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
 import { renderAnswers } from '../terminal/answer.ts';
 import { forReader, notice } from '../terminal/print.ts';
+import type { Verdict } from './check.ts';
 import { checkSaveLatency } from './live.ts';
 import { errorsText, getMeasureValues, measureGraphs, measuresAnswer } from './measured-graphs.ts';
 
@@ -28,6 +29,8 @@ export interface AnswerSettings
   readonly isBaselineNamed: boolean;
   /** The measures to print for each graph. */
   readonly measures: readonly MeasureName[];
+  /** The result of --check, for JSON output. */
+  readonly check?: Verdict;
 }
 
 /**
@@ -127,7 +130,13 @@ export async function printAnswer(
     }));
     const all = [...rows, ...(timed.length > 0 ? timedRows(timed, baseline) : [])];
     const described = all.map((row) => ({ ...row, ...valuesOn(row.graph) }));
-    const result = { simulations: names, baseline, rows: described, ...live?.json };
+    const result = {
+      simulations: names,
+      baseline,
+      rows: described,
+      ...live?.json,
+      check: settings.check,
+    };
     console.log(formatResultJson(result, spellFlag));
     return;
   }

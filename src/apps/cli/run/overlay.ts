@@ -19,7 +19,7 @@ import { fileError, type Output, openOutput } from './trace.ts';
 const OVERLAY: Output = {
   flag: '--overlay',
   noun: 'an overlay',
-  beginning: '# The overlay at the end of ',
+  beginnings: ['# The overlay at the end of '],
 };
 
 /**
@@ -69,7 +69,10 @@ export async function writeOverlay(
     const { overlay, oneSided } = buildOverlay(graph, viewOf);
     const run = describeRun(firstRun(plan));
     try {
-      writeFileSync(descriptor, `${OVERLAY.beginning}${run}\n${serializeOverlay(overlay, format)}`);
+      writeFileSync(
+        descriptor,
+        `${OVERLAY.beginnings[0]}${run}\n${serializeOverlay(overlay, format)}`,
+      );
     } catch (error) {
       throw fileError(OVERLAY, file, error);
     }

@@ -9,6 +9,7 @@ import {
 } from '../../../base/errors/index.ts';
 import type { ProcessSettings } from '../../../cluster/index.ts';
 import { onProcesses, validatePlansForProcesses } from '../../../cluster/processes/on-processes.ts';
+import { requireCheckable } from '../../../simulation/checks/properties.ts';
 import { rejectTooLarge } from '../../../simulation/estimate/threads.ts';
 import { countRuns, createMeasurer, runSimulations } from '../../../simulation/index.ts';
 import {
@@ -31,7 +32,13 @@ import { answerSettings, printAnswer, printResults } from './answer.ts';
 import { openCountdown } from './live.ts';
 import { planFromFlags } from './plan-from-flags.ts';
 import { isNewMeasurement, resumePlans, type SimulationRequest } from './resume.ts';
-import { describeRepeat, describeRun, type SelectedRun, selectRun } from './select-run.ts';
+import {
+  describeRepeat,
+  describeRun,
+  listRuns,
+  type SelectedRun,
+  selectRun,
+} from './select-run.ts';
 
 /** Returns the settings for the host processes that run these plans, or null to run them in memory. */
 export type ProcessSettingsResolver = (
@@ -104,7 +111,9 @@ export async function runPlanned(
     : (flags.sample ?? null);
   let plans = asked.map(({ plan }) => plan);
   rejectTooLarge(plans);
+  validateCheck(plans, flags);
   const exact = flags.exact === true || isRepeated;
+  let isViolated = false;
   if (flags.only !== undefined) {
     const processes = resolveProcesses(plans, notice);
     if (processes !== null) validatePlansForProcesses(plans, processes);
@@ -132,6 +141,15 @@ export async function runPlanned(
     const selected = selectRun(plans, flags);
     // Continue after a failure: the stored run fails in the same way, and its error says how to repeat it.
     const failure = selected && (await observeRun(selected, flags, { measurer, notice, signal }));
+    const checked =
+      flags.check && (await checkRuns(listRuns(plans), flags, { measurer, notice, signal }));
+    isViolated = Boolean(checked?.verdict.failed);
+    // A run that fails has no results to store.
+    if (checked?.verdict.violations[0]?.kind === 'error') {
+      end();
+      if (flags.format === 'json') console.log(JSON.stringify({ check: checked.verdict }, null, 2));
+      return checked.print();
+    }
     const simulations = await runSimulations(plans, {
       storage,
       measurer,
@@ -160,18 +178,37 @@ export async function runPlanned(
       console.error(
         `gossip: skipped ${skipped} of ${countRuns(plans)} runs, which were already finished`,
       );
-    await print(simulations, answer, storage, signal);
+    // The advice that comes with the table is about measuring, and would mislead the reader of a check.
+    if (!checked || flags.format !== 'table' || flags.explain)
+      await print(simulations, { ...answer, check: checked?.verdict }, storage, signal);
+    checked?.print();
     printResults(storage, plans);
   }
 
-  return watchRuns(
+  const code = await watchRuns(
     countRuns(plans),
     results,
     runAll,
     (finished) =>
       `. ${options.resumeHint ?? (asked.some(isNewMeasurement) ? liveResumeHint(plans, finished, flags) : defaultResumeHint(plans, flags))}`,
   );
+  return code || +isViolated;
 }
+
+function validateCheck(
+  plans: readonly SimulationPlan[],
+  { check, diagram, trace, traceAll }: RunFlags,
+): void {
+  if (diagram !== undefined && check === undefined)
+    throw inputError('--diagram draws the violation that a check finds: add --check, or remove it');
+  if (traceAll && trace === undefined)
+    throw inputError('--trace-all needs a file: add --trace trace.jsonl');
+  if (check !== undefined) for (const plan of plans) requireCheckable(plan, check);
+}
+
+/** Most commands check nothing, so this code is loaded on demand. */
+const checkRuns: typeof import('./check.ts').checkRuns = async (...parameters) =>
+  (await import('./check.ts')).checkRuns(...parameters);
 
 /** Most commands write neither a trace nor a log, so this code is loaded on demand. */
 const observeRun: typeof import('./trace.ts').observeRun = async (...parameters) =>
@@ -190,6 +227,12 @@ async function runOnly(
   return withInterruption(async (signal) => {
     const measurer = createMeasurer({ ...betweenness, jobs: flags.jobs, signal, notice });
     const failure = await observeRun(selected, flags, { measurer, notice, signal });
+    if (flags.check !== undefined) {
+      const { verdict, print } = await checkRuns([selected], flags, { measurer, notice, signal });
+      if (flags.format === 'json') console.log(JSON.stringify({ check: verdict }, null, 2));
+      print();
+      return verdict.failed === null ? 0 : 1;
+    }
     if (failure !== null) throw failure;
     notice(`${describeRun(selected)} ended without an error; its seed is ${selected.plan.seed}`);
     return 0;

@@ -21,6 +21,16 @@ export function firstRun(plan: SimulationPlan): SelectedRun {
   return { plan, graph: 0, execution: 0, run: 1 };
 }
 
+/** Lists the runs of some simulations. */
+export function* listRuns(plans: readonly SimulationPlan[]): Iterable<SelectedRun> {
+  for (const plan of plans) {
+    for (const graph of plan.graphs.keys())
+      for (const execution of plan.executions.keys())
+        for (let run = 1; run <= plan.spec.repetitions; run++)
+          yield { plan, graph, execution, run };
+  }
+}
+
 /** Describes a run, for messages. */
 export function describeRun({ plan, graph, execution, run }: SelectedRun): string {
   const { folder, graphs, executions } = plan;

@@ -1,11 +1,12 @@
 /**
  * Writes the trace and the log of a timed run. The trace has one JSON object per line for each message, in the order in
- * which the messages leave their nodes. The log has the nodes' lines of text, in the order in which they were written.
+ * which the messages leave their nodes, and on request for each other event. The log has the nodes' lines of text, in the order in which they were written.
  */
 import { closeSync, openSync, readSync, statSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { formatCount, GossipError, inputError, visible } from '../../../base/errors/index.ts';
-import type { LogEntry, TracedMessage } from '../../../engine/events/measurements.ts';
+import type { LogEntry } from '../../../engine/events/measurements.ts';
+import type { TraceEvent } from '../../../engine/events/trace.ts';
 import { type Graph, numberOf } from '../../../graph/index.ts';
 import { executeTimedRun } from '../../../simulation/run/executors/execute-run.ts';
 import { createInterruptibleSetup } from '../../../simulation/run/interruptible-setup.ts';
@@ -15,12 +16,18 @@ import { describeRun, type SelectedRun } from './select-run.ts';
 
 /**
  * Describes a kind of output file for a single run, such as the file of --trace. `noun` names this kind of file in
- * messages. `beginning` is the text that every such file starts with, and is used to recognize these files.
+ * messages. Every such file starts with one of the `beginnings`, which are used to recognize these files.
  */
-export type Output = Readonly<Record<'flag' | 'noun' | 'beginning', string>>;
+export interface Output extends Readonly<Record<'flag' | 'noun', string>> {
+  readonly beginnings: readonly string[];
+}
 
-const TRACE: Output = { flag: '--trace', noun: 'a trace', beginning: '{"sent_ms":' };
-const LOG: Output = { flag: '--log', noun: 'a log', beginning: 'time_ms\tnode\ttext\n' };
+const TRACE: Output = {
+  flag: '--trace',
+  noun: 'a trace',
+  beginnings: ['{"sent_ms":', '{"event":'],
+};
+const LOG: Output = { flag: '--log', noun: 'a log', beginnings: ['time_ms\tnode\ttext\n'] };
 /** Buffered lines are flushed once they reach this many characters. */
 const FLUSH_THRESHOLD = 2 ** 16;
 
@@ -33,7 +40,7 @@ const FLUSH_THRESHOLD = 2 ** 16;
  */
 export async function observeRun(
   selected: SelectedRun,
-  files: Pick<RunFlags, 'trace' | 'log'>,
+  files: Pick<RunFlags, 'trace' | 'traceAll' | 'log' | 'check'>,
   options: Pick<RunOptions, 'measurer' | 'notice' | 'signal'>,
 ): Promise<GossipError | null> {
   if (files.trace && files.log && resolve(files.trace) === resolve(files.log))
@@ -52,13 +59,21 @@ export async function observeRun(
   let trace: LineWriter | undefined;
   let log: LineWriter | undefined;
   let failure: GossipError | null = null;
+  const isComplete = files.traceAll === true || files.check !== undefined;
+
+  function addEvent(event: TraceEvent): void {
+    const fields = toTraceLine(event, plan.graphs[graph].source.graph);
+    // Released programs expect every line to be a message that has left its sender.
+    if (isComplete) trace!.add(formatLine({ event: event.event, ...fields }));
+    else if (event.event === 'message' && event.left !== null) trace!.add(formatLine(fields));
+  }
+
   try {
     if (files.trace !== undefined) trace = openLineWriter(TRACE, files.trace, '', failed);
-    if (files.log !== undefined) log = openLineWriter(LOG, files.log, LOG.beginning, failed);
+    if (files.log !== undefined) log = openLineWriter(LOG, files.log, LOG.beginnings[0], failed);
     await executeTimedRun(host, run, {
       signal: AbortSignal.any([options.signal, failed.signal]),
-      onMessage:
-        trace && ((sent) => trace!.add(formatTraceLine(sent, plan.graphs[graph].source.graph))),
+      onEvent: trace && addEvent,
       onLog: log && ((entry) => formatLogLines(entry).forEach(log!.add)),
     }).catch((error) => {
       if (!(error instanceof GossipError)) throw error;
@@ -73,7 +88,7 @@ export async function observeRun(
   const source = `${describeRun(selected)}${failure === null ? '' : ', up to its failure'}`;
   if (trace)
     options.notice(
-      `${files.trace} contains the ${formatCount(trace.count(), 'message')} of ${source}`,
+      `${files.trace} contains the ${formatCount(trace.count(), isComplete ? 'event' : 'message')} of ${source}`,
     );
   if (log?.count() === 0) {
     options.notice(
@@ -140,19 +155,62 @@ function formatLogLines({ time, node, text }: LogEntry): string[] {
   return lines.map((line) => `${time.toFixed(3)}\t${node}\t${visible(line)}\n`);
 }
 
-function formatTraceLine(traced: TracedMessage, graph: Graph): string {
-  const { sent, left, arrives, from, to, kind, bytes, transport, message } = traced;
+/** Returns the fields of an event's line. Nodes have their names, and times the suffix `_ms`. */
+function toTraceLine(event: TraceEvent, graph: Graph): object {
   const nameOf = (node: number) => graph.labels?.[node] ?? numberOf(graph, node);
-  const times = { sent_ms: sent, left_ms: left, arrives_ms: arrives };
-  const head = JSON.stringify({
-    ...times,
-    from: nameOf(from),
-    to: nameOf(to),
-    kind,
-    bytes,
-    transport,
-  });
-  return `${head.slice(0, -1)},"message":${JSON.stringify(message ?? null, replaceTypedArrays)}}\n`;
+  if (event.event === 'message') {
+    const {
+      sent,
+      left,
+      arrives,
+      from,
+      to,
+      kind,
+      bytes,
+      transport,
+      message = null,
+      dropped,
+    } = event;
+    const times = { sent_ms: sent, left_ms: left, arrives_ms: arrives };
+    return {
+      ...times,
+      from: nameOf(from),
+      to: nameOf(to),
+      kind,
+      bytes,
+      transport,
+      message,
+      dropped: dropped ?? undefined,
+    };
+  }
+  if (event.event === 'fault') {
+    const { kind, from, until, nodes, peers, delay, probability } = event;
+    return {
+      kind,
+      from_ms: from,
+      until_ms: until,
+      nodes: nodes.map(nameOf),
+      peers: peers?.map(nameOf),
+      one_way: event.isOneWay || undefined,
+      inbound: event.isInbound || undefined,
+      datagrams: event.isOfDatagrams || undefined,
+      amnesia: event.forgets || undefined,
+      delay_ms: delay,
+      probability,
+    };
+  }
+  const { time, node, event: _, ...fields } = event;
+  return {
+    time_ms: time,
+    node: nameOf(node),
+    ...fields,
+    ...(event.event === 'deliver' && event.from !== null && { from: nameOf(event.from) }),
+    ...(event.event === 'believe' && { peer: nameOf(event.peer) }),
+  };
+}
+
+function formatLine(fields: object): string {
+  return `${JSON.stringify(fields, replaceTypedArrays)}\n`;
 }
 
 /** Converts typed arrays to plain arrays, because JSON.stringify would serialize them as objects. */
@@ -165,10 +223,14 @@ function replaceTypedArrays(_key: string, value: unknown): unknown {
  * the same kind of output. This protects input files from being overwritten by mistake.
  */
 export function openOutput(output: Output, file: string): number {
-  const { flag, noun, beginning } = output;
+  const { flag, noun, beginnings } = output;
   try {
     const found = statSync(file, { throwIfNoEntry: false });
-    if (!found?.isFile() || found.size === 0 || fileStartsWith(file, beginning))
+    if (
+      !found?.isFile() ||
+      found.size === 0 ||
+      beginnings.some((text) => fileStartsWith(file, text))
+    )
       return openSync(file, 'w');
   } catch (error) {
     throw fileError(output, file, error);

@@ -1,0 +1,164 @@
+/**
+ * Draws an explanation as a sequence diagram in SVG: a line for each node, arrows for messages, and bands for faults. Time
+ * runs downward by one row per step, and so is not to scale. The text of each step stands at the right of its row.
+ */
+import { visibleLine } from '../../base/errors/index.ts';
+import type { FaultEvent } from '../../engine/events/trace.ts';
+import { xmlText } from '../../simulation/pictures/xml.ts';
+import type { Explanation, Repeated } from './explanation.ts';
+import { formatSeconds, listSteps, type Step } from './steps.ts';
+
+/** Every diagram begins like this, which tells it from a user's own SVG files. */
+export const DIAGRAM_BEGINNING = '<svg class="gossip-sequence"';
+
+const [ROW, COLUMN, LEFT, TOP, CHARACTER_WIDTH] = [22, 90, 120, 48, 7.3];
+const COLORS = {
+  text: '#1f2328',
+  faint: '#59636e',
+  line: '#afb8c1',
+  problem: '#c21f2f',
+  item: '#0a58ca',
+};
+const BANDS = { down: '#8c959f', held: '#d4a72c', network: '#fb8f44' };
+
+/** Where things are drawn, in pixels. */
+interface Layout {
+  x(node: number): number;
+  /** The row of a step. */
+  y(step: Step): number;
+  readonly steps: readonly Step[];
+  readonly nodes: readonly number[];
+}
+
+/** Returns the SVG document. */
+export function drawDiagram(explanation: Explanation): string {
+  const { nodes, nameOf, violation, faults } = explanation;
+  const steps = listSteps(explanation);
+  const layout: Layout = {
+    x: (node) => LEFT + COLUMN * nodes.indexOf(node),
+    y: (step) => TOP + ROW * steps.indexOf(step),
+    steps,
+    nodes,
+  };
+  const textLeft = LEFT + COLUMN * (nodes.length - 0.5);
+  const width = Math.ceil(
+    textLeft + CHARACTER_WIDTH * Math.max(...steps.map(({ text }) => text.length)) + 12,
+  );
+  const bottom = layout.y(steps.at(-1)!);
+  const lifelines = nodes.flatMap((node) => {
+    const [x, color] = [layout.x(node), node === violation.node ? COLORS.problem : COLORS.text];
+    return [
+      element('path', { d: `M${x} ${TOP - 18}V${bottom}`, stroke: COLORS.line }),
+      label(x, TOP - 30, shorten(`node ${nameOf(node)}`), {
+        fill: color,
+        'text-anchor': 'middle',
+        'font-weight': 'bold',
+      }),
+    ];
+  });
+  const rows = steps.flatMap((step) => [
+    label(LEFT - COLUMN / 2, layout.y(step), formatSeconds(step.time), {
+      fill: COLORS.faint,
+      'text-anchor': 'end',
+    }),
+    label(textLeft, layout.y(step), step.text, {
+      fill: chooseColor(step),
+      ...(step.subject?.event !== 'message' && { 'font-weight': 'bold' }),
+    }),
+    ...drawMark(step, layout, violation.node),
+  ]);
+  const height = bottom + ROW;
+  return [
+    `${DIAGRAM_BEGINNING} xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" font-family="DejaVu Sans Mono, Menlo, Consolas, monospace" font-size="12" role="img">`,
+    `<title>${xmlText(visibleLine(violation.text))}</title>`,
+    element('rect', { width, height, fill: 'white' }),
+    ...faults.flatMap((fault) => drawBand(fault, layout)),
+    ...lifelines,
+    ...rows,
+    '</svg>\n',
+  ].join('\n');
+}
+
+function chooseColor({ subject }: Step): string {
+  if (subject === undefined || (subject.event === 'message' && subject.dropped))
+    return COLORS.problem;
+  return subject.event === 'fault' || subject.event === 'message' ? COLORS.text : COLORS.item;
+}
+
+/** A fault of the network spans all lines, and a fault of nodes covers only theirs. */
+function drawBand(fault: FaultEvent, { steps, nodes, x, y }: Layout): string[] {
+  const own = steps.filter(({ subject }) => subject === fault);
+  const top = fault.kind === 'join' ? TOP - 18 : y(own[0]);
+  const height = y(own.find(({ time }) => time === fault.until) ?? steps.at(-1)!) - top;
+  if (fault.kind === 'partition' || fault.kind === 'loss') {
+    const across = { x: LEFT - 30, width: COLUMN * (nodes.length - 1) + 60 };
+    return [element('rect', { ...across, y: top, height, fill: BANDS.network, opacity: 0.2 })];
+  }
+  const fill = fault.kind === 'pause' || fault.kind === 'slow' ? BANDS.held : BANDS.down;
+  return nodes
+    .filter((node) => fault.nodes.includes(node))
+    .map((node) =>
+      element('rect', { x: x(node) - 9, y: top, width: 18, height, fill, opacity: 0.6 }),
+    );
+}
+
+function drawMark(step: Step, layout: Layout, culprit: number | undefined): string[] {
+  const { subject } = step;
+  if (subject?.event === 'fault' || step.isArrival) return [];
+  if (subject?.event === 'message') return drawArrow(subject, layout.y(step), layout);
+  const node = subject?.node ?? culprit;
+  if (node === undefined) return [];
+  return [
+    element('circle', { cx: layout.x(node), cy: layout.y(step), r: 5, fill: chooseColor(step) }),
+  ];
+}
+
+/** An arrow ends between the steps before and after its arrival. That of a dropped message stops short, at a cross. */
+function drawArrow(
+  { from, to, arrives }: Repeated,
+  top: number,
+  { steps, x, y }: Layout,
+): string[] {
+  if (arrives === null) {
+    const [tip, level] = [x(to) + 22 * Math.sign(x(from) - x(to)), top + ROW / 3];
+    const stroke = COLORS.problem;
+    return [
+      element('path', {
+        d: `M${x(from)} ${top}L${tip} ${level}`,
+        stroke,
+        'stroke-dasharray': '4 3',
+      }),
+      element('path', { d: `M${tip - 4} ${level - 4}l8 8m0 -8l-8 8`, stroke, 'stroke-width': 2 }),
+    ];
+  }
+  const next = steps.find((step) => y(step) > top && step.time >= arrives) ?? steps.at(-1)!;
+  const level = next.time === arrives ? y(next) : y(next) - ROW / 2;
+  const angle = Math.round((180 / Math.PI) * Math.atan2(level - top, x(to) - x(from)));
+  return [
+    element('path', { d: `M${x(from)} ${top}L${x(to)} ${level}`, stroke: COLORS.text }),
+    element('path', {
+      d: 'M0 0l-9 -3.5v7z',
+      fill: COLORS.text,
+      transform: `translate(${x(to)} ${level}) rotate(${angle})`,
+    }),
+  ];
+}
+
+type Attributes = Readonly<Record<string, string | number>>;
+
+function element(name: string, attributes: Attributes, text?: string): string {
+  const written = Object.entries(attributes).map(
+    ([key, value]) =>
+      ` ${key}="${typeof value === 'number' ? Math.round(10 * value) / 10 : value}"`,
+  );
+  return `<${name}${written.join('')}${text === undefined ? '/>' : `>${xmlText(visibleLine(text))}</${name}>`}`;
+}
+
+function label(x: number, y: number, text: string, attributes: Attributes): string {
+  return element('text', { x, y: y + 4, ...attributes }, text);
+}
+
+function shorten(name: string): string {
+  const most = Math.floor(COLUMN / CHARACTER_WIDTH);
+  return name.length > most ? `${name.slice(0, most - 1)}…` : name;
+}

@@ -1,0 +1,181 @@
+/** Puts the events of an explanation into words, in the order of time. */
+import { formatCount, visibleLine } from '../../base/errors/index.ts';
+import { isRecord, toRecord } from '../../base/schema/record.ts';
+import type { Drop, FaultEvent, NodeEvent } from '../../engine/events/trace.ts';
+import type { Explanation, Repeated } from './explanation.ts';
+
+/** One line of an explanation. */
+export interface Step {
+  readonly time: number;
+  readonly text: string;
+  /** Whether this is the arrival of a message rather than its sending. */
+  readonly isArrival?: boolean;
+  /** Absent for the end of the run. */
+  readonly subject?: FaultEvent | NodeEvent | Repeated;
+}
+
+const MAX_CONTENT_LENGTH = 100;
+
+/** Returns a message's kind and its fields on one line. For a program, these are the fields of its body without the ids. */
+export function describeContent(kind: string, message: unknown): string {
+  const { line } = toRecord(message);
+  const body = typeof line === 'string' && line.startsWith('{') ? parseBody(line) : message;
+  const { kind: _, ...fields } = toRecord(body);
+  const json = JSON.stringify(isRecord(body) ? fields : body, replaceBinary) ?? '';
+  const text = `${kind} ${json === '{}' ? '' : json.replace(/"(\w+)":/g, '$1:')}`.trim();
+  return visibleLine(
+    text.length > MAX_CONTENT_LENGTH ? `${text.slice(0, MAX_CONTENT_LENGTH)}…` : text,
+  );
+}
+
+function parseBody(line: string): unknown {
+  try {
+    const {
+      type: _,
+      msg_id: __,
+      in_reply_to: ___,
+      gossip: ____,
+      ...fields
+    } = JSON.parse(line).body;
+    return fields;
+  } catch {
+    return { line };
+  }
+}
+
+function replaceBinary(_key: string, value: unknown): unknown {
+  return ArrayBuffer.isView(value) ? Array.from(value as Uint8Array) : value;
+}
+
+/** Formats milliseconds as seconds, with the same number of decimals on every line. */
+export function formatSeconds(time: number): string {
+  return `${(time / 1000).toFixed(3)}s`;
+}
+
+const DROPS: Readonly<Record<Drop, string>> = {
+  partition: 'dropped by the partition',
+  loss: 'lost at random',
+  'receiver-down': 'dropped, because the receiver is down',
+  timeout: 'dropped when its stream times out',
+  'sender-down': 'dropped, because the sender stops before it gets through',
+  'run-ended': 'still waiting to get through when the run ends',
+};
+
+/** Lists the steps of an explanation. Of those at the same time, faults come first, and messages last. */
+export function listSteps({
+  faults,
+  events,
+  messages,
+  violation,
+  end,
+  nameOf,
+}: Explanation): Step[] {
+  const changes = faults.flatMap((subject) => {
+    const [begins, ends] = describeFault(subject, nameOf);
+    return [
+      ...(begins === null ? [] : [{ time: subject.from, text: begins, subject }]),
+      ...(subject.until <= end ? [{ time: subject.until, text: ends, subject }] : []),
+    ];
+  });
+  // An arrival is a step of its own only if its receiver has changed since the sending.
+  const arrivals = messages
+    .filter(({ to, sent, arrives }) =>
+      changes.some(
+        ({ time, subject }) =>
+          subject.forgets && subject.nodes.includes(to) && sent < time && time <= (arrives ?? sent),
+      ),
+    )
+    .map((subject) => ({
+      time: subject.arrives!,
+      text: `node ${nameOf(subject.to)} receives the ${subject.kind} that node ${nameOf(subject.from)} sent at ${formatSeconds(subject.sent)}`,
+      isArrival: true,
+      subject,
+    }));
+  const steps = [
+    ...changes,
+    ...arrivals,
+    ...events.map((subject) => ({
+      time: subject.time,
+      text: describeEvent(subject, nameOf),
+      subject,
+    })),
+    ...messages.map((subject) => ({
+      time: subject.sent,
+      text: describeMessage(subject, nameOf),
+      subject,
+    })),
+  ];
+  const last = violation.kind === 'error' ? 'the run fails' : `the run ends: ${violation.text}`;
+  return [...steps.sort((a, b) => a.time - b.time), { time: end, text: last }];
+}
+
+/** Returns the lines of an explanation for a terminal. */
+export function formatSteps(explanation: Explanation): string[] {
+  const steps = listSteps(explanation);
+  const width = Math.max(...steps.map(({ time }) => formatSeconds(time).length));
+  const lines = steps.map(
+    ({ time, text }) => `${formatSeconds(time).padStart(width)}  ${visibleLine(text)}`,
+  );
+  const { omitted } = explanation;
+  return omitted === 0 ? lines : [...lines, `Not shown: ${formatCount(omitted, 'other message')}.`];
+}
+
+function describeMessage(
+  { from, to, content, dropped, arrives, count, lastSent }: Repeated,
+  nameOf: Explanation['nameOf'],
+): string {
+  const fate = dropped === null ? `arrives at ${formatSeconds(arrives!)}` : DROPS[dropped];
+  const repeats = count > 1 ? ` (sent ${count} times, until ${formatSeconds(lastSent)})` : '';
+  return `${nameOf(from)} → ${nameOf(to)}: ${content}, ${fate}${repeats}`;
+}
+
+function describeEvent(event: NodeEvent, nameOf: Explanation['nameOf']): string {
+  const node = `node ${nameOf(event.node)}`;
+  if (event.event === 'publish') return `${node} publishes item ${event.item}`;
+  if (event.event === 'deliver')
+    return `${node} gets item ${event.item}${event.from === null ? '' : ` from node ${nameOf(event.from)}`}`;
+  if (event.event !== 'believe') return node;
+  const peer = `node ${nameOf(event.peer)}`;
+  if (event.belief === 'unknown') return `${node} forgets ${peer}`;
+  return event.belief === 'left'
+    ? `${node} learns that ${peer} has left`
+    : `${node} considers ${peer} ${event.belief}`;
+}
+
+/** Returns what happens when a fault begins and when it ends. A join has no beginning. */
+function describeFault(fault: FaultEvent, nameOf: Explanation['nameOf']): [string | null, string] {
+  const list = (nodes: readonly number[]) =>
+    nodes.length > 4
+      ? formatCount(nodes.length, 'node')
+      : `${nodes.length === 1 ? 'node' : 'nodes'} ${nodes.map(nameOf).join(', ')}`;
+  const { kind, nodes, peers, until } = fault;
+  const who = list(nodes);
+  const does = (singular: string, plural: string) =>
+    `${who} ${nodes.length === 1 ? singular : plural}`;
+  const returns = fault.forgets
+    ? does('starts again without its state', 'start again without their state')
+    : does('comes back with its state', 'come back with their state');
+  if (kind === 'loss')
+    return [`${Number((100 * fault.probability!).toPrecision(6))} % loss begins`, 'the loss ends'];
+  if (kind === 'join') return [null, does('joins', 'join')];
+  if (kind === 'pause') return [does('pauses', 'pause'), does('resumes', 'resume')];
+  if (kind === 'slow')
+    return [
+      `${does('begins', 'begin')} to handle messages ${formatSeconds(fault.delay!)} late`,
+      does('is fast again', 'are fast again'),
+    ];
+  if (kind === 'partition') {
+    const others = peers === undefined ? 'the others' : list(peers);
+    const cut = fault.isOneWay
+      ? `from ${who} to ${others}`
+      : fault.isInbound
+        ? `from ${others} to ${who}`
+        : `between ${who} and ${others}`;
+    return [
+      `a partition blocks ${fault.isOfDatagrams ? 'datagrams' : 'messages'} ${cut}`,
+      `the partition of ${who} ends`,
+    ];
+  }
+  const stops = fault.leaves ? does('begins to leave', 'begin to leave') : does('crashes', 'crash');
+  return [until === Infinity ? `${stops} permanently` : stops, returns];
+}

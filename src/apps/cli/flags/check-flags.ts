@@ -1,0 +1,27 @@
+import type { Command } from 'commander';
+import { PROPERTIES, type Property } from '../../../simulation/checks/properties.ts';
+import { createChoiceOption } from './flags.ts';
+
+/** The flags that check the final state of runs. */
+export interface CheckFlags {
+  readonly check?: Property;
+  readonly diagram?: string;
+}
+
+/**
+ * Adds --check and --diagram.
+ *
+ * @param defaultText describes the default property, if there is one
+ */
+export function checkOptions(command: Command, defaultText?: string): Command {
+  const meanings = Object.entries(PROPERTIES).map(
+    ([name, meaning]) => `"${name}" means that ${meaning}`,
+  );
+  const help = `check the final state of each run, and exit with 1 if it breaks a property. ${meanings.join('; ')}. One of`;
+  return command
+    .addOption(createChoiceOption('--check <property>', help, Object.keys(PROPERTIES), defaultText))
+    .option(
+      '--diagram <file>',
+      'where to write the sequence diagram of a violation, as SVG (default: violation.svg)',
+    );
+}

@@ -1,0 +1,191 @@
+import { type Command, InvalidArgumentError } from 'commander';
+import { FUZZ_DEFAULTS, type FuzzResult, findViolation } from '../../analysis/explain/finding.ts';
+import { formatCount, shellWord } from '../../base/errors/index.ts';
+import { parseAmount } from '../../base/schema/units.ts';
+import { FAULT_KINDS, type FuzzedFault } from '../../simulation/fuzz/case.ts';
+import { runSeries } from '../../simulation/fuzz/search.ts';
+import { FUZZ_SETTINGS, resolveTarget } from '../../simulation/fuzz/target.ts';
+import { drawSeed } from '../../simulation/plan/draw-seed.ts';
+import { parseRequest, readTables } from '../../simulation/requests/index.ts';
+import { type CheckFlags, checkOptions } from './flags/check-flags.ts';
+import { type CodeFlags, codeArguments, PROTOCOLS_FLAG } from './flags/code-folders.ts';
+import { createChoiceOption, integerFlag, listFlag } from './flags/flags.ts';
+import { createJobsOption } from './flags/jobs-flag.ts';
+import { openCustomCode } from './flags/named-code.ts';
+import { programOptions } from './flags/program-paths.ts';
+import { type SettingFlags, settingOptions, toSettings } from './flags/setting-flags.ts';
+import { formatViolations, writeDiagram } from './fuzz/report.ts';
+import { startSeriesThread } from './fuzz/threads.ts';
+import { DocumentedCommand } from './help/command.ts';
+import { TOPICS } from './help/topics.ts';
+import { withInterruption } from './terminal/interruption.ts';
+import { fileContext } from './terminal/print.ts';
+import { createProgress } from './terminal/progress.ts';
+
+interface FuzzFlags extends Omit<SettingFlags, 'faults' | 'seed'>, CodeFlags, CheckFlags {
+  readonly faults?: readonly FuzzedFault[];
+  readonly runs: number;
+  readonly seed?: number;
+  /** In milliseconds. */
+  readonly budget?: number;
+  readonly quiet?: number;
+  readonly jobs: number;
+  readonly format: 'table' | 'json';
+}
+
+/** Creates `gossip fuzz`, which searches for faults that break a protocol. */
+export function fuzzCommand(done: (code: number) => void): Command {
+  const command = new DocumentedCommand('fuzz')
+    .description('search for faults that break a protocol, shrink the case, and explain it')
+    .examples(
+      '# Which faults make my protocol lose an item?',
+      'gossip fuzz --protocols protocols --protocol mine',
+      '# My program claims to tolerate only partitions and loss.',
+      'gossip fuzz --protocol ./mine.wasm --faults partition,loss --runs 500',
+    )
+    .shortHelp({
+      flags: {
+        '--protocol': 'the protocol to test, or the path of a .wasm module',
+        '--protocols': 'load custom protocols from this folder',
+        '--faults': 'the kinds of faults to draw (default: all)',
+        '--check': 'delivery, recovery or views',
+        '--runs': `the most runs to try (default: ${FUZZ_DEFAULTS.runs})`,
+        '--budget': 'the time for the search (default: 5min)',
+        '--seed': 'the seed of the search (default: random)',
+        '--nodes': 'keep this fixed, like any other setting that is given',
+        '--format': 'table or json',
+      },
+    })
+    .optionsGroup('Search:')
+    .option(
+      '--faults <kind,…>',
+      `the kinds of faults that the protocol claims to tolerate (default: all of ${FAULT_KINDS.join(', ')})`,
+      kindsFlag,
+    );
+  checkOptions(
+    command,
+    'views for a membership protocol, recovery for a built-in broadcast, and otherwise delivery',
+  )
+    .option('--runs <n>', 'the most runs to try', integerFlag(1, 1e9), FUZZ_DEFAULTS.runs)
+    .option(
+      '--seed <n>',
+      'the seed of the search (default: random)',
+      integerFlag(0, Number.MAX_SAFE_INTEGER),
+    )
+    .option(
+      '--budget <duration>',
+      'the time for the search, and again for shrinking (default: 5min)',
+      durationFlag,
+    )
+    .option(
+      '--quiet <duration>',
+      'the least time between the end of the faults and the check; a violation must outlast five times this (default: 30s, or more for a membership protocol)',
+      durationFlag,
+    )
+    .addOption(
+      createChoiceOption('--format <format>', 'output format', ['table', 'json']).default('table'),
+    )
+    .optionsGroup(TOPICS.code)
+    .option(...PROTOCOLS_FLAG)
+    .addOption(createJobsOption());
+  programOptions(command);
+  for (const topic of ['graphs', 'messages', 'values', 'faults', 'network', 'workload'] as const)
+    settingOptions(command, topic, [...FUZZ_SETTINGS, 'faults']);
+  return command.action(async (flags: FuzzFlags) =>
+    done(await withInterruption((signal) => fuzz(flags, signal))),
+  );
+}
+
+function kindsFlag(text: string): FuzzedFault[] {
+  const kinds = listFlag(text);
+  if (kinds.every((kind) => FAULT_KINDS.some((known) => known === kind)))
+    return kinds as FuzzedFault[];
+  throw new InvalidArgumentError(`It may list only ${FAULT_KINDS.join(', ')}.`);
+}
+
+function durationFlag(text: string): number {
+  const ms = (parseAmount(text, 'duration') ?? 0) / 1000;
+  if (ms >= 1 && ms <= 24 * 3600e3) return ms;
+  throw new InvalidArgumentError('It must be a duration from 1ms to 24h, such as 30s or 5min.');
+}
+
+async function fuzz(flags: FuzzFlags, signal: AbortSignal): Promise<number> {
+  const {
+    check,
+    faults,
+    quiet,
+    runs,
+    jobs,
+    seed = drawSeed(),
+    budget = FUZZ_DEFAULTS.budget,
+    protocols,
+    programs,
+  } = flags;
+  const settings = toSettings({ ...flags, faults: undefined, seed: undefined });
+  const { tables } = await readTables(
+    parseRequest(settings),
+    fileContext((path) => path),
+  );
+  const [request, code] = [
+    { settings, check, faults, quiet, tables },
+    { protocols, programs },
+  ];
+  const target = await resolveTarget(request, openCustomCode(code));
+  const progress = await createProgress(runs);
+  const result = await findViolation(target, {
+    seed,
+    runs,
+    budget,
+    signal,
+    createWorkers: (limit) =>
+      jobs === 1
+        ? [(series) => runSeries(target, series, limit)]
+        : Array.from({ length: jobs }, () => startSeriesThread({ request, code }, limit)),
+    onProgress(added) {
+      for (let run = 0; run < added; run++) progress.step();
+    },
+    onFound(tried) {
+      progress.stop();
+      console.error(`gossip: run ${tried} found a violation; shrinking it`);
+    },
+  }).finally(progress.stop);
+  const { diagram, ...shown } = {
+    ...result,
+    args: result.args && [...codeArguments(code), ...result.args],
+  };
+  console.log(
+    flags.format === 'json'
+      ? JSON.stringify(shown, null, 2)
+      : describeResult(shown, `${settings.protocol}`).join('\n'),
+  );
+  if (diagram === null) return 0;
+  writeDiagram(diagram, flags.diagram);
+  return 1;
+}
+
+function describeResult(result: Omit<FuzzResult, 'diagram'>, protocol: string): string[] {
+  const { check, faults, seed, runs, slowRuns, most, isOutOfTime, violations, explanation, args } =
+    result;
+  if (args !== null) {
+    return [
+      `${protocol} breaks "${check}". Run ${runs.toLocaleString('en-US')} of the search with --seed ${seed} found this, ${isOutOfTime ? 'and the time budget ended before the case was fully shrunk' : 'and it was shrunk'}:`,
+      ...formatViolations(violations, explanation!),
+      '',
+      'This command fails in the same way:',
+      `  gossip run ${args.map(shellWord).join(' ')}`,
+    ];
+  }
+  const sizes = (['node', 'item', 'fault'] as const)
+    .filter((noun) => most[`${noun}s`] > 0)
+    .map((noun) => formatCount(most[`${noun}s`], noun));
+  return [
+    `No violation of "${check}" in ${formatCount(runs, 'run')} of ${protocol} with --seed ${seed}.${isOutOfTime ? ' The time budget ended the search; to go further, raise --budget.' : ''}`,
+    `The runs had up to ${new Intl.ListFormat('en').format(sizes)}, of the kinds ${faults.join(', ')}.`,
+    ...(slowRuns > 0
+      ? [
+          `In ${formatCount(slowRuns, 'run')}, the protocol needed more than the quiet period to recover.`,
+        ]
+      : []),
+    'This is no proof: other faults, times or larger networks may still break the protocol.',
+  ];
+}

@@ -1,0 +1,46 @@
+/** Prints violations, and writes their diagram. `gossip fuzz` and `gossip run --check` share this. */
+import { closeSync, writeFileSync } from 'node:fs';
+import { DIAGRAM_BEGINNING } from '../../../analysis/explain/diagram.ts';
+import { formatCount, GossipError, withPlace } from '../../../base/errors/index.ts';
+import { MAX_VIOLATIONS } from '../../../simulation/checks/check-run.ts';
+import type { Violation } from '../../../simulation/checks/properties.ts';
+import { openOutput } from '../run/trace.ts';
+import { notice } from '../terminal/print.ts';
+
+const MAX_LISTED = 5;
+
+/** Returns the lines that list violations, followed by the explanation of the first. */
+export function formatViolations(
+  violations: readonly Violation[],
+  explanation: readonly string[],
+): string[] {
+  const more = violations.length - MAX_LISTED;
+  const listed = violations.slice(0, MAX_LISTED).flatMap(({ text }) => text.split('\n'));
+  if (more > 0)
+    listed.push(
+      `and ${violations.length === MAX_VIOLATIONS ? 'at least ' : ''}${formatCount(more, 'more violation')}`,
+    );
+  const indent = (line: string) => `  ${line}`;
+  return [
+    ...listed.map(indent),
+    '',
+    violations.length > 1 ? 'What led to the first:' : 'What led to it:',
+    ...explanation.map(indent),
+  ];
+}
+
+/** Writes a diagram. A file that cannot be written gets a notice, because the violation matters more than its picture. */
+export function writeDiagram(svg: string, file = 'violation.svg'): void {
+  try {
+    const descriptor = openOutput(
+      { flag: '--diagram', noun: 'a diagram', beginnings: [DIAGRAM_BEGINNING] },
+      file,
+    );
+    writeFileSync(descriptor, svg);
+    closeSync(descriptor);
+    console.error(`Diagram: ${file}`);
+  } catch (error) {
+    if (!(error instanceof GossipError)) throw error;
+    notice(withPlace(error));
+  }
+}

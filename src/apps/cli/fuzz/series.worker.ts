@@ -1,0 +1,17 @@
+/** Runs the series of a search that the main thread sends. */
+import { parentPort, workerData } from 'node:worker_threads';
+import { answerWork } from '../../../base/runtime/threads.ts';
+import { runSeries, type Series } from '../../../simulation/fuzz/search.ts';
+import { resolveTarget, type Target } from '../../../simulation/fuzz/target.ts';
+import { openCustomCode } from '../flags/named-code.ts';
+import type { ThreadData } from './threads.ts';
+
+const { request, code }: ThreadData = workerData;
+let target: Target | undefined;
+
+parentPort!.on('message', (series: Series) =>
+  answerWork(async () => {
+    target ??= await resolveTarget(request, openCustomCode(code));
+    return runSeries(target, series);
+  }),
+);

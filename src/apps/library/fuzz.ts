@@ -1,0 +1,98 @@
+import * as z from 'zod';
+import { FUZZ_DEFAULTS, type FuzzResult, findViolation } from '../../analysis/explain/finding.ts';
+import { inputError } from '../../base/errors/index.ts';
+import { amountIn } from '../../base/schema/amount.ts';
+import { microseconds } from '../../base/schema/units.ts';
+import { PROPERTIES, type Property } from '../../simulation/checks/properties.ts';
+import { FAULT_KINDS, type FuzzedFault } from '../../simulation/fuzz/case.ts';
+import { runSeries } from '../../simulation/fuzz/search.ts';
+import { FUZZ_SETTINGS, type FuzzSetting, resolveTarget } from '../../simulation/fuzz/target.ts';
+import { drawSeed } from '../../simulation/plan/draw-seed.ts';
+import { checkOptions } from './check-options.ts';
+import type { TimedOptions } from './options.ts';
+import { strategiesWith } from './plugins.ts';
+
+/** The options of `fuzz`. The settings of a simulation among them stay fixed, and the search draws the others. */
+export interface FuzzOptions extends Pick<TimedOptions, FuzzSetting | 'protocols' | 'signal'> {
+  readonly protocol: string;
+  /** The property to check. Default: `views` for a membership protocol, `recovery` for a built-in broadcast, and otherwise `delivery`. */
+  readonly check?: Property;
+  /** The kinds of faults that the protocol claims to tolerate. Default: all. */
+  readonly faults?: readonly FuzzedFault[];
+  /** Faults that happen in every run, like the option `faults` of `simulate`. */
+  readonly fixedFaults?: TimedOptions['faults'];
+  /** The most runs to try. Default: 5000. */
+  readonly runs?: number;
+  /** The seed of the search. Default: random. */
+  readonly seed?: number;
+  /** The time for the search, and again for shrinking, such as `30s`. Default: `5min`. */
+  readonly budget?: string;
+  /** The least time between the end of the faults and the check. Default: `30s`, or more for a membership protocol. */
+  readonly quiet?: string;
+}
+
+const duration = amountIn('duration', { least: 1000, most: 24 * 3600e6 }).optional();
+const OPTIONS = {
+  check: z
+    .enum(Object.keys(PROPERTIES), `it must be one of ${Object.keys(PROPERTIES).join(', ')}`)
+    .optional(),
+  faults: z
+    .array(
+      z.enum(FAULT_KINDS, `it may list only ${FAULT_KINDS.join(', ')}`),
+      'it must be a list of kinds of faults; for faults in every run, use fixedFaults',
+    )
+    .min(1, 'it must list at least one kind')
+    .optional(),
+  runs: z.int('it must be an integer').min(1, 'it must be at least 1').optional(),
+  seed: z.int('it must be an integer').min(0, 'it must be at least 0').optional(),
+  budget: duration,
+  quiet: duration,
+};
+
+/**
+ * Searches for faults that break a protocol, like the command `gossip fuzz`, on the current thread. With the same seed and
+ * number of runs, it finds the same case as the command.
+ *
+ * @example
+ * const { violations, explanation } = await fuzz({ protocols: { mine }, protocol: 'mine', runs: 1000, seed: 1 });
+ * assert.deepEqual(violations, [], explanation?.join('\n'));
+ *
+ * @throws GossipError that names the invalid option. If the signal aborts, throws its reason.
+ */
+export async function fuzz(options: FuzzOptions): Promise<FuzzResult> {
+  checkOptions(options, OPTIONS);
+  const {
+    protocols,
+    signal,
+    check,
+    faults,
+    fixedFaults,
+    runs = FUZZ_DEFAULTS.runs,
+    seed = drawSeed(),
+    budget,
+    quiet,
+    ...settings
+  } = options;
+  const unknown = Object.keys(settings).find(
+    (name) => !FUZZ_SETTINGS.some((known) => known === name),
+  );
+  if (unknown !== undefined)
+    throw inputError(
+      `${unknown}: fuzz has no such option; the settings that it can keep fixed are ${FUZZ_SETTINGS.join(', ')}`,
+    );
+  const ms = (text?: string) => (text === undefined ? undefined : microseconds(text) / 1000);
+  const request = {
+    settings: { ...settings, faults: fixedFaults },
+    check,
+    faults,
+    quiet: ms(quiet),
+  };
+  const target = await resolveTarget(request, strategiesWith({ protocols }));
+  return findViolation(target, {
+    seed,
+    runs,
+    budget: ms(budget) ?? FUZZ_DEFAULTS.budget,
+    signal,
+    createWorkers: (limit) => [(series) => runSeries(target, series, limit)],
+  });
+}

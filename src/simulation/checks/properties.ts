@@ -1,0 +1,54 @@
+/** The properties that the final state of a timed run can be checked for. docs/guides/fuzzing.md defines them. */
+import { inputError, msg, setting } from '../../base/errors/index.ts';
+import { isMembership } from '../../model/protocols/timed-protocol.ts';
+import type { SimulationPlan } from '../plan/plan.ts';
+
+/** What each property says, as a clause. */
+export const PROPERTIES = {
+  delivery: 'every surviving node has every item that it is owed',
+  recovery: 'items that are published well after the faults reach every surviving node',
+  views: 'all views are right or, if they are partial, connected',
+} as const;
+
+/** The name of a property. */
+export type Property = keyof typeof PROPERTIES;
+
+/** A way in which a run breaks a property. Nodes are indices into the graph. */
+export interface Violation {
+  /**
+   * - `missing`: `node` never got `item`.
+   * - `forgotten`: `node` had `item`, but no longer has it.
+   * - `unpublished`: `node` delivered `item`, whose source was down.
+   * - `stale`, `unlisted`: `node` lists `peer`, which is down, or does not list it although it is up.
+   * - `split`: no path of views joins `node` and `peer`.
+   * - `error`: a handler threw, or a program exited.
+   */
+  readonly kind: 'missing' | 'forgotten' | 'unpublished' | 'stale' | 'unlisted' | 'split' | 'error';
+  /** A clause that names the nodes and the item, such as "node 2 never got item 0". */
+  readonly text: string;
+  readonly node?: number;
+  readonly peer?: number;
+  readonly item?: number;
+}
+
+/** Throws GossipError `input` if the runs of a simulation cannot be checked for a property. */
+export function requireCheckable(
+  { spec, protocol: { name, protocol }, timedKind }: SimulationPlan,
+  property: Property,
+): void {
+  const check = setting({ check: property });
+  if (!timedKind?.isBroadcast) {
+    throw inputError(
+      msg`${check} needs a broadcast or membership protocol, but ${name} is an exchange protocol: choose another, such as ${setting({ protocol: 'flood' })}`,
+    );
+  }
+  if (spec.live)
+    throw inputError(msg`${check} needs runs that can be repeated: remove ${setting('live')}`);
+  if (property === 'views' && !isMembership(protocol)) {
+    throw inputError(
+      msg`${check} needs a membership protocol, but ${name} has no views: use ${setting({ check: 'delivery' })} or ${setting({ check: 'recovery' })}`,
+    );
+  }
+  if (property !== 'views' && spec.items === 0)
+    throw inputError(msg`${check} needs items: add ${setting({ items: 1 })}`);
+}

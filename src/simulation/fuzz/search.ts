@@ -1,0 +1,144 @@
+/**
+ * Searches for a case that breaks a property. The runs form series: the cases of a series share their network and their
+ * workload, and each adds a fault to the one before, or replaces its newest fault. A series depends only on the seed and
+ * on its number, so any number of threads finds the same case.
+ */
+import { deriveKey, seedWords, sequence } from '../../base/random/index.ts';
+import type { TraceEvent } from '../../engine/events/trace.ts';
+import type { Case } from './case.ts';
+import { type Aim, drawCase, drawFault } from './draw.ts';
+import type { Target } from './target.ts';
+import { CONFIRMATION, runCase } from './trial.ts';
+
+const SERIES_RUNS = 6;
+/** How many cases a series may draw. The others are unfair, or do not fit the user's settings. */
+const SERIES_DRAWS = 10 * SERIES_RUNS;
+/** How many messages of a run a fault can aim at. */
+const MAX_AIMS = 5000;
+
+/** A series to run. */
+export interface Series {
+  readonly seed: number;
+  /** Counted from 0. */
+  readonly index: number;
+  /** The most runs that it may have. */
+  readonly runs: number;
+}
+
+/** What a search, or one series of it, has tried. */
+export interface Tried {
+  readonly runs: number;
+  /** The runs whose violation went away with a longer quiet period. */
+  readonly slow: number;
+  /** The largest number of nodes, of items and of faults in any run. */
+  readonly most: Readonly<Record<'nodes' | 'items' | 'faults', number>>;
+  /** The case of the last run, if it breaks the property. */
+  readonly failing: Case | null;
+}
+
+const NOTHING: Tried = { runs: 0, slow: 0, most: { nodes: 0, items: 0, faults: 0 }, failing: null };
+
+function add(before: Tried, { runs, slow, most, failing }: Tried): Tried {
+  const max = (name: keyof Tried['most']) => Math.max(before.most[name], most[name]);
+  return {
+    runs: before.runs + runs,
+    slow: before.slow + slow,
+    most: { nodes: max('nodes'), items: max('items'), faults: max('faults') },
+    failing,
+  };
+}
+
+/**
+ * Runs a series until it finds a violation.
+ *
+ * @throws the signal's reason if it aborts
+ */
+export async function runSeries(
+  target: Target,
+  { seed, index, runs }: Series,
+  signal?: AbortSignal,
+): Promise<Tried> {
+  const random = sequence(deriveKey([...seedWords(seed), index]));
+  let { drawn, kinds } = drawCase(random, target);
+  let messages: Aim[] = [];
+  let tried = NOTHING;
+  for (let draws = 0; draws < SERIES_DRAWS && tried.runs < runs && !tried.failing; draws++) {
+    // The network itself may not fit the user's settings.
+    if (tried.runs === 0 && draws > 0) ({ drawn, kinds } = drawCase(random, target));
+    const kept =
+      drawn.faults.length > 1 && random() < 0.4 ? drawn.faults.slice(0, -1) : drawn.faults;
+    const kind = kinds[Math.floor(random() * kinds.length)];
+    const fault = drawFault(random, { ...drawn, faults: kept }, kind, messages, target.hasViews);
+    const next = { ...drawn, faults: [...kept, fault] };
+    const sent: Aim[] = [];
+    const onEvent = (event: TraceEvent) => {
+      if (event.event === 'message' && event.sent >= 0 && sent.length < MAX_AIMS) sent.push(event);
+    };
+    const trial = await runCase(target, next, { signal, onEvent });
+    if (trial === null) continue;
+    const isSuspect = trial.violations.length > 0;
+    const confirmed = isSuspect
+      ? await runCase(target, next, { signal, periods: CONFIRMATION })
+      : null;
+    const isFailing = (confirmed?.violations.length ?? 0) > 0;
+    const most = {
+      nodes: next.nodes,
+      items: Number(trial.settings.items),
+      faults: next.faults.length,
+    };
+    tried = add(tried, {
+      runs: 1,
+      slow: +(isSuspect && !isFailing),
+      most,
+      failing: isFailing ? next : null,
+    });
+    drawn = next;
+    messages = sent.sort((a, b) => a.sent - b.sent);
+  }
+  return tried;
+}
+
+/** Runs a series, in this thread or in another. It must reject when the search's signal aborts. */
+export type Worker = (series: Series) => Promise<Tried>;
+
+/** The size of a search. */
+export interface SearchOptions {
+  readonly seed: number;
+  readonly runs: number;
+  /** Ends the search early, with what it has tried so far. */
+  readonly signal: AbortSignal;
+  /** Called with the number of runs that a series has added. */
+  onProgress?(runs: number): void;
+}
+
+/** Runs series until the first of them that finds a violation is known, and returns what was tried up to there. */
+export async function search(
+  workers: readonly Worker[],
+  { seed, runs, signal, onProgress }: SearchOptions,
+): Promise<Tried> {
+  const finished = new Map<number, Tried>();
+  let [next, end] = [0, Math.ceil(runs / SERIES_RUNS)];
+
+  async function work(worker: Worker): Promise<void> {
+    while (next < end) {
+      const index = next++;
+      const tried = await worker({
+        seed,
+        index,
+        runs: Math.min(SERIES_RUNS, runs - index * SERIES_RUNS),
+      });
+      finished.set(index, tried);
+      if (tried.failing) end = Math.min(end, index + 1);
+      onProgress?.(tried.runs);
+    }
+  }
+
+  try {
+    await Promise.all(workers.map(work));
+  } catch (error) {
+    end = next = Math.min(end, next);
+    if (!signal.aborted) throw error;
+  }
+  const counted = [...finished].filter(([index]) => index < end).sort(([a], [b]) => a - b);
+  return counted.map(([, tried]) => tried).reduce(add, NOTHING);
+}

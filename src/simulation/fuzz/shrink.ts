@@ -1,0 +1,161 @@
+/** Shrinks a failing case: it tries simpler cases, and keeps each one that is fair and fails in the same way. */
+import type { Violation } from '../checks/properties.ts';
+import { type Case, FAULT_KINDS, type Fault, type FuzzedFault } from './case.ts';
+import type { Target } from './target.ts';
+import { CONFIRMATION, runCase, type Trial } from './trial.ts';
+
+const MAX_RUNS = 1000;
+/** Another graph or latency draws other times, so such a step is tried with these seeds too. */
+const SEEDS = [1, 2, 3];
+
+/**
+ * Returns the simplest failing case that it finds.
+ *
+ * @param signal ends the shrinking early
+ */
+export async function shrink(target: Target, failing: Trial, signal: AbortSignal): Promise<Trial> {
+  const tried = new Set([JSON.stringify(failing.case)]);
+  const symptom = describeSymptom(failing.violations[0]);
+
+  async function simplify(best: Trial): Promise<Trial | null> {
+    for (const simpler of listSimpler(best.case, target)) {
+      if (tried.size > MAX_RUNS) return null;
+      if (tried.size === tried.add(JSON.stringify(simpler)).size) continue;
+      const trial = await runCase(target, simpler, { periods: CONFIRMATION, signal });
+      const [violation] = trial?.violations ?? [];
+      if (violation !== undefined && describeSymptom(violation) === symptom) return trial;
+    }
+    return null;
+  }
+
+  for (let best = failing; ; ) {
+    const simpler = await simplify(best).catch((error) =>
+      signal.aborted ? null : Promise.reject(error),
+    );
+    if (simpler === null) return best;
+    best = simpler;
+  }
+}
+
+/** Two errors count as the same if their first lines differ only in numbers. */
+function describeSymptom({ kind, text }: Violation): string {
+  return kind === 'error' ? text.split('\n')[0].replace(/\d[\d.,]*(m?s\b)?/g, '') : kind;
+}
+
+/** Lists the cases that are one step simpler, the largest steps first. No sequence of steps returns to its start. */
+function* listSimpler(drawn: Case, { given, kinds, property }: Target): Iterable<Case> {
+  const { faults, items, interval, sources } = drawn;
+  const withSeeds = (changed: Case) => [changed, ...SEEDS.map((seed) => ({ ...changed, seed }))];
+  const withFault = (at: number, ...instead: Fault[]) => ({
+    ...drawn,
+    faults: faults.toSpliced(at, 1, ...instead),
+  });
+  for (const at of faults.keys()) yield withFault(at);
+  for (const name of ['jitter', 'latency', 'peers'] as const)
+    if (drawn[name] !== undefined) yield* withSeeds({ ...drawn, [name]: undefined });
+  for (
+    let node = drawn.nodes - 1;
+    node >= 0 && drawn.nodes > 2 && given.nodes === undefined;
+    node--
+  )
+    for (const smaller of withoutNode(drawn, node)) yield* withSeeds(smaller);
+  if (items > 1 && property === 'delivery' && given.items === undefined) {
+    for (const fewer of [1, items >> 1, items - 1]) yield { ...drawn, items: fewer };
+    // Drop the first items, and let the faults meet the others as before.
+    for (const dropped of new Set([items - 1, items >> 1, sources.length, 2, 1])) {
+      if (dropped >= items) continue;
+      const earlier = {
+        ...drawn,
+        items: items - dropped,
+        faults: faults.map((fault) => moveBack(fault, dropped * interval)),
+      };
+      for (const from of [sources, ...sources.map((source) => [source])])
+        yield { ...earlier, sources: from };
+    }
+  }
+  if (sources.length > 1)
+    for (const at of sources.keys()) yield { ...drawn, sources: sources.toSpliced(at, 1) };
+  for (const [at, fault] of faults.entries()) {
+    for (const simpler of simplifyFault(fault, drawn.nodes))
+      if (kinds.includes(simpler.kind)) yield withFault(at, simpler);
+  }
+  const start = Math.min(...faults.map(({ from }) => from));
+  if (items <= 1 && start > 0)
+    yield { ...drawn, faults: faults.map((fault) => moveBack(fault, start)) };
+  for (const [at, fault] of faults.entries())
+    for (const rounder of roundTimes(fault)) yield withFault(at, rounder);
+  if (drawn.seed > 1) yield { ...drawn, seed: 1 };
+}
+
+/** Removes a node, and renumbers those above it. A sparse graph becomes complete, or keeps its degree. */
+function withoutNode(drawn: Case, removed: number): Case[] {
+  const renumber = (nodes: readonly number[]) =>
+    nodes.filter((node) => node !== removed).map((node) => (node > removed ? node - 1 : node));
+  const faults = drawn.faults
+    .filter(({ nodes, peer }) => peer !== removed && `${nodes}` !== `${removed}`)
+    .map((fault) => ({
+      ...fault,
+      nodes: renumber(fault.nodes),
+      peer: fault.peer && renumber([fault.peer])[0],
+    }));
+  const sources = renumber(drawn.sources);
+  const smaller = {
+    ...drawn,
+    nodes: drawn.nodes - 1,
+    faults,
+    sources: sources.length > 0 ? sources : [0],
+  };
+  return [...new Set([undefined, drawn.peers, drawn.peers && 2])].map((peers) => ({
+    ...smaller,
+    peers,
+  }));
+}
+
+function moveBack(fault: Fault, by: number): Fault {
+  const from = Math.max(0, fault.from - by);
+  return { ...fault, from, until: fault.until && Math.max(from + 1, fault.until - by) };
+}
+
+function* simplifyFault(fault: Fault, nodeCount: number): Iterable<Fault> {
+  const { kind, nodes, from, until } = fault;
+  // Random loss fails for one seed only. A partition that drops the same messages fails for all.
+  for (let node = 0; node < nodeCount && kind === 'loss'; node++) {
+    for (const direction of [undefined, 'oneWay', 'inbound'] as const)
+      yield { kind: 'partition', nodes: [node], from, until, direction };
+  }
+  if (nodes.length > 1)
+    for (const at of nodes.keys()) yield { ...fault, nodes: nodes.toSpliced(at, 1) };
+  const simplerKinds: FuzzedFault[] = FAULT_KINDS.slice(
+    0,
+    Math.min(FAULT_KINDS.indexOf(kind), FAULT_KINDS.indexOf('slow')),
+  );
+  for (const simpler of nodes.length > 0 ? simplerKinds : []) {
+    if (kind === 'join') yield { kind: simpler, nodes, from: 0, until: from };
+    else if (until !== undefined || simpler === 'crash')
+      yield { kind: simpler, nodes, from, until };
+  }
+  if (fault.peer !== undefined) yield { ...fault, peer: undefined };
+  if (fault.direction !== undefined) yield { ...fault, direction: undefined };
+}
+
+/** Lists a fault with rounder times, or with half its length. Each time gets more zeros at its end, or gets smaller. */
+function* roundTimes(fault: Fault): Iterable<Fault> {
+  const { from, until } = fault;
+  const round = (time: number) =>
+    [10_000, 1000, 100, 10]
+      .filter((unit) => time % unit > 0)
+      .flatMap((unit) => [time - (time % unit), time - (time % unit) + unit]);
+  if (from > 0) yield { ...fault, from: 0 };
+  for (const length of until === undefined ? [] : [1000, 10_000, (until - from) >> 1])
+    if (length >= 1000 && from + length < until! - 1000)
+      yield { ...fault, until: 1000 * Math.ceil((from + length) / 1000) };
+  // Rounding up by more than a second would only make a case longer.
+  const isNear = (time: number) => (rounder: number) => rounder < time + 1000;
+  for (const rounder of round(from).filter(isNear(from)))
+    if (rounder < (until ?? Infinity)) yield { ...fault, from: rounder };
+  for (const rounder of until === undefined ? [] : round(until).filter(isNear(until)))
+    if (rounder > from) yield { ...fault, until: rounder };
+  if (fault.kind === 'slow')
+    for (const amount of round(fault.amount!).filter(isNear(fault.amount!)))
+      if (amount > 0) yield { ...fault, amount };
+}

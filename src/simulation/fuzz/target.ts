@@ -1,0 +1,147 @@
+/** Validates what a search is asked to test, and fills in its defaults. */
+import { inputError, joinErrors, msg, type Settings, setting } from '../../base/errors/index.ts';
+import { labelOf } from '../../graph/index.ts';
+import { listFaults } from '../../model/faults/fault-list.ts';
+import type { FaultSpec } from '../../model/faults/fault-spec.ts';
+import type { LoadedProtocol } from '../../model/protocols/index.ts';
+import { isMembership } from '../../model/protocols/timed-protocol.ts';
+import { TIMED_PROTOCOLS } from '../../model/protocols/timed-protocols.ts';
+import type { SettingName } from '../../model/settings.ts';
+import { createCodeFromPlan, loadSetup } from '../../model/setup.ts';
+import type { CheckedRun } from '../checks/check-run.ts';
+import { findFates } from '../checks/fates.ts';
+import { type Property, requireCheckable } from '../checks/properties.ts';
+import { resolveProtocolDefaults } from '../plan/model/workload.ts';
+import { plannedSetup, type SimulationPlan } from '../plan/plan.ts';
+import { type PlanInput, planResources } from '../plan/plan-resources.ts';
+import { parseRequest } from '../requests/parse-request.ts';
+import { plainSimulation } from '../requests/simulation.ts';
+import { FAULT_KINDS, type FuzzedFault } from './case.ts';
+
+/** The settings that a user can keep fixed, besides faults. */
+export const FUZZ_SETTINGS = [
+  'protocol',
+  'preset',
+  'parameters',
+  'nodes',
+  'peers',
+  'source',
+  'latency',
+  'roundTrip',
+  'latencyUnit',
+  'latencyColumn',
+  'jitter',
+  'upload',
+  'uplink',
+  'streams',
+  'streamTimeout',
+  'items',
+  'itemSize',
+  'itemInterval',
+  'warmUp',
+  'duration',
+] as const satisfies readonly SettingName[];
+
+/** One of those settings. */
+export type FuzzSetting = (typeof FUZZ_SETTINGS)[number];
+
+/** What a user asks the search to test. It is plain data, so that threads can share it. */
+export interface FuzzRequest extends Pick<PlanInput, 'tables'> {
+  /** The settings that stay fixed, among them the protocol. Their `faults` happen in every case. */
+  readonly settings: Settings;
+  readonly check?: Property;
+  /** The kinds of faults to draw. Default: all. */
+  readonly faults?: readonly FuzzedFault[];
+  /** The least time between the end of the faults and the check, in milliseconds. */
+  readonly quiet?: number;
+}
+
+/** A validated request. Times are in milliseconds. */
+export interface Target {
+  /** The fixed settings other than faults. */
+  readonly given: Settings;
+  readonly fixedFaults: {
+    readonly entries: readonly Settings[];
+    readonly loss?: number;
+    readonly end: number;
+  };
+  readonly property: Property;
+  readonly kinds: readonly FuzzedFault[];
+  readonly quiet: number;
+  readonly hasViews: boolean;
+  /** Plans the run of a request. Throws GossipError `input` if it is invalid. */
+  plan(settings: Settings): Promise<CheckedRun>;
+}
+
+/** The quiet period of a broadcast protocol. It outlasts the longest default stream timeout. */
+const DEFAULT_QUIET_MS = 30_000;
+/** The settings are validated on a network this large, unless they give its size. */
+export const MAX_NODES = 16;
+
+/**
+ * Returns the target of a search.
+ *
+ * @throws GossipError `input` if the settings are invalid, or do not suit the property
+ */
+export async function resolveTarget(
+  { settings, check, faults: kinds = FAULT_KINDS, quiet, tables }: FuzzRequest,
+  strategies: PlanInput['strategies'],
+): Promise<Target> {
+  async function planOne(request: Settings): Promise<SimulationPlan> {
+    const { planned, problems } = await planResources({
+      resources: { graphs: [], simulations: [plainSimulation('fuzz', '')] },
+      request: parseRequest(request),
+      strategies,
+      tables,
+    });
+    if (problems.length > 0) throw joinErrors(problems.map(({ error }) => error));
+    if (planned.length === 1 && planned[0].plan.executions.length === 1) return planned[0].plan;
+    throw inputError(
+      'a search tests one value of each setting: remove the lists, and search once for each value',
+    );
+  }
+
+  if (settings.protocol === undefined)
+    throw inputError(
+      msg`${setting('protocol')} is missing: name the protocol to test, as in ${setting({ protocol: 'flood' })}`,
+    );
+  const sample = await planOne({ nodes: MAX_NODES, ...settings });
+  const property = check ?? chooseProperty(sample.protocol);
+  // Unless the user has given their number, each case has the items that its property needs.
+  requireCheckable(
+    { ...sample, spec: { ...sample.spec, items: Number(settings.items ?? 1) } },
+    property,
+  );
+  const { host, repetition } = await toRun(sample, property);
+  const { faults: _, ...given } = settings;
+  const [fixed = {}] = (parseRequest(settings).lists.faults ?? []) as FaultSpec[];
+  const { afterFaults = 0 } = resolveProtocolDefaults(sample.protocol, sample.spec);
+  return {
+    given,
+    fixedFaults: {
+      entries: listFaults(fixed).map(({ kind, fault }) => ({ [kind]: fault })),
+      loss: fixed.loss,
+      end: Math.ceil(findFates(host, repetition).lastChange),
+    },
+    property,
+    kinds: FAULT_KINDS.filter((kind) => kinds.includes(kind)),
+    quiet: quiet ?? Math.max(DEFAULT_QUIET_MS, afterFaults),
+    hasViews: isMembership(host.timedProtocol),
+    plan: async (request) => toRun(await planOne(request), property),
+  };
+}
+
+/** The built-in broadcasts promise only their best effort, so they may lose items during a fault. */
+function chooseProperty({ name, protocol, sha256 }: LoadedProtocol): Property {
+  const [upper, lower] = name.split('+');
+  if (lower === undefined && isMembership(protocol)) return 'views';
+  const isCustom =
+    sha256 !== null && (lower === undefined || !Object.hasOwn(TIMED_PROTOCOLS, upper));
+  return isCustom ? 'delivery' : 'recovery';
+}
+
+async function toRun(plan: SimulationPlan, property: Property): Promise<CheckedRun> {
+  const [planned] = plan.graphs;
+  const host = await loadSetup(plannedSetup(plan, planned), createCodeFromPlan(plan));
+  return { host, repetition: 1, property, nameOf: (node) => labelOf(planned.source.graph, node) };
+}

@@ -1,0 +1,121 @@
+/** Turns a case into the settings of an ordinary simulation, and checks its one run. */
+import { GossipError, type Settings } from '../../base/errors/index.ts';
+import { microseconds } from '../../base/schema/units.ts';
+import type { TraceEvent } from '../../engine/events/trace.ts';
+import { isMembership } from '../../model/protocols/timed-protocol.ts';
+import { type CheckedRun, checkRun } from '../checks/check-run.ts';
+import { findCutOff } from '../checks/connected.ts';
+import { findFates } from '../checks/fates.ts';
+import type { Violation } from '../checks/properties.ts';
+import { type Case, formatTime, toEntry } from './case.ts';
+import type { Target } from './target.ts';
+
+/** A violation counts only if it is still there after this many quiet periods. Otherwise, the protocol is only slow. */
+export const CONFIRMATION = 5;
+
+/** A case that has run. */
+export interface Trial {
+  readonly case: Case;
+  /** The request of the simulation. */
+  readonly settings: Settings;
+  readonly run: CheckedRun;
+  readonly violations: readonly Violation[];
+}
+
+/** How to run a case. */
+export interface TrialOptions {
+  /** How many quiet periods follow the faults. Default: 1. */
+  readonly periods?: number;
+  readonly signal?: AbortSignal;
+  onEvent?(event: TraceEvent): void;
+}
+
+/**
+ * Runs a case. Returns null instead if it is unfair, or does not fit the settings that the user has given.
+ *
+ * @throws the signal's reason if it aborts
+ */
+export async function runCase(
+  target: Target,
+  drawn: Case,
+  options: TrialOptions = {},
+): Promise<Trial | null> {
+  options.signal?.throwIfAborted();
+  const settings = toSettings(target, drawn, options.periods ?? 1);
+  try {
+    const run = await target.plan(settings);
+    if (!isFair(run)) return null;
+    return { case: drawn, settings, run, violations: await checkRun(run, options) };
+  } catch (error) {
+    if (error instanceof GossipError && error.code === 'input') return null;
+    throw error;
+  }
+}
+
+function toSettings(
+  { given, property, quiet, fixedFaults }: Target,
+  drawn: Case,
+  periods: number,
+): Settings {
+  const { nodes, peers, latency, jitter, seed, faults } = drawn;
+  const faultsEnd = Math.max(fixedFaults.end, ...faults.map(({ from, until = from }) => until));
+  // A protocol that backs off may need as long to recover as the faults have lasted.
+  const rest = periods * Math.max(quiet, faultsEnd);
+  const interval =
+    given.itemInterval === undefined
+      ? drawn.interval
+      : microseconds(`${given.itemInterval}`) / 1000;
+  // `recovery` looks at the items in the second half of the time after the faults.
+  const needed =
+    property === 'recovery' ? 1 + Math.ceil((faultsEnd + 2 * rest) / interval) : drawn.items;
+  const items = Number(given.items ?? needed);
+  const workload = items > 0 && {
+    items,
+    ...(items > 1 && { itemInterval: formatTime(drawn.interval) }),
+    source: drawn.sources.join(),
+  };
+  const end = Math.max(faultsEnd, (items - 1) * interval) + rest;
+  return {
+    protocol: given.protocol,
+    nodes,
+    peers,
+    latency,
+    jitter,
+    ...(workload || { items: 0 }),
+    duration: formatTime(1000 * Math.ceil(end / 1000)),
+    ...given,
+    faults: groupFaults([...fixedFaults.entries, ...faults.map(toEntry)], fixedFaults.loss),
+    repetitions: 1,
+    seed,
+  };
+}
+
+/** Returns faults as the flags of `gossip run` give them: only bursts and repeated kinds form a schedule. */
+function groupFaults(entries: readonly Settings[], loss: unknown): Settings {
+  const kindOf = (entry: Settings) => Object.keys(entry)[0];
+  const byKind = Map.groupBy(entries, kindOf);
+  const isSingle = (entry: Settings) =>
+    kindOf(entry) !== 'loss' && byKind.get(kindOf(entry))!.length === 1;
+  const schedule = entries.filter((entry) => !isSingle(entry));
+  return Object.assign(
+    {},
+    loss && { loss },
+    ...entries.filter(isSingle),
+    schedule.length > 0 && { schedule },
+  );
+}
+
+/**
+ * Checks that a correct protocol can pass: at least two nodes survive, and they stay connected in the graph. With
+ * membership, some node must keep its state throughout, or else there is no cluster to return to.
+ */
+function isFair({ host, repetition }: CheckedRun): boolean {
+  const { survivors, resetAt, lastChange } = findFates(host, repetition);
+  // Only a duration that the user has given can be this short.
+  if (survivors.length < 2 || 2000 * lastChange > host.time!.duration) return false;
+  if (isMembership(host.timedProtocol))
+    return survivors.some((node) => resetAt[node] === -Infinity);
+  const { offsets, neighbors } = host.graph;
+  const peersOf = (node: number) => neighbors.subarray(offsets[node], offsets[node + 1]);
+  return findCutOff(survivors, peersOf).outside.length === 0;
+}
