@@ -84,7 +84,7 @@ export async function timedItems(stage: Stage): Promise<string[]> {
     let lasts = 0;
     for (let item = 1; item <= ITEMS; item++) {
       if (item > 1) await press(page, page.getByLabel('Show'), 'ArrowDown');
-      await page.getByText(`Item ${item} reached all ${NODES - 1} receivers`).waitFor();
+      await page.getByText(`Item ${item - 1} reached all ${NODES - 1} receivers`).waitFor();
       await press(page, page.getByRole('button', { name: /^Why was node .* last/ }));
       const [total] = timeIn(await page.locator('.path .total').innerText());
       for (const parts of ['.hops .spent b', '.path > .spent b']) {

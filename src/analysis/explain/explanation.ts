@@ -28,6 +28,8 @@ export interface Explanation {
   readonly messages: readonly Repeated[];
   /** How many messages of the run are not among `messages`. */
   readonly omitted: number;
+  /** When the last message of the run was sent; null if there was none. */
+  readonly lastSent: number | null;
   /** When the run ended or failed. */
   readonly end: number;
 }
@@ -37,21 +39,33 @@ const MAX = { nodes: 6, faults: 8, events: 14, messages: 20 } as const;
 const MAX_KEPT = 20_000;
 
 /**
- * Simulates a run again, and explains one of its violations.
+ * Simulates a run again, and explains each of these violations.
  *
  * @throws the signal's reason if it aborts
  */
 export async function explain(
-  { host, repetition, nameOf }: Omit<CheckedRun, 'property'>,
-  violation: Violation,
+  run: Omit<CheckedRun, 'property'>,
+  violations: readonly Violation[],
   signal?: AbortSignal,
-): Promise<Explanation> {
-  const { add, trace } = createCollector(violation, host.graph.nodeCount);
-  let end = host.time!.duration / 1000;
-  await executeTimedRun(host, repetition, { signal, onEvent: add }).catch((error) => {
-    if (!(error instanceof GossipError) || violation.kind !== 'error') throw error;
-    end = trace.latest;
+): Promise<Explanation[]> {
+  const collectors = violations.map((violation) =>
+    createCollector(violation, run.host.graph.nodeCount),
+  );
+  const onEvent = (event: TraceEvent) => {
+    for (const { add } of collectors) add(event);
+  };
+  await executeTimedRun(run.host, run.repetition, { signal, onEvent }).catch((error) => {
+    if (!(error instanceof GossipError) || violations[0].kind !== 'error') throw error;
   });
+  return violations.map((violation, at) => chooseEvents(run, violation, collectors[at].trace));
+}
+
+function chooseEvents(
+  { host, nameOf }: Omit<CheckedRun, 'property'>,
+  violation: Violation,
+  trace: Collected,
+): Explanation {
+  const end = violation.kind === 'error' ? trace.latest : host.time!.duration / 1000;
   const nodes = chooseNodes(violation, trace, host.graph.nodeCount);
   const isShown = (node: number) => nodes.includes(node);
   const events = keepEnds(
@@ -66,11 +80,22 @@ export async function explain(
     MAX.faults,
   );
   const candidates = [...trace.messages.values()].filter(
-    ({ from, to }) => isShown(from) && isShown(to),
+    ({ from, to, sent, arrives }) =>
+      isShown(from) && isShown(to) && (end <= 0 || (arrives ?? sent) >= 0),
   );
   const messages = chooseMessages(candidates, { violation, events, faults, end });
   const shown = messages.reduce((sum, { count }) => sum + count, 0);
-  return { violation, nodes, nameOf, faults, events, messages, omitted: trace.total - shown, end };
+  return {
+    violation,
+    nodes,
+    nameOf,
+    faults,
+    events,
+    messages,
+    omitted: trace.total - shown,
+    lastSent: trace.lastSent,
+    end,
+  };
 }
 
 interface Collected {
@@ -80,10 +105,18 @@ interface Collected {
   total: number;
   /** The time of the latest event. */
   latest: number;
+  lastSent: number | null;
 }
 
 function createCollector({ node, peer, item }: Violation, nodeCount: number) {
-  const trace: Collected = { faults: [], events: [], messages: new Map(), total: 0, latest: 0 };
+  const trace: Collected = {
+    faults: [],
+    events: [],
+    messages: new Map(),
+    total: 0,
+    latest: 0,
+    lastSent: null,
+  };
   /** The nodes that have the item, each with the fault after which it last came back. */
   const holders = new Set<number>();
   const isConcerned = (other: number) => other === node || other === peer;
@@ -98,9 +131,10 @@ function createCollector({ node, peer, item }: Violation, nodeCount: number) {
   function addMessage({ message, ...event }: MessageEvent): void {
     trace.total++;
     const { from, to, sent, dropped } = event;
+    trace.lastSent = Math.max(trace.lastSent ?? sent, sent);
     if (nodeCount > MAX.nodes && !isConcerned(from) && !isConcerned(to)) return;
     const content = describeContent(event.kind, message);
-    const key = `${from} ${to} ${dropped} ${countChanges(sent)} ${content}`;
+    const key = `${from} ${to} ${dropped} ${sent < 0} ${countChanges(sent)} ${content}`;
     const same = trace.messages.get(key);
     if (same !== undefined) Object.assign(same, { count: same.count + 1, lastSent: sent });
     else if (trace.messages.size < MAX_KEPT)

@@ -111,7 +111,7 @@ export async function findViolation(target: Target, options: FindOptions): Promi
     );
   }
   const { settings, run, violations } = await withBudget((limit) => shrink(target, found, limit));
-  const explanation = await explain(run, violations[0], signal);
+  const [explanation] = await explain(run, [violations[0]], signal);
   return {
     ...summary,
     isOutOfTime,

@@ -18,7 +18,9 @@ const MAX_CONTENT_LENGTH = 100;
 
 /** Returns a message's kind and its fields on one line. For a program, these are the fields of its body without the ids. */
 export function describeContent(kind: string, message: unknown): string {
-  const { line } = toRecord(message);
+  const { line, isLower, value } = toRecord(message);
+  // Two layers of protocols wrap their messages.
+  if (typeof isLower === 'boolean') return describeContent(kind, value);
   const body = typeof line === 'string' && line.startsWith('{') ? parseBody(line) : message;
   const { kind: _, ...fields } = toRecord(body);
   const json = JSON.stringify(isRecord(body) ? fields : body, replaceBinary) ?? '';
@@ -116,8 +118,14 @@ export function formatSteps(explanation: Explanation): string[] {
   const lines = steps.map(
     ({ time, text }) => `${formatSeconds(time).padStart(width)}  ${visibleLine(text)}`,
   );
-  const { omitted } = explanation;
-  return omitted === 0 ? lines : [...lines, `Not shown: ${formatCount(omitted, 'other message')}.`];
+  const { omitted, lastSent, end } = explanation;
+  const remarks = [
+    ...(lastSent !== null && lastSent < end / 2
+      ? [`No node sent anything after ${formatSeconds(lastSent)}.`]
+      : []),
+    ...(omitted > 0 ? [`Not shown: ${formatCount(omitted, 'other message')}.`] : []),
+  ];
+  return [...lines, ...remarks];
 }
 
 function describeMessage(
@@ -125,7 +133,7 @@ function describeMessage(
   nameOf: Explanation['nameOf'],
 ): string {
   const fate = dropped === null ? `arrives at ${formatSeconds(arrives!)}` : DROPS[dropped];
-  const repeats = count > 1 ? ` (sent ${count} times, until ${formatSeconds(lastSent)})` : '';
+  const repeats = count > 1 ? ` (the same ${count} times, until ${formatSeconds(lastSent)})` : '';
   return `${nameOf(from)} → ${nameOf(to)}: ${content}, ${fate}${repeats}`;
 }
 

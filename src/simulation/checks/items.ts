@@ -36,6 +36,17 @@ export function createItemCheck(
     copies.get(item)![node] = time >= resetAt[node] ? HELD : FORMER;
   }
 
+  function describeLoss(node: number, item: number, copy: number): Violation {
+    const name = `node ${nameOf(node)}`;
+    if (copy === NEVER)
+      return { kind: 'missing', text: `${name} never got item ${item}`, node, item };
+    const text =
+      resetAt[node] > publications.get(item)!.time
+        ? `${name} did not get item ${item} again after it lost its state`
+        : `${name} had item ${item}, but no longer lists it`;
+    return { kind: 'forgotten', text, node, item };
+  }
+
   return {
     add(event) {
       if (event.event === 'publish')
@@ -63,16 +74,8 @@ export function createItemCheck(
           ofItem[node] === HELD || (node === source && resetAt[node] <= time);
         if (time < since || !survivors.some(isOwed)) continue;
         for (const node of survivors) {
-          const name = `node ${nameOf(node)}`;
-          if (ofItem[node] === NEVER)
-            yield { kind: 'missing', text: `${name} never got item ${item}`, node, item };
-          else if (ofItem[node] === FORMER && !isDurable)
-            yield {
-              kind: 'forgotten',
-              text: `${name} had item ${item}, but no longer has it`,
-              node,
-              item,
-            };
+          if (ofItem[node] === NEVER || (ofItem[node] === FORMER && !isDurable))
+            yield describeLoss(node, item, ofItem[node]);
         }
       }
     },

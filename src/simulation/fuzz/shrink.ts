@@ -42,7 +42,7 @@ function describeSymptom({ kind, text }: Violation): string {
   return kind === 'error' ? text.split('\n')[0].replace(/\d[\d.,]*(m?s\b)?/g, '') : kind;
 }
 
-/** Lists the cases that are one step simpler, the largest steps first. No sequence of steps returns to its start. */
+/** Lists the cases that are one step simpler, the largest steps first. */
 function* listSimpler(drawn: Case, { given, kinds, property }: Target): Iterable<Case> {
   const { faults, items, interval, sources } = drawn;
   const withSeeds = (changed: Case) => [changed, ...SEEDS.map((seed) => ({ ...changed, seed }))];
@@ -79,9 +79,7 @@ function* listSimpler(drawn: Case, { given, kinds, property }: Target): Iterable
     for (const simpler of simplifyFault(fault, drawn.nodes))
       if (kinds.includes(simpler.kind)) yield withFault(at, simpler);
   }
-  const start = Math.min(...faults.map(({ from }) => from));
-  if (items <= 1 && start > 0)
-    yield { ...drawn, faults: faults.map((fault) => moveBack(fault, start)) };
+  yield* closeGaps(drawn);
   for (const [at, fault] of faults.entries())
     for (const rounder of roundTimes(fault)) yield withFault(at, rounder);
   if (drawn.seed > 1) yield { ...drawn, seed: 1 };
@@ -111,6 +109,25 @@ function withoutNode(drawn: Case, removed: number): Case[] {
   }));
 }
 
+/** Removes whole seconds between two changes of faults. Timers whose periods divide a second keep their phases. */
+function* closeGaps(drawn: Case): Iterable<Case> {
+  const changes = drawn.faults
+    .flatMap(({ from, until = from }) => [from, until])
+    .sort((a, b) => a - b);
+  for (const [at, change] of changes.entries()) {
+    const seconds = Math.ceil((change - (changes[at - 1] ?? -1)) / 1000) - 1;
+    for (const cut of new Set([seconds, seconds - 1, seconds >> 1])) {
+      const move = (time: number) => (time >= change ? time - 1000 * cut : time);
+      const faults = drawn.faults.map((fault) => ({
+        ...fault,
+        from: move(fault.from),
+        until: fault.until && move(fault.until),
+      }));
+      if (cut > 0) yield { ...drawn, faults };
+    }
+  }
+}
+
 function moveBack(fault: Fault, by: number): Fault {
   const from = Math.max(0, fault.from - by);
   return { ...fault, from, until: fault.until && Math.max(from + 1, fault.until - by) };
@@ -138,24 +155,16 @@ function* simplifyFault(fault: Fault, nodeCount: number): Iterable<Fault> {
   if (fault.direction !== undefined) yield { ...fault, direction: undefined };
 }
 
-/** Lists a fault with rounder times, or with half its length. Each time gets more zeros at its end, or gets smaller. */
+/** Lists a fault with one of its times rounded, by at most a second upward. */
 function* roundTimes(fault: Fault): Iterable<Fault> {
-  const { from, until } = fault;
+  const { kind, from, until = Infinity, amount } = fault;
   const round = (time: number) =>
     [10_000, 1000, 100, 10]
       .filter((unit) => time % unit > 0)
-      .flatMap((unit) => [time - (time % unit), time - (time % unit) + unit]);
-  if (from > 0) yield { ...fault, from: 0 };
-  for (const length of until === undefined ? [] : [1000, 10_000, (until - from) >> 1])
-    if (length >= 1000 && from + length < until! - 1000)
-      yield { ...fault, until: 1000 * Math.ceil((from + length) / 1000) };
-  // Rounding up by more than a second would only make a case longer.
-  const isNear = (time: number) => (rounder: number) => rounder < time + 1000;
-  for (const rounder of round(from).filter(isNear(from)))
-    if (rounder < (until ?? Infinity)) yield { ...fault, from: rounder };
-  for (const rounder of until === undefined ? [] : round(until).filter(isNear(until)))
-    if (rounder > from) yield { ...fault, until: rounder };
-  if (fault.kind === 'slow')
-    for (const amount of round(fault.amount!).filter(isNear(fault.amount!)))
-      if (amount > 0) yield { ...fault, amount };
+      .flatMap((unit) => [time - (time % unit), time - (time % unit) + unit])
+      .filter((rounder) => rounder < time + 1000);
+  for (const time of [0, ...round(from)]) if (time < until) yield { ...fault, from: time };
+  for (const time of round(until)) if (time > from) yield { ...fault, until: time };
+  for (const time of kind === 'slow' ? round(amount!) : [])
+    if (time > 0) yield { ...fault, amount: time };
 }

@@ -58,7 +58,7 @@ export async function checkRuns(
     const run = { host: host!, repetition, property, nameOf };
     const violations = await checkRun(run, options);
     if (violations.length === 0) continue;
-    const explanation = await explain(run, violations[0], options.signal);
+    const [explanation] = await explain(run, [violations[0]], options.signal);
     const verdict = {
       property,
       runs,

@@ -291,7 +291,7 @@ test('reads a live run from its trace, also while it goes on', async () => {
 test('refuses an item that the run lacks, and edges that are no nodes', async () => {
   const refusal = (...given) =>
     recordRun(...given).then(assert.unreachable, ({ message }) => message);
-  assert.match(await refusal(exchangesOf(), 1, { item: 2 }), 'no item 2: use at most 1');
+  assert.match(await refusal(exchangesOf(), 1, { item: 2 }), 'use 1 for the first and at most 1');
   const drawing = { edges: { name: 'ring', of: () => ['a'] } };
   assert.match(
     await refusal(broadcastOf({ ...flood, drawing }), 1),

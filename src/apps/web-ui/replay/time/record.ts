@@ -4,6 +4,8 @@
  */
 
 import { create } from '@bufbuild/protobuf';
+import { drawDiagram } from '../../../../analysis/explain/diagram.ts';
+import { explain } from '../../../../analysis/explain/explanation.ts';
 import { inputError } from '../../../../base/errors/index.ts';
 import { type Recording, RecordingSchema } from '../../../../base/gen/gossip/v1/recording_pb.ts';
 import { formatDelays } from '../../../../base/statistics/delays.ts';
@@ -51,6 +53,7 @@ export interface RecordOptions {
  */
 const EVENTS_PER_SLICE = 2048;
 const MAX_EVENTS = 2 ** 25;
+const MAX_DIAGRAM_NODES = 16;
 
 /**
  * Simulates a repetition (numbered from 1) of a timed configuration, and returns its recording.
@@ -59,10 +62,41 @@ const MAX_EVENTS = 2 ** 25;
  * throws its reason.
  */
 export async function recordRun(...given: Parameters<typeof recordFields>): Promise<Recording> {
-  return create(RecordingSchema, await recordFields(...given));
+  const recording = create(RecordingSchema, await recordFields(...given));
+  recording.diagrams = await drawMisses(recording, ...given);
+  return recording;
 }
 
-/** Like `recordRun`, but returns a plain object. A worker that calls only this function needs no protobuf runtime. */
+/** Returns a sequence diagram for each node that never got the recorded item, if the run is small. */
+async function drawMisses(
+  { item: number, hops, network }: Recording,
+  host: HostConfiguration,
+  repetition: number,
+  { signal }: RecordOptions = {},
+): Promise<Recording['diagrams']> {
+  const { names } = network!;
+  if (number === 0 || names.length > MAX_DIAGRAM_NODES || !host.timedProtocol) return {};
+  const item = number - 1;
+  const misses = [...names.keys()]
+    .filter((node) => !hops.some((hop) => hop.node === node))
+    .map((node) => ({
+      kind: 'missing' as const,
+      text: `node ${names[node]} never got item ${item}`,
+      node,
+      item,
+    }));
+  if (misses.length === 0) return {};
+  const explanations = await explain(
+    { host, repetition, nameOf: (node) => names[node] },
+    misses,
+    signal,
+  );
+  return Object.fromEntries(
+    explanations.map((explanation, at) => [misses[at].node, drawDiagram(explanation)]),
+  );
+}
+
+/** Like `recordRun`, but returns a plain object without diagrams. A worker that calls only this function needs no protobuf runtime. */
 export async function recordFields(
   configuration: HostConfiguration,
   repetition: number,
@@ -140,7 +174,7 @@ function resolveItem(configuration: HostConfiguration, wanted: number | undefine
   if (wanted === undefined) return count === 0 || isAboutViews ? 0 : 1;
   if (wanted <= count) return wanted;
   throw inputError(
-    `item: the run has no item ${wanted}: use at most ${count}, or 0 for the whole run`,
+    `item: ${wanted} is beyond the run's items: use 1 for the first and at most ${count}, or 0 for the whole run`,
   );
 }
 

@@ -41,7 +41,10 @@ test('summarizes a simulation in time, and records its runs with the names of th
     assert.is(recording.outcomes.max_ms.toFixed(4), rows[1].max_ms.toFixed(4));
 
     const refusal = (request, code) => refused(client.getRecording({ place, ...request }), code);
-    assert.match(await refusal({ item: 4 }, Code.InvalidArgument), 'no item 4: use at most 3');
+    assert.match(
+      await refusal({ item: 4 }, Code.InvalidArgument),
+      "4 is beyond the run's items: use 1 for the first and at most 3",
+    );
     assert.match(await refusal({ predicted: true }, Code.InvalidArgument), 'only live runs');
     assert.match(
       await refusal({ place: undefined }, Code.InvalidArgument),

@@ -31,6 +31,11 @@ export function createNumberOptions(
   return [...all].map((number) => [`${number}`, formatNumber(number)]);
 }
 
+/** Names an item as protocols and traces do, from 0. Recordings and links count from 1, since 0 is the whole run. */
+export function itemName(number: number): string {
+  return `item ${number - 1}`;
+}
+
 /** Returns the 1-based number of the item that took longest to reach its last node. */
 export function findSlowestItem(items: Recording['items']): number {
   return 1 + items.reduce((worst, { last }, at) => (last > items[worst].last ? at : worst), 0);
@@ -46,7 +51,9 @@ export function itemOptions({ items, item, isRunning }: Recording): Option[] {
       reached < receivers && `${count(receivers - reached)} missed`,
       number === slowest && items.length > 1 && 'slowest',
     ];
-    return isRunning ? `item ${number}` : `item ${number}: ${notes.filter(Boolean).join(', ')}`;
+    return isRunning
+      ? itemName(number)
+      : `${itemName(number)}: ${notes.filter(Boolean).join(', ')}`;
   });
   return [['0', 'the whole run'], ...options];
 }

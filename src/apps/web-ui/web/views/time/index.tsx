@@ -11,7 +11,14 @@ import { createTitles, titleText } from '../../simulation-titles.ts';
 import { useTitle } from '../../title.ts';
 import { parseRunParams } from '../run/run-params.ts';
 import { LiveRuns } from '../simulations/live-runs.tsx';
-import { createNumberOptions, findSlowestItem, itemOptions, Menu, Outcomes } from './controls.tsx';
+import {
+  createNumberOptions,
+  findSlowestItem,
+  itemName,
+  itemOptions,
+  Menu,
+  Outcomes,
+} from './controls.tsx';
 import { type Choices, TimedFigure } from './figure.tsx';
 
 /**
@@ -111,7 +118,7 @@ const TimeView: PageView = ({ params }) => {
       {recording.item > 0 && slowest !== recording.item && (
         <p>
           <a href={linkWith('time', params, { item: `${slowest}`, time: null, node: null })}>
-            The slowest item in this run is item {slowest}
+            The slowest item in this run is {itemName(slowest)}
           </a>
         </p>
       )}

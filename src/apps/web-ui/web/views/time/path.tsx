@@ -1,3 +1,4 @@
+import { useRef } from 'preact/hooks';
 import { formatCount } from '../../../../../base/errors/index.ts';
 import { StepKind } from '../../../../../base/gen/gossip/v1/recording_pb.ts';
 import { count } from '../../format.ts';
@@ -26,7 +27,7 @@ export function Spread({ scene, onSelect }: ExplanationProps) {
   return (
     <>
       <p class="finding">
-        {recording.items.length > 1 ? `Item ${recording.item}` : 'The item'}{' '}
+        {recording.items.length > 1 ? `Item ${recording.item - 1}` : 'The item'}{' '}
         {reached === 0
           ? `reached none of ${formatCount(receivers, 'receiver')}.`
           : `reached ${reachedText} ${formatCount(receivers, 'receiver')} in ${timeText(last)}.`}
@@ -61,7 +62,7 @@ export function Path({ scene, node, onSelect, onTime }: ExplanationProps & { nod
   const { names, recording } = scene;
   const { regions, regionOf } = recording.network!;
   const path = pathTo(scene, node);
-  if (path.length === 0) return <p class="finding">This node did not receive the item.</p>;
+  if (path.length === 0) return <Miss diagram={recording.diagrams[node]} />;
   if (path.at(-1)!.isSource) return <p class="finding">This node is a source of the item.</p>;
   const { text, hops, totals } = roundPath(path);
   const total = hops.at(-1)!.time;
@@ -137,6 +138,35 @@ export function Path({ scene, node, onSelect, onTime }: ExplanationProps & { nod
         </p>
       )}
     </div>
+  );
+}
+
+/** Says that a node never got the item. The diagram is wider than the side panel, so it opens in a dialog. */
+function Miss({ diagram }: { diagram?: string }) {
+  const dialog = useRef<HTMLDialogElement>(null);
+  const source = diagram && `data:image/svg+xml,${encodeURIComponent(diagram)}`;
+  const alt = 'A sequence diagram of the faults and messages that may explain why';
+  return (
+    <>
+      <p class="finding">This node did not receive the item.</p>
+      {source && (
+        <>
+          <button type="button" class="sequence" onClick={() => dialog.current!.showModal()}>
+            <img src={source} alt={alt} />
+            Enlarge the diagram
+          </button>
+          <dialog ref={dialog} class="sequence" aria-label="Sequence diagram">
+            <form method="dialog" class="row">
+              <button type="submit">Close</button>
+              <a href={source} download="violation.svg">
+                Download as SVG
+              </a>
+            </form>
+            <img src={source} alt={alt} />
+          </dialog>
+        </>
+      )}
+    </>
   );
 }
 
