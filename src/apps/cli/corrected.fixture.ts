@@ -39,6 +39,11 @@ export const RANDOM_PHASES: Readonly<Record<string, string>> = {
   join: `${COMMON} --protocol flood+swim --streams reliable --items 2 --join 3@1s-2s --duration 10s`,
 };
 
+/** The same for commit d513537d, in which a node resumes from a pause before a restart that ends with it resets it. */
+export const LATE_RESETS: Readonly<Record<string, string>> = {
+  paused: `${COMMON} --protocol flood --streams reliable --items 1 --source 0 --pause name=1@0s-1s --restart name=1@500ms-1s`,
+};
+
 /** The flags of sweeps in which commit b7a8d986 gave each row its own number of items, by the name of their fixture. */
 export const UNEQUAL_SWEEPS: Readonly<Record<string, string>> = {
   pauses: `${COMMON} --protocol flood --pause 2@0s-55s,2@0s-65s`,

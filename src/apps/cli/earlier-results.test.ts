@@ -8,6 +8,7 @@ import {
   CORRECTED,
   CORRECTED_STREAMS,
   FORMER_STREAMS,
+  LATE_RESETS,
   RANDOM_PHASES,
   WITHOUT_HISTOGRAMS,
 } from './corrected.fixture.ts';
@@ -165,6 +166,7 @@ const OUTDATED = Object.entries({
   means: WITHOUT_HISTOGRAMS,
   bypass: FORMER_STREAMS,
   phases: RANDOM_PHASES,
+  resets: LATE_RESETS,
 }).flatMap(([group, commands]) =>
   Object.entries(commands).map(([name, flags]) => [`${group}-${name}`, flags]),
 );

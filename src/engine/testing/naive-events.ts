@@ -111,9 +111,13 @@ export function naiveNodes(configuration: HostConfiguration, repetition: number,
     };
   }
 
-  function onChange(node, forgets: boolean, leaves = false): void {
+  function onChange(node, leaves = false): void {
     if (faults.isCrashed(node.id, clock.now)) node.sender.crash();
-    if (forgets) {
+    const forgets = faults.stops.some(
+      (stop) => stop.forgets && stop.node === node.id && stop.until === clock.now,
+    );
+    if (forgets && node.resetAt !== clock.now) {
+      node.resetAt = clock.now;
       node.life++;
       node.hasLeft = false;
       node.waiting = protocol.start ? [['start']] : [];
@@ -126,10 +130,10 @@ export function naiveNodes(configuration: HostConfiguration, repetition: number,
     else if (protocol.leave) call(node, 'leave');
   }
 
-  for (const { node, left, from, until, forgets } of faults.stops) {
-    if (left !== undefined) at(left, () => onChange(nodes[node], false, true));
-    at(from, () => onChange(nodes[node], false));
-    at(until, () => onChange(nodes[node], forgets));
+  for (const { node, left, from, until } of faults.stops) {
+    if (left !== undefined) at(left, () => onChange(nodes[node], true));
+    at(from, () => onChange(nodes[node]));
+    at(until, () => onChange(nodes[node]));
   }
   if (protocol.start) for (const node of nodes) at(0, () => call(node, 'start'));
 

@@ -63,7 +63,8 @@ export interface TimedFaults {
   joinedAt(node: number, other: number, time: number): number;
   /**
    * Calls `visit` once for each time that a node begins to leave, goes down or comes back during the run. The calls
-   * are sorted by outage, then by node, then by time.
+   * are sorted by outage, then by node, then by time. If a node loses its state, `forgets` is set in its first call for
+   * that time. Otherwise its former process would run once more at the end of a pause.
    */
   forEachChange(
     visit: (node: number, time: number, forgets: boolean, leaves: boolean) => void,
@@ -112,7 +113,7 @@ const has = (set: NodeSet, node: number): boolean => ((set[node >> 3] >> (node &
  */
 export function createTimedFaults(
   configuration: FaultsConfiguration,
-  { warmUp, duration }: TimeSettings,
+  { warmUp, duration, hasLateResets }: TimeSettings,
   repetition: number,
 ): TimedFaults {
   const { nodeCount } = configuration.graph;
@@ -195,14 +196,12 @@ export function createTimedFaults(
       return Infinity;
     },
     forEachChange(visit) {
-      for (const { nodes, times, forgets, grace } of outages) {
-        for (const [stop, node] of nodes.entries()) {
-          const [from, until] = [times[2 * stop], times[2 * stop + 1]];
-          visit(node, from, false, grace !== undefined);
-          if (grace !== undefined && from + grace < end) visit(node, from + grace, false, false);
-          if (until < end) visit(node, until, forgets, false);
-        }
-      }
+      if (outages.length < 2 || hasLateResets) return visitChanges(outages, end, visit);
+      const resets = new Set<string>();
+      visitChanges(outages, end, (node, time, forgets) => forgets && resets.add(`${node} ${time}`));
+      visitChanges(outages, end, (node, time, _, leaves) =>
+        visit(node, time, resets.delete(`${node} ${time}`), leaves),
+      );
     },
     *list() {
       for (const stops of outages) {
@@ -307,4 +306,19 @@ function findLastRecovery(
       if (times[at] < end) last = Math.max(last, times[at]);
   }
   return last < 0 ? null : last;
+}
+
+function visitChanges(
+  outages: readonly Stops[],
+  end: number,
+  visit: Parameters<TimedFaults['forEachChange']>[0],
+): void {
+  for (const { nodes, times, forgets, grace } of outages) {
+    for (const [stop, node] of nodes.entries()) {
+      const [from, until] = [times[2 * stop], times[2 * stop + 1]];
+      visit(node, from, false, grace !== undefined);
+      if (grace !== undefined && from + grace < end) visit(node, from + grace, false, false);
+      if (until < end) visit(node, until, forgets, false);
+    }
+  }
 }

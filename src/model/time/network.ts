@@ -19,7 +19,7 @@ import type { TimeSettings } from './settings.ts';
 export type Transport = 'stream' | 'dialed' | 'datagram';
 
 /** Returned instead of an arrival time if the message never arrives and its sender does not notice. */
-export const LOST = -1;
+const LOST = -1;
 /** Returned instead of an arrival time if a message on a stream is not delivered within the stream timeout. */
 export const TIMED_OUT = -2;
 /** Stands for the arrival time of a message whose connection has given up, and reports that timeout itself. */

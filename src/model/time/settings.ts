@@ -144,6 +144,11 @@ export interface TimeSettings {
   readonly readInterval?: number;
   /** Whether hosts execute the runs with real timers and connections, instead of the event engine simulating them. */
   readonly isLive?: true;
+  /**
+   * Set only to repeat results that were stored before revision 6 of the rules. A node whose pause ends together with its
+   * restart then resumes before it loses its state.
+   */
+  readonly hasLateResets?: true;
 }
 
 /**

@@ -8,6 +8,7 @@
  * A simulation that no correction affects therefore keeps its id, while an affected simulation gets a new folder.
  * Stored simulations are verified, resumed and repeated with the revision in their manifest.
  */
+import { microseconds } from '../../base/schema/units.ts';
 import type { SimulationSpec } from '../../model/settings.ts';
 import type { Parameters } from '../../model/strategies/index.ts';
 import { hasWindow } from '../../model/time/settings.ts';
@@ -73,6 +74,17 @@ export const CORRECTIONS = {
     affects: ({ spec: { protocol = '', faults: { crash, churn, restart, join } = {} } }) =>
       /(^|\+)swim$/.test(protocol) && Boolean(restart || join || churn?.amnesia || crash?.amnesia),
   },
+  resets: {
+    revision: 6,
+    problem:
+      'a node whose restart ends together with its pause or its join may run before it has lost its state',
+    affects({ spec: { faults: { pause, restart, join } = {} }, timedKind }) {
+      const ends = [pause?.until, restart?.until, join?.at].filter(
+        (end) => typeof end === 'string',
+      );
+      return timedKind !== undefined && new Set(ends.map(microseconds)).size < ends.length;
+    },
+  },
 } as const satisfies Record<string, Correction>;
 
 /**
@@ -121,6 +133,11 @@ export function hasFormerWindows(streams: unknown, rules: number): boolean {
 /** Whether the new nodes of swim follow the model before the correction `phases`, under the revision `rules`. */
 export function hasRandomPhases(spec: SimulationSpec, rules: number): boolean {
   return rules < CORRECTIONS.phases.revision && CORRECTIONS.phases.affects({ spec });
+}
+
+/** Whether nodes lose their state as before the correction `resets`, under the revision `rules`. */
+export function hasLateResets(simulation: Simulation, rules: number): boolean {
+  return rules < CORRECTIONS.resets.revision && CORRECTIONS.resets.affects(simulation);
 }
 
 /** Returns the parameters that were released with the revisions after `rules`. */

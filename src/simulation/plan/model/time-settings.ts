@@ -35,7 +35,13 @@ import {
 import { isReservedColumn } from '../../record/describe-runs.ts';
 import { withAddedOutcomes } from '../../record/outcomes.ts';
 import type { TimedKind } from '../../record/timed-outcomes.ts';
-import { ADDED_PARAMETERS, hasFormerWindows, hasRandomPhases, hasUplinks } from '../rules.ts';
+import {
+  ADDED_PARAMETERS,
+  hasFormerWindows,
+  hasLateResets,
+  hasRandomPhases,
+  hasUplinks,
+} from '../rules.ts';
 import { toCodeOrigin } from './behavior.ts';
 import { faultTimes } from './fault-times.ts';
 import { latestFault, resolveProtocolDefaults, resolveWorkload, specError } from './workload.ts';
@@ -289,6 +295,7 @@ export function createTimeSettings(
     ...(spec.deadline && { deadline: time(spec.deadline) }),
     ...(spec.readInterval && { readInterval: time(spec.readInterval) }),
     ...(spec.live && { isLive: true }),
+    ...(hasLateResets({ spec, timedKind }, rules) && { hasLateResets: true }),
   };
 }
 
