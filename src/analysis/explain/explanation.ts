@@ -7,7 +7,7 @@ import type { FaultEvent, MessageEvent, NodeEvent, TraceEvent } from '../../engi
 import type { CheckedRun } from '../../simulation/checks/check-run.ts';
 import type { Violation } from '../../simulation/checks/properties.ts';
 import { executeTimedRun } from '../../simulation/run/executors/execute-run.ts';
-import { describeContent } from './steps.ts';
+import { describeContent } from './content.ts';
 
 /** A message that stands for all that have the same sender, receiver, content and fate. */
 export interface Repeated extends Omit<MessageEvent, 'message'> {

@@ -1,6 +1,5 @@
 /** Puts the events of an explanation into words, in the order of time. */
 import { formatCount, visibleLine } from '../../base/errors/index.ts';
-import { isRecord, toRecord } from '../../base/schema/record.ts';
 import type { Drop, FaultEvent, NodeEvent } from '../../engine/events/trace.ts';
 import type { Explanation, Repeated } from './explanation.ts';
 
@@ -12,41 +11,6 @@ export interface Step {
   readonly isArrival?: boolean;
   /** Absent for the end of the run. */
   readonly subject?: FaultEvent | NodeEvent | Repeated;
-}
-
-const MAX_CONTENT_LENGTH = 100;
-
-/** Returns a message's kind and its fields on one line. For a program, these are the fields of its body without the ids. */
-export function describeContent(kind: string, message: unknown): string {
-  const { line, isLower, value } = toRecord(message);
-  // Two layers of protocols wrap their messages.
-  if (typeof isLower === 'boolean') return describeContent(kind, value);
-  const body = typeof line === 'string' && line.startsWith('{') ? parseBody(line) : message;
-  const { kind: _, ...fields } = toRecord(body);
-  const json = JSON.stringify(isRecord(body) ? fields : body, replaceBinary) ?? '';
-  const text = `${kind} ${json === '{}' ? '' : json.replace(/"(\w+)":/g, '$1:')}`.trim();
-  return visibleLine(
-    text.length > MAX_CONTENT_LENGTH ? `${text.slice(0, MAX_CONTENT_LENGTH)}…` : text,
-  );
-}
-
-function parseBody(line: string): unknown {
-  try {
-    const {
-      type: _,
-      msg_id: __,
-      in_reply_to: ___,
-      gossip: ____,
-      ...fields
-    } = JSON.parse(line).body;
-    return fields;
-  } catch {
-    return { line };
-  }
-}
-
-function replaceBinary(_key: string, value: unknown): unknown {
-  return ArrayBuffer.isView(value) ? Array.from(value as Uint8Array) : value;
 }
 
 /** Formats milliseconds as seconds, with the same number of decimals on every line. */

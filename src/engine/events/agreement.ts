@@ -11,7 +11,7 @@ import { spread } from '../../model/node/aggregate.ts';
 import type { RunStart } from '../../model/node/progress.ts';
 import { createDeliveries } from './deliveries.ts';
 import type { Spread, TimedMeasurements } from './measurements.ts';
-import type { RunContext } from './post.ts';
+import type { RunContext } from './run-context.ts';
 
 /**
  * Watches the values of the nodes, and stops the driver when they agree. Times are microseconds since the nodes

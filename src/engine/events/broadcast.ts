@@ -11,8 +11,8 @@ import type { Broadcast } from '../../model/time/settings.ts';
 import { createDeliveries } from './deliveries.ts';
 import { createDriver, type Driver, type Workload } from './driver.ts';
 import type { Program } from './node.ts';
-import type { RunContext } from './post.ts';
 import { createReads, type ReadContext } from './reads.ts';
+import type { RunContext } from './run-context.ts';
 import { createViews } from './views.ts';
 
 /**

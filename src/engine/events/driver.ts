@@ -11,8 +11,9 @@ import type { Agreement } from './agreement.ts';
 import type { Deliveries } from './deliveries.ts';
 import type { TimedMeasurements } from './measurements.ts';
 import { createNodeView, type Program } from './node.ts';
-import { createPost, type RunContext } from './post.ts';
+import { createPost } from './post.ts';
 import { earliest, pop, popDue } from './queue.ts';
+import type { RunContext } from './run-context.ts';
 import {
   ACTION,
   createScheduler,

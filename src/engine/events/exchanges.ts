@@ -22,7 +22,7 @@ import type { TimedNode, TimedProtocol } from '../../model/protocols/timed-proto
 import type { Exchanges } from '../../model/time/settings.ts';
 import { createAgreement } from './agreement.ts';
 import { createDriver, type Workload } from './driver.ts';
-import type { RunContext } from './post.ts';
+import type { RunContext } from './run-context.ts';
 
 /**
  * A request or a reply. Its simulated size is always the configured item size (`itemBytes`), regardless of its content.

@@ -9,7 +9,8 @@ import type {
   TimedValues,
 } from '../../model/protocols/timed-protocol.ts';
 import { createDraws } from '../../model/time/network.ts';
-import type { Post, RunContext } from './post.ts';
+import type { Post } from './post.ts';
+import type { RunContext } from './run-context.ts';
 import type { Views } from './views.ts';
 
 /** The protocol that the nodes run, and the methods of `TimedNode` that depend on the workload. */

@@ -1,62 +1,14 @@
-/**
- * Carries each message from the sending handler through its connection, the sender's uplink and the network into the
- * event queue.
- */
-import type { HostConfiguration } from '../../model/index.ts';
 import type { TimedProtocol } from '../../model/protocols/timed-protocol.ts';
 import { copyMessage } from '../../model/time/copy-message.ts';
-import type { TimedFaults } from '../../model/time/faults.ts';
 import { createNetwork, TIMED_OUT, type Transport } from '../../model/time/network.ts';
-import type { TimeSettings } from '../../model/time/settings.ts';
-import type { LogEntry, TracedMessage, Traffic } from './measurements.ts';
+import type { Traffic } from './measurements.ts';
 import { createMessageTracer } from './message-tracer.ts';
+import type { RunContext } from './run-context.ts';
 import { RECEIVE, type Scheduler, schedule, UNREACHABLE } from './scheduler.ts';
 import { createConnections } from './streams/connections.ts';
-import type { TraceEvent } from './trace.ts';
 import { createTrafficMeter } from './traffic.ts';
 import { createUplinks, type Outgoing } from './uplinks.ts';
 import type { Wait } from './waits.ts';
-
-/** The state that all components of a run share. Times are microseconds since the nodes started. */
-export interface RunContext {
-  readonly configuration: HostConfiguration;
-  readonly time: TimeSettings;
-  readonly repetition: number;
-  readonly faults: TimedFaults;
-  readonly onMessage?: (message: TracedMessage) => void;
-  /**
-   * Called before `onMessage` for a message that arrives. Until `onMessage` returns, `listWaits` splits the time from
-   * the sending of that message until its arrival.
-   */
-  readonly onWaits?: (listWaits: () => Wait[]) => void;
-  readonly onLog?: (entry: LogEntry) => void;
-  readonly onEvent?: (event: TraceEvent) => void;
-  /** Only in a live run. */
-  readonly hosting?: Hosting;
-}
-
-/**
- * The hooks that a host provides in a live run, so that the engine executes only that host's nodes and follows a real
- * clock.
- */
-export interface Hosting {
-  holds(node: number): boolean;
-  /**
-   * Called for each message that leaves its sender's uplink. In a live run, this call replaces adding the message to
-   * the event queue. `arrival` is the arrival time, or negative if the message never arrives.
-   */
-  carry(
-    arrival: number,
-    from: number,
-    to: number,
-    transport: Transport,
-    message: unknown,
-    bytes: number,
-    kind: number,
-  ): void;
-  /** Called before each event other than a message is processed. */
-  onTimer(due: number, now: number): void;
-}
 
 /** Sends the messages of a run, and counts them. */
 export interface Post {

@@ -15,7 +15,7 @@ import {
 import { ALL_DEAD, createDetections, FIRST_DEAD, FIRST_SUSPECT } from './detections.ts';
 import { createLeaves } from './leaves.ts';
 import type { Membership } from './measurements.ts';
-import type { RunContext } from './post.ts';
+import type { RunContext } from './run-context.ts';
 
 /**
  * Tracks what the nodes believe about each other. It has the methods of `MembershipNode`, with the calling node as an

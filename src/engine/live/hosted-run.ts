@@ -15,7 +15,7 @@ import { BELIEFS } from '../events/beliefs.ts';
 import { createBroadcast } from '../events/broadcast.ts';
 import { type createDeliveries, invalidSender } from '../events/deliveries.ts';
 import { createExchanges } from '../events/exchanges.ts';
-import type { Hosting } from '../events/post.ts';
+import type { Hosting } from '../events/run-context.ts';
 import { createViews } from '../events/views.ts';
 import type { NodeRange } from '../rounds/shards/shards.ts';
 import { createFactList, FACT, type Lateness, tracedCounters } from './trace.ts';

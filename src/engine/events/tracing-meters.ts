@@ -1,0 +1,45 @@
+import { createDeliveries } from './deliveries.ts';
+import type { RunContext } from './run-context.ts';
+import type { TraceEvent } from './trace.ts';
+import { createViews } from './views.ts';
+
+/** Returns the meters of a broadcast run that also report what they record to `onEvent`. */
+export function createTracingMeters(
+  { time: { warmUp }, faults }: RunContext,
+  onEvent: (event: TraceEvent) => void,
+): { createDeliveries: typeof createDeliveries; createViews: typeof createViews } {
+  const ms = (time: number) => (time - warmUp) / 1000;
+  return {
+    createDeliveries(...given) {
+      const deliveries = createDeliveries(...given);
+      let items = 0;
+      return {
+        ...deliveries,
+        publish(sources, time) {
+          deliveries.publish(sources, time);
+          const item = items++;
+          for (const node of sources)
+            if (!faults.isAbsent(node, time))
+              onEvent({ event: 'publish', time: ms(time), node, item });
+        },
+        deliver(node, item, from, time) {
+          const isFirst = deliveries.deliver(node, item, from, time);
+          onEvent({ event: 'deliver', time: ms(time), node, item, from });
+          return isFirst;
+        },
+      };
+    },
+    createViews(...given) {
+      const views = createViews(...given);
+      return {
+        ...views,
+        believe(node, peer, belief, time) {
+          const before = views.beliefOf(node, peer);
+          views.believe(node, peer, belief, time);
+          if (views.beliefOf(node, peer) !== before)
+            onEvent({ event: 'believe', time: ms(time), node, peer, belief });
+        },
+      };
+    },
+  };
+}
