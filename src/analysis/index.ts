@@ -2,7 +2,8 @@
  * Analysis of stored runs.
  *
  * results/ lists, reads, verifies and packs simulations. compare/ summarizes their rows and compares them with a
- * baseline. report/ renders a comparison as figures, and as a document that includes the methods.
+ * baseline. report/ renders a comparison as figures, and as a document that includes the methods. explain/ shows
+ * why a run breaks a property.
  *
  * Import each subfolder through its index.ts, so that a command loads only what it uses.
  */

@@ -19,7 +19,11 @@ const COLORS = {
   problem: '#c21f2f',
   item: '#0a58ca',
 };
-const BANDS = { down: '#8c959f', held: '#d4a72c', network: '#fb8f44' };
+const BANDS = {
+  down: { fill: '#8c959f', opacity: 0.6, width: 18 },
+  held: { fill: '#d4a72c', opacity: 0.6, width: 18 },
+  network: { fill: '#fb8f44', opacity: 0.2, width: COLUMN - 20 },
+};
 
 /** Where things are drawn, in pixels. */
 interface Layout {
@@ -85,21 +89,17 @@ function chooseColor({ subject }: Step): string {
   return subject.event === 'fault' || subject.event === 'message' ? COLORS.text : COLORS.item;
 }
 
-/** A fault of the network spans all lines, and a fault of nodes covers only theirs. */
+/** A burst of loss covers all lines, and any other fault those of its nodes. */
 function drawBand(fault: FaultEvent, { steps, nodes, x, y }: Layout): string[] {
   const own = steps.filter(({ subject }) => subject === fault);
   const top = fault.kind === 'join' ? TOP - 18 : y(own[0]);
   const height = y(own.find(({ time }) => time === fault.until) ?? steps.at(-1)!) - top;
-  if (fault.kind === 'partition' || fault.kind === 'loss') {
-    const across = { x: LEFT - 30, width: COLUMN * (nodes.length - 1) + 60 };
-    return [element('rect', { ...across, y: top, height, fill: BANDS.network, opacity: 0.2 })];
-  }
-  const fill = fault.kind === 'pause' || fault.kind === 'slow' ? BANDS.held : BANDS.down;
+  const isNetwork = fault.kind === 'partition' || fault.kind === 'loss';
+  const isHeld = fault.kind === 'pause' || fault.kind === 'slow';
+  const band = isNetwork ? BANDS.network : isHeld ? BANDS.held : BANDS.down;
   return nodes
-    .filter((node) => fault.nodes.includes(node))
-    .map((node) =>
-      element('rect', { x: x(node) - 9, y: top, width: 18, height, fill, opacity: 0.6 }),
-    );
+    .filter((node) => fault.kind === 'loss' || fault.nodes.includes(node))
+    .map((node) => element('rect', { ...band, x: x(node) - band.width / 2, y: top, height }));
 }
 
 function drawMark(step: Step, layout: Layout, culprit: number | undefined): string[] {

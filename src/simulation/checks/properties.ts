@@ -39,7 +39,7 @@ export function requireCheckable(
   const check = setting({ check: property });
   if (!timedKind?.isBroadcast) {
     throw inputError(
-      msg`${check} needs a broadcast or membership protocol, but ${name} is an exchange protocol: choose another, such as ${setting({ protocol: 'flood' })}`,
+      msg`${check} needs a broadcast or membership protocol, but ${name} is an exchange protocol: choose one that gossip protocols lists as such`,
     );
   }
   if (spec.live)

@@ -29,7 +29,7 @@ function drawSome<Entry>(random: Random, entries: readonly Entry[], share: numbe
   return entries.filter((entry) => entry === sure || random() < share);
 }
 
-/** Draws a case without faults, and the kinds of its faults. Leaving out kinds lets the others meet more often. */
+/** Draws a case without faults, and the kinds of its faults. Half of the cases leave out kinds, so the others meet more often. */
 export function drawCase(
   random: Random,
   { given, property, kinds, hasViews }: Target,
@@ -52,7 +52,7 @@ export function drawCase(
     sources: drawSome(random, range(nodes), pick(random, [0, 0.5])),
     faults: [],
   };
-  return { drawn, kinds: drawSome(random, kinds, pick(random, [0.15, 0.4])) };
+  return { drawn, kinds: drawSome(random, kinds, pick(random, [0.3, 1])) };
 }
 
 /** The longest delay of a fault after the moment that it is drawn near, in milliseconds. */
@@ -60,12 +60,28 @@ const MAX_OFFSET = 3000;
 /** The longest fault, in milliseconds. Membership protocols have timeouts of minutes. */
 const MAX_LENGTH = { short: 5000, broadcast: 60_000, membership: 200_000 };
 
+const MAX_FAULTS = 6;
+
 /**
- * Draws one more fault for a case.
+ * Drops some faults of a case, and adds up to three. Needless faults cost little, because shrinking removes them.
  *
  * @param messages those of the case's latest run, in the order of their sending
  */
-export function drawFault(
+export function redrawFaults(
+  random: Random,
+  drawn: Case,
+  kinds: readonly FuzzedFault[],
+  messages: readonly Aim[],
+  hasViews: boolean,
+): Case {
+  const count = pick(random, [1, 2, 3]);
+  const faults = drawn.faults.filter(() => random() < 0.7).slice(count - MAX_FAULTS);
+  for (let added = 0; added < count; added++)
+    faults.push(drawFault(random, { ...drawn, faults }, pick(random, kinds), messages, hasViews));
+  return { ...drawn, faults };
+}
+
+function drawFault(
   random: Random,
   drawn: Case,
   kind: FuzzedFault,

@@ -1,12 +1,12 @@
 /**
  * Searches for a case that breaks a property. The runs form series: the cases of a series share their network and their
- * workload, and each adds a fault to the one before, or replaces its newest fault. A series depends only on the seed and
- * on its number, so any number of threads finds the same case.
+ * workload, and each keeps most faults of the one before, and adds a few. A series depends only on the seed and on its
+ * number, so any number of threads finds the same case.
  */
 import { deriveKey, seedWords, sequence } from '../../base/random/index.ts';
 import type { TraceEvent } from '../../engine/events/trace.ts';
 import type { Case } from './case.ts';
-import { type Aim, drawCase, drawFault } from './draw.ts';
+import { type Aim, drawCase, redrawFaults } from './draw.ts';
 import type { Target } from './target.ts';
 import { CONFIRMATION, runCase } from './trial.ts';
 
@@ -65,11 +65,7 @@ export async function runSeries(
   for (let draws = 0; draws < SERIES_DRAWS && tried.runs < runs && !tried.failing; draws++) {
     // The network itself may not fit the user's settings.
     if (tried.runs === 0 && draws > 0) ({ drawn, kinds } = drawCase(random, target));
-    const kept =
-      drawn.faults.length > 1 && random() < 0.4 ? drawn.faults.slice(0, -1) : drawn.faults;
-    const kind = kinds[Math.floor(random() * kinds.length)];
-    const fault = drawFault(random, { ...drawn, faults: kept }, kind, messages, target.hasViews);
-    const next = { ...drawn, faults: [...kept, fault] };
+    const next = redrawFaults(random, drawn, kinds, messages, target.hasViews);
     const sent: Aim[] = [];
     const onEvent = (event: TraceEvent) => {
       if (event.event === 'message' && event.sent >= 0 && sent.length < MAX_AIMS) sent.push(event);

@@ -103,7 +103,7 @@ export async function resolveTarget(
 
   if (settings.protocol === undefined)
     throw inputError(
-      msg`${setting('protocol')} is missing: name the protocol to test, as in ${setting({ protocol: 'flood' })}`,
+      msg`${setting('protocol')} is missing: name the broadcast or membership protocol to test`,
     );
   const sample = await planOne({ nodes: MAX_NODES, ...settings });
   const property = check ?? chooseProperty(sample.protocol);
