@@ -138,6 +138,28 @@ export async function timedItems(stage: Stage): Promise<string[]> {
   });
 }
 
+export async function timedMiss(stage: Stage): Promise<string[]> {
+  const results = join(stage.folder, 'results-miss');
+  const flags =
+    '--nodes 4 --protocol flood --items 2 --source 0 --partition name=2@0s-40s --duration 1min --repetitions 1 --seed 1';
+  await gossip('run', ...flags.split(' '), '--results', results);
+  return served(stage, results, async (tab) => {
+    const { page } = tab;
+    await press(page, page.getByRole('link', { name: /^4-nodes/ }).first());
+    await page.getByText('Item 0 reached 2 of 3 receivers').waitFor();
+    await press(page, page.getByRole('button', { name: 'Show a node that missed it' }));
+    const wrong = await lookAt(tab, 'time-miss');
+    await press(page, page.getByRole('button', { name: /Enlarge the diagram/ }));
+    const image = page.getByRole('dialog', { name: 'Sequence diagram' }).getByRole('img');
+    const svg = decodeURIComponent((await image.getAttribute('src'))!);
+    if (!svg.includes('node 2 never got item 0'))
+      wrong.push('the diagram is of another node or item');
+    if ((await image.evaluate((shown: HTMLImageElement) => shown.naturalWidth)) === 0)
+      wrong.push('the diagram is not a valid image');
+    return [...wrong, ...(await lookAt(tab, 'time-diagram'))];
+  });
+}
+
 export async function timedBeliefs(stage: Stage): Promise<string[]> {
   const results = join(stage.folder, 'results-beliefs');
   const flags = `--nodes ${NODES} --protocol swim --crash 1@5s --loss 0.05 --duration 20s --repetitions 1 --seed 1`;
