@@ -36,7 +36,7 @@ interface FuzzFlags extends Omit<SettingFlags, 'faults' | 'seed'>, CodeFlags, Ch
 /** Creates `gossip fuzz`, which searches for faults that break a protocol. */
 export function fuzzCommand(done: (code: number) => void): Command {
   const command = new DocumentedCommand('fuzz')
-    .description('search for faults that break a protocol, shrink the case, and explain it')
+    .description('find, shrink and explain faults that break a protocol')
     .examples(
       '# Which faults make my protocol lose an item?',
       'gossip fuzz --protocols protocols --protocol mine',
@@ -96,8 +96,8 @@ export function fuzzCommand(done: (code: number) => void): Command {
   );
 }
 
-function kindsFlag(text: string): FuzzedFault[] {
-  const kinds = listFlag(text);
+function kindsFlag(text: string, before?: readonly string[]): FuzzedFault[] {
+  const kinds = listFlag(text, before);
   if (kinds.every((kind) => FAULT_KINDS.some((known) => known === kind)))
     return kinds as FuzzedFault[];
   throw new InvalidArgumentError(`It may list only ${FAULT_KINDS.join(', ')}.`);

@@ -92,11 +92,9 @@ test('every list flag adds a second value to the first', () => {
   for (const option of commands.flatMap(({ command }) => command.options).filter(isList)) {
     const [value] = valuesFor(option);
     const once = option.parseArg(value);
-    assert.is(
-      count(option.parseArg('isRepeatable' in option.parseArg ? value : `${value}2`, once)),
-      2 * count(once),
-      option.flags,
-    );
+    const isExact = 'isRepeatable' in option.parseArg || option.long === '--faults';
+    const twice = option.parseArg(isExact ? value : `${value}2`, once);
+    assert.is(count(twice), 2 * count(once), option.flags);
   }
 });
 
