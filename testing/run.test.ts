@@ -63,7 +63,7 @@ test('a test whose program is not on the PATH is skipped with the reason', () =>
     needs(test, '${program}', 'absent')('waits', () => { throw new Error('ran'); });`;
   const { status, stdout } = runTests([code], { PATH: dirname(process.execPath) });
   assert.is(status, 0);
-  assert.equal(stdout.match(/^skip .*/gm), ['skip  waits: needs absent on the PATH']);
+  assert.equal(stdout.match(/^skip .*/gm), ['skip  waits: needs absent']);
   assert.match(stdout, /Passed: +1\n +Skipped: +1\n/);
 });
 

@@ -26,14 +26,20 @@ const SUMMARY = /Total: +(\d+)\s+Passed: +(\d+)\s+Skipped: +(\d+)\s+Duration: +.
 const EXIT_TIMEOUT_MS = 10_000;
 /** How long to wait for the last output of a process. Its own children may keep the pipes open. */
 const OUTPUT_TIMEOUT_MS = 1000;
-const { XDG_CACHE_HOME = `${homedir()}/.cache` } = process.env;
+// With SHELL, commands are quoted for sh on Windows too, as tests expect them.
+const { XDG_CACHE_HOME = `${homedir()}/.cache`, SHELL = 'sh' } = process.env;
 
 /** Starts a process for test files, on the runtime of this one. */
 export function startTestProcess(): TestProcess {
   const child = fork(fileURLToPath(new URL('run-file.ts', import.meta.url)), {
     silent: true,
     // Tests share the compile cache of bin/gossip.js, but must not use the user's cache of measures.
-    env: { ...process.env, NODE_COMPILE_CACHE: `${XDG_CACHE_HOME}/gossip`, GOSSIP_CACHE: '' },
+    env: {
+      ...process.env,
+      NODE_COMPILE_CACHE: `${XDG_CACHE_HOME}/gossip`,
+      GOSSIP_CACHE: '',
+      SHELL,
+    },
   });
   const streams = [child.stdout!, child.stderr!];
   const drained = Promise.allSettled(streams.map((stream) => finished(stream)));

@@ -1,7 +1,7 @@
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { constants, tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { dirname, join, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Graph } from '../../graph/index.ts';
 import { main } from './main.ts';
@@ -135,6 +135,7 @@ export function filesBelow(folder: string): Record<string, string> {
     const paths = (readdirSync(folder, { recursive: true, withFileTypes: true }) ?? [])
       .filter((entry) => entry.isFile())
       .map((entry) => join(entry.parentPath, entry.name).slice(folder.length + 1))
+      .map((path) => path.replaceAll(sep, '/'))
       .sort();
     return Object.fromEntries(
       paths.map((path) => [path, readFileSync(join(folder, path), 'utf8')]),

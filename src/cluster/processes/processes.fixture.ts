@@ -1,9 +1,25 @@
+import type { ChildProcess } from 'node:child_process';
+import { subscribe } from 'node:diagnostics_channel';
 import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { readStat } from './remote-process.ts';
 
-/** For tests (Linux): returns the running child processes of a process. */
+const started: ChildProcess[] = [];
+subscribe('child_process', (message) =>
+  started.push((message as { process: ChildProcess }).process),
+);
+
+/** For tests: returns the running child processes of a process. Off Linux, that must be this process, on Node. */
 export function childrenOf(parent: number): number[] {
+  if (process.platform !== 'linux') {
+    // The checks for signs of life start ps.
+    return started
+      .filter(
+        ({ exitCode, signalCode, spawnfile }) =>
+          (exitCode ?? signalCode) === null && spawnfile !== 'ps',
+      )
+      .flatMap(({ pid }) => pid ?? []);
+  }
   return readdirSync('/proc')
     .filter((name) => /^\d+$/.test(name) && statOf(name)?.parent === parent)
     .map(Number);

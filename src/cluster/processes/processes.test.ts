@@ -124,7 +124,7 @@ hostConformance('local processes', async () => {
   return openHostOn({ remotes, pids: [], kill: async () => {} }, 7);
 });
 
-test('killing processes closes their ports', async () => {
+needs(test, 'Linux')('killing processes closes their ports', async () => {
   const { remotes, pids, kill } = await started();
   assert.ok(remotes.every(({ fate }) => fate!() === null));
   const ports = pids.map(portsOf);
