@@ -18,7 +18,6 @@ import { MAX_NODE_TABLE_LENGTH, TOO_LONG } from '../graph/node-data/node-table.t
 import { faultSpec, untilSpec } from './faults/fault-spec.ts';
 import { AGGREGATES } from './node/aggregate.ts';
 import { SCHEDULES } from './schedule/schedule.ts';
-import { TABLE_FILE } from './time/latency-list.ts';
 import { regionsSpec, SHIPPED_REGIONS } from './time/regions.ts';
 import {
   DEFAULT_ITEM_BYTES,
@@ -191,13 +190,16 @@ const TIMES = { least: 0, most: MAX_TIME_MICROS };
 const time = { schema: amountIn('duration', TIMES), dimension: 'duration', modes: TIME } as const;
 const positiveTime = { ...time, schema: amountIn('duration', { ...TIMES, least: 1 }) } as const;
 
+/** Matches what is meant as a duration or a range, even with a mistake such as `5 secs` or `10-50ms`, but no file name. */
+const DURATIONS = /^-?\.?\d(?!.*(\.[a-z]\w*$|[/\\_]|[a-z]-[a-z]))/is;
+
 /**
  * The schema of the `latency` setting. A duration or a range of durations is normalized to its canonical string. Any
  * other string, such as a file name, is left for the planner to interpret.
  */
 const latency = withUnit((text, reject) => {
   if (text.trim() === '') return reject('it is empty: use a duration, such as 50ms');
-  if (!/^-?\.?\d/.test(text.trim()) || TABLE_FILE.test(text) || /[/\\]/.test(text)) return text;
+  if (!DURATIONS.test(text.trim())) return text;
   const ends = text.split('..');
   const problem = ends.map((end) => amountProblem(end, 'duration', TIMES)).find(Boolean);
   if (problem)

@@ -156,6 +156,7 @@ function earlierReadings(file: string): Reading[] {
     { columns: [1, 2], header: true },
     { columns: [2, 3] },
     { columns: [1, 2], header: false, separator: 'blank' },
+    { separator: 'comma' },
   ];
   return ways.map((way) => pickReading({ inputFormat: 'edgelist', ...way, missing }));
 }

@@ -66,7 +66,8 @@ const BOOLEANS = new Map(Object.entries({ true: true, false: false, 1: true, 0: 
  */
 function readValue(parameter: TimedParameter, written: Written): number | boolean | string {
   const text = String(written).trim();
-  if (parameter.type === 'boolean') return BOOLEANS.get(text) ?? 'it must be true or false';
+  if (parameter.type === 'boolean')
+    return BOOLEANS.get(text.toLowerCase()) ?? 'it must be true or false';
   if (parameter.type !== 'duration') {
     const number = text === '' ? NaN : Number(text);
     return parameterProblem(parameter, number) ?? number;

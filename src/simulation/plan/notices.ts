@@ -6,7 +6,7 @@ import type { LoadedProtocol } from '../../model/protocols/index.ts';
 import { isMembership, isTimedProtocol } from '../../model/protocols/timed-protocol.ts';
 import { isTimed, type SimulationSpec, simulationSpec } from '../../model/settings.ts';
 import type { LoadedStrategy, Parameters } from '../../model/strategies/index.ts';
-import { COORDINATES } from '../networks/latency/coordinates.ts';
+import { JOINED, LATITUDE } from '../networks/latency/coordinates.ts';
 import { parseForm } from '../networks/latency/form.ts';
 import { REGION } from '../networks/latency/regions.ts';
 import { findUploadAttribute } from '../networks/uploads.ts';
@@ -94,9 +94,10 @@ function unusedAttributes({ graphs, spec }: Planned): Message[] {
   const inTable = (pattern: RegExp) =>
     graphs.some(({ source }) => source.nodeTable?.columns.some((name) => pattern.test(name)));
   const withUploads = graphs.filter(({ source }) => findUploadAttribute(source) !== undefined);
-  const places = [inTable(REGION) && 'regions', inTable(COORDINATES[0].names) && 'distance'].filter(
-    Boolean,
-  );
+  const places = [
+    inTable(REGION) && 'regions',
+    (inTable(LATITUDE) || inTable(JOINED)) && 'distance',
+  ].filter(Boolean);
   return [
     spec.upload !== 'nodes' &&
       withUploads.length > 0 &&

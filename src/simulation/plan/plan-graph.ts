@@ -141,8 +141,9 @@ export async function planGraph(
   const usedByNetwork = networkAttributes(spec, simulated.source);
   const source = useAttributes(simulated.source, used, usedByNetwork);
   checkGraphName(source);
+  const needsAllPairs = isMembership(protocol.protocol);
   const network = isTimed(spec)
-    ? await withErrorPlace(place, () => planLatency(spec, source, warnings))
+    ? await withErrorPlace(place, () => planLatency(spec, source, needsAllPairs, warnings))
     : null;
   const latency = network?.latency ?? null;
   const selectable: Selectable =

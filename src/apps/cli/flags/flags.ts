@@ -57,9 +57,9 @@ export function toNumber(text: string): number | string {
   return Number.isFinite(Number(text)) ? Number(text) : text;
 }
 
-/** Parses `true` or `false`, and leaves other text to `parseRequest`. */
+/** Parses `true` or `false` in any case, and leaves other text to `parseRequest`. */
 export function toBoolean(text: string): boolean | string {
-  return /^(true|false)$/.test(text) ? text === 'true' : text;
+  return /^(true|false)$/i.test(text) ? text.toLowerCase() === 'true' : text;
 }
 
 /** The default results folder. */

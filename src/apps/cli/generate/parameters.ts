@@ -10,6 +10,7 @@ import {
 } from '../../../graph/generators/index.ts';
 import { RANGE } from '../../../simulation/requests/lists.ts';
 import { toFlag } from '../../../simulation/requests/to-flags.ts';
+import { toBoolean } from '../flags/flags.ts';
 
 /** A parameter of a graph family, with its command-line option. */
 export interface ParameterFlag {
@@ -166,8 +167,8 @@ function parseSweep(flag: ParameterFlag, text: string | true): Sweep {
     inputError(msg`${setting(name)} ${String(text)}: it must be ${right}`);
   if (type === 'text') return { flag, values: [String(text)], range: null };
   if (type === 'boolean') {
-    const value = [true, 'true'].includes(text) ? true : text === 'false' ? false : null;
-    if (value === null) throw wrong('true or false');
+    const value = toBoolean(String(text));
+    if (typeof value !== 'boolean') throw wrong('true or false');
     return { flag, values: [value], range: null };
   }
   const range = RANGE.exec(String(text));

@@ -130,4 +130,9 @@ test('reads a file the same with and without quotes', async () => {
   );
 });
 
+test('commas belong to the names if only the cells between blanks recur', async () => {
+  assert.equal(await edges('a,+x b,+y 4\nb,+y c,+z 9\n', 'g.txt'), ['a,+x–b,+y', 'b,+y–c,+z']);
+  assert.equal(await edges('a x,b y\nb y,c z\n', 'g.txt'), ['a x–b y', 'b y–c z']);
+});
+
 test.run();

@@ -69,7 +69,7 @@ export async function openSample(
   const plain = await peek(textBlocks(chunks, { file, warn }), MAX_CHARACTERS);
   const markdown = reading.separator
     ? null
-    : fromMarkdown(file, plain.first.join(''), plain.stream);
+    : fromMarkdown(file, plain.first.join(''), plain.isAll, plain.stream);
   const { first, isAll, stream } = markdown ? await peek(markdown, MAX_CHARACTERS) : plain;
   const text = first.join('');
   // End the sample at a line break, so that it does not depend on the chunk size.

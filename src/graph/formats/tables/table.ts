@@ -70,9 +70,27 @@ export function findTable(sample: Sample, isHeader: HeaderTest): Table {
   const even = present.filter(({ rows }) => hasRowNames(rows) || isEven(rows));
   const whole = even.filter(({ rows }) => !rows.some(cutsBrackets));
   const plain = whole.filter(({ above, rows }) => above.length === 0 || isHeader(rows));
-  const [found, other] = [plain, whole, even].find(({ length }) => length > 0) ?? [present[0]];
+  const [found, other] = preferConnected(
+    [plain, whole, even].find(({ length }) => length > 0) ?? [present[0]],
+    isHeader,
+  );
   const alternativeSeparator = other?.separator ?? (found?.separator === '|' ? ' ' : undefined);
   return { ...(found ?? buildTable(' ')), alternativeSeparator };
+}
+
+/**
+ * Puts blanks before commas if names such as "Leeds,+UK" contain the commas. The sign is that names then recur in both of
+ * the first two columns, while the pieces between the commas do not.
+ */
+function preferConnected(tables: readonly Table[], isHeader: HeaderTest): readonly Table[] {
+  const [byCommas, byBlanks] = tables;
+  if (byCommas?.separator !== ',' || byBlanks?.separator !== ' ') return tables;
+  const recurs = ({ rows }: Table) => {
+    const firsts = new Set(rows.map(({ cells }) => cells[0]));
+    return rows.some(({ cells }) => firsts.has(cells[1]));
+  };
+  const isByBlanks = recurs(byBlanks) && !recurs(byCommas) && !isHeader(byCommas.rows);
+  return isByBlanks ? [byBlanks, byCommas] : tables;
 }
 
 /** Returns the comments and the rows above a table, one per line. */

@@ -13,16 +13,33 @@ import type { Latency } from '../../../model/time/settings.ts';
 import { graphError } from '../../networks/graph-error.ts';
 import { FIELD } from './form.ts';
 
+/** The names of an attribute that holds the latitude. */
+export const LATITUDE = /^lat(itude)?$/i;
+
 /**
  * The attribute names that real-world files use for coordinates, and each coordinate's limit in degrees. Plain x and y
  * are not accepted, because they are usually layout positions.
  */
-export const COORDINATES = [
-  { what: 'latitude', names: /^lat(itude)?$/i, max: 90 },
+const COORDINATES = [
+  { what: 'latitude', names: LATITUDE, max: 90 },
   { what: 'longitude', names: /^(lon|long|lng|longitude)$/i, max: 180 },
 ] as const;
 
+/** The names of an attribute that holds both coordinates, as in "48.85,2.35". The latitude is first, as in ISO 6709. */
+export const JOINED = /^(coords?|coordinates|loc|lat(itude)?[\W_]*(lon|long|lng|longitude))$/i;
+
 const RADIANS = Math.PI / 180;
+
+/** Returns the names of the attributes that the coordinates are read from, if the graph has them. */
+export function listCoordinateAttributes(source: GraphSource): (string | undefined)[] {
+  const joined = findJoined(source);
+  return joined ? [joined] : COORDINATES.map(({ names }) => findAttribute(source, names));
+}
+
+function findJoined(source: GraphSource): string | undefined {
+  const isSeparate = COORDINATES.some(({ names }) => findAttribute(source, names));
+  return isSeparate ? undefined : findAttribute(source, JOINED);
+}
 
 /**
  * Returns a distance-based latency model with the coordinates of all nodes.
@@ -38,6 +55,12 @@ export function distanceLatency(
 ): Latency {
   const { graph, name } = source;
   const [latitudes, longitudes] = COORDINATES.map((coordinate) => readDegrees(source, coordinate));
+  const joined = findJoined(source);
+  if (joined !== undefined && !/^lat/i.test(joined)) {
+    warnings.push(
+      `${name}: ${quoted(joined)} is read as the latitude and then the longitude; if the order is the opposite, split it into the attributes "longitude" and "latitude"`,
+    );
+  }
   const unlocated = [...latitudes.keys()].filter((node) =>
     Number.isNaN(latitudes[node] + longitudes[node]),
   );
@@ -73,16 +96,21 @@ function createCoordinateError(
   node: number,
   has: string,
 ): Error {
+  const joined = findJoined(source);
+  const fix = joined
+    ? `${joined} to its latitude and longitude in degrees, as in "48.85,2.35"`
+    : `${findAttribute(source, names)} to a number of degrees from -${max} to ${max}`;
   return graphError(
     source.file,
-    msg`${setting({ latency: 'distance' })} needs the ${what} of each node, but node ${quoted(labelOf(source.graph, node))} of the graph ${source.name} has ${has}: set its attribute ${findAttribute(source, names)!} to a number of degrees from -${max} to ${max}`,
+    msg`${setting({ latency: 'distance' })} needs the ${what} of each node, but node ${quoted(labelOf(source.graph, node))} of the graph ${source.name} has ${has}: set its attribute ${fix}`,
     FIELD,
   );
 }
 
 /** Returns the given coordinate of each node, or NaN where it is missing. */
 function readDegrees(source: GraphSource, coordinate: Coordinate): Float64Array {
-  const name = findAttribute(source, coordinate.names);
+  const joined = findJoined(source);
+  const name = joined ?? findAttribute(source, coordinate.names);
   if (name === undefined) {
     throw graphError(
       source.file,
@@ -91,11 +119,22 @@ function readDegrees(source: GraphSource, coordinate: Coordinate): Float64Array 
     );
   }
   const texts = attributeTexts(source, name) ?? new Array<string>(source.graph.nodeCount).fill('');
-  return Float64Array.from(texts, (text, node) => {
-    if (text === '' || MISSING.includes(text)) return Number.NaN;
+  return Float64Array.from(texts, (whole, node) => {
+    if (whole === '' || MISSING.includes(whole)) return Number.NaN;
+    const text = joined ? splitPair(whole)?.[COORDINATES.indexOf(coordinate)] : whole;
+    if (text === undefined) throw createCoordinateError(source, coordinate, node, quoted(whole));
     if (isNumeric(text) && Math.abs(Number(text)) <= coordinate.max) return Number(text);
     throw createCoordinateError(source, coordinate, node, isNumeric(text) ? text : quoted(text));
   });
+}
+
+/** Returns the two parts of "48.85,2.35", "48,85; 2,35" or "(48.85 2.35)", or null if there are not two. */
+function splitPair(text: string): string[] | null {
+  const inner = text.replace(/^[([]|[)\]]$/g, '').trim();
+  const parts = inner.includes(';')
+    ? inner.replaceAll(',', '.').split(/ *; */)
+    : inner.split(/[, ]+/);
+  return parts.length === 2 ? parts : null;
 }
 
 /**

@@ -26,8 +26,8 @@ import {
   findMeaning,
   type LatencyMeaning,
   type LatencyReading,
+  listDoubts,
   oneWayFactor,
-  warnIfLikelyRoundTrip,
 } from './meaning.ts';
 
 /**
@@ -204,8 +204,8 @@ export function edgeLatency(
     latencyUnit: spec.latencyUnit ?? (unit === 'ms' ? unit : undefined),
   };
   const range = delayRange(delays);
-  // Weights are not necessarily times, so large weights do not suggest that the values are round-trip times.
-  if (original !== 'weight') warnings.push(...warnIfLikelyRoundTrip(file, meaning, range));
+  // Weights are not necessarily times, so their size suggests neither round trips nor seconds.
+  if (original !== 'weight') warnings.push(...listDoubts(file, meaning, range));
   const summary = msg`latencies from ${quoted(original)} of each edge, ${describeMeaning(meaning)}`;
   return { latency: { kind: 'edges', delays }, summary, range: describeRange(range) };
 }

@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync, rmSync } from 'node:fs';
+import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { test } from 'uvu';
@@ -295,5 +295,42 @@ test('the id has the content of a table, not its path, for flags, studies and th
       assert.is(row.latency, one.latency);
     },
   ));
+
+test('a membership protocol takes the latencies of the edges if every pair has one', () =>
+  inFolder(
+    { 'all.csv': 'a,b,10\na,c,20\nb,c,15\n', 'some.csv': 'a,b,10\na,c,20\n' },
+    async (folder) => {
+      const flags =
+        '--latency edges --protocol flood+swim --items 1 --source a --repetitions 1 --format json';
+      const run = (name) =>
+        gossip('run', join(folder, name), ...flags.split(' '), '--results', folder);
+      assert.is((await run('all.csv')).code, 0);
+      assert.is(
+        JSON.parse((await gossip('results', folder, '--format', 'json')).stdout)[0].max_ms,
+        20,
+      );
+      assert.match(
+        (await run('some.csv')).stderr,
+        'gives only 2 of the 3 pairs of nodes in some a latency',
+      );
+    },
+  ));
+
+test("YAML's True is true, also for a parameter", () =>
+  inFolder({}, async (folder) => {
+    const ids = [];
+    for (const value of ['true', 'True', 'TRUE']) {
+      const spec = `{nodes: 8, protocol: gossipsub, parameters: {floodPublish: ${value}}, items: 1, repetitions: 1, seed: 1}`;
+      const file = join(folder, 's.yaml');
+      writeFileSync(
+        file,
+        `apiVersion: gossip.io/v1\nkind: Simulation\nmetadata: {name: s}\nspec: ${spec}\n`,
+      );
+      const { code, stderr } = await gossip('run', file, '--results', join(folder, 'results'));
+      assert.is(code, 0, stderr);
+      ids.push(/s-\w{8}/.exec(stderr.split('Results:')[1])[0]);
+    }
+    assert.is(new Set(ids).size, 1);
+  }));
 
 test.run();

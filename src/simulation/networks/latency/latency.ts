@@ -14,12 +14,11 @@ import {
 } from '../../../base/errors/index.ts';
 import type { GraphSource } from '../../../graph/index.ts';
 import { LATENCY_PREFIX } from '../../../graph/listed-edges.ts';
-import { findAttribute } from '../../../graph/node-data/attributes.ts';
-import type { UsedAttributes } from '../../../graph/source.ts';
+import { edgeCountOf, type UsedAttributes } from '../../../graph/source.ts';
 import type { SimulationSpec } from '../../../model/settings.ts';
 import type { Latency } from '../../../model/time/settings.ts';
 import type { SimulationSource } from '../../requests/simulation.ts';
-import { COORDINATES, distanceLatency } from './coordinates.ts';
+import { distanceLatency, listCoordinateAttributes } from './coordinates.ts';
 import { edgeLatency, findEdgeAttribute, withEdgeMeaning } from './edges.ts';
 import { parseForm, parseRange } from './form.ts';
 import { findPlacement, regionLatency, withRegions } from './regions.ts';
@@ -66,7 +65,7 @@ export function latencyAttributes(spec: SimulationSpec, source: GraphSource): Us
     return { usedEdgeAttributes: [LATENCY_PREFIX + findEdgeAttribute(spec, source)] };
   const names =
     kind === 'distance'
-      ? COORDINATES.map((coordinate) => findAttribute(source, coordinate.names))
+      ? listCoordinateAttributes(source)
       : [spec.regions && findPlacement(source, spec.regions)?.attribute];
   return { usedAttributes: names.filter((name) => name !== undefined) };
 }
@@ -76,16 +75,25 @@ export function latencyAttributes(spec: SimulationSpec, source: GraphSource): Us
  * the latencies.
  *
  * @param spec a result of `withLatency`
+ * @param needsAllPairs whether nodes may send to any other, as with a membership protocol
  * @param warnings receives warnings about the latency values
  * @throws GossipError `input` if the latency is not in a supported form, or the graph lacks the required attributes
  */
 export function planLatency(
   spec: SimulationSpec,
   source: GraphSource,
+  needsAllPairs: boolean,
   warnings: Message[],
 ): { readonly latency: Latency; readonly summary?: Message; readonly range?: string } {
   const { latency = '', regions } = spec;
   const { kind } = parseForm(spec);
+  const pairs = (source.graph.nodeCount * (source.graph.nodeCount - 1)) / 2;
+  if (kind === 'edges' && needsAllPairs && edgeCountOf(source) < pairs) {
+    throw inputError(
+      msg`${setting({ latency })} gives only ${source.graph.edgeCount} of the ${pairs} pairs of nodes in ${source.name} a latency, but the nodes of ${spec.protocol!} find their peers themselves: list every pair, or use a latency such as ${setting({ latency: '10ms..150ms' })} or ${setting({ latency: 'regions' })}`,
+      { field: 'spec.latency' },
+    );
+  }
   if (kind === 'edges') return edgeLatency(spec, source, warnings);
   if (kind === 'distance')
     return { latency: distanceLatency(source, spec.nodes === undefined, warnings) };

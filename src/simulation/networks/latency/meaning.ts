@@ -96,11 +96,27 @@ export function describeRange(range: readonly [low: number, high: number]): stri
  */
 const MAX_PLAUSIBLE_DELAY = 250_000;
 
-/** Returns a warning if latencies look like round trips but are read as one-way by default. */
-export function warnIfLikelyRoundTrip(
+/** Numbers that are all below this many microseconds suit either one data center, or a wide network in seconds. */
+const MIN_PLAUSIBLE_DELAY = 1000;
+
+/** Returns warnings if the defaults, one-way times in milliseconds, may not be what a file means. */
+export function listDoubts(
   file: string,
-  { roundTrip }: LatencyMeaning,
-  [, high]: readonly number[],
+  { roundTrip, latencyUnit }: LatencyMeaning,
+  [low, high]: readonly number[],
+): Message[] {
+  const doubts = warnIfLikelyRoundTrip(file, roundTrip, high);
+  if (latencyUnit !== undefined || high === 0 || high >= MIN_PLAUSIBLE_DELAY) return doubts;
+  return [
+    ...doubts,
+    msg`${file}: all latencies are below 1 ms, so the numbers may be seconds (${describeRange([1000 * low, 1000 * high])}). If they are, use ${setting({ latencyUnit: 's' })}; otherwise, use ${setting({ latencyUnit: 'ms' })}.`,
+  ];
+}
+
+function warnIfLikelyRoundTrip(
+  file: string,
+  roundTrip: boolean | undefined,
+  high: number,
 ): Message[] {
   if (roundTrip !== undefined) return [];
   const reason = roundTripMentions(file.replace(/.*[/\\]/s, ''))[0]

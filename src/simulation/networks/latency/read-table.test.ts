@@ -180,7 +180,11 @@ test('says what is wrong with a table, and where', async () => {
     [',rome,london\nrome,1,2\nlondn,3,4\n', /line 3: the row "londn" has no column/],
     [',a,b\na,1,2\nb,3,4\na,1,2\n', /line 4: the row "a" already appears in line 2/],
     ['a,b,slow\nb,a,5\n', /line 1.*is "slow"/],
-    ['a|b|ms\n--|--|--\nc|d|1\n\na|b|ms\n--|--|--\n', /line 5: a second table/],
+    [
+      'a|b|ms\n--|--|--\nc|d|1\n\na|b|ms\n--|--|--\nc|d|2',
+      /line 5: a second table.*line 7 has a second value/,
+    ],
+    ['a|b|ms\n--|--|--\nc|d|1\n\nsite|note\n--|--\n', /line 5: a second table.*heading is not "a"/],
     [many, /more than 2500 sites/],
   ])
     assert.match(await problemOf(text), problem);
@@ -226,6 +230,35 @@ test('every form of a random table gives its numbers, also when they are packed'
     );
   });
   await fc.assert(property, { seed: 1, numRuns: runsOf(40, 150) });
+});
+
+test('joins the parts of a Markdown matrix, by columns and by rows', async () => {
+  const part = (head, ...rows) =>
+    `## More\n\n|from|${head}|\n|--|--|\n${rows.map((row) => `|${row}|\n`).join('')}\n`;
+  for (const text of [
+    part('a|b', 'a|1|2', 'b|4|5', 'c|7|8') + part('c', 'c|9', 'a|3', 'b|6'),
+    part('a|b|c', 'a|1|2|3') + part('c|a|b', 'b|6|4|5', 'c|9|7|8'),
+  ])
+    assert.is(await cellsOf(text), '1 2 3|4 5 6|7 8 9');
+});
+
+test('a zero stays between sites in the same place, and where it cannot be estimated', async () => {
+  assert.match(
+    await cellsOf(',a,b,c,d\na,0,0,50,80\nb,0,0,52,79\nc,50,52,0,9\nd,80,79,9,0\n'),
+    /^0 0 50 80/,
+  );
+  assert.match((await read('a,b,0\na,c,10\nb,c,100\n')).said, '2 latencies are 0');
+});
+
+test('a file name may begin with a digit', async () => {
+  for (const name of ['1st-digit-a.dat', '2024.dat', '5g_pings', '3-sites.csv'])
+    assert.equal((await read('a b 10\n', {}, name)).names, ['a', 'b']);
+});
+
+test('small numbers are doubted only if their unit is assumed', async () => {
+  assert.match((await read('a,b,0.2\n')).said, 'may be seconds (200 ms one way)');
+  for (const text of ['from,to,ms\na,b,0.2\n', 'a,b,0.2ms\n', 'a,b,2\n'])
+    assert.not.match((await read(text)).said, 'seconds');
 });
 
 test.run();

@@ -51,8 +51,8 @@ import {
   findMeaning,
   type LatencyMeaning,
   type LatencyReading,
+  listDoubts,
   oneWayFactor,
-  warnIfLikelyRoundTrip,
 } from './meaning.ts';
 import { regionTableName } from './regions.ts';
 import { completeTable, createSamples } from './samples.ts';
@@ -111,10 +111,13 @@ async function readRegions(
   const zeros = missingZeros + failures;
   const regions = createRegions(names, delays);
   const range = delayRange(delays, (cell) => names.length === 1 || cell % (names.length + 1) !== 0);
+  const stated: LatencyMeaning = reader.hasOnlyUnits()
+    ? { ...meaning, latencyUnit: 'ms' }
+    : meaning;
   const clauses = [
     `latencies between ${formatCount(names.length, 'site')}`,
     `${describeLayout(layout)}${hasRepeats ? `, medians of ${samples.size()} samples` : ''}`,
-    describeMeaning(reader.hasOnlyUnits() ? { ...meaning, latencyUnit: 'ms' } : meaning),
+    describeMeaning(stated),
     describeRange(range),
     zeros > 0 && `${formatCount(zeros, 'zero')} read as missing`,
     leftOut.length > 0 && `skipped for lack of data: ${quotedList(leftOut)}`,
@@ -135,7 +138,7 @@ async function readRegions(
     );
   if (layout.kind === 'matrix' && reading.latencyColumn !== undefined)
     table.warn(msg`${setting('latencyColumn')} has no effect: this table is a matrix.`);
-  for (const doubt of warnIfLikelyRoundTrip(file, meaning, range)) warn(doubt);
+  for (const doubt of listDoubts(file, stated, range)) warn(doubt);
   return regions;
 }
 
@@ -250,6 +253,7 @@ function readPairs(
     const [sender, receiver] = [textAt(row, from), textAt(row, to)];
     // Concatenated logs repeat their header.
     if (sender === header?.[from] && receiver === header[to]) return;
+    if (SUMMARY.test(sender + receiver) && (sender === '' || receiver === '')) return;
     add(row, latency, sites.add(sender, true, row.line), sites.add(receiver, false, row.line));
   });
 }

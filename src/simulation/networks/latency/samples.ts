@@ -101,7 +101,7 @@ export function completeTable(
   ms: Float64Array,
   refuse: (problem: string) => Error,
 ): CompleteTable {
-  const missingZeros = removeMissingZeros(ms, all.length);
+  let missingZeros = removeMissingZeros(ms, all.length);
   const between = (from: number, to: number) => {
     const forth = ms[from * all.length + to];
     return Number.isNaN(forth) ? ms[to * all.length + from] : forth;
@@ -122,6 +122,7 @@ export function completeTable(
       );
     }
   }
+  missingZeros += removeImpossibleZeros(delays, count);
   const pairText = (cell: number) =>
     `between ${quoted(names[Math.floor(cell / count)])} and ${quoted(names[cell % count])}`;
   const warnings = [
@@ -183,6 +184,43 @@ function removeMissingZeros(ms: Float64Array, count: number): number {
   return removed;
 }
 
+/** Two sites whose latencies to most others differ by more than this many microseconds are not in the same place. */
+const MAX_NEIGHBOR_DIFFERENCE = 10_000;
+/** How many other sites are compared for each zero. A table may have millions of zeros. */
+const MAX_VOTES = 25;
+
+/**
+ * Replaces the zeros between sites that cannot be in the same place with NaN, and returns their count. Leaves them all if
+ * too many pairs would then have to be estimated.
+ */
+function removeImpossibleZeros(delays: Float64Array, count: number): number {
+  const areApart = (from: number, to: number) => {
+    let votes = 0;
+    for (let third = 0; third < count; third += Math.ceil(count / MAX_VOTES)) {
+      const [some, other] = [delays[from * count + third], delays[to * count + third]];
+      if (third === from || third === to || !(some > 0 && other > 0)) continue;
+      votes += Math.abs(some - other) > MAX_NEIGHBOR_DIFFERENCE ? 1 : -1;
+    }
+    return votes > 0;
+  };
+  const cells: number[] = [];
+  for (let from = 0; from < count; from++) {
+    for (let to = from + 1; to < count; to++) {
+      const [forth, back] = [from * count + to, to * count + from];
+      if (delays[forth] === 0 && delays[back] === 0 && areApart(from, to)) cells.push(forth, back);
+    }
+  }
+  const missing = cells.length / 2 + countMissing(delays);
+  if (missing > (MAX_ESTIMATED_SHARE * count * (count - 1)) / 2) return 0;
+  for (const cell of cells) delays[cell] = Number.NaN;
+  return cells.length;
+}
+
+/** Counts the pairs of sites that have no latency. */
+function countMissing(delays: Float64Array): number {
+  return delays.reduce((sum, delay) => sum + (Number.isNaN(delay) ? 0.5 : 0), 0);
+}
+
 function warnOfZeros(
   delays: Float64Array,
   count: number,
@@ -203,7 +241,7 @@ function estimateMissing(
   pairText: (cell: number) => string,
   refuse: (problem: string) => Error,
 ): string[] {
-  const missing = delays.reduce((sum, delay) => sum + (Number.isNaN(delay) ? 0.5 : 0), 0);
+  const missing = countMissing(delays);
   if (missing === 0) return [];
   const pairs = (count * (count - 1)) / 2;
   const first = delays.findIndex(Number.isNaN);

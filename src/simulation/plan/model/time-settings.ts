@@ -207,8 +207,7 @@ function fixWithoutEdges(field: string, value: unknown): Message | undefined {
   if (field === 'connect' && value === 'edges') return 'remove it';
   if (field === 'source' && value === 'max-degree')
     return msg`name a node, or use ${setting({ source: 'random' })}`;
-  if (field !== 'latency' || !/^edges(:|$)/.test(`${value}`)) return undefined;
-  return msg`use a latency that is defined for every pair of nodes, such as ${setting({ latency: '10ms..150ms' })} or ${setting({ latency: 'regions' })}`;
+  return undefined;
 }
 
 function rejectEdgeSettings(spec: SimulationSpec, protocol: string): void {

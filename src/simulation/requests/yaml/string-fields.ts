@@ -39,7 +39,8 @@ export function restoreStringFields(document: Document): void {
   const sources = document.getIn(['spec', 'source'], true);
   if (isSeq(sources)) eachScalar(sources, restoreSourceText);
   eachScalar(document.getIn(['spec', 'parameters'], true), (node) => {
-    restoreSourceText(node);
+    // YAML also spells a boolean as True or TRUE.
+    if (typeof node.value !== 'boolean') restoreSourceText(node);
     if (node.type === 'PLAIN') node.value = parseParameterValue(String(node.value));
   });
 }
