@@ -1,7 +1,7 @@
 // node testing/results/make.ts CHECKOUT FOLDER [GROUP]: creates small results folders of each kind with the code of a
 // checkout. GROUP is rounds (the default), time, membership, live, imports, rules-1, rules-2, no-window, window, study,
-// unconverted, networks, described, programs, means, sweeps, bypass, overlay-study, phases, exact-reads or sparse-reads.
-// README.md says what the results prove, and when to add some.
+// unconverted, networks, described, programs, means, sweeps, bypass, overlay-study, phases, resets, path-names,
+// exact-reads or sparse-reads. README.md says what the results prove, and when to add some.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -10,6 +10,7 @@ import {
   CORRECTED,
   CORRECTED_STREAMS,
   FORMER_STREAMS,
+  LATE_RESETS,
   RANDOM_PHASES,
   UNEQUAL_SWEEPS,
   WITHOUT_HISTOGRAMS,
@@ -46,6 +47,8 @@ try {
   else if (process.argv[4] === 'sweeps') makeSweeps();
   else if (process.argv[4] === 'bypass') makeCorrected('bypass', FORMER_STREAMS);
   else if (process.argv[4] === 'phases') makeCorrected('phases', RANDOM_PHASES);
+  else if (process.argv[4] === 'resets') makeCorrected('resets', LATE_RESETS);
+  else if (process.argv[4] === 'path-names') makeWithPathNames();
   else makeInRounds();
 } finally {
   rmSync(STUDY, { recursive: true });
@@ -195,6 +198,12 @@ function makeSweeps(): void {
 function makeStudy(file: string): void {
   const args = [join(checkout, 'bin/gossip.js'), 'study', file, '--results', folder];
   execFileSync(process.execPath, args, { cwd: STUDY });
+}
+
+/** A backslash in the name of a file has the effect on Linux that a path had on Windows. */
+function makeWithPathNames(): void {
+  cpSync(join(STUDY, 'friends.txt'), join(STUDY, 'data\\friends.txt'));
+  makeStudy('path-names.yaml');
 }
 
 function makeInRounds(): void {

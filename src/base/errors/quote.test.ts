@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { needs } from '../needs.fixture.ts';
-import { shellPath, shellWord, visible, visibleLine } from './quote.ts';
+import { shellPath, shellWord, visible, visibleLine, windowsWord } from './quote.ts';
 
 const withBash = needs(test, 'bash');
 
@@ -52,6 +52,21 @@ test('quotes only where necessary, and no path looks like a flag', () => {
     './-a',
     "'./-a b'",
   ]);
+});
+
+test('quotes for PowerShell and cmd.exe, so that neither runs a part of the word', () => {
+  for (const [word, expected] of [
+    ['C:\\data\\net.txt', 'C:\\data\\net.txt'],
+    ['name=0@1s-2s', 'name=0@1s-2s'],
+    ['a,b', '"a,b"'],
+    ['@a', '"@a"'],
+    ['', '""'],
+    ["it's 5% & <more>\\", '"it\'s 5% & <more>\\\\"'],
+    ['" & calc "', '"$([char]34) & calc $([char]34)"'],
+    ['$x`%PATH%', '"$([char]36)x$([char]96)$([char]37)PATH%"'],
+    ['a\n\u202e', '"a$([char]10)$([char]8238)"'],
+  ])
+    assert.is(windowsWord(word), expected);
 });
 
 test.run();

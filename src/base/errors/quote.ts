@@ -32,14 +32,36 @@ export function quoted(text: string): string {
   return JSON.stringify(excerpt(text));
 }
 
+/** Quotes a word for the user's shell if necessary. On Windows, a shell such as Git Bash sets SHELL. */
+export function shellWord(word: string): string {
+  const isWindows = globalThis.navigator?.platform?.startsWith('Win');
+  return isWindows && !globalThis.process?.env.SHELL ? windowsWord(word) : posixWord(word);
+}
+
 /**
- * Quotes a word for a shell if necessary.
+ * Quotes a word for PowerShell and cmd.exe if necessary. Characters that either would interpret inside double quotes
+ * become PowerShell expressions, which cmd.exe passes on as text.
+ */
+export function windowsWord(word: string): string {
+  if (/^(?!@)[\w./\\:=@+-]+$/.test(word)) return word;
+  const toExpression = (text: string) =>
+    text
+      .split('')
+      .map((unit) => `$([char]${unit.charCodeAt(0)})`)
+      .join('');
+  const text = word.replace(/[$`"“”„\n\t]|%(?=.*%)/gs, toExpression).replace(HIDDEN, toExpression);
+  // A backslash before the closing quote would escape it.
+  return `"${text.replace(/\\+$/, '$&$&')}"`;
+}
+
+/**
+ * Quotes a word for sh if necessary.
  *
  * Line breaks and invisible characters are written as octal escapes inside $'…', which bash, zsh and POSIX.1-2024
  * support. They must not appear literally, because error messages indent each line and escape invisible characters,
  * which would corrupt a command shown in a message.
  */
-export function shellWord(word: string): string {
+function posixWord(word: string): string {
   // A leading "=" needs quotes, because zsh expands =name to the path of that program.
   if (/^(?!=)[\w./,:=@%+-]+$/.test(word)) return word;
   if (visibleLine(word) === word && !word.includes('\t'))

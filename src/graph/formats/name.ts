@@ -75,13 +75,16 @@ export function nameFromFile(file: string): string {
  */
 export function nameFromGraphFile(file: string): string {
   const isKonect =
-    /(^|\/)out\.(?!(ya?ml|dat|xlsx|gz)\b)[^/]+$/i.test(file) &&
+    /(^|[/\\])out\.(?!(ya?ml|dat|xlsx|gz)\b)[^/\\]+$/i.test(file) &&
     formatFromExtension(file) === undefined;
   return isKonect ? nameWithout(/^out\./, file) : nameFromFile(file);
 }
 
 function nameWithout(affix: RegExp, file: string): string {
-  const stem = file.replace(/^.*\//s, '').replace(/\.gz$/i, '').replace(affix, '');
+  const stem = file
+    .replace(/^.*[/\\]/s, '')
+    .replace(/\.gz$/i, '')
+    .replace(affix, '');
   const name = stem
     .toLowerCase()
     .replace(/[^a-z0-9.-]/g, '-')

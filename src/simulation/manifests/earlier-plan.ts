@@ -4,6 +4,8 @@
  */
 
 import { microseconds } from '../../base/schema/units.ts';
+import { sourceHash } from '../../graph/content-hash.ts';
+import { nameFromGraphFile } from '../../graph/formats/name.ts';
 import type { SimulationSpec } from '../../model/settings.ts';
 import { hasWindow } from '../../model/time/settings.ts';
 import type { SimulationPlan } from '../plan/plan.ts';
@@ -16,6 +18,7 @@ import {
   withStoredParameters,
 } from '../plan/rules.ts';
 import { simulationId } from '../plan/simulation-id.ts';
+import { isYaml } from '../requests/read-file.ts';
 import { simulationFolder } from '../storage/layout.ts';
 import { type Manifest, rulesOf, timedKindOf } from './manifest.ts';
 
@@ -88,6 +91,23 @@ export function planWithRules(plan: SimulationPlan, latestRules: number): Simula
   const timedKind = rules < CORRECTIONS.tails.revision ? withoutTails : plan.timedKind;
   const id = simulationId(plan.spec, executions, { ...plan, rules }, plan.graphs);
   return { ...plan, rules, executions, timedKind, id, folder: simulationFolder(plan.name, id) };
+}
+
+/**
+ * Returns the plan that earlier versions made on Windows, where they named a graph after its whole path. Returns the
+ * plan itself if no path has a backslash.
+ */
+export function planWithPathNames(plan: SimulationPlan): SimulationPlan {
+  const graphs = plan.graphs.map((planned) => {
+    const { file } = planned.source;
+    if (!file.includes('\\') || isYaml(file) || plan.spec.nodes !== undefined) return planned;
+    const name = nameFromGraphFile(file.replaceAll('\\', '-'));
+    const source = { ...planned.source, name };
+    return { ...planned, source, given: { ...planned.given, name }, sha256: sourceHash(source) };
+  });
+  if (graphs.every((planned, at) => planned === plan.graphs[at])) return plan;
+  const id = simulationId(plan.spec, plan.executions, plan, graphs);
+  return { ...plan, graphs, id, folder: simulationFolder(plan.name, id) };
 }
 
 /** Returns a plan's executions without the built-in parameters that came after a revision, unless the plan needs them. */

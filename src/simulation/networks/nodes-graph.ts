@@ -57,9 +57,7 @@ export function nodesName(nodes: number): string {
 export function nameWithoutGraph({ nodes, nodeTable = [] }: Lists): string {
   const [value, ...more] = nodes ?? nodeTable;
   if (value === undefined || more.length > 0) return 'gossip';
-  return typeof value === 'number'
-    ? nodesName(value)
-    : nameFromGraphFile(`${value}`.replace(/^.*[/\\]/s, ''));
+  return typeof value === 'number' ? nodesName(value) : nameFromGraphFile(`${value}`);
 }
 
 /**

@@ -5,6 +5,7 @@ import {
   defaultedStreams,
   findEarlierPlan,
   planWithoutWindow,
+  planWithPathNames,
   planWithRules,
 } from '../../../simulation/manifests/earlier-plan.ts';
 import { type Manifest, parseManifest } from '../../../simulation/manifests/index.ts';
@@ -58,10 +59,11 @@ export function isNewMeasurement({ plan, simulation }: SimulationRequest): boole
  * @throws GossipError `input` if none of the simulations was started, or if they were started with several seeds
  */
 export async function resumePlans(
-  current: readonly SimulationRequest[],
+  given: readonly SimulationRequest[],
   storage: Storage,
   notice: (text: Message) => void,
 ): Promise<SimulationPlan[]> {
+  const current = await withStoredNames(given, storage);
   const { requests, stored } = await findSweep(current, storage);
   if (requests !== current) {
     notice(
@@ -121,6 +123,18 @@ export async function resumePlans(
     if (resumed.id !== plan.id) notice(describeEarlier(resumed, plan));
     return resumed;
   });
+}
+
+/** Names the graphs after their whole paths, if only simulations with such names have started. */
+async function withStoredNames(
+  current: readonly SimulationRequest[],
+  storage: Storage,
+): Promise<readonly SimulationRequest[]> {
+  const earlier = current.map((request) => ({ ...request, plan: planWithPathNames(request.plan) }));
+  if (earlier.every(({ plan }, at) => plan === current[at].plan)) return current;
+  const hasStarted = async (requests: readonly SimulationRequest[]) =>
+    (await findSweep(requests, storage)).stored.some(({ starts }) => starts.length > 0);
+  return !(await hasStarted(current)) && (await hasStarted(earlier)) ? earlier : current;
 }
 
 /**

@@ -1,0 +1,4 @@
+graphs: data\friends.txt
+algorithm: [default, default_memory]
+repetitions: 2
+seed: 7
