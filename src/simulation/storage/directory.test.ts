@@ -10,7 +10,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { needs } from '../../base/needs.fixture.ts';
 import { createDirectoryStorage } from './directory.ts';
-import { temporaryName } from './file-system.ts';
+import { temporaryName, whenUnlocked } from './file-system.ts';
 import { openStorageToWrite } from './open.ts';
 import { storageConformance } from './storage.conformance.ts';
 import type { Storage } from './storage.ts';
@@ -194,6 +194,23 @@ test('rejects a folder without write permission', async () => {
   await chmod(folder, 0o700);
   assert.is(error.code, 'input');
   assert.match(error.message, /permission denied \(EACCES\)/);
+});
+
+test('only on Windows, a change waits for a file that is in use', async () => {
+  const actual = Object.getOwnPropertyDescriptor(process, 'platform');
+  async function countAttempts(platform, codes) {
+    let attempts = 0;
+    Object.defineProperty(process, 'platform', { value: platform, configurable: true });
+    await whenUnlocked(async () => {
+      const code = codes[attempts++];
+      if (code) throw Object.assign(new Error(code), { code });
+    }).catch(() => {});
+    Object.defineProperty(process, 'platform', actual);
+    return attempts;
+  }
+  assert.is(await countAttempts('win32', ['EPERM', 'EBUSY']), 3);
+  assert.is(await countAttempts('win32', ['ENOSPC']), 1);
+  assert.is(await countAttempts('linux', ['EPERM']), 1);
 });
 
 test.run();

@@ -9,6 +9,7 @@ import {
   makeFolder,
   removeLeftovers,
   temporaryName,
+  whenUnlocked,
 } from './file-system.ts';
 import {
   type Content,
@@ -53,7 +54,7 @@ export function createDirectoryStorage(path: string): Storage {
         }
         await write(temporary, content);
         if (options.ifAbsent) return await moveIfAbsent(temporary, file);
-        await rename(temporary, file);
+        await whenUnlocked(() => rename(temporary, file));
         return true;
       } catch (error) {
         await unlink(temporary).catch(() => {});
@@ -74,7 +75,7 @@ export function createDirectoryStorage(path: string): Storage {
     async remove(key: string): Promise<void> {
       const file = resolveKey(key);
       try {
-        if ((await lstat(file)).isFile()) await unlink(file);
+        if ((await lstat(file)).isFile()) await whenUnlocked(() => unlink(file));
       } catch (error) {
         if (!isMissing(error)) throw directoryError(error, 'remove', file);
       }
@@ -110,8 +111,8 @@ async function write(path: string, content: Content): Promise<void> {
   }
 }
 
-/** Error codes of file systems without hard links. */
-const NO_LINKS = ['EPERM', 'ENOTSUP', 'EOPNOTSUPP', 'ENOSYS'];
+/** Error codes of file systems without hard links. Windows reports EISDIR for exFAT. */
+const NO_LINKS = ['EPERM', 'EISDIR', 'ENOTSUP', 'EOPNOTSUPP', 'ENOSYS'];
 
 /**
  * Moves a temporary file to `file` and returns true, unless `file` already exists. In that case, deletes the temporary
@@ -128,13 +129,13 @@ async function moveIfAbsent(temporary: string, file: string): Promise<boolean> {
     if (noLinks && !(await exists(file))) {
       // The file system has no hard links, so fall back to checking and then renaming. That is not atomic, but it goes
       // wrong only if two processes write the file at the same moment.
-      await rename(temporary, file);
+      await whenUnlocked(() => rename(temporary, file));
       return true;
     }
-    await unlink(temporary);
+    await whenUnlocked(() => unlink(temporary));
     return false;
   }
-  await unlink(temporary);
+  await whenUnlocked(() => unlink(temporary));
   return true;
 }
 

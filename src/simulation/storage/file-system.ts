@@ -9,6 +9,7 @@ import { lstat, mkdir, readdir, rename, stat, unlink, writeFile } from 'node:fs/
 import { hostname } from 'node:os';
 import { dirname, join } from 'node:path';
 import { GossipError, inputError } from '../../base/errors/index.ts';
+import { retry } from '../../base/runtime/retry.ts';
 import { codeOf } from './storage.ts';
 
 /**
@@ -215,12 +216,26 @@ export async function writeAtomically(
   try {
     await removeLeftovers(folder);
     await write(temporary);
-    await rename(temporary, path);
+    await whenUnlocked(() => rename(temporary, path));
   } catch (error) {
     await unlink(temporary).catch(() => {});
     if (codeOf(error) === 'ENOENT') checkParentFolder(path, error);
     throw isSystemError(error) ? directoryError(error, 'write', path) : error;
   }
+}
+
+/** The error codes of a file that a virus scanner, an indexer or a reader has open. Only Windows locks such files. */
+const LOCKED = ['EPERM', 'EBUSY', 'EACCES'];
+
+/** Retries a rename or a removal for a few seconds while Windows says that the file is in use. */
+export function whenUnlocked(change: () => Promise<void>): Promise<void> {
+  return retry(change, {
+    delayOf: (error) => (process.platform === 'win32' && LOCKED.includes(codeOf(error)) ? 0 : null),
+    patience: 5000,
+    initialBackoffMs: 10,
+    maxBackoffMs: 500,
+    onRetry() {},
+  });
 }
 
 function isSystemError(error: unknown): boolean {
