@@ -1,6 +1,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { createInterface } from 'node:readline';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { GossipError, type Message, msg, setting } from '../../base/errors/index.ts';
 import { resolveProgramFile } from '../../base/runtime/index.ts';
@@ -51,6 +52,7 @@ const START_DEADLINE = 60_000;
 const CALL_DEADLINE = 120_000;
 /** A starting process that uses no CPU time for this many milliseconds is considered hung. */
 const IDLE_TIMEOUT_MS = 4000;
+const USUAL_START_MS = 1000;
 /** Number of trailing characters of a process's stderr to keep. */
 const STDERR_TAIL_LENGTH = 10_000;
 
@@ -95,7 +97,7 @@ export async function startProcesses(
         client,
         peerAddress,
         fate,
-        isComputing: createCpuActivityCheck(child.pid),
+        isComputing: createCpuActivityCheck(child.pid!),
       };
       pids[index] = child.pid!;
     }
@@ -187,8 +189,10 @@ function monitorChild(child: ChildProcess, deadline: number) {
 
 /** Calls `fail` if a starting process uses no CPU time for `IDLE_TIMEOUT_MS` milliseconds. */
 async function failIdle(child: ChildProcess, started: AbortSignal, fail: () => void) {
-  const isComputing = createCpuActivityCheck(child.pid);
-  while (isComputing !== undefined && !started.aborted) {
+  const isComputing = createCpuActivityCheck(child.pid!);
+  // Most processes start sooner, and off Linux each check starts another process.
+  await sleep(USUAL_START_MS, undefined, { signal: started }).catch(() => {});
+  while (!started.aborted) {
     if (!(await isComputing(IDLE_TIMEOUT_MS, started)) && !started.aborted) fail();
   }
 }

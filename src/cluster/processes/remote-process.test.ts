@@ -7,15 +7,13 @@ import { createCpuActivityCheck } from './remote-process.ts';
 
 test('a program that only waits for a check does not end before its answer', () => {
   const script = `import('${import.meta.resolve('./remote-process.ts')}')
-    .then(({ createCpuActivityCheck }) => createCpuActivityCheck(1)?.(200))
+    .then(({ createCpuActivityCheck }) => createCpuActivityCheck(1)(200))
     .then(() => console.log('answered'))`;
   const args = ['Deno' in globalThis ? 'eval' : '--eval', script];
   assert.is(execFileSync(process.execPath, args, { encoding: 'utf8' }), 'answered\n');
 });
 
-const onLinux = process.platform === 'linux' ? needs(test, 'sh') : test.skip;
-
-onLinux(
+needs(test, 'sh')(
   'a runnable process counts as computing even between clock ticks, and a stopped one does not',
   async () => {
     const child = spawn('sh', ['-c', 'echo; while :; do :; done']);

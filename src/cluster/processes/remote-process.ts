@@ -1,5 +1,7 @@
+import { execFile } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { promisify } from 'node:util';
 import type { Message } from '../../base/errors/index.ts';
 import type { HostClient } from '../host/client/index.ts';
 
@@ -30,17 +32,33 @@ export type IsComputing = (milliseconds: number, signal?: AbortSignal) => Promis
 
 /**
  * Creates a function that checks whether a local process is using the CPU. A process that neither uses the CPU nor
- * responds is hung. Returns undefined on systems other than Linux, because CPU use is read only on Linux.
+ * responds is hung. Where the system does not tell, as on Windows, a process counts as computing until it exits.
  */
-export function createCpuActivityCheck(pid: number | undefined): IsComputing | undefined {
-  if (process.platform !== 'linux' || pid === undefined) return undefined;
+export function createCpuActivityCheck(pid: number): IsComputing {
   return async (milliseconds, signal) => {
-    const before = processorTime(pid);
+    const before = await readActivity(pid);
     // Do not unref this timer: once all hosts have been killed, nothing else keeps this process alive.
     await sleep(milliseconds, undefined, { signal }).catch(() => {});
+    if (before === null || signal?.aborted) return true;
+    const after = await readActivity(pid);
     // On an overloaded machine, a runnable process may get less than a clock tick.
-    return processorTime(pid) !== before || readStat(pid)[0] === 'R';
+    return after === null || after.time !== before.time || after.state.startsWith('R');
   };
+}
+
+/** Returns the state of a process, as `ps` abbreviates it, and its CPU time. Returns null if they are unknown. */
+async function readActivity(pid: number): Promise<{ state: string; time: unknown } | null> {
+  if (process.platform === 'win32') return null;
+  // A container may have no ps.
+  if (process.platform === 'linux')
+    return { state: readStat(pid)[0] ?? '', time: processorTime(pid) };
+  return promisify(execFile)('ps', ['-o', 'state=', '-o', 'time=', '-p', `${pid}`]).then(
+    ({ stdout }) => {
+      const [state, time] = stdout.trim().split(/\s+/);
+      return { state, time };
+    },
+    () => null,
+  );
 }
 
 /**
