@@ -1,3 +1,8 @@
+import { withPlace } from '../../base/errors/index.ts';
+import { explainUncaught } from '../../base/plugins/uncaught.ts';
+import { notice } from './terminal/print.ts';
+import { expandWildcards } from './wildcards.ts';
+
 /**
  * Runs a command line as the main program of this process. Handles signals and errors on the standard streams, and sets
  * the exit code.
@@ -5,7 +10,8 @@
  * @param main takes the arguments without the program's name, and returns the exit code
  */
 export function runProcess(main: (args: readonly string[]) => Promise<number>): void {
-  const args = process.argv.slice(2);
+  const given = process.argv.slice(2);
+  const args = process.platform === 'win32' ? given.flatMap(expandWildcards) : given;
   process.stdout.on('error', (error: NodeJS.ErrnoException) => {
     // Ignore EPIPE: a reader such as head may close the pipe early.
     if (error.code === 'EPIPE') return;
@@ -14,6 +20,13 @@ export function runProcess(main: (args: readonly string[]) => Promise<number>): 
   });
   // A closed standard error must not stop the command or change its exit code.
   process.stderr.on('error', () => {});
+
+  process.on('uncaughtException', (error) => {
+    const explained = explainUncaught(error);
+    if (explained === null) console.error(error);
+    else notice(withPlace(explained));
+    process.exit(explained === null ? 1 : 2);
+  });
 
   // In a container, the process with PID 1 ignores signals for which it has no handler, so install handlers that exit.
   if (process.pid === 1) {

@@ -1,5 +1,6 @@
 import { parentPort, Worker } from 'node:worker_threads';
 import { GossipError, type Message, msg, setting, withPlace } from '../errors/index.ts';
+import { explainUncaught } from '../plugins/uncaught.ts';
 import { HEAP_VARIABLE } from './memory.ts';
 import { resolveProgramModule } from './program-files.ts';
 
@@ -35,7 +36,8 @@ export function startThread(
 
 function translateThreadError(error: unknown): unknown {
   const message = RESOURCE_ERROR_MESSAGES[(error as NodeJS.ErrnoException | null)?.code ?? ''];
-  return message === undefined ? error : new GossipError('failed', message, { cause: error });
+  if (message === undefined) return explainUncaught(error) ?? error;
+  return new GossipError('failed', message, { cause: error });
 }
 
 /**

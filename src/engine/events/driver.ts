@@ -1,14 +1,7 @@
-/**
- * The driver of a timed protocol. It calls the protocol's handlers event by event, either in virtual time or, in a live
- * run, by a real clock. Events with the same time are processed in the order in which they were added. During setup,
- * the outage events are added first, then the start events of all nodes, and then the workload's events.
- */
-import { errorText, inputError, msg } from '../../base/errors/index.ts';
-import { amountText } from '../../base/schema/units.ts';
-import { NodeFailure } from '../../model/protocols/node-failure.ts';
 import type { PolledProtocol } from '../../model/protocols/polled-protocol.ts';
 import type { Agreement } from './agreement.ts';
 import type { Deliveries } from './deliveries.ts';
+import { createLateErrors, type LateErrors, locateError } from './handler-errors.ts';
 import type { TimedMeasurements } from './measurements.ts';
 import { createNodeView, type Program } from './node.ts';
 import { createPost } from './post.ts';
@@ -18,7 +11,6 @@ import {
   ACTION,
   createScheduler,
   END,
-  EVENTS,
   hold,
   LEAVE,
   PUBLISH,
@@ -66,6 +58,8 @@ export interface Driver {
   isStopped(): boolean;
   /** Calls the `end` handler of each surviving node, and returns the driver's measurements. Throws like `advance`. */
   end(): Pick<TimedMeasurements, 'liveNodes' | 'duration' | 'traffic' | 'counters' | 'events'>;
+  /** See `TimedRun.checkLate`. */
+  checkLate(): void;
   /** Disposes of the nodes' states. `end` and every error do this too. Never throws. */
   close(): void;
 }
@@ -100,10 +94,12 @@ export function createDriver(
   // overdue events. Otherwise, a node could handle an overdue event at a time when it should be down.
   const outages = hosting === undefined ? scheduler : createScheduler(scheduler.end);
   const { event } = scheduler.queue;
-  const { call, publish, onChange, start, end, close, latest } = createNodes(
+  const late = createLateErrors(run, program.file);
+  const { call, publish, onChange, end, close, exit, latest } = createNodes(
     run,
     program,
     scheduler,
+    late,
   );
   let isStopped = false;
 
@@ -139,6 +135,7 @@ export function createDriver(
   }
 
   function withErrorLocation<Result>(work: () => Result): Result {
+    late.check();
     try {
       return work();
     } catch (error) {
@@ -147,13 +144,15 @@ export function createDriver(
       if (latest.type !== ACTION)
         run.onEvent?.({ event: 'fail', time: (when - time.warmUp) / 1000, node: latest.id });
       throw locateError(error, run, program.file, { ...latest, when });
+    } finally {
+      exit();
     }
   }
 
   faults.forEachChange((id, when, forgets, leaves) =>
     scheduleAction(outages, when, onChange, (id << 2) | (+leaves << 1) | +forgets),
   );
-  let starts = start();
+  let starts = program.protocol.start ? scheduleStarts(run, scheduler) : 0;
   return {
     now: () => event.time,
     at: (when, action, argument) => scheduleAction(scheduler, when, action, argument),
@@ -167,7 +166,11 @@ export function createDriver(
     processDue: (due, now) => !isStopped && withErrorLocation(() => processDue(due, now)),
     receive: (when, id, from, message) => schedule(scheduler, when, RECEIVE, id, from, message),
     isStopped: () => isStopped,
-    close,
+    checkLate: late.check,
+    close() {
+      late.close();
+      close();
+    },
     end: () =>
       withErrorLocation(() => {
         // First start any nodes that have not started yet. A stalled host may have missed its whole run, and the `end`
@@ -181,7 +184,7 @@ export function createDriver(
 /**
  * Creates the functions that call the nodes' handlers, deferring or dropping calls while a node is paused or crashed.
  */
-function createNodes(run: RunContext, program: Program, scheduler: Scheduler) {
+function createNodes(run: RunContext, program: Program, scheduler: Scheduler, late: LateErrors) {
   const { time, faults } = run;
   const { protocol } = program;
   const { nodeCount } = run.configuration.graph;
@@ -202,8 +205,12 @@ function createNodes(run: RunContext, program: Program, scheduler: Scheduler) {
   const latest = { type: ACTION, id: 0, events: 0 };
 
   const post = createPost(run, protocol, scheduler, incarnations);
-  const { node, enter, counters } = createNodeView(run, program, post, (when, id, timer) =>
-    schedule(scheduler, when, TIMEOUT, id, incarnations[id], timer),
+  const { node, enter, exit, counters } = createNodeView(
+    run,
+    program,
+    post,
+    late.add,
+    (when, id, timer) => schedule(scheduler, when, TIMEOUT, id, incarnations[id], timer),
   );
 
   function call(type: number, id: number, argument: number, payload: unknown): void {
@@ -212,26 +219,31 @@ function createNodes(run: RunContext, program: Program, scheduler: Scheduler) {
     latest.id = id;
     latest.events++;
     enter(id, event.time, states.length > 0 && type !== START ? states[id] : undefined);
-    if (type === RECEIVE) protocol.receive(node, argument, payload);
-    else callOther(type, id, argument, payload);
+    const result: unknown =
+      type === RECEIVE
+        ? protocol.receive(node, argument, payload)
+        : callOther(type, id, argument, payload);
+    if (result instanceof Promise) late.watch(result, { type, id, when: event.time });
   }
 
   /**
    * Dispatches all events other than messages. It is separate from `call` so that the message path is small enough to
    * be inlined.
    */
-  function callOther(type: number, id: number, argument: number, payload: unknown): void {
-    if (type === TIMEOUT) protocol.timeout!(node, payload);
-    else if (type === START) states[id] = protocol.start!(node);
-    else if (type === PUBLISH) protocol.publish(node, argument);
-    else if (type === REACHABLE) protocol.reachable!(node, argument);
-    else if (type === LEAVE) protocol.leave!(node);
-    else if (type === READ) (protocol as PolledProtocol).readItems(node);
-    else {
-      protocol.unreachable?.(node, argument);
-      const joined = protocol.reachable ? faults.joinedAt(id, argument, event.time) : Infinity;
-      if (joined < Infinity) schedule(scheduler, joined, REACHABLE, id, argument, incarnations[id]);
+  function callOther(type: number, id: number, argument: number, payload: unknown): unknown {
+    if (type === TIMEOUT) return protocol.timeout!(node, payload);
+    if (type === PUBLISH) return protocol.publish(node, argument);
+    if (type === REACHABLE) return protocol.reachable!(node, argument);
+    if (type === LEAVE) return protocol.leave!(node);
+    if (type === READ) return (protocol as PolledProtocol).readItems(node);
+    if (type === START) {
+      states[id] = protocol.start!(node);
+      return states[id];
     }
+    const result = protocol.unreachable?.(node, argument);
+    const joined = protocol.reachable ? faults.joinedAt(id, argument, event.time) : Infinity;
+    if (joined < Infinity) schedule(scheduler, joined, REACHABLE, id, argument, incarnations[id]);
+    return result;
   }
 
   /**
@@ -310,19 +322,21 @@ function createNodes(run: RunContext, program: Program, scheduler: Scheduler) {
     onChange,
     end,
     close: () => abandonStates(protocol, states),
+    exit,
     latest,
     publish: (id: number, item: number) => void (holds(id) && call(PUBLISH, id, item, 0)),
-    /** Schedules the initial start event of each local node, and returns the number of these events. */
-    start(): number {
-      let count = 0;
-      for (let id = 0; id < states.length; id++) {
-        if (!holds(id)) continue;
-        schedule(scheduler, 0, START, id, 0, 0);
-        count++;
-      }
-      return count;
-    },
   };
+}
+
+/** Schedules the initial start event of each local node, and returns the number of these events. */
+function scheduleStarts({ configuration, hosting }: RunContext, scheduler: Scheduler): number {
+  let count = 0;
+  for (let id = 0; id < configuration.graph.nodeCount; id++) {
+    if (hosting?.holds(id) === false) continue;
+    schedule(scheduler, 0, START, id, 0, 0);
+    count++;
+  }
+  return count;
 }
 
 /** Lets the protocol free a node's state, unless the node has none. */
@@ -347,31 +361,4 @@ function abandonStates(protocol: Program['protocol'], states: unknown[]): void {
       // This error would hide why the run has stopped, and keep the other states from being freed.
     }
   }
-}
-
-/** Wraps an error with the file, the node and the simulation time at which it was thrown. */
-function locateError(
-  error: unknown,
-  { time, repetition }: RunContext,
-  file: string,
-  { type, id, when }: Readonly<Record<'type' | 'id' | 'when', number>>,
-): Error {
-  const handler = error instanceof NodeFailure ? '' : `${EVENTS[type]} of `;
-  const what = type === ACTION ? 'stopped' : `${handler}node ${id} failed`;
-  const instant =
-    when < time.warmUp
-      ? `${amountText(when, 'duration')} of the warm-up`
-      : amountText(when - time.warmUp, 'duration');
-  const { stack = '' } = error instanceof Error ? error : {};
-  // Find the line number to report. The topmost stack frame that is in the protocol's file either threw the error or
-  // called the code that threw it.
-  const name = file.replace(/^.*[/\\]/s, '');
-  const frame = stack
-    .split('\n')
-    .find((stackLine) => /^\s+at /.test(stackLine) && stackLine.includes(`/${name}`));
-  const line = name.includes('.') ? /:(\d+):\d+\)?$/.exec(frame ?? '')?.[1] : undefined;
-  return inputError(msg`${what} at ${instant} in run ${repetition}: ${errorText(error)}`, {
-    place: { file, ...(line !== undefined && { line: Number(line) }) },
-    cause: error,
-  });
 }

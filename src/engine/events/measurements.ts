@@ -281,6 +281,11 @@ export interface TimedRun {
    * @throws GossipError `input` if a handler throws, or the protocol exceeds a limit
    */
   advance(events: number): TimedMeasurements | null;
+  /**
+   * Throws GossipError `input` if a handler's promise was rejected, or if a node was used after its handler had returned.
+   * `advance` checks this too, but such code runs only once the caller yields, which may be after the end.
+   */
+  checkLate(): void;
   /** Frees the nodes' states. Call this if the run is abandoned; a run that ends or throws frees them itself. */
   close(): void;
   /** Returns the fraction of the run's duration, including the warm-up, that has been simulated. */

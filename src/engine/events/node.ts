@@ -35,15 +35,23 @@ export interface NodeView {
   readonly node: Node;
   /** Makes `node` represent the node `id` at `time`, in microseconds since the nodes started. */
   enter(id: number, time: number, state: unknown): void;
+  /** Notes that no handler is running, until the next `enter`. */
+  exit(): void;
   /** Returns the totals of the protocol's counters. */
   counters(): Record<string, number>;
 }
 
-/** Creates the shared node object for a run. `addTimer` schedules a node's `timeout` handler at a given time. */
+/**
+ * Creates the shared node object for a run.
+ *
+ * @param onLate called instead of a method that would act while no handler is running
+ * @param addTimer schedules a node's `timeout` handler at a given time
+ */
 export function createNodeView(
   { configuration, time, repetition, faults, onLog }: RunContext,
   { protocol, parameters, views, has, deliver, pick }: Program,
   { send, backlog }: Post,
+  onLate: (error: Error) => void,
   addTimer: (time: number, node: number, timer: unknown) => void,
 ): NodeView {
   const { nodeCount, offsets, neighbors } = configuration.graph;
@@ -54,8 +62,14 @@ export function createNodeView(
   const dialers = deriveStreamKey(configuration, Purpose.dialer, repetition);
   const counters = new Map(Object.keys(protocol.counters ?? {}).map((name) => [name, 0]));
   // Keep a private copy of the id and time, because a protocol could overwrite the fields of `node`.
-  const current = { id: 0, time: 0 };
+  const current = { id: 0, time: 0, isInHandler: false };
   let topology: ReturnType<Node['topology']> | undefined;
+
+  /** Checks that a handler is still running. Afterward, `node` represents some other node at some other time. */
+  function mayAct(method: string): boolean {
+    if (!current.isInHandler) onLate(createLateError(method));
+    return current.isInHandler;
+  }
 
   function viewsFor(method: string): Views {
     if (views !== undefined) return views;
@@ -110,13 +124,21 @@ export function createNodeView(
       return list.slice(0, size);
     },
     pick: () => pick(current.id),
-    send: (peer, message, bytes) => send(current.id, peer, 'stream', message, bytes, false),
-    sendUrgent: (peer, message, bytes) => send(current.id, peer, 'stream', message, bytes, true),
+    send(peer, message, bytes) {
+      if (mayAct('send')) send(current.id, peer, 'stream', message, bytes, false);
+    },
+    sendUrgent(peer, message, bytes) {
+      if (mayAct('sendUrgent')) send(current.id, peer, 'stream', message, bytes, true);
+    },
     backlog: (peer) => backlog(current.id, peer),
-    dial: (peer, message, bytes) => send(current.id, peer, 'dialed', message, bytes, false),
-    sendDatagram: (peer, message, bytes) =>
-      send(current.id, peer, 'datagram', message, bytes, false),
+    dial(peer, message, bytes) {
+      if (mayAct('dial')) send(current.id, peer, 'dialed', message, bytes, false);
+    },
+    sendDatagram(peer, message, bytes) {
+      if (mayAct('sendDatagram')) send(current.id, peer, 'datagram', message, bytes, false);
+    },
     setTimer(delay, timer) {
+      if (!mayAct('setTimer')) return;
       if (protocol.timeout === undefined)
         throw new Error('setTimer requires a "timeout" handler in the protocol');
       if (typeof delay !== 'number' || !(delay >= 0)) {
@@ -127,8 +149,9 @@ export function createNodeView(
       addTimer(current.time + Math.round(delay * 1000), current.id, timer);
     },
     has: (item) => has(current.id, item),
-    deliver: (item, from) => deliver(current.id, item, from, current.time),
+    deliver: (item, from) => mayAct('deliver') && deliver(current.id, item, from, current.time),
     count(counter, amount = 1) {
+      if (!mayAct('count')) return;
       const total = counters.get(counter);
       if (total === undefined)
         throw new Error(
@@ -143,9 +166,13 @@ export function createNodeView(
       if (typeof text !== 'string') throw new Error(`log needs a string, not ${typeof text}`);
       onLog?.({ time: (current.time - time.warmUp) / 1000, node: current.id, text });
     },
-    believe: (peer, belief) => viewsFor('believe').believe(current.id, peer, belief, current.time),
+    believe(peer, belief) {
+      if (mayAct('believe')) viewsFor('believe').believe(current.id, peer, belief, current.time);
+    },
     beliefOf: (peer) => viewsFor('beliefOf').beliefOf(current.id, peer),
-    accuse: (peer) => viewsFor('accuse').accuse(current.id, peer, current.time),
+    accuse(peer) {
+      if (mayAct('accuse')) viewsFor('accuse').accuse(current.id, peer, current.time);
+    },
     contact: () => viewsFor('contact').contact(current.id, current.time),
   };
 
@@ -154,10 +181,20 @@ export function createNodeView(
     enter(id, now, state) {
       current.id = id;
       current.time = now;
+      current.isInHandler = true;
       node.id = id;
       node.now = now / 1000;
       node.state = state as undefined;
     },
+    exit() {
+      current.isInHandler = false;
+    },
     counters: () => Object.fromEntries(counters),
   };
+}
+
+function createLateError(method: string): Error {
+  return new Error(
+    `node.${method} was called after its handler had returned, such as after an await or in setTimeout: keep handlers synchronous, and wait with node.setTimer`,
+  );
 }

@@ -51,6 +51,7 @@ export function createTimedRun(
       : createExchanges(run, workload, meters);
   return {
     advance: (events) => (driver.advance(events) ? null : { ...driver.end(), ...end() }),
+    checkLate: driver.checkLate,
     close: driver.close,
     progress: () => driver.now() / (time.warmUp + time.duration),
     viewOf: (node) => (views?.isUp(node) ? views.neighbors(node) : null),

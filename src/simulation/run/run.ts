@@ -41,6 +41,7 @@ import { type RecordingExecutor, recordRounds } from './executors/recording-exec
 import { createThreadExecutor } from './executors/thread-executor.ts';
 import { createInterruptibleSetup } from './interruptible-setup.ts';
 import { storeTrace } from './live.ts';
+import { mayBlock } from './may-block.ts';
 import type { RunOptions } from './run-options.ts';
 import { createUnstoredManifest, simulatePlan } from './simulate-plan.ts';
 import { generateTasks, type Task } from './tasks.ts';
@@ -85,9 +86,12 @@ export async function runSimulations(
   const isHeapTight =
     options.processes === null && runCount > 0 && warnOfTightHeap(plans, options.notice);
   // Use worker threads if the heap may run out. A worker thread then fails with an error message, whereas the main
-  // thread would abort the whole process.
-  const useThreads =
-    isHeapTight || (threads > 1 && totalWork(plans, partOf) > MIN_WORK_FOR_THREADS);
+  // thread would abort the whole process. A worker thread can also be stopped in an endless loop.
+  const needsStop =
+    options.processes === null && runCount > 0 && !options.watch && plans.some(mayBlock);
+  const isWorthSharing = threads > 1 && totalWork(plans, partOf) > MIN_WORK_FOR_THREADS;
+  const useThreads = isHeapTight || needsStop || isWorthSharing;
+  const executorCount = isHeapTight || isWorthSharing ? threads : 1;
   const finished: { plan: SimulationPlan; manifest: Manifest; rows: RunRow[] }[] = [];
   // New plans must adopt the `endsCutOff` setting of any results that are already stored. Plans that were built from
   // existing manifests already have the right setting.
@@ -99,7 +103,7 @@ export async function runSimulations(
     finished.push({ plan, manifest: await measured(plan, partOf(plan), options), rows: [] });
   }
   options.onMeasured?.();
-  const tasks = generateTasks(finished, options, useThreads ? threads : 1);
+  const tasks = generateTasks(finished, options, executorCount);
   const timings = createTimings(options.storage);
   const writing = createBackground(MAX_PENDING_WRITES, MAX_PENDING_WRITE_BYTES);
   const feed = createLiveFeed(options.storage);
@@ -108,7 +112,7 @@ export async function runSimulations(
   const abort = () => void close();
   options.signal.addEventListener('abort', abort);
   try {
-    for (let i = 0; i < (useThreads ? threads : 1); i++) {
+    for (let i = 0; i < executorCount; i++) {
       executors.push(await openExecutor(options, useThreads));
     }
     /** For each executor, the completed fraction of its current timed run. */

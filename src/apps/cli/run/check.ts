@@ -11,6 +11,7 @@ import {
   type Violation,
 } from '../../../simulation/checks/properties.ts';
 import { createInterruptibleSetup } from '../../../simulation/run/interruptible-setup.ts';
+import { runKillably } from '../../../simulation/run/may-block.ts';
 import type { RunOptions } from '../../../simulation/run/run-options.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
 import { formatViolations, writeDiagram } from '../fuzz/report.ts';
@@ -56,7 +57,7 @@ export async function checkRuns(
       ));
     const nameOf = (node: number) => labelOf(plan.graphs[graph].source.graph, node);
     const run = { host: host!, repetition, property, nameOf };
-    const violations = await checkRun(run, options);
+    const violations = await runKillably(plan, () => checkRun(run, options));
     if (violations.length === 0) continue;
     const [explanation] = await explain(run, [violations[0]], options.signal);
     const verdict = {

@@ -12,6 +12,7 @@ import { degreeOf, type Graph, graphFromEdges, labelOf, numberOf } from '../../.
 import type { SimulationPlan } from '../../../simulation/plan/index.ts';
 import { executeTimedRun } from '../../../simulation/run/executors/execute-run.ts';
 import { createInterruptibleSetup } from '../../../simulation/run/interruptible-setup.ts';
+import { runKillably } from '../../../simulation/run/may-block.ts';
 import type { RunOptions } from '../../../simulation/run/run-options.ts';
 import { describeRun, firstRun } from './select-run.ts';
 import { fileError, type Output, openOutput } from './trace.ts';
@@ -65,7 +66,9 @@ export async function writeOverlay(
   const descriptor = openOutput(OVERLAY, file);
   try {
     let viewOf: TimedRun['viewOf'] = () => null;
-    await executeTimedRun(host, 1, { signal: options.signal, onEnd: (run) => ({ viewOf } = run) });
+    await runKillably(plan, () =>
+      executeTimedRun(host, 1, { signal: options.signal, onEnd: (run) => ({ viewOf } = run) }),
+    );
     const { overlay, oneSided } = buildOverlay(graph, viewOf);
     const run = describeRun(firstRun(plan));
     try {

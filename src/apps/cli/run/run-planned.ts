@@ -22,7 +22,11 @@ import {
 import { gexfBytes } from '../../../simulation/pictures/limits.ts';
 import type { SimulationPlan } from '../../../simulation/plan/index.ts';
 import { spellFlag } from '../../../simulation/requests/to-flags.ts';
-import { manifestKey, openStorageToWrite } from '../../../simulation/storage/index.ts';
+import {
+  manifestKey,
+  openStorageToWrite,
+  type Storage,
+} from '../../../simulation/storage/index.ts';
 import { DEFAULT_RESULTS } from '../flags/flags.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
 import { withInterruption } from '../terminal/interruption.ts';
@@ -120,7 +124,14 @@ export async function runPlanned(
     return runOnly(selectRun(plans, flags)!, flags, { exact, sample });
   }
 
-  async function runAll({ signal, step, move, end, ...runs }: WatchedRuns): Promise<void> {
+  async function runAll({
+    signal,
+    step,
+    move,
+    end,
+    countWith,
+    ...runs
+  }: WatchedRuns): Promise<void> {
     let skipped = 0;
     const notice = withoutRepeats((text) => runs.notice(render(text, spell)));
     for (const { warnings } of plans) warnings.forEach(notice);
@@ -129,6 +140,7 @@ export async function runPlanned(
     if (processes !== null) validatePlansForProcesses(plans, processes);
     const storage = await openStorageToWrite(results, process.env, { notice, signal });
     if (flags.resume) plans = await resumePlans(asked, storage, notice);
+    countWith(() => countStoredRuns(plans, storage));
     const countdown = await openCountdown(plans, storage);
     if (countdown.sentence !== null) notice(countdown.sentence);
     const onProgress = (share: number) => move(share, countdown.left(share));
@@ -193,6 +205,19 @@ export async function runPlanned(
       `. ${options.resumeHint ?? (asked.some(isNewMeasurement) ? liveResumeHint(plans, finished, flags) : defaultResumeHint(plans, flags))}`,
   );
   return code || +isViolated;
+}
+
+async function countStoredRuns(
+  plans: readonly SimulationPlan[],
+  storage: Storage,
+): Promise<number> {
+  const { findSimulations } = await import('../../../analysis/results/simulations.ts');
+  let count = 0;
+  for (const { folder } of plans) {
+    const filter = { folder, simulations: null, algorithms: null };
+    for await (const { finished } of findSimulations(storage, filter, () => {})) count += finished;
+  }
+  return count;
 }
 
 function validateCheck(

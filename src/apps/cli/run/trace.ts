@@ -10,6 +10,7 @@ import type { TraceEvent } from '../../../engine/events/trace.ts';
 import { type Graph, numberOf } from '../../../graph/index.ts';
 import { executeTimedRun } from '../../../simulation/run/executors/execute-run.ts';
 import { createInterruptibleSetup } from '../../../simulation/run/interruptible-setup.ts';
+import { runKillably } from '../../../simulation/run/may-block.ts';
 import type { RunOptions } from '../../../simulation/run/run-options.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
 import { describeRun, type SelectedRun } from './select-run.ts';
@@ -71,11 +72,13 @@ export async function observeRun(
   try {
     if (files.trace !== undefined) trace = openLineWriter(TRACE, files.trace, '', failed);
     if (files.log !== undefined) log = openLineWriter(LOG, files.log, LOG.beginnings[0], failed);
-    await executeTimedRun(host, run, {
-      signal: AbortSignal.any([options.signal, failed.signal]),
-      onEvent: trace && addEvent,
-      onLog: log && ((entry) => formatLogLines(entry).forEach(log!.add)),
-    }).catch((error) => {
+    await runKillably(plan, () =>
+      executeTimedRun(host, run, {
+        signal: AbortSignal.any([options.signal, failed.signal]),
+        onEvent: trace && addEvent,
+        onLog: log && ((entry) => formatLogLines(entry).forEach(log!.add)),
+      }),
+    ).catch((error) => {
       if (!(error instanceof GossipError)) throw error;
       failure = error;
     });

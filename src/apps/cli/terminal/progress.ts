@@ -39,6 +39,8 @@ export interface WatchedRuns {
   /** Counts one more finished run. */
   step(): void;
   readonly move: TerminalProgress['move'];
+  /** Sets how to count the stored runs after an early end. They include those that the command has not come to yet. */
+  countWith(countStored: () => Promise<number>): void;
   /**
    * Hides the progress bar and removes the signal handlers. Call this method after all results are stored. Ctrl-C then
    * terminates the process immediately, even if the process is blocked on writing its output.
@@ -61,6 +63,7 @@ export async function watchRuns(
 ): Promise<number> {
   const progress = await createProgress(total);
   let finished = 0;
+  let countStored = async () => finished;
   const stored = () => `${finished} of ${total} runs are finished and stored in ${results}`;
   const reportInterrupted = () => {
     progress.stop();
@@ -76,6 +79,9 @@ export async function watchRuns(
         progress.step();
       },
       move: progress.move,
+      countWith(count) {
+        countStored = count;
+      },
       end() {
         stop();
         progress.stop();
@@ -83,6 +89,7 @@ export async function watchRuns(
     });
     return 0;
   } catch (error) {
+    finished = await countStored().catch(() => finished);
     if (signal.aborted) {
       reportInterrupted();
       return exitCodeOf(signal);

@@ -270,6 +270,9 @@ async function runToEnd(
       const factor = performance.now() - begin < SLICE_MS ? 2 : 0.5;
       slice = Math.min(Math.ceil(slice * factor), MAX_SLICE_EVENTS);
       if (measured === null) continue;
+      const { workload } = host.time!;
+      if (workload.kind === 'broadcast' && workload.protocol.file !== null) await nextTurn();
+      run.checkLate();
       onEnd?.(run);
       return measured;
     }
