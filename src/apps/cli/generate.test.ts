@@ -288,4 +288,14 @@ test('rejects invalid arguments and writes no file', async () => {
   assert.not(existsSync(output));
 });
 
+test('--check does not generate a graph that is far larger than its file', async () => {
+  const file = join(folder, 'small.yaml');
+  const flags = '--node-count 10 --probability 0.5 --connect largest --seed 1'.split(' ');
+  await gossip('generate', 'erdos-renyi', ...flags, '--output', file);
+  writeFileSync(file, readFileSync(file, 'utf8').replace('nodeCount: 10', 'nodeCount: 12000'));
+  const { code, stdout } = await gossip('generate', '--check', file);
+  assert.is(code, 1);
+  assert.match(stdout, 'its origin describes 12000 nodes');
+});
+
 test.run();

@@ -175,23 +175,30 @@ function toSourceWith(
   };
 }
 
+/** An origin may describe this many times the nodes and edges of its file, or up to `SMALL_SIZE` of them. */
+const [MAX_LEFT_OUT_RATIO, SMALL_SIZE] = [100, 1e6];
+
 /**
- * Regenerates the graph that an `Origin` describes. Returns null, without generating anything, if the result would have
- * a different node count than the given graph: the origin in an untrusted file may describe a huge graph. This check is
- * skipped for `connect: 'largest'`, where the node count is not known in advance.
+ * Regenerates the graph that an `Origin` describes. Returns null, without generating anything, if the result cannot have
+ * the node count of the given graph: the origin in an untrusted file may describe a huge graph.
  *
- * @throws GossipError `input` if a different generator version produced the graph, or if its parameters are invalid
+ * @throws GossipError `input` if a different generator version produced the graph, if its parameters are invalid, or if
+ * the given graph is said to be the largest component of a far larger one
  */
 export function regenerate(
   { generator, ...request }: Origin,
-  { nodeCount }: Graph,
+  { nodeCount, edgeCount }: Graph,
 ): Connected | null {
   if (generator !== GENERATOR_VERSION) {
     throw inputError(
       `this graph was made with generator version ${generator}, but this release of gossip has generator version ${GENERATOR_VERSION}`,
     );
   }
-  const isPossible =
-    request.connect === 'largest' || estimateGraphSize(request).nodes === nodeCount;
-  return isPossible ? generate(request) : null;
+  const { nodes, edges } = estimateGraphSize(request);
+  if (request.connect === 'largest' ? nodes < nodeCount : nodes !== nodeCount) return null;
+  const limit = Math.max(SMALL_SIZE, MAX_LEFT_OUT_RATIO * (nodeCount + edgeCount));
+  if (nodes + edges <= limit) return generate(request);
+  throw inputError(
+    `its origin describes ${nodes} nodes and about ${Math.round(edges)} edges, over ${MAX_LEFT_OUT_RATIO} times what the file has: if that is right, generate the graph with the parameters of its origin, and compare the files`,
+  );
 }
