@@ -47,8 +47,8 @@ test('a renamed copy of swim has its answer, its report and its plan', () =>
         const args =
           `plan --protocol ${name} --seed 1 --jobs 1 --format json --nodes ${size}`.split(' ');
         const { stdout } = await gossip(...args, '--protocols', join(folder, 'p'));
-        // Times are from the clock of pilot runs.
-        const { time: _, ...needs } = JSON.parse(stdout).simulations[0];
+        // Times are from the clock of pilot runs, and the results of a copy include its code.
+        const { time: _, results: __, ...needs } = JSON.parse(stdout).simulations[0];
         plans.push(JSON.stringify(needs));
       }
       return [...texts, report, ...plans].map((text) => text.replaceAll('swix', 'swim'));

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { gossip, KARATE } from './command.fixture.ts';
+import { filesBelow, gossip, inFolder, KARATE } from './command.fixture.ts';
 import { withoutCluster } from './no-cluster.fixture.ts';
 
 const ON_KUBERNETES = ['plan', KARATE, '--seed', '1', '--on', 'kubernetes'];
@@ -39,7 +39,7 @@ test('estimates the needs of runs in memory without storing any', async () => {
 });
 
 const PROTOCOLS = fileURLToPath(new URL('../../../examples/protocols', import.meta.url));
-const HEAR_TWICE = `--protocols ${PROTOCOLS} --protocol hear-twice`;
+const HEAR_TWICE = '--protocol hear-twice';
 
 test('names the loop that plays, and estimates its time', async () => {
   const cases = [
@@ -54,7 +54,13 @@ test('names the loop that plays, and estimates its time', async () => {
     ['shards', '--on processes --nodes-per-host 17'],
   ];
   for (const [loop, flags] of cases) {
-    const { stdout } = await gossip('plan', KARATE, ...flags.split(' ').filter(Boolean));
+    const { stdout } = await gossip(
+      'plan',
+      KARATE,
+      '--protocols',
+      PROTOCOLS,
+      ...flags.split(' ').filter(Boolean),
+    );
     assert.match(lineOf(stdout, 'loop'), new RegExp(`^loop +${loop} `), flags);
   }
   const playing = async (...flags: string[]) => {
@@ -65,7 +71,9 @@ test('names the loop that plays, and estimates its time', async () => {
     return playing / storing;
   };
   const general = `${HEAR_TWICE} --algorithm default_memory`.split(' ');
-  assert.ok((await playing(...general)) > 4 * (await playing('--crash', '1@2')));
+  assert.ok(
+    (await playing('--protocols', PROTOCOLS, ...general)) > 4 * (await playing('--crash', '1@2')),
+  );
 });
 
 test('estimates the number of stored objects exactly', async () => {
@@ -165,6 +173,45 @@ test('rejects flags that have no effect on a plan', async () => {
     assert.is(code, 2, args.join(' '));
     assert.match(stderr, words);
   }
+});
+
+const needsOf = async (...args) =>
+  JSON.parse((await gossip('plan', ...args, '--format', 'json')).stdout).simulations[0];
+
+test('the size of the results bounds the changes of a mean, and includes custom code', () =>
+  inFolder(
+    {
+      'path.txt': Array.from({ length: 30 }, (_, node) => `${node} ${node + 1}\n`).join(''),
+      'code/large.ts': `// ${'x'.repeat(100_000)}\nexport default { summary: 'x', publish() {}, receive() {} };`,
+    },
+    async (folder) => {
+      for (const [index, flags] of [
+        [
+          join(folder, 'path.txt'),
+          ...'--aggregate mean --max-rounds 200 --history changes'.split(' '),
+        ],
+        ['--protocols', join(folder, 'code'), ...'--nodes 3 --protocol large --items 1'.split(' ')],
+      ].entries()) {
+        const all = [...flags, '--seed', '1', '--repetitions', '2'];
+        const results = join(folder, `results-${index}`);
+        await gossip('run', ...all, '--results', results);
+        const ratio =
+          (await needsOf(...all)).results.bytes /
+          Object.values(filesBelow(results)).join('').length;
+        assert.ok(ratio >= 1 && ratio < 1.5, `${ratio}`);
+      }
+    },
+  ));
+
+test('the memory includes what queues in the uplinks', async () => {
+  const flags =
+    '--nodes 100 --protocol flood --item-size 100kB --items 20 --item-interval 100ms --duration 1min --repetitions 1 --seed 1';
+  const [free, limited] = [
+    await needsOf(...flags.split(' ')),
+    await needsOf(...flags.split(' '), '--upload', '10Mbit'),
+  ];
+  // The 20 items wait on each of 2,000 links, with hundreds of bytes each.
+  assert.ok(limited.memory - free.memory > 4e6, `${limited.memory} and ${free.memory}`);
 });
 
 test.run();

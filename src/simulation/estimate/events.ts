@@ -27,6 +27,11 @@ export interface EventSizes {
   readonly loadSeconds?: number;
   /** The bytes that a thread holds outside the heap. Only set if the protocol declares such memory. */
   readonly externalBytes?: number;
+  /**
+   * With limited uplinks, whose queues have no bound: how much the pilot runs grew the process, in bytes and with a
+   * margin. If none of them finished, a whole run may need more.
+   */
+  readonly queueBytes?: number;
   /** See `workOfTimedRun`. Only set if the protocol declares its CPU time. */
   readonly work?: number;
   /**

@@ -13,7 +13,7 @@ export {
   workerResources,
 } from './pods.ts';
 export { modelGraphRounds, type RoundsEstimate } from './rounds.ts';
-export { computeSimulationSizes, type SimulationSizes } from './sizes.ts';
+export { computeSimulationSizes, hasUnknownQueues, type SimulationSizes } from './sizes.ts';
 export { measureSlowdown } from './slowdown.ts';
 export { scaleTime } from './time.ts';
 export { namedViews } from './views.ts';

@@ -122,7 +122,10 @@ function estimateTimedBytes(
 ): number | null {
   const threads = Math.min(jobs, graphs.length * executions * repetitions);
   const all = graphs.flatMap((graph) =>
-    graph.inTime ? timedBytes(graph, graph.inTime.inFlight, keepsObjects, threads) : [],
+    graph.inTime
+      ? timedBytes(graph, graph.inTime.inFlight, keepsObjects, threads) +
+        threads * (graph.inTime.queueBytes ?? 0)
+      : [],
   );
   return all.length === 0 ? null : Math.max(...all) + threads * externalBytes({ graphs });
 }

@@ -20,10 +20,12 @@ const TIMED_RUN = 5000;
 const TRACED_EVENT = 8;
 /**
  * Bytes of a stored history. `HISTORY_VALUE` is per node and round, if the values of all rounds are stored.
- * `CHANGED_NODE` is per node, if only changes are stored.
+ * `CHANGED_NODE` is per node and change, if only changes are stored.
  */
 const HISTORY_VALUE = 17;
 const CHANGED_NODE = 25;
+/** The bytes per round of the curve in a run's record. */
+const CURVE_POINT = 6;
 /** The bytes needed to store one node's community in summaries and manifests. */
 const COMMUNITY = 10;
 /** The maximum size of an adjacency list in a summary, in bytes. Larger lists are omitted. */
@@ -39,8 +41,9 @@ const PNG = 600_000;
  * @param rounds the rounds per run, by graph
  */
 export function estimateResults(sizes: SimulationSizes, rounds: readonly number[]): ResultsNeeds {
-  let objects = 2;
-  let bytes = MANIFEST;
+  const { codeBytes = [] } = sizes;
+  let objects = 2 + codeBytes.length;
+  let bytes = codeBytes.reduce((sum, size) => sum + size, MANIFEST);
   for (const [index, graph] of sizes.graphs.entries()) {
     const stored = estimateGraphResults(sizes, graph, rounds[index]);
     objects += stored.objects;
@@ -58,21 +61,24 @@ function estimateGraphResults(
   const { nodes, edges, resourceBytes, picturedRounds, isDrawn } = graph;
   const runs = executions * repetitions;
   const adjacency = resourceBytes > MAX_ADJACENCY_BYTES ? 0 : resourceBytes;
+  const record = ROW + Math.round(rounds * CURVE_POINT);
   if (runsPerBlock !== null) {
     const traces = sizes.live ? runs : 0;
     const traced = Math.round(traces * (graph.inTime?.events ?? 0) * TRACED_EVENT);
     return {
       objects: 1 + Math.ceil(runs / runsPerBlock) + traces,
-      bytes: adjacency + runs * (graph.inTime ? TIMED_RUN : ROW + CSV_LINE) + traced,
+      bytes: adjacency + runs * (graph.inTime ? TIMED_RUN : record + CSV_LINE) + traced,
     };
   }
   const communities = measures.includes('sameCommunity') ? nodes * COMMUNITY : 0;
   const summary = SUMMARY + adjacency + communities;
   let objects = 2;
-  let bytes = ROW + summary + CSV_LINE;
+  let bytes = record + summary + CSV_LINE;
   if (history !== 'summaries') {
     objects++;
-    bytes += nodes * (history === 'rounds' ? (rounds + 1) * HISTORY_VALUE : CHANGED_NODE);
+    // While nodes average, every value may change in every round.
+    const changes = sizes.aggregate === 'mean' ? rounds + 1 : 1;
+    bytes += nodes * (history === 'rounds' ? (rounds + 1) * HISTORY_VALUE : changes * CHANGED_NODE);
   }
   if (rounds <= picturedRounds) {
     objects += rounds + 1;

@@ -48,6 +48,8 @@ export interface SimulationSizes {
   readonly named?: Pick<SimulationSizes, 'keepsObjects' | 'views'>;
   /** Absent unless the simulation is live. */
   readonly live?: LiveSizes;
+  /** The size of each file of custom code that is stored with the results, if it is known. */
+  readonly codeBytes?: readonly number[];
   readonly history: HistoryKind;
   /** Number of runs per stored object, or null if each run has its own objects. */
   readonly runsPerBlock: number | null;
@@ -174,4 +176,11 @@ function linesBytes(graph: Graph): number {
   }
   for (const label of labels ?? []) bytes += Buffer.byteLength(label) + 3;
   return bytes;
+}
+
+/** Whether the memory estimate is only a lower bound, because the pilot runs ended before the uplinks' queues did. */
+export function hasUnknownQueues({ graphs }: SimulationSizes): boolean {
+  return graphs.some(
+    ({ inTime }) => inTime?.queueBytes !== undefined && inTime.unfinished === inTime.tried,
+  );
 }

@@ -2,7 +2,7 @@ import { collectGarbage } from '../../base/runtime/memory.ts';
 import { mean } from '../../base/statistics/index.ts';
 import { createHost } from '../../engine/index.ts';
 import type { HostConfiguration } from '../../model/index.ts';
-import { EVENT, EXTERNAL } from '../estimate/costs.ts';
+import { EVENT, EXTERNAL, HEAP } from '../estimate/costs.ts';
 import { type EventSizes, extrapolateEvents } from '../estimate/events.ts';
 import { mayExceedHeap } from '../estimate/heap.ts';
 import {
@@ -153,7 +153,7 @@ export async function estimateTimedByPilot(
       let left = budget;
       for (let run = 1; run <= Math.min(MAX_PILOT_RUNS, plan.spec.repetitions); run++) {
         // The garbage of earlier runs would hide the growth of this run's memory.
-        if (externalBytes > 0) collectGarbage();
+        if (externalBytes > 0 || plan.spec.upload !== undefined) collectGarbage();
         const pilot = await executeTimedPilot(host, run, { events: left, seconds, slice });
         runs.push({ ...pilot, seconds: pilot.seconds / slowdown });
         left -= pilot.events;
@@ -206,6 +206,9 @@ function summarizePilots(
       secondsEach,
     ),
     ...(isDeclared && { startSeconds }),
+    ...(runs.some(({ host }) => host.time!.network.upload !== null) && {
+      queueBytes: HEAP.margin * Math.max(...runs.map(({ grownBytes }) => grownBytes)),
+    }),
     ...(guess.externalBytes && {
       externalBytes: Math.max(unfinished > 0 ? guess.externalBytes : 0, measuredBytes),
     }),
@@ -221,6 +224,8 @@ interface PilotRun {
   readonly share: number;
   /** The peak growth of the memory outside the heap. */
   readonly externalBytes: number;
+  /** The peak growth of the process, or of its used heap if it had room from earlier runs. */
+  readonly grownBytes: number;
 }
 
 /**
@@ -233,15 +238,17 @@ async function executeTimedPilot(
   max: Readonly<Record<'events' | 'seconds' | 'slice', number>>,
 ): Promise<PilotRun> {
   const run = await startTimedRun(host, repetition);
-  const before = process.memoryUsage().external;
+  const before = process.memoryUsage();
   const begin = performance.now();
   const slice = Math.ceil(Math.min(max.events, max.slice));
-  let externalBytes = 0;
+  let [externalBytes, grownBytes] = [0, 0];
   for (let events = slice; ; events += slice) {
     const measured = run.advance(slice);
     const seconds = (performance.now() - begin) / 1000;
-    externalBytes = Math.max(externalBytes, process.memoryUsage().external - before);
-    const used = { host, seconds, externalBytes };
+    const { external, rss, heapUsed } = process.memoryUsage();
+    externalBytes = Math.max(externalBytes, external - before.external);
+    grownBytes = Math.max(grownBytes, rss - before.rss, heapUsed - before.heapUsed);
+    const used = { host, seconds, externalBytes, grownBytes };
     if (measured !== null) return { ...used, events: measured.events, isOver: true, share: 1 };
     if (events < max.events && seconds < max.seconds) continue;
     run.close();

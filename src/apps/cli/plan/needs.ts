@@ -1,5 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { type Message, render } from '../../../base/errors/index.ts';
+import { readSources } from '../../../base/plugins/sources.ts';
 import { getMemoryLimits } from '../../../base/runtime/memory.ts';
 import { validatePlansForProcesses } from '../../../cluster/index.ts';
 import { resolveModuleFields } from '../../../cluster/kubernetes/submit/module.ts';
@@ -7,6 +8,7 @@ import {
   computeSimulationSizes,
   type ExecutionTarget,
   estimateNeeds,
+  hasUnknownQueues,
   type Limits,
   liveTimeText,
   measureSlowdown,
@@ -83,7 +85,10 @@ export async function* estimateEach(
   const here = all.some(({ way }) => way.on !== 'kubernetes') ? measureSlowdown() : 1;
   for (const { plan, way } of all) {
     const slowdown = way.on === 'kubernetes' ? 1 : here;
-    const guessed = computeSimulationSizes(plan, history);
+    const guessed = {
+      ...computeSimulationSizes(plan, history),
+      codeBytes: await listCodeBytes(plan),
+    };
     const sizes = plan.timedKind
       ? await estimateTimedByPilot(plan, guessed, measurer, slowdown)
       : guessed;
@@ -92,11 +97,21 @@ export async function* estimateEach(
     const uncounted = plan.protocol.isExecutable
       ? `each node also runs one process of ${plan.protocol.name}, which the figures for processes and memory do not include`
       : [];
-    const notes = [liveTimeText([plan]) ?? [], uncounted, needs.notes.map(toText)].flat();
+    const unknown = hasUnknownQueues(sizes)
+      ? 'no pilot run finished, so it is unknown how much data queues in the uplinks, and a run may need more memory'
+      : [];
+    const notes = [liveTimeText([plan]) ?? [], uncounted, unknown, needs.notes.map(toText)].flat();
     const problems = needs.problems.map(toText);
     const time = scaleTime(needs.time, slowdown, sizes.live !== undefined);
     yield { plan, way, sizes, needs: { ...needs, problems, time, notes } };
   }
+}
+
+/** Returns the sizes of the files of a custom protocol, which timed results store. */
+async function listCodeBytes({ protocol, timedKind }: SimulationPlan): Promise<number[]> {
+  if (protocol.sha256 === null || timedKind === undefined) return [];
+  const { entry, imports } = await readSources(protocol.file);
+  return [entry, ...imports.values()].map(({ bytes }) => bytes.length);
 }
 
 /** The flags that describe the available capacity. */

@@ -4,6 +4,7 @@ import {
   coresText,
   countText,
   type ExecutionTarget,
+  hasUnknownQueues,
   type Needs,
   type Pods,
   type RoundsEstimate,
@@ -32,7 +33,9 @@ export function needsText(
   const messages = [
     ...problems.map((problem) => `Does not fit: ${problem}.`),
     ...notes.map((note) => `Note: ${note}.`),
-    ...(problems.length === 0 ? [fits] : []),
+    ...(problems.length === 0
+      ? [hasUnknownQueues(sizes) ? 'Whether it fits is unknown.' : fits]
+      : []),
   ];
   return [heading(sizes, way, needs), '', table, '', ...messages].join('\n');
 }
@@ -48,13 +51,15 @@ function heading({ name, graphs }: SimulationSizes, way: ExecutionTarget, { runs
 
 /** Returns the table rows that describe the threads, processes or pods in which the simulation will run. */
 function holderLines(
-  { live }: SimulationSizes,
+  sizes: SimulationSizes,
   way: ExecutionTarget,
   { cluster, processes, threads, memory, events }: Needs,
 ): Line[] {
+  const { live } = sizes;
   if (way.on === 'memory') {
     // For timed runs, the memory estimate is not an upper bound, because a protocol may keep any amount of state.
-    const how = events === undefined ? 'at most' : 'rough guess';
+    const guess = hasUnknownQueues(sizes) ? 'or more' : 'rough guess';
+    const how = events === undefined ? 'at most' : guess;
     return [
       ['memory', bytesText(memory), `${how}, with ${formatCount(threads ?? way.jobs, 'thread')}`],
     ];
