@@ -1,4 +1,5 @@
 /** Renders answers as LaTeX that a paper can include unchanged. */
+import { visible } from '../../base/errors/index.ts';
 import {
   type Answer,
   buildCaption,
@@ -32,7 +33,7 @@ export function renderLatex(answer: Answer): string {
   });
   const blocks = [
     String.raw`% Needs \usepackage{booktabs,tabularx}.`,
-    conclusions.map((text) => `% ${text.replace(/\s+/g, ' ')}`).join('\n'),
+    conclusions.map((text) => `% ${visible(text.replace(/\s+/g, ' '))}`).join('\n'),
     ...floats,
   ];
   return `${blocks.filter(Boolean).join('\n\n')}\n`;
@@ -115,8 +116,7 @@ const LATEX_ESCAPES: Readonly<Record<string, string>> = {
 
 /** Escapes characters with a special meaning in LaTeX. */
 function escaped(text: string): string {
-  return text
-    .replace(/\s+/g, ' ')
+  return visible(text.replace(/\s+/g, ' '))
     .replace(/(?<=^|[ (])"/g, '``')
     .replace(/[\\~^<>"±≥#$%&_{}]/g, (sign) => LATEX_ESCAPES[sign] ?? `\\${sign}`);
 }

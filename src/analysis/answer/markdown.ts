@@ -1,4 +1,5 @@
 /** Renders answers as GitHub-flavored Markdown. */
+import { visible } from '../../base/errors/index.ts';
 import {
   type Answer,
   buildCaption,
@@ -35,7 +36,7 @@ export function markdownTable(table: Table): string {
   ].join('\n');
 }
 
-/** Escapes characters with a special meaning in Markdown or HTML. */
+/** Escapes characters with a special meaning in Markdown or HTML, and control characters. */
 export function markdownText(text: string): string {
-  return text.replace(/[\\`*_[\]|<>~#&]/g, '\\$&').replace(/\s+/g, ' ');
+  return visible(text.replace(/\s+/g, ' ')).replace(/[\\`*_[\]|<>~#&]/g, '\\$&');
 }

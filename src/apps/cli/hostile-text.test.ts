@@ -1,4 +1,4 @@
-import { readdirSync, renameSync } from 'node:fs';
+import { readdirSync, readFileSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Command } from 'commander';
 import { test } from 'uvu';
@@ -101,6 +101,44 @@ test('writes unchanged data to programs', () =>
       join(folder, 'out'),
     );
     assert.match(stdout, `a${MARKS}`);
+  }));
+
+test('tables for a paper have no control characters', () =>
+  inFolder({ 'nodes.csv': 'class,count\n"x\u001b[2J",2\ny,8\n' }, async (folder) => {
+    const results = join(folder, 'results');
+    const flags = '--crash class=x\u001b[2J@0s --protocol flood --items 1 --repetitions 2'.split(
+      ' ',
+    );
+    await gossip('run', '--node-table', join(folder, 'nodes.csv'), ...flags, '--results', results);
+    for (const file of [join(folder, 't.tex'), join(folder, 't.md')]) {
+      await gossip('compare', results, '--table', file);
+      const text = readFileSync(file, 'utf8');
+      assert.ok(text.includes('u001b') && !text.includes('\u001b'), text);
+    }
+  }));
+
+test('wide characters do not misalign the table of runs', () =>
+  inFolder({ 'g.txt': '東京 abcd\n' }, async (folder) => {
+    const results = join(folder, 'results');
+    for (const source of ['東京', 'abcd'])
+      await gossip(
+        'run',
+        join(folder, 'g.txt'),
+        '--start',
+        'source',
+        '--source',
+        source,
+        '--seed',
+        '1',
+        '--repetitions',
+        '1',
+        '--results',
+        results,
+      );
+    const lines = (await gossip('results', results, '--format', 'table')).stdout.split('\n');
+    assert.is(
+      ...['東京', 'abcd'].map((name) => lines.find((line) => line.includes(name)).indexOf(name)),
+    );
   }));
 
 test.run();

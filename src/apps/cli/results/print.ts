@@ -25,7 +25,7 @@ import { tidyRuns } from '../../../simulation/record/tidy-runs.ts';
 import { type DescribedRow, writeAtomically } from '../../../simulation/storage/index.ts';
 import { measureNames } from '../flags/measure-names.ts';
 import { notice } from '../terminal/print.ts';
-import { plainTable } from '../terminal/table.ts';
+import { displayWidth, plainTable } from '../terminal/table.ts';
 import { writeTexts } from '../terminal/write-texts.ts';
 import { type ChoiceFlags, chosenSimulations, createProblemCounter } from './location.ts';
 
@@ -234,12 +234,14 @@ function formatRunTable(rows: readonly DescribedRow[], columns: readonly string[
   const height = Math.max(...words.map(({ length }) => length));
   const head = Array.from({ length: height }, (_, line) => words.map((parts) => parts[line] ?? ''));
   const lines = [...head, ...cells];
-  const widths = columns.map((_, index) => Math.max(...lines.map((line) => line[index].length)));
+  const widths = columns.map((_, index) =>
+    Math.max(...lines.map((line) => displayWidth(line[index]))),
+  );
   const rule = widths.map((width) => '─'.repeat(width));
-  const aligned = (text: string, index: number) =>
-    TEXT_COLUMNS.includes(columns[index])
-      ? text.padEnd(widths[index])
-      : text.padStart(widths[index]);
+  const aligned = (text: string, index: number) => {
+    const padding = ' '.repeat(widths[index] - displayWidth(text));
+    return TEXT_COLUMNS.includes(columns[index]) ? text + padding : padding + text;
+  };
   return [...head, rule, ...cells].map((line) => line.map(aligned).join('  ').trimEnd()).join('\n');
 }
 

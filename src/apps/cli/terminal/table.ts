@@ -68,13 +68,13 @@ export function boxedTable(
  * Returns the display width of a line in a terminal. ASCII takes a fast path, because the emoji regular expression in
  * `stringWidth` is slow to compile.
  */
-function displayWidth(line: string): number {
+export function displayWidth(line: string): number {
   return /^[ -~]*$/.test(line) ? line.length : stringWidth(line);
 }
 
-/** Returns whether no line of a table is longer than `width` characters. */
+/** Returns whether no line of a table is wider than `width` columns. */
 export function fits(table: string, width: number): boolean {
-  return table.split('\n').every((line) => line.length <= width);
+  return table.split('\n').every((line) => displayWidth(line) <= width);
 }
 
 /** Wraps a line between words into lines of at most `width` characters. Longer words are not split. */
