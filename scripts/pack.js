@@ -1,26 +1,34 @@
-// npm runs this after `npm ci` and `npm install`, and before it packs a folder. In a checkout it does nothing. To install
-// from a git URL, npm packs a temporary clone: there it replaces the clone with dist/.
-// Plain JavaScript, because it runs on any Node.
+// The lifecycle scripts that pack this folder, for `npm pack` and for an install from git. A checkout's package.json
+// exports TypeScript, which Node does not run in node_modules. So `prepack` builds dist/ and points package.json at it,
+// and `postpack` undoes that. Plain JavaScript, because it runs on any Node.
 import { spawnSync } from 'node:child_process';
 import {
+  copyFileSync,
   cpSync,
   existsSync,
   mkdirSync,
-  readdirSync,
   readFileSync,
   realpathSync,
   renameSync,
-  rmSync,
   unlinkSync,
+  writeFileSync,
 } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
+/** Package managers never pack a file with this extension. */
+const BACKUP = 'package.json.orig';
+// Unlike pnpm and Yarn, npm skips `prepack` for a git URL. It runs only `prepare`, as it does after `npm ci` in a checkout,
+// and only the path tells the two apart: the variables that npm sets for a clone also reach the scripts of other folders.
+const isNpmClone = /[\\/]_cacache[\\/]tmp[\\/]git-clone\w+$/.test(root);
+const [, , event] = process.argv;
 
-// Only the path tells: the variables that npm sets for a clone also reach the scripts of other folders.
-if (/[\\/]_cacache[\\/]tmp[\\/]git-clone\w+$/.test(root)) {
-  process.chdir(root);
+process.chdir(root);
+if (event === 'postpack') renameSync(BACKUP, 'package.json');
+else if (event === 'prepack' || isNpmClone) prepack();
+
+function prepack() {
   if (!process.features.typescript) {
     console.error(
       `Building gossip needs a Node that runs TypeScript (22.18 or newer); this is ${process.versions.node}.`,
@@ -35,11 +43,14 @@ if (/[\\/]_cacache[\\/]tmp[\\/]git-clone\w+$/.test(root)) {
     node('build.ts');
     restoreInstallScripts(globalFolder);
   }
-  for (const name of readdirSync('.')) {
-    if (name !== 'dist') rmSync(name, { recursive: true });
-  }
-  // The new package.json has no scripts, so npm does not build a second time.
-  for (const name of readdirSync('dist')) renameSync(join('dist', name), name);
+  const built = JSON.parse(readFileSync('dist/package.json', 'utf8'), (_, value) =>
+    typeof value === 'string' ? value.replace(/^\.\//, './dist/') : value,
+  );
+  // Without `prepare`, npm does not build a second time.
+  const scripts = { postpack: 'node scripts/pack.js postpack' };
+  copyFileSync('package.json', BACKUP);
+  const manifest = { ...built, files: ['bin', 'dist', 'proto'], scripts };
+  writeFileSync('package.json', `${JSON.stringify(manifest, null, 2)}\n`);
 }
 
 /**
