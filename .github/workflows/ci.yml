@@ -35,19 +35,19 @@ jobs:
     env:
       CLUSTER: ${{ contains(matrix.suites, 'deploy') || matrix.suites == 'kubernetes' }}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         # `released` compares with earlier commits.
         with: { fetch-depth: 0 }
-      - uses: actions/setup-node@v4
+      - uses: actions/setup-node@v7
         with: { node-version-file: .nvmrc, cache: npm }
-      - uses: actions/setup-python@v5
+      - uses: actions/setup-python@v6
         with: { python-version: '3.12' }
-      - uses: actions/setup-go@v5
+      - uses: actions/setup-go@v6
         with: { go-version: stable, cache: false }
       - uses: denoland/setup-deno@v2
         with: { deno-version: v2.9.x }
       - name: Keep the programs that Go builds
-        uses: actions/cache@v4
+        uses: actions/cache@v5
         with:
           path: ~/.cache/gossip-tools/bin
           key: tools-${{ matrix.suites }}-${{ hashFiles('.ci/suites.sh', 'testing/minio-server', 'testing/helm.ts', 'e2e/deploy/kstatus/*') }}
@@ -74,9 +74,25 @@ jobs:
       matrix:
         node: [22, 26]
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with: { node-version: '${{ matrix.node }}', cache: npm }
       - run: npm ci
       - run: node testing/run.ts
       - run: git grep -l slow.fixture.ts -- 'src/*.test.ts' | GOSSIP_RUNS=slow xargs node testing/run.ts
+
+  # The README's two commands.
+  other-systems:
+    runs-on: ${{ matrix.system }}
+    timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix:
+        system: [macos-latest, windows-latest]
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with: { node-version-file: .nvmrc, cache: npm }
+      - run: npm ci
+      - run: npm start
+      - run: npm test
