@@ -1,8 +1,8 @@
-# One image for every command: what follows its name is what would follow `gossip`.
-# The digest is that of all platforms; `docker buildx imagetools inspect node:24-bookworm-slim` shows the newest.
+# One image for every command: the arguments of the container are those of `gossip`.
+# The digest covers all platforms; `docker buildx imagetools inspect node:24-bookworm-slim` shows the newest.
 ARG BASE=node:24.21.0-bookworm-slim@sha256:d6aa754f16b3197301076f047b5def2f02ea1dbbc2ca920407d46d7ec7f87b20
 
-# All that runs here runs on the machine that builds, so that no other platform has to be emulated.
+# Every build step runs on the platform of the build machine, so that no other platform has to be emulated.
 FROM --platform=$BUILDPLATFORM $BASE AS build
 WORKDIR /build
 COPY package.json package-lock.json ./
@@ -14,7 +14,7 @@ RUN node build.ts && mv dist /gossip && install -d -o node -g node /gossip/compi
 # The platform that the image is for.
 FROM --platform=$TARGETPLATFORM $BASE AS system
 
-# All that the program needs of the system: Node, the libraries it is linked with, and who its user is.
+# Copies only what Gossip needs from the system: Node, its shared libraries, and the lists of users and groups.
 FROM --platform=$BUILDPLATFORM $BASE AS image
 COPY --from=system / /system
 RUN mkdir /image && cd /system && cp --parents -d lib*/ld-linux-* /image && \
@@ -22,8 +22,8 @@ RUN mkdir /image && cd /system && cp --parents -d lib*/ld-linux-* /image && \
       $(ldd /usr/local/bin/node | sed -n 's|^\t\(lib[^ ]*\) .*|lib/*-linux-gnu/\1|p') /image && \
     cd /image && mkdir -p -m 1777 tmp && install -d -o node -g 0 -m 775 home/node
 COPY --from=build /gossip /image/gossip
-# What V8 makes of the commands, for the user and the Node that the folder is named after: who compiles nothing again
-# starts with a fifth less. It is only read from then on. Another platform's Node may not run here: then it is left out.
+# Fills V8's compile cache, which makes commands start faster. The cache applies only to this user and this Node, and is
+# only read afterward. If the Node of another platform cannot run here, the image has no cache.
 ARG BUILDARCH
 ARG TARGETARCH
 RUN export NODE_COMPILE_CACHE=/gossip/compiled && \

@@ -1,6 +1,6 @@
 # The broadcast exercise of Gossip Glomers, for a program of your own:
 #   gossip run examples/maelstrom.yaml --protocol ./mine.wasm
-# It stands for maelstrom test -w broadcast --node-count 25 --time-limit 20 --rate 100 --latency 100.
+# It corresponds to maelstrom test -w broadcast --node-count 25 --time-limit 20 --rate 100 --latency 100.
 apiVersion: gossip.io/v1
 kind: Simulation
 metadata:

@@ -1,4 +1,4 @@
-# Rights of the operator in its own namespace. The rights to play Simulations are in played/access.yaml.
+# Rights of the operator in its own namespace. The rights to run Simulations are in played/access.yaml.
 apiVersion: v1
 kind: ServiceAccount
 metadata:

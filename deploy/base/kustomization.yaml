@@ -1,5 +1,5 @@
-# The operator and the page, in the namespace `gossip`, where Simulations can be played too. Do not install this folder
-# itself, but one of the overlays or your own, which set the image and the storage.
+# The operator and the web UI, in the namespace `gossip`, where Simulations can run too. Do not install this folder
+# directly. Install an overlay, which sets the image and the storage.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: gossip

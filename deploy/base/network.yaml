@@ -10,7 +10,7 @@ spec:
       app.kubernetes.io/component: operator
   policyTypes: [Ingress]
 ---
-# Allows connections to the page from namespaces with the label gossip.io/page=true, for example from a proxy: `kubectl label
+# Allows connections to the web UI from namespaces with the label gossip.io/page=true, for example from a proxy: `kubectl label
 # namespace ingress-nginx gossip.io/page=true`. Port-forwards always work, because they come from the pod's own machine, and
 # NetworkPolicies do not apply to these.
 apiVersion: networking.k8s.io/v1

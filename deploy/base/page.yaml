@@ -1,5 +1,5 @@
-# `gossip serve`, for access through a port-forward or a proxy. It only reads results, and has no access to the API server:
-# its account has no Role, and the pod has no token.
+# The web UI (`gossip serve`), for access through a port-forward or a proxy. It only reads results, and has no access to the
+# API server: its account has no Role, and the pod has no token.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -48,7 +48,7 @@ spec:
           ports:
             - name: http
               containerPort: 8080
-          # The page waits up to 300 s for the storage before it listens.
+          # The web UI waits up to 300 s for the storage before it listens.
           startupProbe:
             httpGet:
               path: /healthz

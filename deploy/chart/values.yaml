@@ -10,7 +10,7 @@ imagePullSecrets: []
 storage:
   # Where the results are: a bucket, or bucket/prefix.
   bucket: simulations
-  # The following values become the Secret gossip-storage. The page restarts when they change.
+  # The following values become the Secret gossip-storage. The web UI restarts when they change.
   # host:port or https://host:port
   endpoint: ""
   user: ""
@@ -24,13 +24,13 @@ storage:
   # The PEM certificate of your own certificate authority: --set-file storage.ca=ca.pem
   ca: ""
   # The name of your own Secret, instead of the values from endpoint to ca. Its keys are the variables of docs/operate/storage.md,
-  # MINIO_… or AWS_…. It must exist in each namespace with Simulations. Restart the page yourself when you change it.
+  # MINIO_… or AWS_…. It must exist in each namespace with Simulations. Restart the web UI yourself when you change it.
   existingSecret: ""
 
 # Namespaces with Simulations, in addition to the release's own. They must exist.
 namespaces: []
 
-# Adds a ClusterRole that can read all namespaces and nodes. The operator then plays Simulations in every namespace with the
+# Adds a ClusterRole that can read all namespaces and machines. The operator then runs Simulations in every namespace with the
 # label gossip.io/simulations=true, and checks whether the machines have enough room.
 clusterReader:
   enabled: false
@@ -40,7 +40,7 @@ operator:
   replicas: 2
   # Additional flags, such as [--simulations-at-once=8]. `gossip operator --help` lists them.
   arguments: []
-  # Where the operator runs. The pods of a Simulation get theirs from its spec.pod.
+  # Where the operator runs. For the pods of a Simulation, use its spec.pod.
   nodeSelector: {}
   tolerations: []
   resources:
@@ -52,7 +52,7 @@ operator:
       memory: 256Mi
       ephemeral-storage: 128Mi
 
-# The page, which shows results in a browser.
+# The web UI, which shows results in a browser.
 page:
   enabled: true
   # Additional flags, such as [--public-url=https://gossip.example.org]. `gossip serve --help` lists them.

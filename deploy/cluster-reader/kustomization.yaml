@@ -1,5 +1,5 @@
-# With this component, the operator plays Simulations in every namespace with the label gossip.io/simulations=true, and
-# checks whether the machines have enough room. It can read all namespaces and nodes of the cluster. Add this folder to
+# With this component, the operator runs Simulations in every namespace with the label gossip.io/simulations=true, and
+# checks whether the machines have enough room. It can read all namespaces and machines of the cluster. Add this folder to
 # `components` of the overlay that you install.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component

@@ -17,7 +17,7 @@ spec:
         operator: In
         values: [operator, page, runner, worker]
   podMetricsEndpoints:
-    # Operator and page.
+    # Operator and web UI.
     - port: http
     # Runners and workers.
     - port: progress

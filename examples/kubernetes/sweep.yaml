@@ -1,5 +1,5 @@
 # How strongly should the villagers prefer the other village, and how strongly avoid recent partners? 4 values of factor and
-# 5 of priorPartnerFactor give 20 executions with 100 runs each. These runs need no network: 2 workers share them and play
+# 5 of priorPartnerFactor give 20 executions with 100 runs each. These runs need no network: 2 workers share them and run
 # them in memory. The results are the same as on one machine, byte for byte. The graph is in villages.yaml.
 apiVersion: gossip.io/v1
 kind: Simulation

@@ -49,7 +49,7 @@ MINIO_PASSWORD: {{ required "storage.password is missing" .password | b64enc }}
 {{- end }}
 {{- end }}
 
-{{- /* The page reads the Secret when it starts. A new checksum replaces its pod. */}}
+{{- /* The web UI reads the Secret when it starts. A new checksum replaces its pod. */}}
 {{- define "gossip.pageAnnotations" -}}
 {{- if .Values.storage.existingSecret }}null
 {{- else }}{{ dict "checksum/storage" (include "gossip.storageData" . | sha256sum) | toJson }}

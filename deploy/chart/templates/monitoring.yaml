@@ -150,10 +150,10 @@ data:
             {
               "refId": "B",
               "expr": "sum by (namespace) (gossip_runner_runs)",
-              "legendFormat": "{{ "{{" }}namespace}}: to play"
+              "legendFormat": "{{ "{{" }}namespace}}: total"
             }
           ],
-          "description": "Of the current runners and workers."
+          "description": "Counts only the runners and workers that are running."
         },
         {
           "id": 5,
@@ -308,7 +308,7 @@ data:
             {
               "refId": "A",
               "expr": "histogram_quantile(0.95, sum by (le) (rate(gossip_operator_reconciliation_seconds_bucket[5m])))",
-              "legendFormat": "95 %"
+              "legendFormat": "p95"
             }
           ]
         },
@@ -344,7 +344,7 @@ data:
         {
           "id": 11,
           "type": "timeseries",
-          "title": "Calls to the page",
+          "title": "Calls to the web UI",
           "gridPos": {
             "x": 8,
             "y": 24,

@@ -195,7 +195,7 @@ export type PeerRequest = Message<"gossip.v1.PeerRequest"> & {
   pickOnly: boolean;
 
   /**
-   * The lane in which the hosts play the run. Parallel runs have different lanes.
+   * The lane in which the hosts execute the run. Parallel runs have different lanes.
    *
    * @generated from field: uint32 lane = 9;
    */
