@@ -13,7 +13,8 @@ export async function cliPage(): Promise<string[]> {
   const listedAt = new Map<string, string>();
   return [
     '# Command line',
-    '[Install](../start/install.md) says how to get `gossip`. Commands exit with 0 on success, 1 if a run or a write failed, 2 for\nbad input, and 130 if interrupted. `-h` prints examples and the common flags, `--help` all flags, and `gossip help TOPIC` one\ngroup of flags, such as `faults`.',
+    'This page lists every command and flag of `gossip`. To get the command, see [Install](../start/install.md). In a terminal, `-h`\nprints examples and the common flags, and `--help` prints all flags. `gossip help TOPIC` prints one group of flags, such as\n`faults`.',
+    'Commands exit with 0 on success, 1 if a run, a write or a check failed, 2 for invalid input, and 130 after Ctrl-C.',
     table(
       ['command', 'purpose'],
       commands.map((command) => [

@@ -12,12 +12,16 @@ import { code, sentence, table, text } from './markdown.ts';
 /** Returns the blocks of the page. */
 export async function protocolsPage(): Promise<string[]> {
   const protocols = await listProtocols([]);
-  const strategies = await listStrategies([]);
+  const algorithms = await listStrategies([]);
+  const strategies = algorithms.filter(({ name }) => !name.endsWith('_memory'));
+  const withoutMemory = strategies
+    .filter(({ name }) => !algorithms.some((algorithm) => algorithm.name === `${name}_memory`))
+    .map(({ name }) => code(name));
   return [
     '# Protocols and strategies',
-    '`gossip protocols` and `gossip strategies` print the same lists, with your custom ones.',
+    'This page lists the built-in protocols and strategies. `gossip protocols` and `gossip strategies` print them too, together with\nyour custom ones.',
     '## Exchange protocols',
-    'They run [in rounds](../concepts/rounds.md), or in [timed simulations](../concepts/time.md) with `--latency` or `--period`.',
+    'These protocols run [in rounds](../concepts/rounds.md) by default. With `--latency` or `--period`, they run in a\n[timed simulation](../concepts/time.md).',
     table(
       ['protocol', 'what it does', 'computes', 'supports'],
       protocols
@@ -33,7 +37,7 @@ export async function protocolsPage(): Promise<string[]> {
         }),
     ),
     '## Timed protocols',
-    'Set a parameter with `--parameter NAME=VALUE`. The guides on [broadcast](../guides/broadcast.md) and\n[failure detection](../guides/failure-detection.md) say what each protocol models. A broadcast protocol runs on top of a membership protocol\nwith `+`, as in `--protocol plumtree+hyparview`, and then has the parameters of both.',
+    'Set a parameter with `--parameter NAME=VALUE`. The guides on [broadcast](../guides/broadcast.md) and\n[failure detection](../guides/failure-detection.md) say what each protocol models. To run a broadcast protocol on top of a\nmembership protocol, join their names with `+`, as in `--protocol plumtree+hyparview`. The combination has the parameters of both.',
     ...protocols.flatMap(timedBlocks),
     '## Strategies',
     'Choose one with `--algorithm`. [The guide](../guides/strategies.md) has their formulas.',
@@ -45,6 +49,17 @@ export async function protocolsPage(): Promise<string[]> {
         knows,
         text(Object.entries(parameters).map(describeStrategyParameter).join(', ')),
       ]),
+    ),
+    `Every strategy except ${withoutMemory.join(', ')} has two variants with memory, which multiply the weights of previous partners by\n\`priorPartnerFactor\` (from 0 to 1, default 0.5). Add a suffix to the name, as in \`default_memory\`:`,
+    table(
+      ['suffix', 'what it does'],
+      [
+        ['`_memory`', "lowers a neighbor's weight once, at the first contact of a run"],
+        [
+          '`_complex_memory`',
+          "lowers a neighbor's weight at each contact, and restores all weights when the node's value changes",
+        ],
+      ],
     ),
   ];
 }

@@ -452,7 +452,7 @@ export const SETTINGS = {
     schema: latency,
     help: `the one-way delay of a message. Use a duration such as 50ms; a range such as 10ms..150ms, to draw a delay for each pair of nodes; "edges" or "edges:NAME", to read the delay from an edge attribute; "distance", to compute the delay from the nodes' coordinates; "regions", or a subset such as "regions:east-us,west-europe", to use the built-in latencies between regions (${SHIPPED_REGIONS.names.join(', ')}); or a file with a table of latencies between sites`,
     defaultText:
-      '50ms for a broadcast protocol; 0ms if "period" is set; otherwise the simulation has no latency and runs in rounds',
+      '50ms for a broadcast or membership protocol; 0ms in live runs, and for an exchange protocol if "period" is set; otherwise the simulation has no latency and runs in rounds',
     role: 'condition',
     flag: 'delay',
   },
@@ -568,7 +568,7 @@ export const SETTINGS = {
   },
   duration: {
     ...positiveTime,
-    help: 'the length of a run after the warm-up; a run of an exchange protocol ends earlier if the surviving nodes agree',
+    help: 'the length of a run after the warm-up; a run of an exchange protocol ends earlier if all running nodes agree',
     defaultText:
       'the number of items multiplied by the item interval, plus 10s or the deadline if that is longer; a membership protocol also gets enough time to react to the last fault; an exchange protocol runs until 1000 periods after the last fault',
     role: 'other',

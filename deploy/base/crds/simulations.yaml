@@ -1610,7 +1610,7 @@ spec:
                   minimum: 1
                   maximum: 10000
                 latency:
-                  description: "the one-way delay of a message. Use a duration such as 50ms; a range such as 10ms..150ms, to draw a delay for each pair of nodes; \"edges\" or \"edges:NAME\", to read the delay from an edge attribute; \"distance\", to compute the delay from the nodes' coordinates; \"regions\", or a subset such as \"regions:east-us,west-europe\", to use the built-in latencies between regions (East US, West US 2, Brazil South, West Europe, Central India, Southeast Asia, Japan East, Australia East); or a file with a table of latencies between sites (default: 50ms for a broadcast protocol; 0ms if \"period\" is set; otherwise the simulation has no latency and runs in rounds)"
+                  description: "the one-way delay of a message. Use a duration such as 50ms; a range such as 10ms..150ms, to draw a delay for each pair of nodes; \"edges\" or \"edges:NAME\", to read the delay from an edge attribute; \"distance\", to compute the delay from the nodes' coordinates; \"regions\", or a subset such as \"regions:east-us,west-europe\", to use the built-in latencies between regions (East US, West US 2, Brazil South, West Europe, Central India, Southeast Asia, Japan East, Australia East); or a file with a table of latencies between sites (default: 50ms for a broadcast or membership protocol; 0ms in live runs, and for an exchange protocol if \"period\" is set; otherwise the simulation has no latency and runs in rounds)"
                   minimum: -9007199254740991
                   maximum: 9007199254740991
                   maxLength: 1000
@@ -1714,7 +1714,7 @@ spec:
                   maxLength: 1000
                   x-kubernetes-int-or-string: true
                 duration:
-                  description: "the length of a run after the warm-up; a run of an exchange protocol ends earlier if the surviving nodes agree (default: the number of items multiplied by the item interval, plus 10s or the deadline if that is longer; a membership protocol also gets enough time to react to the last fault; an exchange protocol runs until 1000 periods after the last fault)"
+                  description: "the length of a run after the warm-up; a run of an exchange protocol ends earlier if all running nodes agree (default: the number of items multiplied by the item interval, plus 10s or the deadline if that is longer; a membership protocol also gets enough time to react to the last fault; an exchange protocol runs until 1000 periods after the last fault)"
                   minimum: -9007199254740991
                   maximum: 9007199254740991
                   maxLength: 1000
@@ -2001,7 +2001,7 @@ spec:
                       message:
                         type: string
                         maxLength: 32768
-                        description: explanation for people
+                        description: human-readable explanation
                 observedGeneration:
                   description: generation of the spec that this status describes; -1 if no operator has seen the Simulation
                   type: integer

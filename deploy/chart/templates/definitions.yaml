@@ -584,7 +584,7 @@ spec:
                     - memory
                   type: string
                 duration:
-                  description: "the length of a run after the warm-up; a run of an exchange protocol ends earlier if the surviving nodes agree (default: the number of items multiplied by the item interval, plus 10s or the deadline if that is longer; a membership protocol also gets enough time to react to the last fault; an exchange protocol runs until 1000 periods after the last fault)"
+                  description: "the length of a run after the warm-up; a run of an exchange protocol ends earlier if all running nodes agree (default: the number of items multiplied by the item interval, plus 10s or the deadline if that is longer; a membership protocol also gets enough time to react to the last fault; an exchange protocol runs until 1000 periods after the last fault)"
                   maxLength: 1000
                   maximum: 9007199254740991
                   minimum: -9007199254740991
@@ -1756,7 +1756,7 @@ spec:
                   minimum: -9007199254740991
                   x-kubernetes-int-or-string: true
                 latency:
-                  description: "the one-way delay of a message. Use a duration such as 50ms; a range such as 10ms..150ms, to draw a delay for each pair of nodes; \"edges\" or \"edges:NAME\", to read the delay from an edge attribute; \"distance\", to compute the delay from the nodes' coordinates; \"regions\", or a subset such as \"regions:east-us,west-europe\", to use the built-in latencies between regions (East US, West US 2, Brazil South, West Europe, Central India, Southeast Asia, Japan East, Australia East); or a file with a table of latencies between sites (default: 50ms for a broadcast protocol; 0ms if \"period\" is set; otherwise the simulation has no latency and runs in rounds)"
+                  description: "the one-way delay of a message. Use a duration such as 50ms; a range such as 10ms..150ms, to draw a delay for each pair of nodes; \"edges\" or \"edges:NAME\", to read the delay from an edge attribute; \"distance\", to compute the delay from the nodes' coordinates; \"regions\", or a subset such as \"regions:east-us,west-europe\", to use the built-in latencies between regions (East US, West US 2, Brazil South, West Europe, Central India, Southeast Asia, Japan East, Australia East); or a file with a table of latencies between sites (default: 50ms for a broadcast or membership protocol; 0ms in live runs, and for an exchange protocol if \"period\" is set; otherwise the simulation has no latency and runs in rounds)"
                   maxLength: 1000
                   maximum: 9007199254740991
                   minimum: -9007199254740991
@@ -2448,7 +2448,7 @@ spec:
                         format: date-time
                         type: string
                       message:
-                        description: explanation for people
+                        description: human-readable explanation
                         maxLength: 32768
                         type: string
                       observedGeneration:

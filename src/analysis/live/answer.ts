@@ -47,7 +47,7 @@ export const LATE_DIFFERENCE =
 
 /** A caption sentence for tables and figures in which some values are no means. */
 export const POOLED_EXCEPTION =
-  'Quantiles and the maximum of the delivery time, and the share delivered in time, are no means over runs: they cover the deliveries of all runs together.';
+  'Quantiles and the maximum of the delivery time, and the share delivered in time, are not means over runs: they cover the deliveries of all runs together.';
 
 /** Returns the title of a row's table, such as "flood: 4 runs" or "flood: 1 late run". */
 export function rowTitle({ name, runs, isLate }: LiveRow): string {

@@ -78,7 +78,7 @@ test('without a violation, fuzz says what it tried', () =>
     assert.is(code, 0);
     assert.match(
       stdout,
-      /^No violation of "recovery" in 20 runs of flood with --seed 1\..*This is no proof/s,
+      /^No violation of "recovery" in 20 runs of flood with --seed 1\..*This is not a proof/s,
     );
     assert.not.ok(existsSync(join(folder, 'v.svg')));
   }));

@@ -49,8 +49,8 @@ export function fuzzCommand(done: (code: number) => void): Command {
         '--protocols': 'load custom protocols from this folder',
         '--faults': 'the kinds of faults to draw (default: all)',
         '--check': 'delivery, recovery or views',
-        '--runs': `the most runs to try (default: ${FUZZ_DEFAULTS.runs})`,
-        '--budget': 'the time for the search (default: 5min)',
+        '--runs': `maximum number of runs to try (default: ${FUZZ_DEFAULTS.runs})`,
+        '--budget': 'time limit of the search (default: 5min)',
         '--seed': 'the seed of the search (default: random)',
         '--nodes': 'keep this fixed, like any other setting that is given',
         '--format': 'table or json',
@@ -66,7 +66,7 @@ export function fuzzCommand(done: (code: number) => void): Command {
     command,
     'views for a membership protocol, recovery for a built-in broadcast, and otherwise delivery',
   )
-    .option('--runs <n>', 'the most runs to try', integerFlag(1, 1e9), FUZZ_DEFAULTS.runs)
+    .option('--runs <n>', 'maximum number of runs to try', integerFlag(1, 1e9), FUZZ_DEFAULTS.runs)
     .option(
       '--seed <n>',
       'the seed of the search (default: random)',
@@ -74,12 +74,12 @@ export function fuzzCommand(done: (code: number) => void): Command {
     )
     .option(
       '--budget <duration>',
-      'the time for the search, and again for shrinking (default: 5min)',
+      'time limit of the search; shrinking gets the same time again (default: 5min)',
       durationFlag,
     )
     .option(
       '--quiet <duration>',
-      'the least time between the end of the faults and the check; a violation must outlast five times this (default: 30s, or more for a membership protocol)',
+      'minimum time between the end of the faults and the check; a violation is reported only if it remains after five times as long (default: 30s, or more for a membership protocol)',
       durationFlag,
     )
     .addOption(
@@ -91,6 +91,9 @@ export function fuzzCommand(done: (code: number) => void): Command {
   programOptions(command);
   for (const topic of ['graphs', 'messages', 'values', 'faults', 'network', 'workload'] as const)
     settingOptions(command, topic, [...FUZZ_SETTINGS, 'faults']);
+  // The shared description names a default, but this command has none.
+  command.options.find(({ long }) => long === '--protocol')!.description =
+    'the broadcast or membership protocol to test, or the path of a .wasm module (required)';
   return command.action(async (flags: FuzzFlags) =>
     done(await withInterruption((signal) => fuzz(flags, signal))),
   );
@@ -186,6 +189,6 @@ function describeResult(result: Omit<FuzzResult, 'diagram'>, protocol: string): 
           `In ${formatCount(slowRuns, 'run')}, the protocol needed more than the quiet period to recover.`,
         ]
       : []),
-    'This is no proof: other faults, times or larger networks may still break the protocol.',
+    'This is not a proof: other faults, times or larger networks may still break the protocol.',
   ];
 }

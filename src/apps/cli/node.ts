@@ -50,7 +50,7 @@ export function nodeCommand(done: (code: number) => void): Command {
   const command = new DocumentedCommand('node')
     .summary('start a node service, or a host for a runner to use')
     .description(
-      'start a node service or a host\n\nIf the environment variables HOSTNAME and NEIGHBORS are set, this command starts the node service that they describe: a single node, with the ports GRPC_PORT and PEER_PORT (see docs/guides/node-service.md). Otherwise it starts a host, which is a process that runs the nodes that a runner assigns to it (see gossip runner --hosts). The defaults below are those of a host.',
+      'start a node service or a host\n\nIf the environment variable NEIGHBORS or ALGORITHM is set, this command starts a node service: a single node, with the name HOSTNAME and the ports GRPC_PORT and PEER_PORT (see docs/guides/node-service.md). Otherwise it starts a host, which is a process that runs the nodes that a runner assigns to it (see gossip runner --hosts). The defaults below are those of a host.',
     )
     .option(
       '--port <n>',

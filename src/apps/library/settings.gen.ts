@@ -460,7 +460,7 @@ export interface SettingOptions {
   readonly nodeTable?: string;
   /** number of neighbors per node in the generated random graph; only applies to a broadcast protocol without a graph file (default: 20, or fewer in a small network) */
   readonly peers?: number;
-  /** the one-way delay of a message. Use a duration such as 50ms; a range such as 10ms..150ms, to draw a delay for each pair of nodes; "edges" or "edges:NAME", to read the delay from an edge attribute; "distance", to compute the delay from the nodes' coordinates; "regions", or a subset such as "regions:east-us,west-europe", to use the built-in latencies between regions (East US, West US 2, Brazil South, West Europe, Central India, Southeast Asia, Japan East, Australia East); or a file with a table of latencies between sites (default: 50ms for a broadcast protocol; 0ms if "period" is set; otherwise the simulation has no latency and runs in rounds) */
+  /** the one-way delay of a message. Use a duration such as 50ms; a range such as 10ms..150ms, to draw a delay for each pair of nodes; "edges" or "edges:NAME", to read the delay from an edge attribute; "distance", to compute the delay from the nodes' coordinates; "regions", or a subset such as "regions:east-us,west-europe", to use the built-in latencies between regions (East US, West US 2, Brazil South, West Europe, Central India, Southeast Asia, Japan East, Australia East); or a file with a table of latencies between sites (default: 50ms for a broadcast or membership protocol; 0ms in live runs, and for an exchange protocol if "period" is set; otherwise the simulation has no latency and runs in rounds) */
   readonly latency?: number | string;
   /** a custom table of latencies between regions; if it is set, the latency setting defaults to "regions" (default: eight Azure regions) */
   readonly regions?: {
@@ -497,7 +497,7 @@ export interface SettingOptions {
   readonly itemInterval?: number | string;
   /** length of the initial period in which no items are published, no faults start and no outcomes are counted; all other times are measured from the end of this period (default: set by the protocol) */
   readonly warmUp?: number | string;
-  /** the length of a run after the warm-up; a run of an exchange protocol ends earlier if the surviving nodes agree (default: the number of items multiplied by the item interval, plus 10s or the deadline if that is longer; a membership protocol also gets enough time to react to the last fault; an exchange protocol runs until 1000 periods after the last fault) */
+  /** the length of a run after the warm-up; a run of an exchange protocol ends earlier if all running nodes agree (default: the number of items multiplied by the item interval, plus 10s or the deadline if that is longer; a membership protocol also gets enough time to react to the last fault; an exchange protocol runs until 1000 periods after the last fault) */
   readonly duration?: number | string;
   /** adds the outcome "delivered_in_time": the share of the expected deliveries that happen within this time of the publication of their item (default: none) */
   readonly deadline?: number | string;

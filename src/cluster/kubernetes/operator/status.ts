@@ -49,7 +49,7 @@ const condition = z.strictObject({
     .max(1024)
     .regex(/^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$/)
     .describe('reason for the status, as one word'),
-  message: z.string().max(MAX_MESSAGE_LENGTH).describe('explanation for people'),
+  message: z.string().max(MAX_MESSAGE_LENGTH).describe('human-readable explanation'),
 });
 
 /** The status of a Simulation, as the operator writes it. */

@@ -108,7 +108,7 @@ function Article({ lesson, text, chosen, choose, children }: ArticleProps) {
       {children}
       <p>
         {next === undefined ? (
-          <a href="#/play">Now play yourself</a>
+          <a href="#/play">Now try it yourself</a>
         ) : (
           <a href={`#/${next.name}`}>Next: {next.title}</a>
         )}

@@ -25,7 +25,7 @@ function Playground() {
   }, []);
   const isSandbox = place === '#/play';
   const lesson = LESSONS.find(({ name }) => place === `#/${name}`) ?? LESSONS[0];
-  const title = isSandbox ? 'Play' : lesson.title;
+  const title = isSandbox ? 'Sandbox' : lesson.title;
   useEffect(() => {
     document.title = `${title} · gossip`;
   }, [title]);
@@ -48,7 +48,7 @@ function Playground() {
             </a>
           ))}
           <a href="#/play" aria-current={current(isSandbox)}>
-            Play
+            Sandbox
           </a>
         </nav>
         <div class="aside">

@@ -29,7 +29,7 @@ export function Sandbox() {
   return (
     <div class="lesson">
       <article>
-        <h1>Play</h1>
+        <h1>Sandbox</h1>
         <div class="form">
           <Choice label="Network" all={GRAPHS} value={family} onChange={setFamily} />
           <label>
