@@ -1,6 +1,7 @@
 import { parseHTML } from 'linkedom';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import gossipsub from '../../model/protocols/builtin/gossipsub.ts';
 import { compare } from '../compare/index.ts';
 import { sampleOf, timed } from '../compare/sample.fixture.ts';
 import { NOTHING, read } from './figures.fixture.ts';
@@ -124,6 +125,20 @@ test('a report in time never speaks of rounds, and credits only the table that i
   assert.not.match(shipped, /\bround(?![ -]trip)|converge/i);
   assert.match(shipped, /Azure.*CC BY 4\.0.*The model does not include queue overflows/);
   assert.not.match(await textOf('table:3fa9c1d2'), /Azure|jitter|loss applies/);
+});
+
+test('the methods of gossipsub name its seen cache, and its validation if that takes time', async () => {
+  const textOf = async (validate) => {
+    const sample = timed('gossipsub', { time: 100 });
+    const timedKind = { ...sample.timedKind, description: gossipsub.description };
+    const parameters = `validate=${validate}`;
+    return (await reportOf([{ ...sample, timedKind, parameters, parameterValues: { validate } }]))
+      .body.textContent;
+  };
+  assert.match(await textOf('100ms'), /seen items never expires.*validation never queues/);
+  const instant = await textOf('0ms');
+  assert.match(instant, 'seen items never expires');
+  assert.not.match(instant, 'validation never queues');
 });
 
 test('one report has the runs in rounds and those in time', async () => {

@@ -5,7 +5,8 @@
  * keep the mesh size near d, and announces its recent items to some other peers with IHAVE. A peer that lacks an
  * announced item pulls it with IWANT.
  *
- * Not modeled: scoring, opportunistic grafting, peer exchange, direct peers, fanout, and spam protection limits.
+ * Not modeled: scoring, opportunistic grafting, peer exchange, direct peers, fanout, spam protection limits, the expiry
+ * of the seen cache, and the validation queue.
  */
 import type { Item, TimedNode, TimedProtocol } from '../protocol.ts';
 import {
@@ -192,6 +193,11 @@ export default {
     citation: 'Vyzovitis, Napora, McCormick, Dias and Psaras 2020',
     methods: [
       'GossipSub is modeled as version 1.1 plus the IDONTWANT message of version 1.2, for one topic and without peer scoring.',
+      'The cache of seen items never expires, so a late copy always counts as a duplicate.',
+      {
+        text: 'Validation delays each item by a fixed time at each node that receives it. A node validates any number of items at once, so validation never queues or drops an item.',
+        when: { validate: true },
+      },
     ],
     outcomes: {
       dropped_frames: {
