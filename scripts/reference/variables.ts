@@ -11,10 +11,11 @@ export function variablesPage(): string[] {
     'These configure a [node service](../guides/node-service.md) and its runner. Commas separate the items of a list. For MinIO and S3, see [Storage](../operate/storage.md).',
     '## A node',
     'The flags `--port`, `--peer-port`, `--host` and `--allow-origin` of `gossip node` take precedence. `--host` sets the address of both ports. By default, `GRPC_PORT` listens on 127.0.0.1 if all neighbors have a loopback address and a port, and otherwise on all addresses.',
-    'The variables from `COMMUNITY_NEIGHBORS` to `DEGREES_NEIGHBORS` are measures of the graph. A node needs those that its strategy reads, and names the missing ones. Their numbers follow the order of `NEIGHBORS`.',
+    '`FACTOR`, `PRIOR_PARTNER_FACTOR` and `WEIGHTING_PARAM_A` can each list several values, which is called a sweep. The node then goes through all their combinations, and moves to the next one after every `REPETITIONS` runs.',
+    'The variables from `COMMUNITY_NEIGHBORS` to `DEGREES_NEIGHBORS` are [measures of the graph](../guides/node-service.md#measures). A node needs only those that its strategy reads, and names any that are missing. List their numbers in the order of `NEIGHBORS`.',
     describeVariables(NODE_VARIABLES),
     '## The runner',
-    '`gossip runner GRAPH --hosts …` needs none of these. Without `--hosts`, the runner reads its simulation from them, as in the [original Python implementation](../project/migration.md), and stops the nodes at the end. It then stores in the bucket `simulations` if `MINIO_ENDPOINT` is set. It sends `GOSSIP_TOKEN` to the nodes that ask for a token.',
+    '`gossip runner GRAPH --hosts …` needs none of these variables. They are for a runner without `--hosts`, which reads its whole simulation from them, like the runner of the [original Python implementation](../project/migration.md). Such a runner stops the nodes at the end. If `MINIO_ENDPOINT` is set, it stores the results in the bucket `simulations`. It sends `GOSSIP_TOKEN` to the nodes that ask for a token.',
     describeVariables(RUNNER_VARIABLES),
   ];
 }
