@@ -27,9 +27,14 @@ const sections = [
 ];
 const page = `# How close to the real libraries
 
-The [timed protocols](../reference/protocols.md#timed-protocols) are written from specifications and from the sources of libraries. Nothing in
-them is fitted to the numbers below. \`${COMMAND}\` runs all cases in about ten minutes, and fails if they miss
-their tolerances. With \`--update\`, it writes this page.
+This page compares Gossip's timed models with measurements of real implementations. [Validation](../project/validation.md) gives an
+overview, and lists what was not compared.
+
+The [timed protocols](../reference/protocols.md#timed-protocols) are written from specifications and from the sources of libraries. No
+constant is fitted to the numbers below. Where a rule was chosen after measuring, its section says so.
+
+\`${COMMAND}\` runs all cases in about ten minutes, and fails if they miss their tolerances.
+With \`--update\`, it writes this page.
 
 ${sections.map(({ text }) => text).join('\n')}`;
 

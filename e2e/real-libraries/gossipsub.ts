@@ -116,7 +116,7 @@ export function compareGossipsub(stride = 1): Section {
 
   const text = `## Gossipsub and flooding
 
-The differences to go-libp2p-pubsub 0.19.0, over the ${repeated.length} cases that were measured three times:
+The table shows how far Gossip is from go-libp2p-pubsub 0.19.0, over the ${repeated.length} cases that were measured three times:
 
 ${table(['outcome', 'median difference', 'largest difference', 'tolerance'], summary)}
 
@@ -130,7 +130,7 @@ ended 10 s after the last interval. [\`e2e/real-libraries\`](../../e2e/real-libr
 
 Gossip simulates each case ${RUNS} times through \`gossip run\`, on the same graph with the same latencies. The sources, the silent
 nodes, and which end of a connection dialed are drawn again for each run. The library's mean is that of three runs, so a part of
-each difference is its chance.
+each difference is due to chance.
 
 | in the tables | meaning |
 |---|---|
@@ -155,19 +155,13 @@ ${tableOf('pipe', 'var')}
 ### Over QUIC, 10 to 150 ms by edge
 
 Here the library used real QUIC on a simulated network, and Gossip \`--streams quic\`. Each case was measured once. The cases with 128 KiB have 5 items,
-and a tolerance of ${LARGE_TOLERANCE} %. The others are indications without a tolerance: their single runs were faster than the library's own
-means in the table above, and than Gossip. Silent peers are given up after 30 s, the idle timeout of quic-go. Gossip's
-\`mesh_degree\` is that at the end of a run, and so lacks them.
+and a tolerance of ${LARGE_TOLERANCE} %. The other two cases have no tolerance, and are only indications: their single runs were faster even than the
+library's own means in the table above.
+
+Nodes give up on a silent peer after 30 s, the idle timeout of quic-go. Gossip measures \`mesh_degree\` at the end of a run, so it does not
+count these peers.
 
 ${tableOf('quic', 'var')}
-
-### Not measured
-
-- A mesh under loss, with jitter, across partitions, or with nodes that come back.
-- Other graphs, more than 100 nodes, and items that follow each other faster than every 3 s.
-- Scoring, signatures, and several topics. Gossip has none of these.
-- The libraries for Rust, JavaScript and Nim. They differ: for example, the first two publish to all peers by default, and Rust
-  pulls an item from only one announcer.
 `;
   return { text, misses };
 }

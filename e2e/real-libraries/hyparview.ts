@@ -114,9 +114,10 @@ In the paper, the next 1,000 flooded items reach about 90 % of the other nodes o
 
 ${table(['settings', '`delivered`', '`largest_part` at the end'], [first, ...others])}
 
-So this number says how long the repair takes, compared with the time over which items are published. The paper counts cycles instead.
-Here a crashed node is silent: a survivor that gets no item finds its dead neighbors only by its shuffles, one each minute, and the
-repair takes some minutes. The nodes that are missing at the end are in [islands](../guides/failure-detection.md#hyparview).`;
+The share delivered thus depends on how long the repair takes, compared with how long items are published. The paper counts cycles
+instead of time. In Gossip, a crashed node is silent. A survivor that gets no item finds its dead neighbors only by its shuffles,
+one each minute, so the repair takes some minutes.
+The nodes that are missing at the end are in [islands](../guides/failure-detection.md#hyparview).`;
 }
 
 /** Runs the experiment of iroh-gossip's tests, and returns its part of the page. */

@@ -57,13 +57,13 @@ ${table(['outcome', '`--preset iroh`: median error', 'largest error', 'default: 
 
 The first three outcomes must have a median error of at most ${percent(TOLERANCE)}. The cases share seeds, so their errors are not independent.
 With crashes, Gossip counts fewer bytes, because a congestion window holds back messages to dead peers, whereas the measurement counts
-every write. One case in ${LISTED}, as iroh-gossip / \`--preset iroh\`:
+every write. The next table lists one case in ${LISTED}. Each cell has iroh-gossip's value, and then that of \`--preset iroh\`.
 
 ${table(['nodes', 'publishers', 'latency', 'crashed', ...Object.keys(OUTCOMES).map((name) => `\`${name}\``)], listed)}
 
 In the measurement, a message took one latency and was never lost. A write to a crashed node failed after 10 s, and a node learned of a
 closed connection after one latency. That last choice matters: if closes are never reported, the mean view of 200 nodes has 4.42 peers
-instead of 4.61. Not compared: loss, partitions, restarts and limited uplinks.
+instead of 4.61.
 `;
   return { text, misses };
 }

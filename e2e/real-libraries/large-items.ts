@@ -68,14 +68,16 @@ export function compareOneLink(): Section {
   const text = `## Libraries on one link
 
 Two nodes of go-libp2p-pubsub 0.19 ran on the link of the TCP measurements, at 50 ms one way and 100 Mbit/s, with items 3.5 to 8 s
-apart. Gossip's are items 4 to 13 of 100 runs, 5 s apart. These are indications without a tolerance. Mean times in milliseconds:
+apart. In Gossip, items are 5 s apart, and the figures cover the items 4 to 13 of 100 runs. The table has mean times in milliseconds.
+They have no tolerance, and are only indications.
 
 ${table(['', ...Object.keys(ITEMS)], times)}
 
 Gossip has neither the flow control of yamux nor the pacing of QUIC and BBR.
 
-The share delivered, with 60 items 1 s apart across a cut, and with more items than the link and the outbound queue can take. Where
-a row names no size, Gossip's items have 200 B, and the size of the library's was not recorded.
+The next table shows the share of items delivered. In the first four rows, 60 items are sent 1 s apart, and the link is cut for a while.
+The last row sends more than the link and the outbound queue can take. Where a row names no size,
+Gossip's items have 200 B, and the size of the library's was not recorded.
 
 ${table(['', 'the library', '`tcp`', '`quic`'], shares)}
 
@@ -126,7 +128,7 @@ export function compareWaku(): Section {
 Waku published arrival times of gossipsub in the Shadow simulator ([waku-org/research](https://github.com/waku-org/research),
 \`rln-delay-simulations\`): 1,000 nodes with about 50 peers, a mesh of about 6, flood publishing, and 12 ms of validation. The times fit
 links of 100 ms and 38 Mbit/s, although the configuration in that folder has other values. The means leave out the first message and
-150 ms of proof time. In milliseconds, with a tolerance of ${100 * WAKU_TOLERANCE} % for the first model:
+150 ms of proof time. The table has mean times in milliseconds. Gossip must be within ${100 * WAKU_TOLERANCE} % with the first settings:
 
 ${table(['', ...Object.keys(SHADOW_MS)], [['Shadow', ...Object.values(SHADOW_MS).map((time) => shown(time))], ...rows])}
 

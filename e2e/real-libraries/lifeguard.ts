@@ -70,7 +70,7 @@ export async function compareLifeguard(): Promise<Section> {
   const text = `## Lifeguard
 
 A node that handles its messages late misses acks, suspects healthy members, and then misses their refutations. Lifeguard makes such
-a node wait longer. No library was measured for this. Its authors report that it makes false positives more than 50 times rarer in
+a node wait longer. No library was measured for this. Lifeguard's authors report that it makes false positives more than 50 times rarer in
 their controlled tests (Dadgar, Phillips and Currey, "Lifeguard: Local Health Awareness for More Accurate Failure Detection", 2018).
 Their experiments differ from this one, so only the direction and the order of magnitude can be compared.
 
@@ -83,7 +83,7 @@ At 0.5 s, no healthy node dies with or without it. Lifeguard prevents the most d
 suspicion, here 6 s, but not the longest, 36 s. Beyond that, refutations come too late with it as well. The check asks for a gain of
 at least ${CLAIM.times} times at ${CLAIM.delays.join(' and ')} s, between the nearest ends of the intervals.
 
-Lifeguard costs next to no time to notice a real crash, since other nodes confirm that suspicion. These are means of ${RUNS.crash} runs, with 95 %
+Lifeguard hardly delays the detection of a real crash, since other nodes confirm that suspicion. These are means of ${RUNS.crash} runs, with 95 %
 confidence intervals:
 
 ${table(['slow nodes', 'outcome', 'without Lifeguard', 'with Lifeguard'], times)}

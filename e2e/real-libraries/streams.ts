@@ -76,15 +76,16 @@ export function compareStreams(): Section {
   const text = `## Steady streams over TCP and QUIC
 
 One sender wrote equal messages at fixed intervals on a new connection: 200 B to 4 kB every 5 ms to 1 s, and over QUIC also 16 and
-128 KiB every 3 s. The delay was 5 to 75 ms one way, and up to 5 % of the data packets were lost. The errors of the time from a
-scheduled write to its last byte, whose mean and p99 are the outcomes \`mean_ms\` and \`delivery_p99_ms\`:
+128 KiB every 3 s. The delay was 5 to 75 ms one way, and up to 5 % of the data packets were lost. A message's time runs from its
+scheduled write to the arrival of its last byte. The table shows the errors of its mean (\`mean_ms\`) and its p99 (\`delivery_p99_ms\`):
 
 ${table(['`--streams`', 'cases', 'time', 'median error', '90th percentile', 'largest'], summaries)}
 
 The error of the mean must have a median of at most ${percent(TOLERANCE.median)} and a 90th percentile of at most ${percent(TOLERANCE.p90)}. The p99 has no tolerance,
 and its errors are much larger.
 
-These are the cases on both sides of one segment, which must be within ${percent(TOLERANCE.boundary)}, and the two worst of each transport. Mean milliseconds:
+The next table has mean times in milliseconds. Its first two cases are the largest message that fits into one segment, and the smallest
+that does not. They must be within ${percent(TOLERANCE.boundary)}. The others are the two worst cases of each transport.
 
 ${table(
   ['`--streams`', 'case', 'real', 'Gossip'],
@@ -101,8 +102,8 @@ pacing, the model is also up to 35 % too fast for 128 KiB over QUIC without loss
 
 TCP was Linux 7.3 with CUBIC and \`TCP_NODELAY\`, between network namespaces. QUIC was one stream of quic-go 0.67.0 in virtual time, with
 packets of up to 1,452 bytes. Bandwidth was unlimited. Gossip floods the same items between two nodes, on ${CONNECTIONS} connections for each
-lossy case. No constant is fitted, but the rules were selected on these cases. So was the order of a write and an acknowledgment at
-the same instant: the write comes first.
+lossy case. No constant is fitted, but the rules were chosen to suit these cases. One such rule is that a write comes before an
+acknowledgment that arrives at the same instant.
 `;
   return { text, misses };
 }

@@ -154,8 +154,9 @@ export async function compareSwim(stride = 1): Promise<Section> {
 
 ${table(['scenario', 'outcome', 'within tolerance', 'median difference', 'largest difference', 'tolerance'], summary)}
 
-An *error* is the standard error of the difference, from both samples. For a sample without events, the Poisson bound of ${UNSEEN}
-events stands for three of its errors. The differences leave out the rows in which both values are 0. The measurements are noisy,
+Some differences are given in *errors*, that is, in multiples of the standard error of the difference between both samples. A sample
+without events has no standard error, so the Poisson bound of ${UNSEEN} events takes the place of three errors.
+The differences leave out the rows in which both values are 0. The measurements are noisy,
 so the check allows ${MAX_MISSES} misses. ${missed.length === 0 ? 'There is none.' : `These miss, as the library / Gossip:\n\n${missed.map((miss) => `- ${miss}.`).join('\n')}`}
 
 ### Method
@@ -171,10 +172,10 @@ seed 1, and with \`reconnectInterval=0\`, since memberlist ran without Serf.
 | update | a random node changes its metadata | 50 to 200 trials | ${RUNS.update} runs |
 | steady | nothing | 40 to 440 windows of 5 to 15 s | ${RUNS.steady} runs: ${steadySeconds(16)} s of 16 nodes, or ${steadySeconds(64)} s of 64 |
 
-- The library's quantiles count the origin of an update, and Gossip's columns do not. That makes \`p50_ms\` one node later. So the
-  check notes the time of each delivery, and counts the origin too.
-- \`missed_share\` is the share of the other nodes that lack the update when gossip about it has ceased, also if push-pull repairs
-  that later. For Gossip, that is ${CEASED} s after the update. These repairs give \`max_ms\` a long tail, so its medians are compared.
+- The library's quantiles include the node where an update starts, whereas Gossip's outcomes leave it out. To compare like with like,
+  the check records the time of each delivery, and includes that node too.
+- \`missed_share\` is the share of the other nodes that lack the update when gossip about it has ceased, even if push-pull repairs
+  the miss later. In Gossip, it is measured ${CEASED} s after the update. These repairs give \`max_ms\` a long tail, so its medians are compared.
 - The library's clusters had settled under their loss. Gossip's do so in the default warm-up.
 - \`datagram_bytes_per_s\` is the sum of \`bytes_per_s_KIND\` over all kinds but \`tcp_ping\`, \`tcp_ack\` and \`push_pull\`.
 - Gossip has no compression. That leaves out ${all.length - verdicts.length} of the ${all.length} rows: the bytes of streams, and those of compressed datagrams
@@ -203,12 +204,6 @@ Traffic is for each node and second, and false alarms are for each node and hour
 probe of a running node cannot fail. So the zeros in those rows are a property of that network.
 
 ${tableOf(verdicts, 'steady')}
-
-### Not measured
-
-- Slow and paused nodes, partitions, churn, joins, and Serf's attempts to reconnect.
-- More than 64 nodes, the preset \`local\`, jitter, and latencies that differ by pair.
-- \`lifeguard=false\`, which memberlist cannot be set to entirely: it always sends nacks, and tells a suspect first.
 `;
   return { text, misses: missed.length > MAX_MISSES ? missed : [] };
 }

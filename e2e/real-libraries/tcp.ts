@@ -114,7 +114,8 @@ export function compareTcp(): Section {
 
   const text = `## Streams and Linux TCP
 
-The errors of the mean time of a message, over ${cases.length} measured cases:
+A sender wrote single messages to one or more receivers over Linux TCP. The table shows how far Gossip's mean time per message is from
+the measured one, over ${cases.length} measured cases:
 
 ${table(
   ['`--streams`', 'median', '90th percentile', 'cases beyond their own tolerance'],
@@ -133,10 +134,10 @@ ${table(
 A lossless case may be off by ${percent(TOLERANCE.lossless)}, or by ${TOLERANCE.unlimitedMs} ms at an unlimited rate; a lossy one by ${percent(TOLERANCE.lossy)}, or by ${TOLERANCE.standardErrors} standard errors. These limits were
 set after the measurements.${missed.length > 0 ? ` Beyond them: ${missed.join('; ')}.` : ''}
 
-The ${exempt.length} cases with several receivers and no restart have no tolerance of their own. Their errors range from ${percent(Math.min(...exempt))} to +${percent(Math.max(...exempt))}:
+The ${exempt.length} cases with several receivers and no restart after idle have no tolerance of their own. Their errors range from ${percent(Math.min(...exempt))} to +${percent(Math.max(...exempt))}:
 the real uplink was one queue of 1,000 packets, which large windows fill in bursts and can overflow.
 
-At 50 ms one way and 100 Mbit/s, in milliseconds:
+For example, these are the mean times in milliseconds on a link with 50 ms one way and 100 Mbit/s:
 
 ${table(
   ['message', 'loss', 'Linux', '`tcp`', '`retransmitted`'],
@@ -149,8 +150,8 @@ ${table(
 
 Linux 7.3 ran CUBIC with \`TCP_NODELAY\` and default buffers between network namespaces, whose link delayed packets and lost them
 independently in both directions. A connection carried ${MESSAGES} messages, each 3 s after the last had arrived everywhere, and the first
-${SKIPPED} are left out. Gossip repeats that history on ${CONNECTIONS} connections for each lossy case. The rounding of the window after a loss was
-chosen on these cases; all constants are those of the RFCs and of Linux.
+${SKIPPED} are left out. Gossip repeats that history on ${CONNECTIONS} connections for each lossy case. All constants are those of the RFCs and of
+Linux, but the way in which the window is rounded after a loss was chosen to suit these cases.
 `;
   return { text, misses };
 }
