@@ -1,5 +1,6 @@
-# Does it help to favor partners in other communities? The published study has one run on each of 17 Holme-Kim graphs of 1,000
-# nodes with few edges, whose modularity is high. This one has 20 runs, on similar graphs.
+# Does it help to favor partners in other communities? The original Python implementation published one run on each of 17
+# Holme-Kim graphs of 1,000 nodes. These have few edges and a high modularity, that is, distinct communities. This study has 20
+# runs on each of 17 similar graphs.
 graphs:
   generate:
     family: holme-kim

@@ -1,5 +1,6 @@
-# How strongly should a node avoid neighbors that it has already contacted? The published study multiplies their weights by 0.1 to
-# 0.5, with one run on each of 17 Holme-Kim graphs of 1,000 nodes with few edges. This one has 20 runs, on similar graphs.
+# How strongly should a node avoid neighbors that it has already contacted? The original Python implementation multiplies their
+# weights by 0.1 to 0.5. It published one run on each of 17 Holme-Kim graphs of 1,000 nodes with few edges. This study has 20 runs
+# on each of 17 similar graphs.
 graphs:
   generate:
     family: holme-kim

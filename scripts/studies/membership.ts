@@ -160,11 +160,11 @@ async function isolation(own: Answered, ask: Ask): Promise<Answer> {
   );
   return {
     sentences: [
-      `**Raise the suspicion multiplier until it covers your longest isolation.** With dskit's 4, ${runs} isolations of 20 s caused ${deaths(4, 20)} false deaths, and as many of 30 s caused ${deaths(4, 30)}.`,
+      `**Raise the suspicion multiplier until it covers your longest isolation.** With dskit's multiplier of 4, ${runs} isolations of 20 s caused ${deaths(4, 20)} false deaths, and as many of 30 s caused ${deaths(4, 30)}.`,
       `With 6 there was none up to ${six} s, and with 8 none up to ${eight} s. None of the three is enough for a minute.`,
-      `In longer isolations, the node also declares others dead: with 4, those of 120 s caused ${others.events} such deaths, and ${believed.events} in the views of healthy nodes once it was back.`,
+      `In longer isolations, the node also declares others dead. With a multiplier of 4, isolations of 120 s caused ${others.events} such deaths, and ${believed.events} in the views of healthy nodes once it was back.`,
       'All views were right again at the end of every run.',
-      'To the others, a crash looks like an isolation, so it stays unnoticed for as long as an isolation is survived.',
+      'The price is slower detection. Other nodes cannot tell a crash from an isolation, so a cluster that tolerates an isolation of 30 s also needs at least that long to notice a crash.',
     ],
   };
 }
@@ -179,7 +179,7 @@ async function retransmits(own: Answered): Promise<Answer> {
   return {
     sentences: [
       `**None guarantees it.** A multiplier of 3 delivers ${share(4, 3)} of the updates among 4 nodes, ${share(9, 3)} among 9, and ${share(32, 3)} among 32.`,
-      `Nine nodes do worst, because a node sends an update as many times as the multiplier for each digit of the number of nodes: 9 nodes get no more sends than 4. There, 4 delivers ${share(9, 4)}, and 6 delivers ${share(9, 6)}.`,
+      `Nine nodes do worst. A node sends an update (multiplier × digits in the number of nodes) times, so it sends no more often among 9 nodes than among 4. Among 9 nodes, a multiplier of 4 delivers ${share(9, 4)}, and 6 delivers ${share(9, 6)}.`,
       'So use 6 if you have just under 10 nodes and misses are costly, and keep push-pull on: only that repairs a miss.',
     ],
   };
