@@ -3,7 +3,7 @@
  * runs downward by one row per step, and so is not to scale. The text of each step stands at the right of its row.
  */
 import { visibleLine } from '../../base/errors/index.ts';
-import type { FaultEvent } from '../../engine/events/trace.ts';
+import type { FaultEvent } from '../../engine/events/tracing/trace.ts';
 import { xmlText } from '../../simulation/pictures/xml.ts';
 import type { Explanation, Repeated } from './explanation.ts';
 import { formatSeconds, listSteps, type Step } from './steps.ts';

@@ -3,7 +3,12 @@
  * happened to the item or the belief, and one example of each kind of message on each link between two such events.
  */
 import { GossipError } from '../../base/errors/index.ts';
-import type { FaultEvent, MessageEvent, NodeEvent, TraceEvent } from '../../engine/events/trace.ts';
+import type {
+  FaultEvent,
+  MessageEvent,
+  NodeEvent,
+  TraceEvent,
+} from '../../engine/events/tracing/trace.ts';
 import type { CheckedRun } from '../../simulation/checks/check-run.ts';
 import type { Violation } from '../../simulation/checks/properties.ts';
 import { executeTimedRun } from '../../simulation/run/executors/execute-run.ts';

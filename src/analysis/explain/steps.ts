@@ -1,6 +1,6 @@
 /** Puts the events of an explanation into words, in the order of time. */
 import { formatCount, visibleLine } from '../../base/errors/index.ts';
-import type { Drop, FaultEvent, NodeEvent } from '../../engine/events/trace.ts';
+import type { Drop, FaultEvent, NodeEvent } from '../../engine/events/tracing/trace.ts';
 import type { Explanation, Repeated } from './explanation.ts';
 
 /** One line of an explanation. */

@@ -3,7 +3,7 @@ import type { TimedFaults } from '../../model/time/faults.ts';
 import type { Transport } from '../../model/time/network.ts';
 import type { TimeSettings } from '../../model/time/settings.ts';
 import type { LogEntry, TracedMessage } from './measurements.ts';
-import type { TraceEvent } from './trace.ts';
+import type { TraceEvent } from './tracing/trace.ts';
 import type { Wait } from './waits.ts';
 
 /** The state that all components of a run share. Times are microseconds since the nodes started. */

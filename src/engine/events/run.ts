@@ -6,8 +6,8 @@ import type { createDeliveries } from './deliveries.ts';
 import type { Instrument } from './driver.ts';
 import { createExchanges } from './exchanges.ts';
 import type { LogEntry, TimedRun, TracedMessage } from './measurements.ts';
-import { listFaultEvents, type TraceEvent } from './trace.ts';
-import { createTracingMeters } from './tracing-meters.ts';
+import { createTracingMeters } from './tracing/meters.ts';
+import { listFaultEvents, type TraceEvent } from './tracing/trace.ts';
 import type { createViews } from './views.ts';
 
 /**

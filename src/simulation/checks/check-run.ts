@@ -10,7 +10,7 @@ import {
 } from '../../base/errors/index.ts';
 import { durationText } from '../../base/schema/units.ts';
 import type { TimedRun } from '../../engine/events/measurements.ts';
-import type { TraceEvent } from '../../engine/events/trace.ts';
+import type { TraceEvent } from '../../engine/events/tracing/trace.ts';
 import type { HostConfiguration } from '../../model/index.ts';
 import { hasFullViews } from '../../model/protocols/timed-protocol.ts';
 import type { Broadcast } from '../../model/time/settings.ts';

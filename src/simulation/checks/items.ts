@@ -2,7 +2,7 @@
  * Checks which items the surviving nodes have at the end of a run. An item is owed to all of them if its source survives
  * and keeps its state from the publication on. Otherwise it is owed to all of them or to none.
  */
-import type { TraceEvent } from '../../engine/events/trace.ts';
+import type { TraceEvent } from '../../engine/events/tracing/trace.ts';
 import type { NodeFates } from './fates.ts';
 import type { Violation } from './properties.ts';
 

@@ -4,7 +4,7 @@
  * of the previous run, as in Alvaro, Rosen and Hellerstein, "Lineage-driven fault injection" (SIGMOD 2015).
  */
 import { pow } from '../../base/random/index.ts';
-import type { MessageEvent } from '../../engine/events/trace.ts';
+import type { MessageEvent } from '../../engine/events/tracing/trace.ts';
 import type { Case, Fault, FuzzedFault } from './case.ts';
 import { MAX_NODES, type Target } from './target.ts';
 

@@ -4,7 +4,7 @@
  * number, so any number of threads finds the same case.
  */
 import { deriveKey, seedWords, sequence } from '../../base/random/index.ts';
-import type { TraceEvent } from '../../engine/events/trace.ts';
+import type { TraceEvent } from '../../engine/events/tracing/trace.ts';
 import type { Case } from './case.ts';
 import { type Aim, drawCase, redrawFaults } from './draw.ts';
 import type { Target } from './target.ts';

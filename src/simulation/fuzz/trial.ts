@@ -1,7 +1,7 @@
 /** Turns a case into the settings of an ordinary simulation, and checks its one run. */
 import { GossipError, type Settings } from '../../base/errors/index.ts';
 import { microseconds } from '../../base/schema/units.ts';
-import type { TraceEvent } from '../../engine/events/trace.ts';
+import type { TraceEvent } from '../../engine/events/tracing/trace.ts';
 import { isMembership } from '../../model/protocols/timed-protocol.ts';
 import { type CheckedRun, checkRun } from '../checks/check-run.ts';
 import { findCutOff } from '../checks/connected.ts';

@@ -6,7 +6,7 @@ import { closeSync, openSync, readSync, statSync, writeFileSync } from 'node:fs'
 import { resolve } from 'node:path';
 import { formatCount, GossipError, inputError, visible } from '../../../base/errors/index.ts';
 import type { LogEntry } from '../../../engine/events/measurements.ts';
-import type { TraceEvent } from '../../../engine/events/trace.ts';
+import type { TraceEvent } from '../../../engine/events/tracing/trace.ts';
 import { type Graph, numberOf } from '../../../graph/index.ts';
 import { executeTimedRun } from '../../../simulation/run/executors/execute-run.ts';
 import { createInterruptibleSetup } from '../../../simulation/run/interruptible-setup.ts';

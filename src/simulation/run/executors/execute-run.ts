@@ -6,7 +6,7 @@ import type {
   TimedRun,
   TracedMessage,
 } from '../../../engine/events/measurements.ts';
-import type { TraceEvent } from '../../../engine/events/trace.ts';
+import type { TraceEvent } from '../../../engine/events/tracing/trace.ts';
 import type { Host, Lanes } from '../../../engine/index.ts';
 import type { TraceSoFar } from '../../../engine/live/trace.ts';
 import {

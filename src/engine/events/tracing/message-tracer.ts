@@ -1,10 +1,10 @@
 /** Reports the messages of a run to its listeners, with the reason why a message never arrives. */
-import { toRecord } from '../../base/schema/record.ts';
-import { ABORTED, type Network, TIMED_OUT } from '../../model/time/network.ts';
-import type { RunContext } from './run-context.ts';
+import { toRecord } from '../../../base/schema/record.ts';
+import { ABORTED, type Network, TIMED_OUT } from '../../../model/time/network.ts';
+import type { RunContext } from '../run-context.ts';
+import type { Outgoing } from '../uplinks.ts';
+import { listNetworkWaits, type Wait } from '../waits.ts';
 import type { Drop } from './trace.ts';
-import type { Outgoing } from './uplinks.ts';
-import { listNetworkWaits, type Wait } from './waits.ts';
 
 type Sent = Omit<Outgoing, 'isUrgent'>;
 

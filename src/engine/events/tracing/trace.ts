@@ -2,9 +2,9 @@
  * The trace of a simulated run: its faults, messages, deliveries and beliefs. Times are in milliseconds since the end of
  * the warm-up, and negative during it.
  */
-import type { Belief } from '../../model/protocols/timed-protocol.ts';
-import type { DrawnFault, TimedFaults } from '../../model/time/faults.ts';
-import type { TracedMessage } from './measurements.ts';
+import type { Belief } from '../../../model/protocols/timed-protocol.ts';
+import type { DrawnFault, TimedFaults } from '../../../model/time/faults.ts';
+import type { TracedMessage } from '../measurements.ts';
 
 /**
  * Why a message never arrived:

@@ -1,7 +1,7 @@
-import { createDeliveries } from './deliveries.ts';
-import type { RunContext } from './run-context.ts';
+import { createDeliveries } from '../deliveries.ts';
+import type { RunContext } from '../run-context.ts';
+import { createViews } from '../views.ts';
 import type { TraceEvent } from './trace.ts';
-import { createViews } from './views.ts';
 
 /** Returns the meters of a broadcast run that also report what they record to `onEvent`. */
 export function createTracingMeters(
