@@ -42,6 +42,8 @@ export function createHandshakes(
   server.on('tlsClientError', (_, socket) => socket.destroy());
   server.on('secureConnection', (socket) => {
     waiting.delete(toConnectionKey(socket));
+    // Node 22 reports a forged certificate only now, also on a socket that `onSecure` has closed.
+    socket.on('error', () => {});
     onSecure(socket);
   });
   return {
