@@ -45,6 +45,11 @@ export function encodingFromBom([first, second]: Uint8Array): string {
   return first === 0xfe && second === 0xff ? 'utf-16be' : 'utf-8';
 }
 
+/** Decodes all of the bytes. Without `stream`, Node 22 reads Windows-1252 as Latin-1, which lacks € and Š. */
+export function decodeWhole(decoder: TextDecoder, bytes: Uint8Array): string {
+  return decoder.decode(bytes, { stream: decoder.encoding === 'windows-1252' });
+}
+
 /**
  * Decodes a file in blocks of whole lines, without its byte order mark. A file that is neither UTF-8 nor UTF-16 is read
  * as Windows-1252, with a warning.
@@ -69,7 +74,7 @@ export async function* textBlocks(
       if (text.length < block.length) found = 'UTF-8';
     } catch {
       found = 'Windows-1252';
-      text = new TextDecoder(found).decode(block);
+      text = decodeWhole(new TextDecoder(found), block);
       const word = /[^\s,;]{0,20}[^\0-\x7f][^\s,;]{0,20}/.exec(text)?.[0];
       const byByte = block.reduce((all, byte) => all + String.fromCharCode(byte), '');
       if (IN_UTF8.test(byByte) && !hasMoreLegacy(byByte)) throw mixedError(file);

@@ -1,4 +1,5 @@
 import { type GossipError, inputError, type Place } from '../../../base/errors/index.ts';
+import { decodeWhole } from '../text.ts';
 
 /** Leading bytes that reveal a file's encoding: a byte order mark, or a "<" encoded in two bytes. */
 const beginnings: readonly [encoding: string, ...bytes: number[]][] = [
@@ -29,7 +30,7 @@ export function decodeXml(file: string, bytes: Uint8Array): string {
   if (!agree || !isPlausibleEncoding(encoding, name, bytes))
     throw wrongEncodingError(name, { file });
   try {
-    return createDecoder(file, detected ?? encoding).decode(bytes);
+    return decodeWhole(createDecoder(file, detected ?? encoding), bytes);
   } catch {
     const readable = new TextDecoder(detected ?? encoding).decode(bytes).split('\ufffd', 1)[0];
     throw wrongEncodingError(name, { file, line: readable.split('\n').length });
