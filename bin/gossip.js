@@ -11,7 +11,11 @@ if (major < 22 || (major === 22 && minor < 18)) {
 Or run "npm run package" in a checkout and install the resulting tarball, which needs no scripts.`);
   process.exitCode = 2;
 } else {
-  const { HOME, LOCALAPPDATA, XDG_CACHE_HOME = HOME ? `${HOME}/.cache` : LOCALAPPDATA } = process.env;
+  const {
+    HOME,
+    LOCALAPPDATA,
+    XDG_CACHE_HOME = HOME ? `${HOME}/.cache` : LOCALAPPDATA,
+  } = process.env;
   if (XDG_CACHE_HOME) {
     // Node's default location is the shared temporary folder, where other users could plant code.
     // Worker threads use the cache only if the variable names it.

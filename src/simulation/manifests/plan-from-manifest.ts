@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { dirname } from 'node:path';
+import { dirname, normalize } from 'node:path';
 import { inputError, msg, setting } from '../../base/errors/index.ts';
 import type { CodeHashes } from '../../base/plugins/hashes.ts';
 import type { Registry } from '../../base/plugins/registry.ts';
@@ -109,7 +109,7 @@ export function rejectUnavailableCode(
       msg`${results}: ${name} is an executable, which runs only with your permission: review ${file} (SHA-256 ${sha256}), then pass ${setting({ programs: file })} to gossip run or gossip verify`,
     );
   }
-  const found = [codeKey(results, missing), file].find((path) => existsSync(path));
+  const found = [normalize(codeKey(results, missing)), file].find((path) => existsSync(path));
   const fix =
     found === undefined
       ? msg`name its folder in ${setting(option)}`

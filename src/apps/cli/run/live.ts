@@ -57,7 +57,8 @@ export function checkSaveLatency(file: string | undefined, hasLiveRuns: boolean)
     );
   checkParentFolder(file);
   try {
-    accessSync(`${dirname(file)}/.`, constants.W_OK);
+    if (!statSync(dirname(file)).isDirectory()) throw new Error('it is not a folder');
+    accessSync(dirname(file), constants.W_OK);
     if (!/(^|\/)$/.test(file) && !statSync(file, { throwIfNoEntry: false })?.isDirectory()) return;
   } catch (cause) {
     throw inputError(`--save-latency: cannot write in ${dirname(file)}: choose another folder`, {
