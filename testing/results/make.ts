@@ -1,7 +1,7 @@
 // node testing/results/make.ts CHECKOUT FOLDER [GROUP]: creates small results folders of each kind with the code of a
 // checkout. GROUP is rounds (the default), time, membership, live, imports, rules-1, rules-2, no-window, window, study,
 // unconverted, networks, described, programs, means, sweeps, bypass, overlay-study, phases, resets, path-names,
-// exact-reads or sparse-reads. README.md says what the results prove, and when to add some.
+// schedules, exact-reads, sparse-reads or forgotten. README.md says what the results prove, and when to add some.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -12,6 +12,7 @@ import {
   FORMER_STREAMS,
   LATE_RESETS,
   RANDOM_PHASES,
+  SCHEDULE,
   UNEQUAL_SWEEPS,
   WITHOUT_HISTOGRAMS,
 } from '../../src/apps/cli/corrected.fixture.ts';
@@ -49,6 +50,9 @@ try {
   else if (process.argv[4] === 'phases') makeCorrected('phases', RANDOM_PHASES);
   else if (process.argv[4] === 'resets') makeCorrected('resets', LATE_RESETS);
   else if (process.argv[4] === 'path-names') makeWithPathNames();
+  else if (process.argv[4] === 'schedules') makeSchedules();
+  else if (process.argv[4] === 'forgotten')
+    await makeModule('forgotten', 1, '--restart name=2@1s-2s');
   else makeInRounds();
 } finally {
   rmSync(STUDY, { recursive: true });
@@ -120,6 +124,16 @@ function makeMembership(): void {
   play('time-plumtree-hyparview', ...common, '--protocol', 'plumtree+hyparview', '--items', '3');
 }
 
+function makeSchedules(): void {
+  play('time-schedule', ...SCHEDULE, '--repetitions', '5');
+  leaveHalf(join(folder, 'time-schedule'), join(folder, 'time-schedule-half-finished'));
+  const rollout = '--rolling-restart all@2s:batch=2:down=3s:wait=2s:leave=true --leave 1@30s';
+  play(
+    'time-rollout',
+    ...`--nodes 8 --protocol swim --loss 0.1 --repetitions 2 ${rollout}`.split(' '),
+  );
+}
+
 function makeLive(): void {
   const live = (flags: string) =>
     `--nodes 10 --live --on processes --processes 2 ${flags}`.split(' ');
@@ -182,11 +196,11 @@ async function makePrograms(): Promise<void> {
   play('executable', ...`${common} programs/chain ${live}`.split(' '));
 }
 
-async function makeModule(name: string, items: number): Promise<void> {
+async function makeModule(name: string, items: number, faults = ''): Promise<void> {
   const text = readFileSync(join(STUDY, 'programs/ring.wat'), 'utf8');
   writeFileSync(join(STUDY, 'programs/ring.wasm'), await moduleFromText(text));
-  const flags = `--nodes 4 --latency 10ms..50ms --items ${items} --repetitions 2 --protocol programs/ring.wasm`;
-  play(name, ...flags.split(' '));
+  const flags = `--nodes 4 --latency 10ms..50ms --items ${items} --repetitions 2 --protocol programs/ring.wasm ${faults}`;
+  play(name, ...flags.trim().split(' '));
   const [simulation] = readdirSync(join(folder, name));
   rmSync(join(folder, name, simulation, '_gossip/_protocols'), { recursive: true });
 }

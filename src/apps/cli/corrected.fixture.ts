@@ -49,3 +49,9 @@ export const UNEQUAL_SWEEPS: Readonly<Record<string, string>> = {
   pauses: `${COMMON} --protocol flood --pause 2@0s-55s,2@0s-65s`,
   protocols: `${COMMON} --protocol push-pull,flood`,
 };
+
+/** The flags of the stored results with a schedule of faults and a deadline. */
+export const SCHEDULE =
+  '--nodes 12 --protocol flood --latency regions --items 3 --deadline 150ms --crash 1@1s --crash 2@2s-4s --loss 0.3@3s-5s --partition 0.5@5s-7s'.split(
+    ' ',
+  );

@@ -10,6 +10,7 @@ import {
   FORMER_STREAMS,
   LATE_RESETS,
   RANDOM_PHASES,
+  SCHEDULE,
   WITHOUT_HISTOGRAMS,
 } from './corrected.fixture.ts';
 
@@ -31,6 +32,7 @@ const isTimed = (kind: string) => kind.includes('/time-') || isLive(kind);
 const RESUMED = {
   'half-finished': ['whole', GRAPHS[0], '--algorithm', 'default_complex_memory'],
   'crashes-half-finished': ['crashes', GRAPHS[0], '--crash', '2@1', '--max-rounds', '12'],
+  'time-schedule-half-finished': ['time-schedule', ...SCHEDULE],
   'time-half-finished': [
     'time-flood',
     GRAPHS[3],
