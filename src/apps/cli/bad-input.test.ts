@@ -231,8 +231,9 @@ refuses(
   'a path below a file',
   { 'graph.yaml': GRAPH },
   ['graph.yaml/deeper'],
-  'graph.yaml/deeper',
-  'is a file',
+  join('graph.yaml', 'deeper'),
+  // Windows does not tell this from a missing file.
+  process.platform === 'win32' ? 'no such file' : 'is a file',
 );
 refuses('a folder without graphs', { 'readme.md': '' }, ['.'], 'no graph');
 refuses(

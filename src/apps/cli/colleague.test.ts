@@ -1,8 +1,10 @@
 import { renameSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, normalize } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { filesBelow, gossip, inFolder } from './command.fixture.ts';
+import { shellPath } from '../../base/errors/index.ts';
+import { filesBelow, gossip, inFolder, wordsOf } from './command.fixture.ts';
 
 /** A ring that is too large to be stored with the results. */
 const LARGE = Array.from({ length: 100_000 }, (_, i) => `${i} ${(i + 1) % 100_000}\n`).join('');
@@ -41,10 +43,10 @@ test('repeats a simulation with a custom strategy from its archive alone', () =>
     const got = await gossip('results', 'import', archive, '--results', join(folder, 'got'));
     assert.match(got.stderr, 'first.js, then run it with');
     const [, command] = /^ +gossip (run .*)$/m.exec(got.stderr)!;
-    const again = [...command.split(' '), '--results', join(folder, 'again')];
+    const again = [...wordsOf(command), '--results', join(folder, 'again')];
     const refused = await gossip(...again.filter((_, index) => ![3, 4].includes(index)));
     assert.equal([refused.code, filesBelow(join(folder, 'again'))], [2, {}]);
-    assert.match(refused.stderr, `add --strategies ${again[4]}`);
+    assert.match(refused.stderr, `add --strategies ${shellPath(normalize(again[4]))}`);
     const { code, stderr } = await gossip(...again);
     assert.is(code, 0, stderr);
     assert.equal(filesBelow(join(folder, 'again')), before);
@@ -57,7 +59,7 @@ test('reports that an archive lacks a file that a strategy imports by its absolu
     writeFileSync(join(folder, 'weights.js'), 'export const one = 1;');
     writeFileSync(
       join(folder, 'mine/parted.js'),
-      `import {\n  one,\n} from '${folder}/weights.js';\n${code.replace('fill(1)', 'fill(one)')}`,
+      `import {\n  one,\n} from '${pathToFileURL(folder).pathname}/weights.js';\n${code.replace('fill(1)', 'fill(one)')}`,
     );
     for (const algorithm of ['typed', 'parted']) {
       const results = join(folder, algorithm);

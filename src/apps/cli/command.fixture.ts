@@ -1,5 +1,6 @@
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
 import { constants, tmpdir } from 'node:os';
 import { dirname, join, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -51,6 +52,11 @@ export function gossipFromShell(line: string): Promise<Said> {
   const script = `gossip() { printf '%s\\0' "$@"; }; ${line}`;
   const words = execFileSync('bash', ['-c', script], { encoding: 'utf8' }).split('\0');
   return gossip(...words.slice(0, -1));
+}
+
+/** For tests: splits a printed command into its words, which may be in single quotes. */
+export function wordsOf(line: string): string[] {
+  return line.match(/'[^']*'|\S+/g)!.map((word) => word.replaceAll("'", ''));
 }
 
 async function run(args: readonly string[], atTerminal: boolean): Promise<Said> {
@@ -123,7 +129,8 @@ export async function inFolder<T>(
     }
     return await use(folder);
   } finally {
-    rmSync(folder, { recursive: true });
+    // On Windows, a file that is still being closed keeps its folder from being removed.
+    await rm(folder, { recursive: true, maxRetries: 5 });
   }
 }
 

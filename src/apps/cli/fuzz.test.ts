@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { needs } from '../../base/needs.fixture.ts';
 import { floodModule } from '../../simulation/programs/programs.fixture.ts';
 import { gossip, inFolder } from './command.fixture.ts';
 
@@ -83,20 +84,23 @@ test('without a violation, fuzz says what it tried', () =>
     assert.not.ok(existsSync(join(folder, 'v.svg')));
   }));
 
-test('a program that forgets its items in a restart still delivers 100 %, but run says so', () =>
-  inFolder({}, async (folder) => {
-    const module = ['--protocol', join(folder, 'mine.wasm')];
-    writeFileSync(module[1], await floodModule());
-    const flags = `--nodes 4 --items 1 --source 0 --restart name=1@1s-2s ${ONCE}`;
-    for (const reads of ['', '--read-interval 1s']) {
-      const { stdout } = await inside(folder, 'run', `${flags} ${reads}`, ...module);
-      assert.match(stdout, /delivers 100 %.*Nodes no longer hold all items .* in 25 % of/s);
-    }
-    const checked = await inside(folder, 'run', `${flags} --check delivery`, ...module);
-    assert.match(checked.stdout, 'node 1 did not get item 0 again after it lost its state');
-    const found = await inside(folder, 'fuzz', '--faults restart --seed 1 --jobs 1', ...module);
-    assert.equal([checked.code, found.code], [1, 1]);
-  }));
+needs(test, 'Node 24')(
+  'a program that forgets its items in a restart still delivers 100 %, but run says so',
+  () =>
+    inFolder({}, async (folder) => {
+      const module = ['--protocol', join(folder, 'mine.wasm')];
+      writeFileSync(module[1], await floodModule());
+      const flags = `--nodes 4 --items 1 --source 0 --restart name=1@1s-2s ${ONCE}`;
+      for (const reads of ['', '--read-interval 1s']) {
+        const { stdout } = await inside(folder, 'run', `${flags} ${reads}`, ...module);
+        assert.match(stdout, /delivers 100 %.*Nodes no longer hold all items .* in 25 % of/s);
+      }
+      const checked = await inside(folder, 'run', `${flags} --check delivery`, ...module);
+      assert.match(checked.stdout, 'node 1 did not get item 0 again after it lost its state');
+      const found = await inside(folder, 'fuzz', '--faults restart --seed 1 --jobs 1', ...module);
+      assert.equal([checked.code, found.code], [1, 1]);
+    }),
+);
 
 test('views and recovery are checked in every run', () =>
   inFolder({}, async (folder) => {

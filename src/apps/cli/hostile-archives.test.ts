@@ -1,4 +1,5 @@
 import { rmSync, writeFileSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { test } from 'uvu';
@@ -9,7 +10,7 @@ import { playMarked } from './marked-strategy.fixture.ts';
 
 const { folder, objects: honest, top } = await playMarked();
 const results = join(folder, 'results');
-test.after(() => rmSync(folder, { recursive: true }));
+test.after(() => rm(folder, { recursive: true, maxRetries: 5 }));
 
 /** Imports an archive and returns the result. All written files are in `results`. */
 async function imported(bytes: Uint8Array) {

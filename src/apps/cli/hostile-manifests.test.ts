@@ -2,6 +2,7 @@ import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { shellPath } from '../../base/errors/index.ts';
 import { filesBelow, gossip } from './command.fixture.ts';
 import { playMarked } from './marked-strategy.fixture.ts';
 
@@ -15,7 +16,7 @@ const million = (item: string) => Array(1e6).fill(item).join(',');
 
 /** Untrusted manifests, the expected message when a user runs them, and the flags of that command. */
 const HOSTILE: Readonly<Record<string, [make: () => string, says: string, flags?: string[]]>> = {
-  'a strategy in its original folder': [() => honest, `then add --strategies ${folder}`],
+  'a strategy in its original folder': [() => honest, `then add --strategies ${shellPath(folder)}`],
   'a strategy in another folder': [
     replaced('first.js', 'none/first.js'),
     'name its folder in --strategies',

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import type { Command } from 'commander';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { needs } from '../../base/needs.fixture.ts';
 import { gossip, gossipAtTerminal, inFolder, type Said } from './command.fixture.ts';
 import { COMMANDS } from './main.ts';
 
@@ -47,7 +48,7 @@ spec:
   'unknown.yaml': `apiVersion: gossip.io/v1\nkind: Graph\nmetadata: {name: g}\nspec: {${JSON.stringify(ORDERS)}: 1}`,
 };
 
-test('escapes control characters in names from files and results', () =>
+needs(test, 'POSIX')('escapes control characters in names from files and results', () =>
   inFolder(FILES, async (folder) => {
     const input = join(folder, `in${MARKS}`);
     const results = join(folder, `out${MARKS}`);
@@ -68,7 +69,8 @@ test('escapes control characters in names from files and results', () =>
     await shown('page', 'export', results, '--output', join(folder, `${MARKS}.html`));
     renameSync(join(results, simulation), renamed);
     await shown('verify', results);
-  }));
+  }),
+);
 
 test('escapes control characters of arguments in every command', async () => {
   const commands = await Promise.all(
@@ -89,7 +91,7 @@ function linesOf(command: Command): string[][] {
   return [[command.name()], ...below];
 }
 
-test('writes unchanged data to programs', () =>
+needs(test, 'POSIX')('writes unchanged data to programs', () =>
   inFolder(FILES, async (folder) => {
     const input = join(folder, `in${MARKS}`);
     const { stdout } = await gossip(
@@ -101,7 +103,8 @@ test('writes unchanged data to programs', () =>
       join(folder, 'out'),
     );
     assert.match(stdout, `a${MARKS}`);
-  }));
+  }),
+);
 
 test('tables for a paper have no control characters', () =>
   inFolder({ 'nodes.csv': 'class,count\n"x\u001b[2J",2\ny,8\n' }, async (folder) => {

@@ -7,6 +7,7 @@ import {
   LiveStatusSchema,
   WatchResponseSchema,
 } from '../../base/gen/gossip/v1/host_pb.ts';
+import { needs } from '../../base/needs.fixture.ts';
 import { VERSION } from '../../base/runtime/version.ts';
 import { clientOf, driverOf, settings, withHosts } from '../../cluster/host/server/host.fixture.ts';
 import { FLOODED, liveDriverOf, until } from '../../cluster/host/server/live.fixture.ts';
@@ -151,7 +152,7 @@ timedTest('--why prints the weights, the draw and the chosen neighbor', () =>
   }),
 );
 
-timedTest('--watch prints every round until the host stops', () =>
+needs(test, 'POSIX')('--watch prints every round until the host stops', () =>
   afterRounds(1, async (address, play) => {
     for (const format of ['table', 'json']) {
       const { child, ended } = startGossip('inspect', address, '--watch', '--format', format);

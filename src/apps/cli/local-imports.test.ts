@@ -5,7 +5,7 @@ import * as assert from 'uvu/assert';
 import { fingerprint } from '../../base/plugins/hashes.ts';
 import { codeFromFiles, openCode, openProtocols } from '../../simulation/plugins/index.ts';
 import { codeObjects } from '../../simulation/storage/index.ts';
-import { filesBelow, gossip, inFolder } from './command.fixture.ts';
+import { filesBelow, gossip, inFolder, wordsOf } from './command.fixture.ts';
 
 const FILES = {
   'code/protocols/few.ts': `import { K } from '../lib/k.ts';
@@ -104,7 +104,7 @@ test('an archive alone repeats the simulation, and one with a changed import is 
       'not contain',
     );
     const advice = await succeed('results', 'import', archive, '--results', join(folder, 'copy'));
-    await succeed(.../^ +gossip (run .*)$/m.exec(advice)[1].split(' '), '--results', again);
+    await succeed(...wordsOf(/^ +gossip (run .*)$/m.exec(advice)[1]), '--results', again);
     assert.equal(filesBelow(again), filesBelow(results));
 
     const stored = join(results, readdirSync(results)[0], '_gossip/_protocols/lib/k.ts');

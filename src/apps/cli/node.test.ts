@@ -2,6 +2,7 @@ import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { needs } from '../../base/needs.fixture.ts';
 import { within } from '../../cluster/transport/within.fixture.ts';
 import { gossip, startGossip } from './command.fixture.ts';
 
@@ -30,7 +31,7 @@ test('a host exits with 0 after a stop request while its parent runs', async () 
   }
 });
 
-test('a host exits with 143 after SIGTERM while its parent runs', async () => {
+needs(test, 'POSIX')('a host exits with 143 after SIGTERM while its parent runs', async () => {
   const { child, ended } = await startHost();
   try {
     process.kill(child.pid!, 'SIGTERM');

@@ -204,8 +204,8 @@ test('reports missing results and missing arguments', () =>
     await refused(['export', results], 'there are 3 simulations', 'karate-default-');
     await refused(['export', results, 'foo'], 'there is no simulation foo');
     const output = ['--output', join(folder, 'no/x')];
-    await refused(['export', results, 'sim-wf', ...output], 'no/x: there is no folder', 'no;');
-    await refused([results, '--format', 'csv', ...output], 'no/x: there is no folder', 'no;');
+    await refused(['export', results, 'sim-wf', ...output], 'x: there is no folder', 'no;');
+    await refused([results, '--format', 'csv', ...output], 'x: there is no folder', 'no;');
     await refused([results, ...output], '--output requires --format');
     await refused(['import', join(folder, 'none')], 'there is no such file');
     await refused(['s3://x'], 's3://x');

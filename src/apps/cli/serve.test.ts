@@ -6,6 +6,7 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { shellPath } from '../../base/errors/index.ts';
 import { slow } from '../../base/slow.fixture.ts';
 import { within } from '../../cluster/transport/within.fixture.ts';
 import { gossip, inFolder, startGossip } from './command.fixture.ts';
@@ -107,7 +108,10 @@ test('rejects the folder of a single simulation', () =>
   inFolder({ 'club-1a2b3c4d/manifest.json': '{}' }, async (folder) => {
     const { code, stderr } = await gossip('serve', '--results', join(folder, 'club-1a2b3c4d'));
     assert.is(code, 2);
-    assert.match(stderr, `is the folder of a single simulation: use its parent folder, ${folder}`);
+    assert.match(
+      stderr,
+      `is the folder of a single simulation: use its parent folder, ${shellPath(folder)}`,
+    );
   }));
 
 slow(test)('waits for a storage that starts later', async () => {

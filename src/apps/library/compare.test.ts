@@ -9,7 +9,8 @@ const karate = await readGraph(readFileSync(KARATE, 'utf8'), 'karate.yaml');
 /** Returns what `gossip compare` prints with these flags, as text and as JSON. */
 function command(flags) {
   return inFolder({}, async (results) => {
-    const args = ['compare', ...flags.replace('karate', KARATE).split(' '), '--results', results];
+    const words = flags.split(' ').map((word) => word.replace('karate', KARATE));
+    const args = ['compare', ...words, '--results', results];
     const { stdout, stderr, code } = await gossip(...args);
     assert.is(code, 0, stderr);
     return {

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { needs } from '../../base/needs.fixture.ts';
 import { floodModule } from '../../simulation/programs/programs.fixture.ts';
 import { compare, GossipError, simulate } from '../library/index.ts';
 import { loadProgram } from './programs.ts';
@@ -16,18 +17,21 @@ test.after(() => rmSync(folder, { recursive: true }));
 
 const OPTIONS = { nodes: 12, latency: '20ms', items: 2, repetitions: 2, seed: 1 };
 
-test('a path, a URL and bytes give the same rows, without unknown duplicates', async () => {
-  const all = [];
-  for (const source of [file, pathToFileURL(file), bytes, bytes.slice().buffer]) {
-    const protocols = { mine: await loadProgram(source) };
-    all.push((await simulate({ ...OPTIONS, protocol: 'mine', protocols })).rows);
-  }
-  for (const rows of all) assert.equal(rows, all[0]);
-  assert.is(all[0][0].delivered, 1);
-  assert.not('duplicates' in all[0][0]);
-});
+needs(test, 'Node 24')(
+  'a path, a URL and bytes give the same rows, without unknown duplicates',
+  async () => {
+    const all = [];
+    for (const source of [file, pathToFileURL(file), bytes, bytes.slice().buffer]) {
+      const protocols = { mine: await loadProgram(source) };
+      all.push((await simulate({ ...OPTIONS, protocol: 'mine', protocols })).rows);
+    }
+    for (const rows of all) assert.equal(rows, all[0]);
+    assert.is(all[0][0].delivered, 1);
+    assert.not('duplicates' in all[0][0]);
+  },
+);
 
-test('compares a program with a built-in protocol', async () => {
+needs(test, 'Node 24')('compares a program with a built-in protocol', async () => {
   const protocols = { mine: await loadProgram(bytes) };
   const { rows } = await compare({ ...OPTIONS, protocol: ['mine', 'flood'], protocols });
   assert.equal(
@@ -41,7 +45,7 @@ for (const [source, message] of [
   [new Uint8Array(3), /^the module cannot be loaded: it is not a valid WebAssembly module/],
   [undefined, /needs the path, the file URL or the bytes/],
 ]) {
-  test(`rejects with ${message}`, async () => {
+  needs(test, 'Node 24')(`rejects with ${message}`, async () => {
     const error = await loadProgram(source).catch((thrown) => thrown);
     assert.instance(error, GossipError);
     assert.match(error.message, message);

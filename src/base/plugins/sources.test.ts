@@ -1,8 +1,10 @@
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { needs } from '../needs.fixture.ts';
 import { MAX_IMPORTS } from './hashes.ts';
 import { readSources } from './sources.ts';
 
@@ -23,6 +25,7 @@ async function findImports(files: Record<string, string>): Promise<string[]> {
 
 test('finds the local files that the runtime would load', async () => {
   const files = { 'a.ts': '', 'a b.json': '1', 'node_modules/p/a.js': '' };
+  const absolute = pathToFileURL(join(folder, 'a.ts')).pathname;
   for (const [code, ...expected] of [
     ["import './a.ts'", 'a.ts'],
     ["export * from './a.ts'", 'a.ts'],
@@ -30,7 +33,7 @@ test('finds the local files that the runtime would load', async () => {
     // Type stripping keeps this statement.
     ["import { type A } from './a.ts'", 'a.ts'],
     ["import a from './a%20b.json' with { type: 'json' }", 'a b.json'],
-    [`import '${folder}/a.ts'`, `${folder}/a.ts`],
+    [`import '${absolute}'`, decodeURI(absolute)],
     // The lexer takes this division for a regular expression.
     ["const half = n as Count<T> / 2;\nimport './a.ts'", 'a.ts'],
     ["import type { A } from './a.ts'; let a: import('./a.ts').A"],
@@ -42,7 +45,7 @@ test('finds the local files that the runtime would load', async () => {
   }
 });
 
-test('follows cycles, and links such as those of a mounted ConfigMap', async () => {
+needs(test, 'POSIX')('follows cycles, and links such as those of a mounted ConfigMap', async () => {
   symlinkSync('data/main.ts', join(folder, 'main.ts'));
   const files = {
     'data/main.ts': "import './lib/a.ts'",

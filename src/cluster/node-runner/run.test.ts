@@ -1,6 +1,6 @@
 import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, sep } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Code, ConnectError } from '@connectrpc/connect';
 import { test } from 'uvu';
@@ -62,7 +62,9 @@ async function played(
     error = reason;
   }
   for (const { client } of nodes) client.close();
-  const files = (await readdir(folder, { recursive: true })).filter((name) => name.includes('.'));
+  const files = (await readdir(folder, { recursive: true }))
+    .filter((name) => name.includes('.'))
+    .map((name) => name.replaceAll(sep, '/'));
   const read = files.map(async (name) => [name, await readFile(join(folder, name), 'utf8')]);
   const texts = Object.fromEntries(await Promise.all(read));
   await rm(folder, { recursive: true });

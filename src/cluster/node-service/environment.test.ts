@@ -127,7 +127,7 @@ const WRONG: readonly (readonly [what: string, variables: Variables, said: RegEx
   ],
   ['a port of words', { PEER_PORT: 'ninety' }, /^PEER_PORT is "ninety": it must be an integer/],
   ['a port too large', { GRPC_PORT: '65536' }, /^GRPC_PORT is 65536.* to 65535/],
-  ['no such folder', { STRATEGY_DIR: '/no/such' }, /^ALGORITHM: the strategy directory \/no\/such/],
+  ['no such folder', { STRATEGY_DIR: '/no/such' }, /^ALGORITHM: the strategy directory \S+no.such/],
 ];
 
 for (const kind of ['BETWEENNESS_CENTRALITIES', 'EIGENVECTOR_CENTRALITIES', 'HUB_SCORES']) {

@@ -1,23 +1,27 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { needs } from '../../base/needs.fixture.ts';
 import { watchProcesses } from './liveness.ts';
 import { startProcesses } from './processes.ts';
 
-test('names a killed host whose connection has closed before its exit is reported', async () => {
-  const processes = await startProcesses(1);
-  try {
-    const [remote] = processes.remotes;
-    await remote.client.describe({});
-    const { watch } = watchProcesses([{ ...remote, name: 'the host' }], 10_000);
-    process.kill(processes.pids[0], 'SIGKILL');
-    // Block the event loop while the host dies, so that the next call is written to the closed connection.
-    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 200);
-    const call = Promise.reject(new Error('a peer failed'));
-    const message = await watch('in round 1', call).catch((error) => error.message);
-    assert.is(message, 'in round 1: the host was killed by SIGKILL');
-  } finally {
-    await processes.kill();
-  }
-});
+needs(test, 'POSIX')(
+  'names a killed host whose connection has closed before its exit is reported',
+  async () => {
+    const processes = await startProcesses(1);
+    try {
+      const [remote] = processes.remotes;
+      await remote.client.describe({});
+      const { watch } = watchProcesses([{ ...remote, name: 'the host' }], 10_000);
+      process.kill(processes.pids[0], 'SIGKILL');
+      // Block the event loop while the host dies, so that the next call is written to the closed connection.
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 200);
+      const call = Promise.reject(new Error('a peer failed'));
+      const message = await watch('in round 1', call).catch((error) => error.message);
+      assert.is(message, 'in round 1: the host was killed by SIGKILL');
+    } finally {
+      await processes.kill();
+    }
+  },
+);
 
 test.run();

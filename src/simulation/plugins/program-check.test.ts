@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { needs } from '../../base/needs.fixture.ts';
 import { slow } from '../../base/slow.fixture.ts';
 import { TIMED_PROTOCOLS } from '../../model/protocols/timed-protocols.ts';
 import { loadWasmProtocol } from '../programs/index.ts';
@@ -10,16 +11,21 @@ import { floodModule } from '../programs/programs.fixture.ts';
 import { checkProtocolFile } from './index.ts';
 import { checkTimedProtocol } from './timed-check.ts';
 
+const withModules = needs(test, 'Node 24');
+
 const { flood } = TIMED_PROTOCOLS;
 const folder = mkdtempSync(join(tmpdir(), 'gossip-check-'));
 test.after(() => rmSync(folder, { recursive: true }));
 
-slow(test)('accepts a program that draws random numbers and writes to any node', async () => {
-  const onItem = `if (random() < 128) send("n1", '"type":"hello"')`;
-  const file = join(folder, 'mine.wasm');
-  writeFileSync(file, await floodModule(onItem));
-  assert.equal(await checkProtocolFile(file, 600), []);
-});
+slow(withModules)(
+  'accepts a program that draws random numbers and writes to any node',
+  async () => {
+    const onItem = `if (random() < 128) send("n1", '"type":"hello"')`;
+    const file = join(folder, 'mine.wasm');
+    writeFileSync(file, await floodModule(onItem));
+    assert.equal(await checkProtocolFile(file, 600), []);
+  },
+);
 
 for (const [fault, onItem, finding] of [
   ['drops items', 'if (from.startsWith("n")) return', /^delivery: .*list their items in read_ok/],
@@ -30,13 +36,13 @@ for (const [fault, onItem, finding] of [
     /^ends: .*only the first time that it arrives/,
   ],
 ]) {
-  slow(test)(`reports a program that ${fault}`, async () => {
+  slow(withModules)(`reports a program that ${fault}`, async () => {
     const findings = checkTimedProtocol(loadWasmProtocol(await floodModule(onItem)), 'mine.wasm');
     assert.match(findings.map(({ check, message }) => `${check}: ${message}`).join('\n'), finding);
   });
 }
 
-slow(test)('accepts a node that catches up on its deadlines when a message wakes it', () => {
+slow(withModules)('accepts a node that catches up on its deadlines when a message wakes it', () => {
   function tick(node) {
     if (node.now < node.state.due) return;
     node.state.due = node.now + 40;

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { GossipError } from '../../base/errors/errors.ts';
+import { needs } from '../../base/needs.fixture.ts';
 import { importCode } from '../../base/plugins/files.ts';
 import { readSources } from '../../base/plugins/sources.ts';
 import { knowledge } from '../../model/strategies/describe-strategy.ts';
@@ -50,32 +51,35 @@ test('loads a built-in algorithm', async () => {
   assert.equal(Object.keys(plain.parameters), ['factor', 'favor']);
 });
 
-test("loads .ts, .js and .mjs files from a user's folder", async ({ directory }) => {
-  writeFileSync(join(directory, 'c_typed.ts'), `const one: number = 1;\n${GOOD}`);
-  writeFileSync(join(directory, 'a_plain.js'), GOOD);
-  writeFileSync(join(directory, 'b_module.mjs'), GOOD);
-  symlinkSync(join(directory, 'a_plain.js'), join(directory, 'd_link.js'));
-  for (const ignored of ['Shared.ts', 'x.test.ts', 'x.d.ts', 'README.md', 'data.json']) {
-    writeFileSync(join(directory, ignored), 'not a strategy');
-  }
-  symlinkSync(join(directory, 'nowhere.js'), join(directory, 'e_dangling.js'));
-  mkdirSync(join(directory, 'folder.ts'));
-  const strategies = openStrategies([directory, `${directory}/.`]);
-  const own = strategies.names().slice(openStrategies().names().length);
-  const bases = ['a_plain', 'b_module', 'c_typed', 'd_link'];
-  assert.equal(
-    own,
-    bases.flatMap((base) => [base, `${base}_memory`, `${base}_complex_memory`]),
-  );
-  for (const name of own) {
-    const loaded = await strategies.load(name);
-    assert.is(loaded.strategy.summary, 'all alike');
-    assert.is('priorPartnerFactor' in loaded.parameters, loaded.memory !== 'none');
-  }
-  const { sha256, file } = await strategies.load('a_plain_memory');
-  assert.is(sha256, createHash('sha256').update(GOOD).digest('hex'));
-  assert.is(file, join(directory, 'a_plain.js'));
-});
+needs(test, 'POSIX')(
+  "loads .ts, .js and .mjs files from a user's folder",
+  async ({ directory }) => {
+    writeFileSync(join(directory, 'c_typed.ts'), `const one: number = 1;\n${GOOD}`);
+    writeFileSync(join(directory, 'a_plain.js'), GOOD);
+    writeFileSync(join(directory, 'b_module.mjs'), GOOD);
+    symlinkSync(join(directory, 'a_plain.js'), join(directory, 'd_link.js'));
+    for (const ignored of ['Shared.ts', 'x.test.ts', 'x.d.ts', 'README.md', 'data.json']) {
+      writeFileSync(join(directory, ignored), 'not a strategy');
+    }
+    symlinkSync(join(directory, 'nowhere.js'), join(directory, 'e_dangling.js'));
+    mkdirSync(join(directory, 'folder.ts'));
+    const strategies = openStrategies([directory, `${directory}/.`]);
+    const own = strategies.names().slice(openStrategies().names().length);
+    const bases = ['a_plain', 'b_module', 'c_typed', 'd_link'];
+    assert.equal(
+      own,
+      bases.flatMap((base) => [base, `${base}_memory`, `${base}_complex_memory`]),
+    );
+    for (const name of own) {
+      const loaded = await strategies.load(name);
+      assert.is(loaded.strategy.summary, 'all alike');
+      assert.is('priorPartnerFactor' in loaded.parameters, loaded.memory !== 'none');
+    }
+    const { sha256, file } = await strategies.load('a_plain_memory');
+    assert.is(sha256, createHash('sha256').update(GOOD).digest('hex'));
+    assert.is(file, join(directory, 'a_plain.js'));
+  },
+);
 
 test('does not run a file with another SHA-256 than expected', async ({ directory }) => {
   writeFileSync(join(directory, 'other.js'), `globalThis.gossipRan = true; ${GOOD}`);

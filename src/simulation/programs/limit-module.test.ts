@@ -1,5 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { needs } from '../../base/needs.fixture.ts';
 import { FUEL_EXPORT, limitModule } from './limit-module.ts';
 
 const sized = (...bytes) => [bytes.length, ...bytes];
@@ -56,7 +57,7 @@ for (const [name, body, fuel] of [
   ['memory.grow', '4103 4000 1a', 1025],
   ['throw, with the older try', '0640 0800 0700 0b', 1025],
 ]) {
-  test(`the fuel of ${name} is ${fuel}`, () => assert.is(fuelOf(body), fuel));
+  needs(test, 'Node 24')(`the fuel of ${name} is ${fuel}`, () => assert.is(fuelOf(body), fuel));
 }
 
 test.run();

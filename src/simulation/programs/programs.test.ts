@@ -1,16 +1,20 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { needs } from '../../base/needs.fixture.ts';
 import { slow } from '../../base/slow.fixture.ts';
 import { outage } from '../../engine/events/membership.fixture.ts';
 import { broadcastOf, playTraced } from '../../engine/events/run.fixture.ts';
 import { buildFromEdges } from '../../graph/csr.ts';
 import flood from '../../model/protocols/builtin/flood.ts';
+import { canSuspend } from './coroutine.ts';
 import { loadWasmProtocol } from './index.ts';
 import { findItems } from './messages.ts';
 import type { Launch } from './program.ts';
 import { createProgramProtocol, readDeclaration } from './program-protocol.ts';
 import { floodModule } from './programs.fixture.ts';
 import { compileProgram } from './wasm-program.ts';
+
+const withModules = needs(test, 'Node 24');
 
 /** Returns a connected graph: a random tree with some more random edges. */
 function randomGraph(seed: number) {
@@ -33,7 +37,7 @@ function randomGraph(seed: number) {
 
 const NO_FAULTS = { loss: 0, outages: [], partitions: [] };
 const floodBytes = await floodModule();
-const flooding = loadWasmProtocol(floodBytes);
+const flooding = canSuspend() && loadWasmProtocol(floodBytes);
 
 /** Returns the flooding program without the lines of its output that match `hidden`, and records its use. */
 function watchFlooding(hidden = /^$/) {
@@ -58,69 +62,78 @@ function watchFlooding(hidden = /^$/) {
   return { launch, seen };
 }
 
-test('a flooding program has exactly the delivery times of flood, on 20 random graphs', () => {
-  for (let seed = 1; seed <= 20; seed++) {
-    const graph = randomGraph(seed);
-    const count = graph.nodeCount;
-    const delays = Float64Array.from(
-      { length: count * count },
-      (_, at) => 1000 + ((at * 7919) % 90_001),
-    );
-    const regionOf = Uint32Array.from({ length: count }, (_, node) => node);
-    const changes = { graph, items: 3, latency: { kind: 'regions', count, delays, regionOf } };
-    const [program, model] = [flooding, flood].map((code) =>
-      playTraced(broadcastOf(code, changes)),
-    );
-    assert.is(program.spread.delivered, 3 * (count - 1));
-    assert.equal(program.spread.times, model.spread.times);
-    assert.equal(program.spread.curve, model.spread.curve);
-    assert.is(program.traffic.messages, model.traffic.messages);
-  }
-});
-
-test('duplicates and hops are unknown unless the program reports its deliveries', async () => {
-  const graph = randomGraph(1);
-  const { spread } = playTraced(broadcastOf(flooding, { graph }));
-  assert.equal([spread.duplicates, spread.firstDuplicates, spread.hops], [null, null, null]);
-
-  const lonely = playTraced(broadcastOf(flooding, { graph, faults: { ...NO_FAULTS, loss: 1 } }));
-  assert.equal([lonely.spread.delivered, lonely.spread.duplicates], [0, null]);
-
-  // The source reports its item too, with the client as the sender.
-  const report = `send("gossip", '"type":"deliver","message":' + item + ',"from":"' + from + '"')`;
-  const reporting = loadWasmProtocol(await floodModule(report, { reports: ['deliveries'] }));
-  const [program, model] = [reporting, flood].map((code) =>
-    playTraced(broadcastOf(code, { graph })),
-  );
-  assert.equal(
-    [program.spread.hops, program.spread.times],
-    [model.spread.hops, model.spread.times],
-  );
-  assert.is(program.spread.duplicates, 0);
-});
-
-test('with faults, a program delivers like flood, and each of its instances is closed', () => {
-  const graph = randomGraph(4);
-  const join = { nodes: { kind: 'nodes', nodes: [2] }, at: 1e6, over: 0, contact: null };
-  for (const [name, changes, moreInstances] of [
-    ['crash', { outages: [outage([2], 1)] }, 0],
-    ['pause', { outages: [outage([2], 0, 1, { isPause: true })] }, 0],
-    ['recovery', { outages: [outage([2], 1, 1)] }, 0],
-    ['restart', { outages: [outage([2], 1, 1, { forgets: true })] }, 1],
-    ['late join', { join: [join] }, 0],
-  ]) {
-    for (const warmUp of [0, 2e6]) {
-      const { launch, seen } = watchFlooding();
-      const settings = { graph, items: 2, warmUp, faults: { ...NO_FAULTS, ...changes } };
-      const program = playTraced(broadcastOf(createProgramProtocol(launch, undefined), settings));
-      const model = playTraced(broadcastOf(flood, settings));
-      assert.equal(program.spread.curve, model.spread.curve, name);
-      assert.equal([seen.started, seen.closed], Array(2).fill(graph.nodeCount + moreInstances));
+withModules(
+  'a flooding program has exactly the delivery times of flood, on 20 random graphs',
+  () => {
+    for (let seed = 1; seed <= 20; seed++) {
+      const graph = randomGraph(seed);
+      const count = graph.nodeCount;
+      const delays = Float64Array.from(
+        { length: count * count },
+        (_, at) => 1000 + ((at * 7919) % 90_001),
+      );
+      const regionOf = Uint32Array.from({ length: count }, (_, node) => node);
+      const changes = { graph, items: 3, latency: { kind: 'regions', count, delays, regionOf } };
+      const [program, model] = [flooding, flood].map((code) =>
+        playTraced(broadcastOf(code, changes)),
+      );
+      assert.is(program.spread.delivered, 3 * (count - 1));
+      assert.equal(program.spread.times, model.spread.times);
+      assert.equal(program.spread.curve, model.spread.curve);
+      assert.is(program.traffic.messages, model.traffic.messages);
     }
-  }
-});
+  },
+);
 
-test('a program that does not answer read or init fails, however short the run is', () => {
+withModules(
+  'duplicates and hops are unknown unless the program reports its deliveries',
+  async () => {
+    const graph = randomGraph(1);
+    const { spread } = playTraced(broadcastOf(flooding, { graph }));
+    assert.equal([spread.duplicates, spread.firstDuplicates, spread.hops], [null, null, null]);
+
+    const lonely = playTraced(broadcastOf(flooding, { graph, faults: { ...NO_FAULTS, loss: 1 } }));
+    assert.equal([lonely.spread.delivered, lonely.spread.duplicates], [0, null]);
+
+    // The source reports its item too, with the client as the sender.
+    const report = `send("gossip", '"type":"deliver","message":' + item + ',"from":"' + from + '"')`;
+    const reporting = loadWasmProtocol(await floodModule(report, { reports: ['deliveries'] }));
+    const [program, model] = [reporting, flood].map((code) =>
+      playTraced(broadcastOf(code, { graph })),
+    );
+    assert.equal(
+      [program.spread.hops, program.spread.times],
+      [model.spread.hops, model.spread.times],
+    );
+    assert.is(program.spread.duplicates, 0);
+  },
+);
+
+withModules(
+  'with faults, a program delivers like flood, and each of its instances is closed',
+  () => {
+    const graph = randomGraph(4);
+    const join = { nodes: { kind: 'nodes', nodes: [2] }, at: 1e6, over: 0, contact: null };
+    for (const [name, changes, moreInstances] of [
+      ['crash', { outages: [outage([2], 1)] }, 0],
+      ['pause', { outages: [outage([2], 0, 1, { isPause: true })] }, 0],
+      ['recovery', { outages: [outage([2], 1, 1)] }, 0],
+      ['restart', { outages: [outage([2], 1, 1, { forgets: true })] }, 1],
+      ['late join', { join: [join] }, 0],
+    ]) {
+      for (const warmUp of [0, 2e6]) {
+        const { launch, seen } = watchFlooding();
+        const settings = { graph, items: 2, warmUp, faults: { ...NO_FAULTS, ...changes } };
+        const program = playTraced(broadcastOf(createProgramProtocol(launch, undefined), settings));
+        const model = playTraced(broadcastOf(flood, settings));
+        assert.equal(program.spread.curve, model.spread.curve, name);
+        assert.equal([seen.started, seen.closed], Array(2).fill(graph.nodeCount + moreInstances));
+      }
+    }
+  },
+);
+
+withModules('a program that does not answer read or init fails, however short the run is', () => {
   const silent = watchFlooding(/read_ok/);
   assert.throws(
     () => readDeclaration(silent.launch),
@@ -139,18 +152,21 @@ test('a program that does not answer read or init fails, however short the run i
   }
 });
 
-test('the contact of an initial node has a lower number, so the cluster cannot split', () => {
-  const { launch, seen } = watchFlooding();
-  const protocol = createProgramProtocol(launch, { membership: { views: 'full' } });
-  playTraced(broadcastOf(protocol, { graph: randomGraph(4), items: 0 }));
-  assert.is(seen.inputs.length, randomGraph(4).nodeCount);
-  for (const { node_id, gossip } of seen.inputs) {
-    if (node_id === 'n0') assert.is(gossip.contact, undefined);
-    else assert.ok(Number(gossip.contact.slice(1)) < Number(node_id.slice(1)), node_id);
-  }
-});
+withModules(
+  'the contact of an initial node has a lower number, so the cluster cannot split',
+  () => {
+    const { launch, seen } = watchFlooding();
+    const protocol = createProgramProtocol(launch, { membership: { views: 'full' } });
+    playTraced(broadcastOf(protocol, { graph: randomGraph(4), items: 0 }));
+    assert.is(seen.inputs.length, randomGraph(4).nodeCount);
+    for (const { node_id, gossip } of seen.inputs) {
+      if (node_id === 'n0') assert.is(gossip.contact, undefined);
+      else assert.ok(Number(gossip.contact.slice(1)) < Number(node_id.slice(1)), node_id);
+    }
+  },
+);
 
-test('every message arrives with one id, which is its own if it has one', () => {
+withModules('every message arrives with one id, which is its own if it has one', () => {
   const { launch, seen } = watchFlooding();
   const protocol = createProgramProtocol(launch, undefined);
   const own = '{"id":77,"src":"n0","dest":"n1","body":{"type":"own"}}';
@@ -163,27 +179,30 @@ test('every message arrives with one id, which is its own if it has one', () => 
   for (const line of seen.lines) assert.type(JSON.parse(line).id, 'number', line);
 });
 
-test('a program that promises sizes must state them', () => {
+withModules('a program that promises sizes must state them', () => {
   const protocol = createProgramProtocol(watchFlooding().launch, { reports: ['bytes'] });
   const configuration = broadcastOf(protocol, { graph: randomGraph(4) });
   assert.throws(() => playTraced(configuration), /without body\.gossip\.bytes/);
 });
 
-test('sleeping takes virtual time, and randomness depends only on the seed and the run', async () => {
-  const sleeping = loadWasmProtocol(
-    await floodModule(`const before = now();
+withModules(
+  'sleeping takes virtual time, and randomness depends only on the seed and the run',
+  async () => {
+    const sleeping = loadWasmProtocol(
+      await floodModule(`const before = now();
       const pause = 1000 + i64(random());
       sleep(pause);
       if (now() - before != pause) unreachable()`),
-  );
-  const configuration = broadcastOf(sleeping, { graph: randomGraph(2) });
-  const [first, again, second] = [1, 1, 2].map((run) => playTraced(configuration, run).trace);
-  assert.ok(first[0].sent >= 1 && first[0].sent <= 1.255, `sent at ${first[0].sent} ms`);
-  assert.equal(first, again);
-  assert.not.equal(first, second);
-});
+    );
+    const configuration = broadcastOf(sleeping, { graph: randomGraph(2) });
+    const [first, again, second] = [1, 1, 2].map((run) => playTraced(configuration, run).trace);
+    assert.ok(first[0].sent >= 1 && first[0].sent <= 1.255, `sent at ${first[0].sent} ms`);
+    assert.equal(first, again);
+    assert.not.equal(first, second);
+  },
+);
 
-test('a message can state its transport, size and kind', async () => {
+withModules('a message can state its transport, size and kind', async () => {
   const options = '"type":"x","gossip":{"transport":"stream","bytes":999,"kind":"note"}';
   const declaration = { kinds: ['broadcast', 'note'] };
   const bytes = await floodModule(`if (id == "n0") send("n1", '${options}')`, declaration);
@@ -243,67 +262,74 @@ async function assertFailures(failures) {
   }
 }
 
-test('an error names the node, the time and the last lines of stderr', () =>
-  assertFailures(FAILURES));
+withModules('an error names the node, the time and the last lines of stderr', () =>
+  assertFailures(FAILURES),
+);
 
-slow(test)('a program that runs away is stopped', () => assertFailures(RUNAWAYS));
+slow(withModules)('a program that runs away is stopped', () => assertFailures(RUNAWAYS));
 
-test('a program that keeps sending to itself is stopped', async () => {
+withModules('a program that keeps sending to itself is stopped', async () => {
   const again = `send(id, '"type":"broadcast","message":0,"ttl":0'); if (item != "") return`;
   const configuration = broadcastOf(loadWasmProtocol(await floodModule(again)));
   assert.throws(() => playTraced(configuration), /more than 10,000 messages to itself/);
 });
 
-test('only a program that asks is told to leave, and how much of the warm-up remains', () => {
-  const faults = { ...NO_FAULTS, outages: [outage([2], 1, 1, { grace: 1e6, forgets: true })] };
-  const told = (declaration) => {
-    const { launch, seen } = watchFlooding();
-    const settings = { graph: randomGraph(4), warmUp: 2e6, faults };
-    playTraced(broadcastOf(createProgramProtocol(launch, declaration), settings));
-    const ofType = (wanted) => seen.inputs.filter(({ type }) => type === wanted);
-    return [ofType('leave').length, ofType('init').map(({ gossip }) => gossip.warmUp)];
-  };
-  const [leaves, warmUps] = told({ receives: ['leave', 'warmUp'] });
-  assert.equal([leaves, warmUps.pop()], [1, 0]);
-  assert.ok(warmUps.every((remaining) => remaining > 1000 && remaining <= 2000));
-  assert.equal([...new Set(told({}).flat())], [0, undefined]);
-});
-
-test('a program that asks learns when a peer on a stream is unreachable, and reachable again', async () => {
-  const stream = `if (id == "n0") send("n1", '"type":"x","gossip":{"transport":"stream"}')`;
-  const launchModule = compileProgram(await floodModule(stream));
-  const told = (receives) => {
-    const requests = [];
-    const launch = (environment) => {
-      const instance = launchModule(environment);
-      const step = (now, line = undefined) => {
-        const { dest, body } = JSON.parse(line ?? '{}');
-        if (body?.peer) requests.push([now / 1e6, dest, body.type, body.peer]);
-        return instance.step(now, line);
-      };
-      return { step, close: instance.close };
+withModules(
+  'only a program that asks is told to leave, and how much of the warm-up remains',
+  () => {
+    const faults = { ...NO_FAULTS, outages: [outage([2], 1, 1, { grace: 1e6, forgets: true })] };
+    const told = (declaration) => {
+      const { launch, seen } = watchFlooding();
+      const settings = { graph: randomGraph(4), warmUp: 2e6, faults };
+      playTraced(broadcastOf(createProgramProtocol(launch, declaration), settings));
+      const ofType = (wanted) => seen.inputs.filter(({ type }) => type === wanted);
+      return [ofType('leave').length, ofType('init').map(({ gossip }) => gossip.warmUp)];
     };
-    const faults = { ...NO_FAULTS, outages: [outage([1], 0, 5)] };
-    const settings = { graph: randomGraph(4), warmUp: 2e6, streamTimeout: 1e6, faults };
-    playTraced(broadcastOf(createProgramProtocol(launch, { receives }), settings));
-    return requests;
-  };
-  assert.equal(told(['unreachable', 'reachable']), [
-    [3, 'n0', 'unreachable', 'n1'],
-    [7, 'n0', 'reachable', 'n1'],
-  ]);
-  assert.equal(told(['unreachable']), [[3, 'n0', 'unreachable', 'n1']]);
-  assert.equal(told([]), []);
-});
+    const [leaves, warmUps] = told({ receives: ['leave', 'warmUp'] });
+    assert.equal([leaves, warmUps.pop()], [1, 0]);
+    assert.ok(warmUps.every((remaining) => remaining > 1000 && remaining <= 2000));
+    assert.equal([...new Set(told({}).flat())], [0, undefined]);
+  },
+);
 
-test('without declared kinds, a trace names each message after its type', async () => {
+withModules(
+  'a program that asks learns when a peer on a stream is unreachable, and reachable again',
+  async () => {
+    const stream = `if (id == "n0") send("n1", '"type":"x","gossip":{"transport":"stream"}')`;
+    const launchModule = compileProgram(await floodModule(stream));
+    const told = (receives) => {
+      const requests = [];
+      const launch = (environment) => {
+        const instance = launchModule(environment);
+        const step = (now, line = undefined) => {
+          const { dest, body } = JSON.parse(line ?? '{}');
+          if (body?.peer) requests.push([now / 1e6, dest, body.type, body.peer]);
+          return instance.step(now, line);
+        };
+        return { step, close: instance.close };
+      };
+      const faults = { ...NO_FAULTS, outages: [outage([1], 0, 5)] };
+      const settings = { graph: randomGraph(4), warmUp: 2e6, streamTimeout: 1e6, faults };
+      playTraced(broadcastOf(createProgramProtocol(launch, { receives }), settings));
+      return requests;
+    };
+    assert.equal(told(['unreachable', 'reachable']), [
+      [3, 'n0', 'unreachable', 'n1'],
+      [7, 'n0', 'reachable', 'n1'],
+    ]);
+    assert.equal(told(['unreachable']), [[3, 'n0', 'unreachable', 'n1']]);
+    assert.equal(told([]), []);
+  },
+);
+
+withModules('without declared kinds, a trace names each message after its type', async () => {
   const acknowledge = `if (from.startsWith("n")) send(from, '"type":"ack"')`;
   const protocol = loadWasmProtocol(await floodModule(acknowledge));
   const { trace } = playTraced(broadcastOf(protocol, { graph: randomGraph(3) }));
   assert.equal([...new Set(trace.map(({ kind }) => kind))], ['broadcast', 'ack']);
 });
 
-test('an error shows the message of a panic, however long its stack trace is', async () => {
+withModules('an error shows the message of a panic, however long its stack trace is', async () => {
   const panic = 'log("panic: boom"); for (let i = 0; i < 30; i++) log("frame " + i.toString())';
   const protocol = loadWasmProtocol(await floodModule(`${panic}; proc_exit(2)`));
   assert.throws(

@@ -1,10 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { needs } from '../../base/needs.fixture.ts';
 import { slow } from '../../base/slow.fixture.ts';
 import { loadWasmProtocol } from './index.ts';
 import { moduleFromText } from './programs.fixture.ts';
 import { compileProgram } from './wasm-program.ts';
+
+const withModules = needs(test, 'Node 24');
 
 const MEMORY = '(memory (export "memory") 1)';
 const START = '(func (export "_start"))';
@@ -31,7 +34,7 @@ async function evaluate(imports: string, expression: string, more = ''): Promise
   throw new Error('the module did not exit');
 }
 
-test('rejects what is not a command for WASI preview 1', async () => {
+withModules('rejects what is not a command for WASI preview 1', async () => {
   assert.throws(
     () => loadWasmProtocol(new TextEncoder().encode('#!/bin/sh')),
     /not a valid WebAssembly module .*GOOS=wasip1/,
@@ -58,7 +61,7 @@ test('rejects what is not a command for WASI preview 1', async () => {
   }
 });
 
-test('a module sees no file, environment variable or socket of the host', async () => {
+withModules('a module sees no file, environment variable or socket of the host', async () => {
   const open = wasi('path_open', 'i32 i32 i32 i32 i32 i64 i64 i32 i32');
   const path = '(data (i32.const 16) "etc/passwd")';
   const call = `(call $path_open (i32.const 3) (i32.const 0) (i32.const 16) (i32.const 10) (i32.const 0)
@@ -72,35 +75,38 @@ test('a module sees no file, environment variable or socket of the host', async 
   assert.is(await evaluate(wasi('sock_accept', 'i32 i32 i32'), accept), ENOTSUP);
 });
 
-test('counting fuel keeps the meaning of instructions whose immediates look like a loop', async () => {
-  // The opcode of `loop` is 3.
-  const lanes = '3 '.repeat(16);
-  for (const [expression, expected] of [
-    ['(i32.reinterpret_f32 (f32.const 0x1.060606p-121))', 0x03030303],
-    ['(i32.wrap_i64 (i64.reinterpret_f64 (f64.const 0x1.3030303030303p-975)))', 0x03030303],
-    [`(i8x16.extract_lane_u 3 (v128.const i8x16 ${lanes}))`, 3],
-    [
-      `(i32x4.extract_lane 3 (i8x16.shuffle ${lanes} (v128.load offset=3 (i32.const 0)) (v128.const i32x4 0 0 0 0)))`,
-      0x67676767,
-    ],
-    [
-      '(i32x4.extract_lane 3 (v128.load32_lane offset=3 3 (i32.const 0) (v128.const i32x4 0 0 0 0)))',
-      0x67666564,
-    ],
-    [
-      `(block (result i32) (memory.fill (i32.const 0) (i32.const 3) (i32.const 3))
+withModules(
+  'counting fuel keeps the meaning of instructions whose immediates look like a loop',
+  async () => {
+    // The opcode of `loop` is 3.
+    const lanes = '3 '.repeat(16);
+    for (const [expression, expected] of [
+      ['(i32.reinterpret_f32 (f32.const 0x1.060606p-121))', 0x03030303],
+      ['(i32.wrap_i64 (i64.reinterpret_f64 (f64.const 0x1.3030303030303p-975)))', 0x03030303],
+      [`(i8x16.extract_lane_u 3 (v128.const i8x16 ${lanes}))`, 3],
+      [
+        `(i32x4.extract_lane 3 (i8x16.shuffle ${lanes} (v128.load offset=3 (i32.const 0)) (v128.const i32x4 0 0 0 0)))`,
+        0x67676767,
+      ],
+      [
+        '(i32x4.extract_lane 3 (v128.load32_lane offset=3 3 (i32.const 0) (v128.const i32x4 0 0 0 0)))',
+        0x67666564,
+      ],
+      [
+        `(block (result i32) (memory.fill (i32.const 0) (i32.const 3) (i32.const 3))
         (memory.copy (i32.const 3) (i32.const 0) (i32.const 3)) (i32.load8_u offset=3 (i32.const 2)))`,
-      3,
-    ],
-    ['(i32.add (global.get $own) (loop (result i32) (i32.const 3)))', 8],
-  ]) {
-    const more =
-      '(global $own (mut i32) (i32.const 5)) (data (i32.const 0) "abcdefghijklmnopqrst")';
-    assert.is(await evaluate('', expression, more), expected, expression);
-  }
-});
+        3,
+      ],
+      ['(i32.add (global.get $own) (loop (result i32) (i32.const 3)))', 8],
+    ]) {
+      const more =
+        '(global $own (mut i32) (i32.const 5)) (data (i32.const 0) "abcdefghijklmnopqrst")';
+      assert.is(await evaluate('', expression, more), expected, expression);
+    }
+  },
+);
 
-test('a start function runs before _start, and may make system calls', async () => {
+withModules('a start function runs before _start, and may make system calls', async () => {
   const begin = `(func $begin (drop (call $args_sizes_get (i32.const 0) (i32.const 4)))) (start $begin)`;
   assert.is(
     await evaluate(wasi('args_sizes_get', 'i32 i32'), '(i32.load (i32.const 0))', begin),
@@ -108,7 +114,7 @@ test('a start function runs before _start, and may make system calls', async () 
   );
 });
 
-test('joining data segments keeps the content of the memory', async () => {
+withModules('joining data segments keeps the content of the memory', async () => {
   for (const [segments, address, expected] of [
     [
       [
@@ -151,7 +157,7 @@ test('joining data segments keeps the content of the memory', async () => {
   }
 });
 
-slow(test)(
+slow(withModules)(
   'loops of random bytes, of empty lines and in a start function run out of fuel',
   async () => {
     for (const name of ['rand', 'nl', 'startloop']) {

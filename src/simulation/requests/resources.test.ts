@@ -14,6 +14,7 @@ import { gzipSync } from 'node:zlib';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { GossipError } from '../../base/errors/errors.ts';
+import { needs } from '../../base/needs.fixture.ts';
 import { parseResources, readResources } from './resources.ts';
 
 const EXAMPLES = ['karate', 'gnutella', 'sweep'].map((name) =>
@@ -121,7 +122,7 @@ test('reports all invalid files, and all invalid fields of a file', async () => 
   assert.match(error.others.at(-1)!.message, /^b\.txt, line 1: this line has only one cell/);
 });
 
-test('skips folders in a folder, and links to folders', async () => {
+needs(test, 'POSIX')('skips folders in a folder, and links to folders', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'gossip-'));
   try {
     writeFileSync(join(folder, 'a.txt'), '0 1\n');

@@ -1,6 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { strategiesWith } from '../../apps/library/plugins.ts';
+import { needs } from '../../base/needs.fixture.ts';
 import { TIMED_PROTOCOLS } from '../../model/protocols/timed-protocols.ts';
 import { START_PROGRAM } from '../estimate/costs.ts';
 import { extrapolateEvents } from '../estimate/events.ts';
@@ -91,12 +92,15 @@ test('a run that stopped after its items is not extrapolated as if they continue
   assert.is(extrapolateEvents(setup, 5, 0.001), null);
 });
 
-test('a module measures its cost, and leaves its failures to the run', async () => {
-  for (const onItem of ['', 'proc_exit(1)']) {
-    const { externalBytes, cpu } = loadWasmProtocol(await floodModule(onItem)).estimateCost({});
-    assert.ok(externalBytes >= 2 ** 16 && cpu.start > 0 && cpu.load > 0);
-    assert.is(cpu.event > 0, onItem === '');
-  }
-});
+needs(test, 'Node 24')(
+  'a module measures its cost, and leaves its failures to the run',
+  async () => {
+    for (const onItem of ['', 'proc_exit(1)']) {
+      const { externalBytes, cpu } = loadWasmProtocol(await floodModule(onItem)).estimateCost({});
+      assert.ok(externalBytes >= 2 ** 16 && cpu.start > 0 && cpu.load > 0);
+      assert.is(cpu.event > 0, onItem === '');
+    }
+  },
+);
 
 test.run();

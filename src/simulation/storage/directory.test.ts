@@ -122,7 +122,7 @@ withShell('a failed put leaves no file, and its message has the path and a fix',
   assert.equal(await readdir(folder), []);
 });
 
-test('rejects a folder path that is a file or below a file', async () => {
+needs(test, 'POSIX')('rejects a folder path that is a file or below a file', async () => {
   const file = join(await temporaryFolder(), 'file');
   await writeFile(file, 'x');
   for (const path of [file, join(file, 'below')]) {
@@ -167,7 +167,7 @@ test('checks that a folder is writable in advance, and leaves no file in it', as
   const folder = await temporaryFolder();
   await openStorageToWrite(join(folder, 'new', 'one'), {});
   assert.equal(await readdir(join(folder, 'new', 'one')), []);
-  if (!existsSync('/proc/self')) return;
+  if (process.platform !== 'linux') return;
   const error = await rejection(openStorageToWrite('/proc', {}));
   assert.is(error.code, 'input');
   assert.match(
@@ -176,7 +176,7 @@ test('checks that a folder is writable in advance, and leaves no file in it', as
   );
 });
 
-test('rejects a key that is a folder, and a name that is too long', async () => {
+needs(test, 'POSIX')('rejects a key that is a folder, and a name that is too long', async () => {
   const folder = await temporaryFolder();
   await mkdir(join(folder, 'a'));
   const storage = createDirectoryStorage(folder);
@@ -185,7 +185,7 @@ test('rejects a key that is a folder, and a name that is too long', async () => 
   assert.equal(await readdir(folder), ['a']);
 });
 
-test('rejects a folder without write permission', async () => {
+needs(test, 'POSIX')('rejects a folder without write permission', async () => {
   // Permissions do not apply to root.
   if (process.getuid?.() === 0) return;
   const folder = await temporaryFolder();

@@ -1,4 +1,5 @@
-import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, writeFileSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
@@ -16,7 +17,7 @@ import { unpackSimulation } from './unpack.ts';
 const MAX = 1e8;
 const never = new AbortController().signal;
 const folder = mkdtempSync(join(tmpdir(), 'gossip-archive-'));
-test.after(() => rmSync(folder, { recursive: true }));
+test.after(() => rm(folder, { recursive: true, maxRetries: 5 }));
 
 let files = 0;
 const newFile = () => join(folder, `${files++}.tar.gz`);

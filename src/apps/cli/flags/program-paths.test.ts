@@ -3,6 +3,7 @@ import { dirname, join } from 'node:path';
 import { Command } from 'commander';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { needs } from '../../../base/needs.fixture.ts';
 import { protocolYaml } from '../../../simulation/programs/process-program.fixture.ts';
 import { floodModule } from '../../../simulation/programs/programs.fixture.ts';
 import { gossip, gossipWith, inFolder } from '../command.fixture.ts';
@@ -32,36 +33,39 @@ function readProtocols(results: string): string[] {
     .sort();
 }
 
-test('a module that is named by its path is the same simulation as one from --protocols', () =>
-  withModules(['c++/mine.wasm'], async (at) => {
-    const path = at('c++/mine.wasm');
-    const flags = [...SMALL, '--results', at('results'), '--format', 'json'];
-    const named = ['--protocol', `flood,${path}`, '--baseline', path];
-    const first = await gossip('run', ...flags, ...named, '--jobs', '2');
-    assert.is(first.code, 0, first.stderr);
-    assert.is(JSON.parse(first.stdout).baseline, 'mine');
-    assert.not.match(first.stdout, '.wasm');
-    assert.equal(readProtocols(at('results')), ['flood', 'mine']);
-    const found = ['--protocols', at('c++'), '--protocol', 'flood,mine', '--baseline', 'mine'];
-    for (const more of [found, [...named, '--resume'], [...named, '--protocols', at('c++')]]) {
-      const again = await gossip('run', ...flags, ...more);
-      assert.match(again.stderr, 'skipped 4 of 4 runs');
-      assert.is(again.stdout, first.stdout);
-    }
-    const explain = async (protocol: string) => {
-      const stored = [...SMALL, '--results', at('results'), '--explain'];
-      return (await gossip('compare', ...stored, '--protocol', protocol)).stdout;
-    };
-    assert.match(await explain(`flood,${path}`), /Fixed: .*item size 200B/);
-    assert.match(
-      await explain(path),
-      /Fixed: protocol mine; latency 50ms; stream timeout 10s; seed/,
-    );
-    assert.is((await gossip('compare', ...flags, ...named)).code, 0);
-    assert.is((await gossip('plan', ...SMALL, ...named)).code, 0);
-  }));
+needs(test, 'Node 24')(
+  'a module that is named by its path is the same simulation as one from --protocols',
+  () =>
+    withModules(['c++/mine.wasm'], async (at) => {
+      const path = at('c++/mine.wasm');
+      const flags = [...SMALL, '--results', at('results'), '--format', 'json'];
+      const named = ['--protocol', `flood,${path}`, '--baseline', path];
+      const first = await gossip('run', ...flags, ...named, '--jobs', '2');
+      assert.is(first.code, 0, first.stderr);
+      assert.is(JSON.parse(first.stdout).baseline, 'mine');
+      assert.not.match(first.stdout, '.wasm');
+      assert.equal(readProtocols(at('results')), ['flood', 'mine']);
+      const found = ['--protocols', at('c++'), '--protocol', 'flood,mine', '--baseline', 'mine'];
+      for (const more of [found, [...named, '--resume'], [...named, '--protocols', at('c++')]]) {
+        const again = await gossip('run', ...flags, ...more);
+        assert.match(again.stderr, 'skipped 4 of 4 runs');
+        assert.is(again.stdout, first.stdout);
+      }
+      const explain = async (protocol: string) => {
+        const stored = [...SMALL, '--results', at('results'), '--explain'];
+        return (await gossip('compare', ...stored, '--protocol', protocol)).stdout;
+      };
+      assert.match(await explain(`flood,${path}`), /Fixed: .*item size 200B/);
+      assert.match(
+        await explain(path),
+        /Fixed: protocol mine; latency 50ms; stream timeout 10s; seed/,
+      );
+      assert.is((await gossip('compare', ...flags, ...named)).code, 0);
+      assert.is((await gossip('plan', ...SMALL, ...named)).code, 0);
+    }),
+);
 
-test('a path may be one part of a joined protocol', () =>
+needs(test, 'Node 24')('a path may be one part of a joined protocol', () =>
   inFolder({}, async (folder) => {
     const path = join(folder, 'members.wasm');
     writeFileSync(path, await floodModule('', { membership: { views: 'full' } }));
@@ -69,7 +73,8 @@ test('a path may be one part of a joined protocol', () =>
     const run = await gossip('run', ...SMALL, '--protocol', `flood+${path}`, '--results', results);
     assert.is(run.code, 0, run.stderr);
     assert.equal(readProtocols(results), ['flood+members']);
-  }));
+  }),
+);
 
 test('a missing file and an unusable name are explained', () =>
   withModules(['a/mine.wasm', 'b/mine.wasm', 'flood.wasm', 'My.wasm', 'bare'], async (at) => {
@@ -107,27 +112,30 @@ test('--programs accepts a path with a comma, and passes it on whole', () =>
     assert.equal(parse(codeArguments(given)).programs, paths);
   }));
 
-test('a study names a module by a path relative to its file, but manifests and resources do not', () =>
-  withModules(['build/mine.wasm'], async (at) => {
-    const study = (path: string) =>
-      `nodes: 5\nitems: 2\nrepetitions: 2\nprotocol:\n  - flood\n  - ${path}\nbaseline: ${path}\n`;
-    const flags = ['--results', at('results')];
-    writeFileSync(at('study.yaml'), study('build/mine.wasm'));
-    const run = await gossip('study', at('study.yaml'), ...flags);
-    assert.is(run.code, 0, run.stderr);
-    assert.equal(readProtocols(at('results')), ['flood', 'mine']);
+needs(test, 'Node 24')(
+  'a study names a module by a path relative to its file, but manifests and resources do not',
+  () =>
+    withModules(['build/mine.wasm'], async (at) => {
+      const study = (path: string) =>
+        `nodes: 5\nitems: 2\nrepetitions: 2\nprotocol:\n  - flood\n  - ${path}\nbaseline: ${path}\n`;
+      const flags = ['--results', at('results')];
+      writeFileSync(at('study.yaml'), study('build/mine.wasm'));
+      const run = await gossip('study', at('study.yaml'), ...flags);
+      assert.is(run.code, 0, run.stderr);
+      assert.equal(readProtocols(at('results')), ['flood', 'mine']);
 
-    const folder = readdirSync(at('results')).find((name) => name.includes('mine'))!;
-    const repeat = ['run', '--from', at(`results/${folder}/manifest.json`), ...flags];
-    const { stderr } = await gossip(...repeat);
-    const [, suggested] = /only with your permission.* add --protocols (\S+)/s.exec(stderr)!;
-    assert.is((await gossip(...repeat, '--protocols', suggested)).code, 0);
+      const folder = readdirSync(at('results')).find((name) => name.includes('mine'))!;
+      const repeat = ['run', '--from', at(`results/${folder}/manifest.json`), ...flags];
+      const { stderr } = await gossip(...repeat);
+      const [, suggested] = /only with your permission.* add --protocols (\S+)/s.exec(stderr)!;
+      assert.is((await gossip(...repeat, '--protocols', suggested)).code, 0);
 
-    writeFileSync(at('simulation.yaml'), protocolYaml(at('build/mine.wasm')));
-    assert.match((await gossip('plan', at('simulation.yaml'))).stderr, 'unknown protocol');
-    writeFileSync(at('study.yaml'), study('mine.wasm'));
-    const missing = await gossip('study', at('study.yaml'), ...flags);
-    assert.match(missing.stderr, /study.yaml, line 6.*there is no such file/);
-  }));
+      writeFileSync(at('simulation.yaml'), protocolYaml(at('build/mine.wasm')));
+      assert.match((await gossip('plan', at('simulation.yaml'))).stderr, 'unknown protocol');
+      writeFileSync(at('study.yaml'), study('mine.wasm'));
+      const missing = await gossip('study', at('study.yaml'), ...flags);
+      assert.match(missing.stderr, /study.yaml, line 6.*there is no such file/);
+    }),
+);
 
 test.run();

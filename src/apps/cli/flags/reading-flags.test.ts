@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
@@ -13,7 +13,7 @@ const PLAY = ['--repetitions', '2', '--seed', '1'];
 const run = (folder: string, path: string, ...args: string[]) =>
   gossip('run', join(folder, path), '--results', join(folder, '.results'), ...PLAY, ...args);
 const firstLine = (folder: string, { stderr }: { stderr: string }) =>
-  stderr.split('\n')[0].replaceAll(`${folder}/`, '');
+  stderr.split('\n')[0].replaceAll(folder + sep, '');
 
 test('says in one line what was read and is played, also if planning fails', () =>
   inFolder({ 'g.dat': TABLE }, async (folder) => {

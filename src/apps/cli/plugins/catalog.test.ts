@@ -3,13 +3,14 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { needs } from '../../../base/needs.fixture.ts';
 import { floodModule, moduleFromText } from '../../../simulation/programs/programs.fixture.ts';
 import { listProtocols } from './catalog.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'gossip-catalog-'));
 test.after(() => rmSync(folder, { recursive: true }));
 
-test('lists a program, and only warns of other .wasm files', async () => {
+needs(test, 'Node 24')('lists a program, and only warns of other .wasm files', async () => {
   writeFileSync(join(folder, 'mine.wasm'), await floodModule('', { summary: 'floods' }));
   writeFileSync(join(folder, 'helper.wasm'), await moduleFromText('(module)'));
   writeFileSync(join(folder, 'empty.wasm'), '');

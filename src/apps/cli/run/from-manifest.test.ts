@@ -3,7 +3,14 @@ import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { filesBelow, gossip, graphYaml, inFolder, simulationYaml } from '../command.fixture.ts';
+import {
+  filesBelow,
+  gossip,
+  graphYaml,
+  inFolder,
+  simulationYaml,
+  wordsOf,
+} from '../command.fixture.ts';
 
 const GRAPHS = {
   'a.yaml': graphYaml(
@@ -181,11 +188,10 @@ test('--from does not run the custom strategy of a manifest unless --strategies 
     const stored = join(dirname(manifest), '_gossip/_strategies');
     assert.match(
       stderr,
-      `review ${stored}/by_degree.js (SHA-256 ${sha256}), then add --strategies`,
+      `review ${join(stored, 'by_degree.js')} (SHA-256 ${sha256}), then add --strategies`,
     );
     assert.equal(filesBelow(join(folder, 'again')), {});
-    const [, flag, advised] = /add (--strategies) (\S+)/.exec(stderr)!;
-    const allowed = await gossip(...again, flag, advised);
+    const allowed = await gossip(...again, ...wordsOf(/add (--strategies .*)/.exec(stderr)![1]));
     assert.is(allowed.code, 0, allowed.stderr);
     assert.equal(filesBelow(join(folder, 'again')), files);
   }));

@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { commandLine, inFolder, KARATE } from '../command.fixture.ts';
@@ -29,8 +30,9 @@ const NOT_NEEDED: readonly RegExp[] = [
 test('a small run in rounds loads no code for time, clusters, figures or other formats', () =>
   inFolder({ 'lister.mjs': LISTER }, async (folder) => {
     const [program, args] = commandLine('run', KARATE, '--results', join(folder, 'results'));
+    const lister = pathToFileURL(join(folder, 'lister.mjs')).href;
     // Before the program's path and its four arguments.
-    execFileSync(program, args.toSpliced(-5, 0, '--import', join(folder, 'lister.mjs')), {
+    execFileSync(program, args.toSpliced(-5, 0, '--import', lister), {
       stdio: 'pipe',
     });
     const loaded = readFileSync(join(folder, 'loaded'), 'utf8').split('\n');

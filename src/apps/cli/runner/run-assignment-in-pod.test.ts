@@ -9,6 +9,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { parse } from 'yaml';
+import { needs } from '../../../base/needs.fixture.ts';
 import { slow } from '../../../base/slow.fixture.ts';
 import {
   accepted,
@@ -326,7 +327,7 @@ test('a termination message is JSON within the size limit of Kubernetes', () => 
   }
 });
 
-timedTest('a worker runs a module of its image only if the hash matches', async () => {
+needs(test, 'Node 24')('a worker runs a module of its image only if the hash matches', async () => {
   const bytes = await floodModule();
   const sha256 = createHash('sha256').update(bytes).digest('hex');
   await inFolder({}, async (image) => {

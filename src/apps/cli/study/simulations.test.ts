@@ -1,4 +1,4 @@
-import { join } from 'node:path';
+import { join, sep } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { gossip, inFolder, simulationYaml } from '../command.fixture.ts';
@@ -9,7 +9,7 @@ function reports(command: string, files: Record<string, string>, expected: reado
     const paths = Object.keys(files).map((file) => join(folder, file));
     const { code, stderr } = await gossip(command, ...paths, '--results', join(folder, 'results'));
     assert.is(code, 2, stderr);
-    const lines = stderr.replaceAll(`${folder}/`, '').match(/(?<=^gossip: ).*/gm)!;
+    const lines = stderr.replaceAll(folder + sep, '').match(/(?<=^gossip: ).*/gm)!;
     assert.is(lines.length, expected.length, stderr);
     for (const [index, line] of lines.entries()) assert.match(line, expected[index]);
   });

@@ -14,7 +14,9 @@ export async function withPage(use: (page: URL, folder: string) => Promise<void>
   try {
     await mkdir(join(folder, 'assets'), { recursive: true });
     await writeFile(join(above, 'secret.txt'), 'secret');
-    await symlink(join(above, 'secret.txt'), join(folder, 'linked.txt'));
+    // On Windows, creating a symbolic link needs a privilege.
+    if (process.platform !== 'win32')
+      await symlink(join(above, 'secret.txt'), join(folder, 'linked.txt'));
     await writeFile(join(folder, 'index.html'), '<!doctype html><title>Page</title>');
     await writeFile(join(folder, 'icon.svg'), '<svg xmlns="http://www.w3.org/2000/svg"/>');
     await writeFile(join(folder, 'odd.bin'), 'odd');

@@ -5,6 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { brotliDecompressSync, gunzipSync } from 'node:zlib';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { needs } from '../../../base/needs.fixture.ts';
 import { ask, withFiles } from './page.fixture.ts';
 import { encodingFor, readStaticFiles } from './static-files.ts';
 
@@ -118,19 +119,22 @@ test('serves only files that existed at the start', () =>
     }
   }));
 
-test('ignores symbolic links, and rejects a folder without index.html', async () => {
-  const folder = await mkdtemp(join(tmpdir(), 'gossip-page-'));
-  const asUrl = pathToFileURL(`${folder}/`);
-  try {
-    await symlink('/etc/hostname', join(folder, 'index.html'));
-    await readStaticFiles(asUrl).then(
-      () => assert.unreachable(),
-      ({ message }) => assert.match(message, 'there is no index.html in'),
-    );
-  } finally {
-    await rm(folder, { recursive: true });
-  }
-});
+needs(test, 'POSIX')(
+  'ignores symbolic links, and rejects a folder without index.html',
+  async () => {
+    const folder = await mkdtemp(join(tmpdir(), 'gossip-page-'));
+    const asUrl = pathToFileURL(`${folder}/`);
+    try {
+      await symlink('/etc/hostname', join(folder, 'index.html'));
+      await readStaticFiles(asUrl).then(
+        () => assert.unreachable(),
+        ({ message }) => assert.match(message, 'there is no index.html in'),
+      );
+    } finally {
+      await rm(folder, { recursive: true });
+    }
+  },
+);
 
 test('selects the encoding that a header allows', () => {
   const cases = {

@@ -156,7 +156,7 @@ function merging(mock: MockCluster): KubeconfigCase[] {
     {
       name: 'text instead of a list',
       user: { token: 'a', as: 'bob', 'as-groups': 'dev' },
-      expected: /home\/config, "as-groups" of the user "x" must be a list$/,
+      expected: /home[/\\]config, "as-groups" of the user "x" must be a list$/,
     },
   ];
 }
@@ -190,7 +190,7 @@ function users(mock: MockCluster): KubeconfigCase[] {
       user: { token: 'a', tokenFile: 'none' },
       expected: 'Bearer a',
     },
-    { name: 'a missing tokenFile', user: { tokenFile: 'none' }, expected: /ENOENT.*home\/none/ },
+    { name: 'a missing tokenFile', user: { tokenFile: 'none' }, expected: /ENOENT.*home[/\\]none/ },
     {
       name: 'a tokenFile that changes',
       user: { tokenFile: 'token' },

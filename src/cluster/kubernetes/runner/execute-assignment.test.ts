@@ -169,7 +169,7 @@ test('reads a graph with spec.source.object from the storage of the results', ()
     await storage.put('graphs/bad.txt', '0 1\n1\n');
     assert.match(
       await said(objectOf(4, 'graphs/bad.txt')),
-      new RegExp(`^Graph lab/ring: ${folder}/graphs/bad.txt, line 2`),
+      `Graph lab/ring: ${folder}/graphs/bad.txt, line 2`,
     );
     const { folder: results, runs } = await play(objectOf(4));
     assert.is(runs, 10);

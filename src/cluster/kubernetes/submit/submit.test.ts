@@ -6,6 +6,7 @@ import * as assert from 'uvu/assert';
 import { graphYaml, inFolder, simulationYaml } from '../../../apps/cli/command.fixture.ts';
 import type { RunFlags } from '../../../apps/cli/flags/run-flags.ts';
 import { planFromFlags } from '../../../apps/cli/run/plan-from-flags.ts';
+import { needs } from '../../../base/needs.fixture.ts';
 import { sourceHash } from '../../../graph/content-hash.ts';
 import { parseGraphResource } from '../../../graph/formats/index.ts';
 import { planOn } from '../../../simulation/plan/index.ts';
@@ -422,7 +423,7 @@ test(
   }),
 );
 
-test(
+needs(test, 'Node 24')(
   'names a module by its hash, and does not upload it',
   inCluster(async (cluster, folder) => {
     const [first, second] = [await floodModule(), await floodModule('log("new")')];

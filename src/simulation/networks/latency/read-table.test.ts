@@ -104,7 +104,7 @@ test('says in one line what it has read', async () => {
   );
   assert.match(
     said,
-    /^\/t.csv: latencies between 3 sites; column "avg_rtt_us" by "from" and "to", medians of 4 samples; in us, round trips halved; 1 to 4.5 ms one way; skipped for lack of data: "c"; called table:\w{8} in results$/,
+    /^[/\\]t.csv: latencies between 3 sites; column "avg_rtt_us" by "from" and "to", medians of 4 samples; in us, round trips halved; 1 to 4.5 ms one way; skipped for lack of data: "c"; called table:\w{8} in results$/,
   );
 });
 

@@ -66,7 +66,7 @@ test('stores the same results as gossip run', async () => {
         path,
         text
           .replaceAll(/\d{4}(-\d\d){5}/g, 'then')
-          .replaceAll(join(started.results, '..', 'ring.txt'), 'ring.txt'),
+          .replaceAll(JSON.stringify(join(started.results, '..', 'ring.txt')), '"ring.txt"'),
       ]),
     );
   assert.equal(without(filesBelow(started.results)), without(filesBelow(folder)));

@@ -9,6 +9,7 @@ import {
   publishedObjects,
 } from '../../../../analysis/results/storage.fixture.ts';
 import { GossipError } from '../../../../base/errors/errors.ts';
+import { needs } from '../../../../base/needs.fixture.ts';
 import { manifestKey, type Storage } from '../../../../simulation/storage/index.ts';
 import { inResults, playInto, reader, refused } from './reading.fixture.ts';
 
@@ -109,7 +110,7 @@ test('rejects invalid graphs', () =>
     await allRefused(others, path);
   }));
 
-test('does not follow symbolic links', () =>
+needs(test, 'POSIX')('does not follow symbolic links', () =>
   inResults(async (storage, path) => {
     const { plan } = await playInto(storage, 'default', { spec: { repetitions: 1 } });
     mkdirSync(join(path, 'elsewhere'));
@@ -118,7 +119,8 @@ test('does not follow symbolic links', () =>
     for (const folder of ['link', 'away']) {
       await allRefused(calls(storage, folder, 'karate'), path, [Code.NotFound]);
     }
-  }));
+  }),
+);
 
 test('rejects paths in names of a manifest', async () => {
   for (const evil of ['../secret', 'a\0b', '/etc', '..', '<b>']) {

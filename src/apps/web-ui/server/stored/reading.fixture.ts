@@ -1,4 +1,5 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -40,7 +41,7 @@ export async function inResults<T>(
   try {
     return await use(createDirectoryStorage(join(path, 'results')), path);
   } finally {
-    rmSync(path, { recursive: true });
+    await rm(path, { recursive: true, maxRetries: 5 });
   }
 }
 

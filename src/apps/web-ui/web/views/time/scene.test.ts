@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { needs } from '../../../../../base/needs.fixture.ts';
 import { TIMED_PROTOCOLS } from '../../../../../model/protocols/timed-protocols.ts';
 import { loadWasmProtocol } from '../../../../../simulation/programs/index.ts';
 import { floodModule } from '../../../../../simulation/programs/programs.fixture.ts';
@@ -111,7 +112,7 @@ test('tells the story of a crash with the times of the row, and of the return', 
   assert.is(text, `29 consider node ${subject} dead, 0 suspect it, 0 consider it alive`);
 });
 
-test('shows neither duplicates nor paths if senders are unknown', async () => {
+needs(test, 'Node 24')('shows neither duplicates nor paths if senders are unknown', async () => {
   const protocols = { mine: await loadWasmProtocol(await floodModule()) };
   const options = { items: 1, peers: 3, latency: '10ms' };
   const { scene, row } = await played({ ...options, protocol: 'mine', protocols });
@@ -133,7 +134,7 @@ test('shows paths but no duplicates if a protocol reports only first copies', as
   assert.is(text, '29 of 29 receivers');
 });
 
-test('counts suspicions only if the recording has some', async () => {
+needs(test, 'Node 24')('counts suspicions only if the recording has some', async () => {
   const silent = await floodModule('', { membership: { views: 'full' } });
   const protocols = { mine: await loadWasmProtocol(silent) };
   const options = {
