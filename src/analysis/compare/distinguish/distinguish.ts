@@ -226,10 +226,10 @@ function completeNestedSetting(
 }
 
 const COMPONENT_LABELS = {
-  all: 'all components',
-  largest: 'largest component',
-  source: "source's component",
-  joined: 'components joined',
+  all: 'all parts',
+  largest: 'largest part',
+  source: "source's part",
+  joined: 'parts joined',
 };
 
 function graphLevels(

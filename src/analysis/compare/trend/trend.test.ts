@@ -290,7 +290,7 @@ test('does not pool different parts of one graph', () => {
   const { trend } = compare([played('largest', 1), played('joined', 2)], { outcome: 'rounds' });
   assert.equal(
     trend.panels.map(({ title }) => title),
-    ['ring (components joined)', 'ring (largest component)'],
+    ['ring (largest part)', 'ring (parts joined)'],
   );
 });
 
