@@ -13,9 +13,9 @@ const FOLDER = publicData('networks');
 
 testNetworks(test, FOLDER);
 
-test('the README shows what its file from SNAP gives', async () => {
+test('the guide shows what its file from SNAP gives', async () => {
   const [, command, shown] = /\$ gossip (run p2p-.*)\n([^`]*)```/.exec(
-    readFileSync('README.md', 'utf8'),
+    readFileSync('docs/guides/graph-files.md', 'utf8'),
   );
   const [run, name, ...flags] = command.split(' ');
   const folder = temporaryFolder();
