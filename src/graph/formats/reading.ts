@@ -1,4 +1,4 @@
-/** The formats of graph files. docs/guides/graph-files.md describes them. */
+/** The formats of graph files. docs/reference/input-files.md describes them. */
 export const INPUT_FORMATS = [
   'edgelist',
   'bipartite',
