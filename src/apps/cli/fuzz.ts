@@ -33,6 +33,22 @@ interface FuzzFlags extends Omit<SettingFlags, 'faults' | 'seed'>, CodeFlags, Ch
   readonly format: 'table' | 'json';
 }
 
+const DRAWN = '(default: drawn for each case)';
+/** The flags whose descriptions in `gossip run` name defaults that the search does not have. */
+const OWN_HELP: Readonly<Record<string, string>> = {
+  '--protocol':
+    'the broadcast or membership protocol to test, or the path of a .wasm module (required)',
+  '--nodes': `number of nodes ${DRAWN}`,
+  '--peers': `number of neighbors per node ${DRAWN}`,
+  '--source': `the nodes that publish the items ${DRAWN}`,
+  '--latency': `the one-way delay of a message, in any form that gossip run takes without a graph file ${DRAWN}`,
+  '--jitter': `mean of the random extra delay added to each message ${DRAWN}`,
+  '--items': `number of items that are published in a run ${DRAWN}`,
+  '--item-interval': `the time between two items ${DRAWN}`,
+  '--duration':
+    'the length of every run after the warm-up (default: until the faults and the quiet period are over)',
+};
+
 /** Creates `gossip fuzz`, which searches for faults that break a protocol. */
 export function fuzzCommand(done: (code: number) => void): Command {
   const command = new DocumentedCommand('fuzz')
@@ -91,9 +107,8 @@ export function fuzzCommand(done: (code: number) => void): Command {
   programOptions(command);
   for (const topic of ['graphs', 'messages', 'values', 'faults', 'network', 'workload'] as const)
     settingOptions(command, topic, [...FUZZ_SETTINGS, 'faults']);
-  // The shared description names a default, but this command has none.
-  command.options.find(({ long }) => long === '--protocol')!.description =
-    'the broadcast or membership protocol to test, or the path of a .wasm module (required)';
+  for (const option of command.options)
+    option.description = OWN_HELP[option.long!] ?? option.description;
   return command.action(async (flags: FuzzFlags) =>
     done(await withInterruption((signal) => fuzz(flags, signal))),
   );

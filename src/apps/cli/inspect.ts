@@ -57,7 +57,7 @@ export function inspectCommand(done: (code: number) => void): Command {
     )
     .option(
       '--why <node>',
-      'explain why this node chose its most recent partner (round-based runs only)',
+      'explain why this node chose its most recent partner (only for hosts that run in rounds, not for node services)',
     )
     .addOption(
       createChoiceOption('--format <format>', 'output format', ['table', 'json']).default('table'),

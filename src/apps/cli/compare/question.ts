@@ -55,7 +55,7 @@ export function questionOptions(command: Command): Command {
     )
     .option(
       '--require <limit,…>',
-      "find the cheapest combination that meets this limit with 95 % confidence; for example, 'rounds<=20' or 'false_deaths<0.001' (upper limit), 'reached_all>=0.99' (lower limit), 'rounds:p99<=30' (quantile) or 'delivery_p99_ms<=0.5s' (with a unit); repeat the flag for several limits",
+      "find the cheapest combination that meets this limit with 95 % confidence; for example, 'rounds<=20' or 'false_deaths<0.001' (upper limit), 'reached_all>=0.99' (lower limit), 'rounds:p99<=30' (quantile) or 'delivery_p99_ms<=0.5s' (with a unit); repeat the flag for several limits. The exit code is 0 even if none meets it, so scripts should read the verdict in the JSON",
       listFlag,
     )
     .option(
