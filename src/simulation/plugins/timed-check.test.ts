@@ -34,6 +34,11 @@ for (const [name, protocol] of Object.entries(TIMED_PROTOCOLS)) {
   test(`${name} keeps all rules`, () => assert.equal(checkTimedProtocol(protocol, name), []));
 }
 
+test('accepts `unreachable` in a protocol whose messages are all urgent', () => {
+  const urgent = sending((node, peer, item) => node.sendUrgent(peer, item, 200));
+  assert.equal(check({ ...urgent, unreachable() {} }), []);
+});
+
 test('accepts shared constants, helpers on this, and timers that are no plain data', () => {
   const SIZES = { item: 100 };
   const findings = check({

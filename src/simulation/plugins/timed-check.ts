@@ -482,6 +482,8 @@ function spyOnUnknownFields(protocol: TimedProtocol, used: Set<string>): [TimedP
   return [spied, unknownFields];
 }
 
+const STREAM_METHODS = ['send', 'sendUrgent', 'dial'];
+
 /**
  * Returns a message for each handler that is never called and each unknown field that is never read. The opposite
  * mistake, setting a timer without a `timeout` handler, is rejected by the engine itself.
@@ -510,7 +512,7 @@ function findUnusedHandlers(
     );
   }
   for (const [name, handler] of Object.entries({ unreachable, reachable })) {
-    if (handler === undefined || used.has('send') || used.has('dial')) continue;
+    if (handler === undefined || STREAM_METHODS.some((method) => used.has(method))) continue;
     problems.push(
       `the "${name}" handler is never called, because it applies only to streams, and no node writes to a stream; use node.send, or detect lost datagrams with a timer`,
     );
