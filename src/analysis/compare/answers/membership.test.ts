@@ -119,12 +119,12 @@ test('rows with a passing fault have the number of false deaths, whatever their 
     }));
   const table = summaryOf([cut(5000, 2), cut(9000, 8)]);
   assert.equal(
-    [0, 1].map((row) => cellOf(table, row, 'deaths/run')),
+    [0, 1].map((row) => cellOf(table, row, 'false deaths/run')),
     ['4', '4'],
   );
   assert.match(table.text, 'so longer runs have lower rates');
   const steady = summaryOf([quiet('a'), quiet('b')]);
-  assert.not.ok(steady.head.includes('deaths/run'));
+  assert.not.ok(steady.head.includes('false deaths/run'));
 });
 
 test('views that did not agree are explained by the faults', () => {

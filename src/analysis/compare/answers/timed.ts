@@ -231,11 +231,11 @@ function withFirstItem(column: OutcomeColumn): OutcomeColumn {
 function deathsPerRun({ statistic }: OutcomeColumn): OutcomeColumn {
   return {
     id: 'false_deaths_per_run',
-    label: 'deaths/run',
+    label: 'false deaths/run',
     type: 'number',
     priority: 1,
     definition:
-      'deaths/run: the mean number of false deaths per run. Compare rows by this column instead of the rate: a fault lasts for only part of a run, so longer runs have lower rates.',
+      'false deaths/run: the mean number of false deaths per run. Compare rows by this column instead of the rate: a fault lasts for only part of a run, so longer runs have lower rates.',
     statistic,
     cell(row) {
       const events = estimateIn(row, 'false_deaths')?.events;
