@@ -1,12 +1,15 @@
 /** If one input of a stored simulation changes, the two are either not ranked, or the answer names that input. */
+
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { splitCamelCase } from '../../../base/errors/index.ts';
+import { needs } from '../../../base/needs.fixture.ts';
 import { slow } from '../../../base/slow.fixture.ts';
 import { appliesIn, resolveDefault, settingsWhere, unwrapSchema } from '../../../model/settings.ts';
+import { floodModule } from '../../../simulation/programs/programs.fixture.ts';
 import { gossip, inFolder } from '../command.fixture.ts';
 
 /** A ring with chords, in which `edits` replace the attributes of the first node or of the first edge. */
@@ -46,6 +49,7 @@ const FILES = {
   'nodes.csv': 'count,upload\n8,10Mbit\n',
   'strategies/mine.js': strategyFile(1),
   'protocols/relay.js': protocolFile(10),
+  'protocols/program.wasm': await floodModule(),
 };
 
 /** For each mode, a spec, and a second change that must not hide the first. */
@@ -95,6 +99,7 @@ const SPECIAL = {
   regions: { base: { latency: 'regions' }, values: [{ names: ['a'], ms: [[5]] }], name: 'latency' },
   roundTrip: { base: FOR_EDGES },
   latencyUnit: { base: FOR_EDGES },
+  readInterval: { base: { protocol: 'program' } },
   uplink: { base: { upload: '1Mbit' } },
 };
 
@@ -277,7 +282,7 @@ test('a random change is named, or the two simulations are not ranked', () =>
   ));
 
 for (const [input, changes] of INPUTS) {
-  slow(test)(
+  slow(input === 'readInterval' ? needs(test, 'Node 24') : test)(
     `every change of ${input} is named, or the two simulations are not ranked`,
     async () => {
       const checked = [];
