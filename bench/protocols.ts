@@ -28,7 +28,9 @@ export const MORE_PROTOCOL_ROWS: Readonly<Record<string, string>> = {
 /** A command that does almost nothing but start. */
 const START_UP = '--nodes 4 --peers 2 --items 1 --protocol flood';
 /** A row is repeated until it has reached both limits, because the times of short commands vary the most. */
-const [MIN_PAIRS, MIN_SECONDS] = [3, 90];
+const [MIN_PAIRS, MIN_SECONDS] = [3, 10];
+/** A ratio to another checkout has to show differences of a few percent. */
+const MIN_SECONDS_BESIDE = 90;
 
 const once = (flags: string): string[] => [
   ...flags.split(' '),
@@ -88,7 +90,7 @@ export function measureProtocols(names: readonly string[], folder: string, besid
     const commands = commandsFor({ ...PROTOCOL_ROWS, ...MORE_PROTOCOL_ROWS }[name]);
     const ours: Usage[] = [];
     const theirs: Usage[] = [];
-    const end = performance.now() + 1000 * MIN_SECONDS;
+    const end = performance.now() + 1000 * (beside ? MIN_SECONDS_BESIDE : MIN_SECONDS);
     while (ours.length < MIN_PAIRS || performance.now() < end) {
       if (beside) theirs.push(run(beside, commands));
       ours.push(run('.', commands));
