@@ -8,7 +8,7 @@ export interface BusyPlace {
   /**
    * Folder with strategies/ (`loads` and `weighs` print "stuck" and never return, one when it is loaded, the other when
    * it is called), results/ with MANY_RUNS runs, weighed/ with a run of `weighs`, its archive weighed.tar.gz, protocols/
-   * with the same `loads`, and the large graph ring.txt.
+   * with the same `loads`, timed/ with the protocol `spins`, whose handler does the same, and the large graph ring.txt.
    */
   readonly folder: string;
   /** host:port of a server that accepts connections and never responds. Kubernetes and MinIO have this address too. */
@@ -62,6 +62,11 @@ export const BUSY: Readonly<Record<string, readonly Busy[]>> = {
   study: [calls('study', STUDY, '--results', 's3://bucket')],
   // This command finishes immediately.
   'study init': [],
+  fuzz: ['1', '2'].map((jobs) =>
+    at(/stuck/, ({ folder }) => {
+      return ['fuzz', '--protocols', join(folder, 'timed'), '--protocol', 'spins', '--jobs', jobs];
+    }),
+  ),
   plan: [at(/stuck/, () => ['plan', KARATE, '--algorithm', 'weighs'])],
   'strategies list': [at(/stuck/, () => ['strategies'])],
   'strategies check': [

@@ -42,6 +42,13 @@ test.before(async () => {
     writeFileSync(join(folder, kind, 'loads.ts'), strategy('stick();', ''));
   }
   writeFileSync(join(folder, 'strategies', 'weighs.ts'), strategy('', 'stick();'));
+  mkdirSync(join(folder, 'timed'));
+  const spins =
+    "{ summary: 'x', publish() { writeSync(2, 'stuck'); while (true); }, receive() {} }";
+  writeFileSync(
+    join(folder, 'timed', 'spins.ts'),
+    `import { writeSync } from 'node:fs'; export default ${spins};`,
+  );
   const ring = Array.from({ length: 50_000 }, (_, node) => `${node} ${(node + 1) % 50_000}\n`);
   writeFileSync(join(folder, 'ring.txt'), ring.join(''));
   await gossip(...MANY_RUNS, '--results', join(folder, 'results'));

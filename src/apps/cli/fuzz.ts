@@ -18,7 +18,6 @@ import { formatViolations, writeDiagram } from './fuzz/report.ts';
 import { startSeriesThread } from './fuzz/threads.ts';
 import { DocumentedCommand } from './help/command.ts';
 import { TOPICS } from './help/topics.ts';
-import { withInterruption } from './terminal/interruption.ts';
 import { fileContext } from './terminal/print.ts';
 import { createProgress } from './terminal/progress.ts';
 
@@ -109,9 +108,8 @@ export function fuzzCommand(done: (code: number) => void): Command {
     settingOptions(command, topic, [...FUZZ_SETTINGS, 'faults']);
   for (const option of command.options)
     option.description = OWN_HELP[option.long!] ?? option.description;
-  return command.action(async (flags: FuzzFlags) =>
-    done(await withInterruption((signal) => fuzz(flags, signal))),
-  );
+  // A search stores nothing, so signals keep their default, which also ends a handler that never returns.
+  return command.action(async (flags: FuzzFlags) => done(await fuzz(flags)));
 }
 
 function kindsFlag(text: string, before?: readonly string[]): FuzzedFault[] {
@@ -127,7 +125,7 @@ function durationFlag(text: string): number {
   throw new InvalidArgumentError('It must be a duration from 1ms to 24h, such as 30s or 5min.');
 }
 
-async function fuzz(flags: FuzzFlags, signal: AbortSignal): Promise<number> {
+async function fuzz(flags: FuzzFlags): Promise<number> {
   const {
     check,
     faults,
@@ -154,7 +152,6 @@ async function fuzz(flags: FuzzFlags, signal: AbortSignal): Promise<number> {
     seed,
     runs,
     budget,
-    signal,
     createWorkers: (limit) =>
       jobs === 1
         ? [(series) => runSeries(target, series, limit)]
