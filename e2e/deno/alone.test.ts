@@ -86,7 +86,7 @@ test('deno task serve answers with a custom strategy, and ends with 0 on SIGTERM
 
 test('deno task test passes, and names what it skips', () => {
   const said = deno(['task', 'test', 'library/simulate.', 'base/errors/quote']);
-  assert.match(said, /^skip {2}bash reads .*: needs bash on the PATH$/m);
+  assert.match(said, /^skip {2}bash reads .*: needs bash$/m);
 });
 
 test('no command has changed deno.lock', () => {
