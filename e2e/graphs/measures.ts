@@ -35,7 +35,11 @@ const ours = join(temporaryFolder(), 'measures.json');
 writeFileSync(ours, JSON.stringify(results));
 python('e2e/graphs/measures.py', ours, ...all);
 
-async function dump({ graph, properties }: Pick<GraphSource, 'graph' | 'properties'>) {
+async function dump({
+  graph,
+  properties,
+  origin,
+}: Pick<GraphSource, 'graph' | 'properties' | 'origin'>) {
   const { findings } = await measureGraph(graph, { seed: 1 });
   const { columns } = await measureNodes(graph, { seed: 1 });
   return {
@@ -44,7 +48,12 @@ async function dump({ graph, properties }: Pick<GraphSource, 'graph' | 'properti
       [...columns].map(([name, scores]) => [name, byNumber(graph, scores)]),
     ),
     properties: Object.fromEntries([...findings].map(([name, { value }]) => [name, value])),
-    published: properties,
+    // The properties of a generated graph also repeat its parameters.
+    published: Object.fromEntries(
+      Object.entries(properties).filter(
+        ([name]) => findings.has(name) || !(name in (origin?.parameters ?? {})),
+      ),
+    ),
   };
 }
 
