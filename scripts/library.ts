@@ -121,6 +121,10 @@ function writeTypes(folder: string): void {
         return `${from}${path}.js`;
       },
     );
+    if (head === '' && /(?:from |import\()['"]zod/.test(text))
+      throw new Error(
+        `the library's types import ${module}, which needs zod; users of the tarball do not have it`,
+      );
     const file = join(folder, declarationOf(module));
     mkdirSync(dirname(file), { recursive: true });
     writeFileSync(file, head + text);

@@ -1,8 +1,7 @@
 /** Runs a search for faults from start to end: it finds a failing case, shrinks it, and explains it. */
-import { inputError, msg, type Settings, setting } from '../../base/errors/index.ts';
-import type { Property, Violation } from '../../simulation/checks/properties.ts';
-import type { FuzzedFault } from '../../simulation/fuzz/case.ts';
-import { search, type Tried, type Worker } from '../../simulation/fuzz/search.ts';
+import { inputError, msg, setting } from '../../base/errors/index.ts';
+import type { FuzzResult } from '../../simulation/fuzz/public.ts';
+import { search, type Worker } from '../../simulation/fuzz/search.ts';
 import { shrink } from '../../simulation/fuzz/shrink.ts';
 import type { Target } from '../../simulation/fuzz/target.ts';
 import { CONFIRMATION, runCase } from '../../simulation/fuzz/trial.ts';
@@ -13,33 +12,6 @@ import { formatSteps } from './steps.ts';
 
 /** The defaults of a search. The budget is in milliseconds. */
 export const FUZZ_DEFAULTS = { runs: 5000, budget: 300_000 } as const;
-
-/** What a search has tried and found. */
-export interface FuzzResult {
-  /** The property that was checked. */
-  readonly check: Property;
-  /** The kinds of faults that were drawn. */
-  readonly faults: readonly FuzzedFault[];
-  readonly seed: number;
-  /** How many runs were checked, up to the first violation. */
-  readonly runs: number;
-  /** How many of them broke the property after the quiet period, but no longer after five times as long. */
-  readonly slowRuns: number;
-  /** The largest number of nodes, of items and of drawn faults in any run. */
-  readonly most: Tried['most'];
-  /** Whether the time budget ended the search or the shrinking. The result then depends on the machine's speed. */
-  readonly isOutOfTime: boolean;
-  /** The violations of the shrunk case. Empty if no run broke the property, which is no proof that none can. */
-  readonly violations: readonly Violation[];
-  /** The shrunk case as options of `simulate`; null without a violation, like the fields below. */
-  readonly options: Settings | null;
-  /** The same case as flags of `gossip run`, with `--check`. */
-  readonly args: readonly string[] | null;
-  /** The events that matter for the first violation, one per line. */
-  readonly explanation: readonly string[] | null;
-  /** The same events as a sequence diagram, in SVG. */
-  readonly diagram: string | null;
-}
 
 /** How to search. */
 export interface FindOptions {

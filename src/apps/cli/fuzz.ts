@@ -1,10 +1,11 @@
 import { type Command, InvalidArgumentError } from 'commander';
-import { FUZZ_DEFAULTS, type FuzzResult, findViolation } from '../../analysis/explain/finding.ts';
+import { FUZZ_DEFAULTS, findViolation } from '../../analysis/explain/finding.ts';
 import { formatCount, shellWord } from '../../base/errors/index.ts';
 import { parseAmount } from '../../base/schema/units.ts';
 import { FAULT_KINDS, type FuzzedFault } from '../../simulation/fuzz/case.ts';
+import { FUZZ_SETTINGS, type FuzzResult } from '../../simulation/fuzz/public.ts';
 import { runSeries } from '../../simulation/fuzz/search.ts';
-import { FUZZ_SETTINGS, resolveTarget } from '../../simulation/fuzz/target.ts';
+import { resolveTarget } from '../../simulation/fuzz/target.ts';
 import { drawSeed } from '../../simulation/plan/draw-seed.ts';
 import { parseRequest, readTables } from '../../simulation/requests/index.ts';
 import { type CheckFlags, checkOptions } from './flags/check-flags.ts';

@@ -1,12 +1,13 @@
 import * as z from 'zod';
-import { FUZZ_DEFAULTS, type FuzzResult, findViolation } from '../../analysis/explain/finding.ts';
+import { FUZZ_DEFAULTS, findViolation } from '../../analysis/explain/finding.ts';
 import { inputError } from '../../base/errors/index.ts';
 import { amountIn } from '../../base/schema/amount.ts';
 import { microseconds } from '../../base/schema/units.ts';
 import { PROPERTIES, type Property } from '../../simulation/checks/properties.ts';
 import { FAULT_KINDS, type FuzzedFault } from '../../simulation/fuzz/case.ts';
+import { FUZZ_SETTINGS, type FuzzResult, type FuzzSetting } from '../../simulation/fuzz/public.ts';
 import { runSeries } from '../../simulation/fuzz/search.ts';
-import { FUZZ_SETTINGS, type FuzzSetting, resolveTarget } from '../../simulation/fuzz/target.ts';
+import { resolveTarget } from '../../simulation/fuzz/target.ts';
 import { drawSeed } from '../../simulation/plan/draw-seed.ts';
 import { checkOptions } from './check-options.ts';
 import type { TimedOptions } from './options.ts';

@@ -1,6 +1,5 @@
 /** The public API of the package `gossip`. It runs on Node, on Deno and in browsers, and imports no Node modules. */
 export type { Answer, Cell, Column, Note, Table } from '../../analysis/answer/answer.ts';
-export type { FuzzResult } from '../../analysis/explain/finding.ts';
 export { GossipError } from '../../base/errors/index.ts';
 export type { Reading } from '../../graph/formats/reading.ts';
 export { onMembership } from '../../model/protocols/on-membership.ts';
@@ -12,6 +11,7 @@ export type {
 } from '../../model/protocols/protocol.ts';
 export type { Strategy } from '../../model/strategies/strategy.ts';
 export type { Violation } from '../../simulation/checks/properties.ts';
+export type { FuzzResult } from '../../simulation/fuzz/public.ts';
 export { type CompareOptions, type ComparisonResult, compare } from './compare.ts';
 export { type FuzzOptions, fuzz } from './fuzz.ts';
 export type { SimulateOptions, Sweep, TimedOptions } from './options.ts';

@@ -1,7 +1,4 @@
 /** The properties that the final state of a timed run can be checked for. docs/guides/fuzzing.md defines them. */
-import { inputError, msg, setting } from '../../base/errors/index.ts';
-import { isMembership } from '../../model/protocols/timed-protocol.ts';
-import type { SimulationPlan } from '../plan/plan.ts';
 
 /** What each property says, as a clause. */
 export const PROPERTIES = {
@@ -29,26 +26,4 @@ export interface Violation {
   readonly node?: number;
   readonly peer?: number;
   readonly item?: number;
-}
-
-/** Throws GossipError `input` if the runs of a simulation cannot be checked for a property. */
-export function requireCheckable(
-  { spec, protocol: { name, protocol }, timedKind }: SimulationPlan,
-  property: Property,
-): void {
-  const check = setting({ check: property });
-  if (!timedKind?.isBroadcast) {
-    throw inputError(
-      msg`${check} needs a broadcast or membership protocol, but ${name} is an exchange protocol: choose one that gossip protocols lists as such`,
-    );
-  }
-  if (spec.live)
-    throw inputError(msg`${check} needs runs that can be repeated: remove ${setting('live')}`);
-  if (property === 'views' && !isMembership(protocol)) {
-    throw inputError(
-      msg`${check} needs a membership protocol, but ${name} has no views: use ${setting({ check: 'delivery' })} or ${setting({ check: 'recovery' })}`,
-    );
-  }
-  if (property !== 'views' && spec.items === 0)
-    throw inputError(msg`${check} needs items: add ${setting({ items: 1 })}`);
 }

@@ -6,44 +6,17 @@ import type { FaultSpec } from '../../model/faults/fault-spec.ts';
 import type { LoadedProtocol } from '../../model/protocols/index.ts';
 import { isMembership } from '../../model/protocols/timed-protocol.ts';
 import { TIMED_PROTOCOLS } from '../../model/protocols/timed-protocols.ts';
-import type { SettingName } from '../../model/settings.ts';
 import { createCodeFromPlan, loadSetup } from '../../model/setup.ts';
 import type { CheckedRun } from '../checks/check-run.ts';
+import { requireCheckable } from '../checks/checkable.ts';
 import { findFates } from '../checks/fates.ts';
-import { type Property, requireCheckable } from '../checks/properties.ts';
+import type { Property } from '../checks/properties.ts';
 import { resolveProtocolDefaults } from '../plan/model/workload.ts';
 import { plannedSetup, type SimulationPlan } from '../plan/plan.ts';
 import { type PlanInput, planResources } from '../plan/plan-resources.ts';
 import { parseRequest } from '../requests/parse-request.ts';
 import { plainSimulation } from '../requests/simulation.ts';
 import { FAULT_KINDS, type FuzzedFault } from './case.ts';
-
-/** The settings that a user can keep fixed, besides faults. */
-export const FUZZ_SETTINGS = [
-  'protocol',
-  'preset',
-  'parameters',
-  'nodes',
-  'peers',
-  'source',
-  'latency',
-  'roundTrip',
-  'latencyUnit',
-  'latencyColumn',
-  'jitter',
-  'upload',
-  'uplink',
-  'streams',
-  'streamTimeout',
-  'items',
-  'itemSize',
-  'itemInterval',
-  'warmUp',
-  'duration',
-] as const satisfies readonly SettingName[];
-
-/** One of those settings. */
-export type FuzzSetting = (typeof FUZZ_SETTINGS)[number];
 
 /** What a user asks the search to test. It is plain data, so that threads can share it. */
 export interface FuzzRequest extends Pick<PlanInput, 'tables'> {

@@ -9,7 +9,7 @@ import {
 } from '../../../base/errors/index.ts';
 import type { ProcessSettings } from '../../../cluster/index.ts';
 import { onProcesses, validatePlansForProcesses } from '../../../cluster/processes/on-processes.ts';
-import { requireCheckable } from '../../../simulation/checks/properties.ts';
+import { requireCheckable } from '../../../simulation/checks/checkable.ts';
 import { rejectTooLarge } from '../../../simulation/estimate/threads.ts';
 import { countRuns, createMeasurer, runSimulations } from '../../../simulation/index.ts';
 import {
