@@ -50,32 +50,38 @@ function drawOutage(outage: Outage, key: Key, { nodeCount, begin, end }: Run, ro
   const { k0, k1 } = deriveKey([0], key);
   const [from, until] = [begin + (outage.from ?? 0), begin + (outage.until ?? Infinity)];
   const places = placeNodes(select(outage.nodes, nodeCount, deriveKey([1], key)));
-  const [nodes, times]: number[][] = [[], []];
-  for (const node of Uint32Array.from(places.keys()).sort()) {
-    let draws = 0;
-    const next = (duration: Duration) =>
-      Math.round(drawDuration(duration, unit(k0, k1, node, draws++)));
-    let time = from + Math.floor(places.get(node)! / batch) * interval + next(outage.first);
-    while (time < end && time < until) {
-      nodes.push(node);
-      times.push(time);
-      time = Math.min(until, time + (grace ?? 0) + Math.max(1, next(outage.down)));
-      times.push(time);
-      time += Math.max(1, next(outage.up));
-      if (times.length <= room) continue;
-      throw inputError(
-        msg`nodes stop and come back more than ${MAX_CHANGES} times in a run: make nodes stay up or down for longer, or use a shorter ${setting('duration')}`,
-      );
+  const affected = Uint32Array.from(places.keys()).sort();
+
+  function forEachStop(visit: (node: number, down: number, back: number) => void): void {
+    for (const node of affected) {
+      let draws = 0;
+      const next = (duration: Duration) =>
+        Math.round(drawDuration(duration, unit(k0, k1, node, draws++)));
+      let time = from + Math.floor(places.get(node)! / batch) * interval + next(outage.first);
+      while (time < end && time < until) {
+        const back = Math.min(until, time + (grace ?? 0) + Math.max(1, next(outage.down)));
+        visit(node, time, back);
+        time = back + Math.max(1, next(outage.up));
+      }
     }
   }
-  return {
-    kind: classify(outage),
-    forgets,
-    isPause,
-    grace,
-    nodes: Uint32Array.from(nodes),
-    times: Float64Array.from(times),
-  };
+
+  // Count first, because lists that grow up to the limit take hundreds of megabytes.
+  let count = 0;
+  forEachStop(() => {
+    if (2 * ++count <= room) return;
+    throw inputError(
+      msg`nodes stop and come back more than ${MAX_CHANGES} times in a run: make nodes stay up or down for longer, or use a shorter ${setting('duration')}`,
+    );
+  });
+  const [nodes, times] = [new Uint32Array(count), new Float64Array(2 * count)];
+  let stop = 0;
+  forEachStop((node, down, back) => {
+    nodes[stop] = node;
+    times[2 * stop] = down;
+    times[2 * stop++ + 1] = back;
+  });
+  return { kind: classify(outage), forgets, isPause, grace, nodes, times };
 }
 
 /**
