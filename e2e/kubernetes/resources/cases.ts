@@ -81,6 +81,7 @@ export const VALUES: Record<string, readonly [unknown, unknown]> = {
   items: [3, 4],
   itemSize: ['200B', '128KiB'],
   itemInterval: ['1s', '2s'],
+  readInterval: ['1s', '2s'],
   warmUp: ['1s', '2s'],
   duration: ['60s', '90s'],
   deadline: ['1s', '2s'],
