@@ -20,6 +20,7 @@ port.on('message', async ({ setup, repetitions }: ThreadRequest) => {
     if (setup !== null)
       current = { ...setup, host: await loadSetup(parseSetup(setup.host), codeFromFiles) };
     const done = async (repetition: number, result: CompletedRun) => {
+      if (uncaught !== undefined) throw uncaught;
       const transferred = listRecordedBuffers(result).map(({ buffer }) => buffer as ArrayBuffer);
       reply({ repetition, result }, transferred);
     };
