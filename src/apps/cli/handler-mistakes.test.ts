@@ -42,6 +42,19 @@ for (const [mistake, handlers, expected] of [
     }));
 }
 
+for (const jobs of ['1', '2']) {
+  test(`a search with --jobs ${jobs} explains a rejected promise that nobody has`, () =>
+    inFolder(
+      { 'mine.ts': protocol("receive() { Promise.reject(new Error('boom')); }") },
+      async (folder) => {
+        const flags = ['--protocol=mine', `--protocols=${folder}`, '--seed=1', `--jobs=${jobs}`];
+        const { code, stderr } = await startGossip('fuzz', ...flags).ended;
+        assert.is(code, 2, stderr);
+        assert.match(stderr, /^gossip: mine\.ts, line 1: custom code failed in a promise/);
+      },
+    ));
+}
+
 test('in the library, a late call rejects, and an async handler that awaits nothing works', async () => {
   const run = (receive) => {
     const publish = (node, item) => node.send(node.neighbors()[0], item, 200);

@@ -16,6 +16,7 @@ for (const [what, end, said] of [
     const thread = startThread(
       'src/simulation/run/executors/thread-executor.worker',
       null,
+      assert.unreachable,
       failed.resolve,
     );
     if (end !== null) thread.emit('error', Object.assign(new Error(), end));

@@ -1,5 +1,4 @@
-import { inputError } from '../../../base/errors/index.ts';
-import { type Reply, startThread } from '../../../base/runtime/threads.ts';
+import { startWorkThread } from '../../../base/runtime/threads.ts';
 import type { Tried, Worker } from '../../../simulation/fuzz/search.ts';
 import type { FuzzRequest } from '../../../simulation/fuzz/target.ts';
 import type { CodeFlags } from '../flags/code-folders.ts';
@@ -12,19 +11,13 @@ export interface ThreadData {
 
 /** Starts a thread that runs series. It ends when the signal aborts, even in the middle of a handler. */
 export function startSeriesThread(data: ThreadData, signal: AbortSignal): Worker {
-  const failed = Promise.withResolvers<never>();
-  failed.promise.catch(() => {});
-  const thread = startThread('src/apps/cli/fuzz/series.worker', data, failed.reject);
-  signal.addEventListener('abort', () => {
-    failed.reject(signal.reason);
-    thread.terminate();
-  });
-  return (series) =>
-    new Promise((resolve, reject) => {
-      failed.promise.catch(reject);
-      thread.once('message', (reply: Reply<Tried>) =>
-        'done' in reply ? resolve(reply.done) : reject(inputError(reply.refused)),
-      );
-      thread.postMessage(series);
-    });
+  const { thread, answer } = startWorkThread<Tried>(
+    'src/apps/cli/fuzz/series.worker',
+    data,
+    signal,
+  );
+  return (series) => {
+    thread.postMessage(series);
+    return answer();
+  };
 }

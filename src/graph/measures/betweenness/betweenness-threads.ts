@@ -17,12 +17,17 @@ export const sumInThreads: SumInThreads = async (given, threads, add, signal) =>
   let next = 0;
   try {
     while (workers.length < threads) {
-      const worker = startThread('src/graph/measures/betweenness/betweenness.worker', work, reject);
-      workers.push(worker);
-      worker.on('message', (done: { chunk: number; sums: Float64Array }) => {
+      const receive = (done: { chunk: number; sums: Float64Array }) => {
         if (add(done.chunk, done.sums)) resolve();
         else if (next < chunkCount(work)) worker.postMessage(next++);
-      });
+      };
+      const worker = startThread(
+        'src/graph/measures/betweenness/betweenness.worker',
+        work,
+        receive,
+        reject,
+      );
+      workers.push(worker);
       worker.postMessage(next++);
     }
     await promise;

@@ -36,11 +36,10 @@ export function createThreadExecutor(): RecordingExecutor {
   let broken: unknown = null;
   let pending: PendingRequest | null = null;
   const fail = (error: unknown) => {
-    broken = error;
+    broken ??= error;
     pending?.reject(error);
   };
-  const worker = startThread('src/simulation/run/executors/thread-executor.worker', null, fail);
-  worker.on('message', (reply: ThreadReply) => {
+  const receive = (reply: ThreadReply) => {
     if ('error' in reply) pending?.reject(reply.error);
     else if ('code' in reply) {
       pending?.reject(
@@ -49,7 +48,13 @@ export function createThreadExecutor(): RecordingExecutor {
     } else if ('share' in reply) pending?.onProgress?.(reply.share);
     else if ('over' in reply) pending?.resolve();
     else pending?.onResult(reply.repetition, reply.result);
-  });
+  };
+  const worker = startThread(
+    'src/simulation/run/executors/thread-executor.worker',
+    null,
+    receive,
+    fail,
+  );
 
   const executeAll: RecordingExecutor['executeAll'] = (setup, repetitions, done, _, onProgress) => {
     return new Promise((resolve, reject) => {

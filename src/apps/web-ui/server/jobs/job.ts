@@ -197,8 +197,11 @@ const CANCEL_TIMEOUT_MS = 5000;
 function startJobThread(request: JobRequest, onEvent: (event: JobEvent) => void): JobThread {
   const { promise, resolve } = Promise.withResolvers<JobResult>();
   let timer: NodeJS.Timeout | undefined;
-  const thread = startThread('src/apps/web-ui/server/jobs/run-job.worker', request, (error) =>
-    end({ ...toFailure(error), cpuSeconds: 0 }),
+  const thread = startThread(
+    'src/apps/web-ui/server/jobs/run-job.worker',
+    request,
+    (event: JobEvent) => (event.kind === 'over' ? end(event) : onEvent(event)),
+    (error) => end({ ...toFailure(error), cpuSeconds: 0 }),
   );
   let ending: JobResult | null = null;
 
@@ -210,10 +213,6 @@ function startJobThread(request: JobRequest, onEvent: (event: JobEvent) => void)
     void thread.terminate().then(() => resolve(found));
   }
 
-  thread.on('message', (event: JobEvent) => {
-    if (event.kind === 'over') end(event);
-    else onEvent(event);
-  });
   return {
     ended: promise,
     cancel() {

@@ -1,6 +1,8 @@
 import { parentPort, workerData } from 'node:worker_threads';
+import { reportUncaught } from '../../../../base/runtime/threads.ts';
 import { type JobRequest, runJob } from './run-job.ts';
 
+reportUncaught();
 const port = parentPort!;
 const canceled = new AbortController();
 // The only message that the server sends is a cancellation request.
