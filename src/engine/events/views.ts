@@ -36,6 +36,25 @@ export interface Views {
 }
 
 /**
+ * Returns the same views, but calls `onBelief` when a node states a belief other than its current one. A partial view
+ * keeps no dead peers, so the view does not always change: `isChange` tells whether it has.
+ */
+export function watchBeliefs(
+  views: Views,
+  onBelief: (node: number, peer: number, belief: Belief, time: number, isChange: boolean) => void,
+): Views {
+  return {
+    ...views,
+    believe(node, peer, belief, time) {
+      const before = views.beliefOf(node, peer);
+      views.believe(node, peer, belief, time);
+      if (belief !== before)
+        onBelief(node, peer, belief, time, views.beliefOf(node, peer) !== before);
+    },
+  };
+}
+
+/**
  * Number of random nodes to try when looking for a contact (a node through which to join). If none of them is suitable,
  * all nodes are scanned.
  */

@@ -16,7 +16,7 @@ import { createBroadcast } from '../events/broadcast.ts';
 import { type createDeliveries, invalidSender } from '../events/deliveries.ts';
 import { createExchanges } from '../events/exchanges.ts';
 import type { Hosting } from '../events/run-context.ts';
-import { createViews } from '../events/views.ts';
+import { createViews, watchBeliefs } from '../events/views.ts';
 import type { NodeRange } from '../rounds/shards/shards.ts';
 import { createFactList, FACT, type Lateness, tracedCounters } from './trace.ts';
 
@@ -240,12 +240,9 @@ function recordViews({ record }: Recorder): typeof createViews {
   return (...given) => {
     const views = createViews(...given);
     return {
-      ...views,
-      believe(node, peer, belief, time) {
-        const before = views.beliefOf(node, peer);
-        views.believe(node, peer, belief, time);
-        if (belief !== before) record(FACT.believe, node, peer, BELIEFS.indexOf(belief), 0);
-      },
+      ...watchBeliefs(views, (node, peer, belief) =>
+        record(FACT.believe, node, peer, BELIEFS.indexOf(belief), 0),
+      ),
       accuse(node, peer, time) {
         views.accuse(node, peer, time);
         record(FACT.accuse, node, peer, 0, 0);

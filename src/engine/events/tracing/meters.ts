@@ -1,6 +1,6 @@
 import { createDeliveries } from '../deliveries.ts';
 import type { RunContext } from '../run-context.ts';
-import { createViews } from '../views.ts';
+import { createViews, watchBeliefs } from '../views.ts';
 import type { TraceEvent } from './trace.ts';
 
 /** Returns the meters of a broadcast run that also report what they record to `onEvent`. */
@@ -29,17 +29,9 @@ export function createTracingMeters(
         },
       };
     },
-    createViews(...given) {
-      const views = createViews(...given);
-      return {
-        ...views,
-        believe(node, peer, belief, time) {
-          const before = views.beliefOf(node, peer);
-          views.believe(node, peer, belief, time);
-          if (views.beliefOf(node, peer) !== before)
-            onEvent({ event: 'believe', time: ms(time), node, peer, belief });
-        },
-      };
-    },
+    createViews: (...given) =>
+      watchBeliefs(createViews(...given), (node, peer, belief, time, isChange) => {
+        if (isChange) onEvent({ event: 'believe', time: ms(time), node, peer, belief });
+      }),
   };
 }

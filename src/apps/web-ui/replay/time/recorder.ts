@@ -13,7 +13,7 @@ import { createAgreement } from '../../../../engine/events/agreement.ts';
 import { BELIEFS, UNKNOWN } from '../../../../engine/events/beliefs.ts';
 import { createDeliveries } from '../../../../engine/events/deliveries.ts';
 import type { Observer } from '../../../../engine/events/run.ts';
-import { createViews } from '../../../../engine/events/views.ts';
+import { createViews, watchBeliefs } from '../../../../engine/events/views.ts';
 import type { HostConfiguration } from '../../../../model/index.ts';
 import { hasFullViews, isMembership } from '../../../../model/protocols/timed-protocol.ts';
 import { createTimedFaults, type TimedFaults } from '../../../../model/time/faults.ts';
@@ -314,13 +314,9 @@ function createBeliefs(warmUp: number) {
   const recording: typeof createViews = (...given) => {
     const views = createViews(...given);
     return {
-      ...views,
-      believe(node, peer, belief, time) {
-        const before = views.beliefOf(node, peer);
-        views.believe(node, peer, belief, time);
-        const after = views.beliefOf(node, peer);
-        if (after !== before) add(time, node, peer, BELIEFS.indexOf(after));
-      },
+      ...watchBeliefs(views, (node, peer, _, time, isChange) => {
+        if (isChange) add(time, node, peer, BELIEFS.indexOf(views.beliefOf(node, peer)));
+      }),
       change(node, time, forgets) {
         views.change(node, time, forgets);
         if (forgets) add(time, node, node, UNKNOWN);
