@@ -1,7 +1,8 @@
 // node testing/results/make.ts CHECKOUT FOLDER [GROUP]: creates small results folders of each kind with the code of a
 // checkout. GROUP is rounds (the default), time, membership, live, imports, rules-1, rules-2, no-window, window, study,
 // unconverted, networks, described, programs, means, sweeps, bypass, overlay-study, phases, resets, path-names,
-// schedules, exact-reads, sparse-reads or forgotten. README.md says what the results prove, and when to add some.
+// schedules, late-resets, timely-resets, exact-reads, sparse-reads or forgotten. README.md says what the results prove, and
+// when to add some.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -13,6 +14,7 @@ import {
   LATE_RESETS,
   RANDOM_PHASES,
   SCHEDULE,
+  SCHEDULED_RESETS,
   UNEQUAL_SWEEPS,
   WITHOUT_HISTOGRAMS,
 } from '../../src/apps/cli/corrected.fixture.ts';
@@ -49,6 +51,8 @@ try {
   else if (process.argv[4] === 'bypass') makeCorrected('bypass', FORMER_STREAMS);
   else if (process.argv[4] === 'phases') makeCorrected('phases', RANDOM_PHASES);
   else if (process.argv[4] === 'resets') makeCorrected('resets', LATE_RESETS);
+  else if (process.argv[4] === 'late-resets') makeCorrected('late-resets', SCHEDULED_RESETS);
+  else if (process.argv[4] === 'timely-resets') makeCorrected('timely-resets', SCHEDULED_RESETS);
   else if (process.argv[4] === 'path-names') makeWithPathNames();
   else if (process.argv[4] === 'schedules') makeSchedules();
   else if (process.argv[4] === 'forgotten')

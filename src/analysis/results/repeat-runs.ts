@@ -11,6 +11,7 @@ import {
   openDrawer,
   type RecordedExecution,
   type RecordingExecutor,
+  type RecordingSetup,
   recordRounds,
 } from '../../simulation/index.ts';
 import {
@@ -20,7 +21,7 @@ import {
   runsPerBlockOf,
 } from '../../simulation/manifests/index.ts';
 import type { SimulationPlan } from '../../simulation/plan/index.ts';
-import { LATEST_RULES } from '../../simulation/plan/rules.ts';
+import { LATEST_RULES, mayHaveLateResets } from '../../simulation/plan/rules.ts';
 import { evaluateStoredTrace } from '../../simulation/run/live.ts';
 import {
   type Content,
@@ -100,12 +101,16 @@ async function createComparer(
   const compare = compareRun(storage, { plan, manifest, signal, notice });
   const compareRow = await createCompareRow(storage, manifest, folder);
 
-  return async (run) => {
+  async function repeat(
+    run: StoredRun,
+    adjust = (setup: RecordingSetup) => setup,
+  ): ReturnType<Compare> {
     const graph = manifest.graphs.findIndex(({ name }) => name === run.graph);
     const { repetitions } = plan.spec;
     const isPlanned = graph >= 0 && run.execution <= plan.executions.length;
     if (!isPlanned || run.run > repetitions) return unplanned(run);
-    const { setup, recorded } = await executionOf(graph, run.execution);
+    const { setup: planned, recorded } = await executionOf(graph, run.execution);
+    const setup = adjust(planned);
     const outcome = plan.spec.live
       ? await evaluateStoredTrace(
           storage,
@@ -118,7 +123,17 @@ async function createComparer(
     if (difference !== null) return difference;
     const record = (graph * plan.executions.length + run.execution - 1) * repetitions + run.run;
     return compareRow(record, rowOfRecord(createRunRecord(recorded, run.run, outcome)));
+  }
+
+  if (!mayHaveLateResets(plan, plan.rules)) return repeat;
+  return async (run) => {
+    const difference = await repeat(run);
+    return difference === null || (await repeat(run, withLateResets)) === null ? null : difference;
   };
+}
+
+function withLateResets({ host, ...setup }: RecordingSetup): RecordingSetup {
+  return { ...setup, host: { ...host, time: { ...host.time!, hasLateResets: true } } };
 }
 
 function asInputError(error: unknown): GossipError {

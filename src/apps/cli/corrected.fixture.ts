@@ -44,6 +44,11 @@ export const LATE_RESETS: Readonly<Record<string, string>> = {
   paused: `${COMMON} --protocol flood --streams reliable --items 1 --source 0 --pause name=1@0s-1s --restart name=1@500ms-1s`,
 };
 
+/** The same in a schedule. Commit 667778f5 resets the node late, and commit 22f22f84 in time, under the same manifest. */
+export const SCHEDULED_RESETS: Readonly<Record<string, string>> = {
+  scheduled: `${LATE_RESETS.paused} --restart name=2@2s-3s`,
+};
+
 /** The flags of sweeps in which commit b7a8d986 gave each row its own number of items, by the name of their fixture. */
 export const UNEQUAL_SWEEPS: Readonly<Record<string, string>> = {
   pauses: `${COMMON} --protocol flood --pause 2@0s-55s,2@0s-65s`,

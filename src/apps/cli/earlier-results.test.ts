@@ -11,6 +11,7 @@ import {
   LATE_RESETS,
   RANDOM_PHASES,
   SCHEDULE,
+  SCHEDULED_RESETS,
   WITHOUT_HISTOGRAMS,
 } from './corrected.fixture.ts';
 
@@ -121,6 +122,24 @@ for (const kind of KINDS) {
 
   if (isLive(kind)) continue;
 
+  if (kind.includes('/time-late-resets-')) {
+    test(`${kind}: warns, and repeats as the corrected simulation with the same manifest`, () =>
+      inFolder({}, async (folder) => {
+        assert.match(
+          (await gossip('results', results)).stderr,
+          'starts just as another fault ends',
+        );
+        await gossip('run', '--from', manifest, '--results', folder);
+        const runsIn = (place) => objectsIn(place)[`${simulation}/runs.csv`];
+        assert.is(
+          runsIn(folder),
+          runsIn(join(TESTING, kind.replace('late-resets', 'timely-resets'))),
+        );
+        assert.is.not(runsIn(folder), runsIn(results));
+      }));
+    continue;
+  }
+
   test(`${kind}: repeats a simulation with the same bytes`, () =>
     inFolder({}, async (folder) => {
       const from = ['--from', manifest, ...(isTimed(kind) ? [] : GRAPHS), ...CODE];
@@ -169,6 +188,7 @@ const OUTDATED = Object.entries({
   bypass: FORMER_STREAMS,
   phases: RANDOM_PHASES,
   resets: LATE_RESETS,
+  'timely-resets': SCHEDULED_RESETS,
 }).flatMap(([group, commands]) =>
   Object.entries(commands).map(([name, flags]) => [`${group}-${name}`, flags]),
 );

@@ -9,6 +9,7 @@
  * Stored simulations are verified, resumed and repeated with the revision in their manifest.
  */
 import { microseconds } from '../../base/schema/units.ts';
+import { mayCoincideWithReset } from '../../model/faults/coinciding.ts';
 import type { SimulationSpec } from '../../model/settings.ts';
 import type { Parameters } from '../../model/strategies/index.ts';
 import { hasWindow } from '../../model/time/settings.ts';
@@ -78,14 +79,25 @@ export const CORRECTIONS = {
     revision: 6,
     problem:
       'a node whose restart ends together with its pause or its join may run before it has lost its state',
-    affects({ spec: { faults: { pause, restart, join } = {} }, timedKind }) {
-      const ends = [pause?.until, restart?.until, join?.at].filter(
-        (end) => typeof end === 'string',
-      );
-      return timedKind !== undefined && new Set(ends.map(microseconds)).size < ends.length;
-    },
+    affects: haveSameEnd,
+  },
+  scheduledResets: {
+    revision: 7,
+    problem:
+      'a node that starts just as another fault ends or a leave begins may run before it has lost its state',
+    affects: (simulation) =>
+      simulation.timedKind !== undefined &&
+      !haveSameEnd(simulation) &&
+      mayCoincideWithReset(simulation.spec.faults, simulation.spec.nodes),
   },
 } as const satisfies Record<string, Correction>;
+
+/** Whether two of a single pause, restart and join end together. */
+function haveSameEnd({ spec, timedKind }: Simulation): boolean {
+  const { pause, restart, join } = spec.faults ?? {};
+  const ends = [pause?.until, restart?.until, join?.at].filter((end) => typeof end === 'string');
+  return timedKind !== undefined && new Set(ends.map(microseconds)).size < ends.length;
+}
 
 /**
  * The parameters that were added to built-in protocols in later versions. Each entry gives the value to assume for
@@ -138,6 +150,15 @@ export function hasRandomPhases(spec: SimulationSpec, rules: number): boolean {
 /** Whether nodes lose their state as before the correction `resets`, under the revision `rules`. */
 export function hasLateResets(simulation: Simulation, rules: number): boolean {
   return rules < CORRECTIONS.resets.revision && CORRECTIONS.resets.affects(simulation);
+}
+
+/**
+ * Whether stored runs may have either order of resets. Versions with revision 6 corrected the simulations of
+ * `scheduledResets` too, but wrote the same manifests as their predecessors. New runs get the correct order.
+ */
+export function mayHaveLateResets(simulation: Simulation, rules: number): boolean {
+  const { revision, affects } = CORRECTIONS.scheduledResets;
+  return rules < revision && affects(simulation);
 }
 
 /** Returns the parameters that were released with the revisions after `rules`. */
