@@ -99,6 +99,6 @@ function createNoRunsError(isOutOfTime: boolean): Error {
   return inputError(
     isOutOfTime
       ? msg`no run finished within the time budget: raise ${setting('budget')}, or fix fewer settings`
-      : msg`no case fits the fixed settings, because faults must end in the first half of a run, and leave two nodes: remove ${setting('duration')} or the fixed faults`,
+      : msg`no case fits the fixed settings, because faults must end in the first half of a run and leave two nodes, and all items must fit into the run: raise or remove ${setting('duration')}, or remove the fixed faults`,
   );
 }

@@ -40,6 +40,20 @@ test('finds and shrinks the bugs of a reliable broadcast, whose correct version 
   }
 });
 
+const silent = { summary: 'sends nothing', publish() {}, receive() {} };
+
+test('a fixed duration does not turn a violation into a slow recovery', async () => {
+  for (const check of ['recovery', 'delivery']) {
+    const { violations, slowRuns } = await search(silent, { check, duration: '150s', runs: 6 });
+    assert.equal([violations[0]?.kind, slowRuns], ['missing', 0], check);
+  }
+});
+
+test('a violation whose longer run is impossible is not taken for a slow recovery', async () => {
+  const options = { quiet: '24h', runs: 6 };
+  assert.match(await search(silent, options).then(JSON.stringify, String), 'cannot be confirmed');
+});
+
 test('draws only the kinds of faults that a protocol claims to tolerate', async () => {
   const { options, violations } = await search(trustsSender, { faults: ['crash', 'partition'] });
   assert.equal([options.nodes, Object.keys(options.faults).sort()], [3, ['crash', 'partition']]);

@@ -3,12 +3,13 @@
  * workload, and each keeps most faults of the one before, and adds a few. A series depends only on the seed and on its
  * number, so any number of threads finds the same case.
  */
+import { inputError, msg, setting } from '../../base/errors/index.ts';
 import { deriveKey, seedWords, sequence } from '../../base/random/index.ts';
 import type { TraceEvent } from '../../engine/events/tracing/trace.ts';
 import type { Case } from './case.ts';
 import { type Aim, drawCase, redrawFaults } from './draw.ts';
 import type { Target } from './target.ts';
-import { CONFIRMATION, runCase } from './trial.ts';
+import { CONFIRMATION, runCase, type Trial } from './trial.ts';
 
 const SERIES_RUNS = 6;
 /** How many cases a series may draw. The others are unfair, or do not fit the user's settings. */
@@ -51,7 +52,7 @@ function add(before: Tried, { runs, slow, most, failing }: Tried): Tried {
 /**
  * Runs a series until it finds a violation.
  *
- * @throws the signal's reason if it aborts
+ * @throws GossipError `input` if a violation cannot be confirmed; the signal's reason if it aborts
  */
 export async function runSeries(
   target: Target,
@@ -73,10 +74,7 @@ export async function runSeries(
     const trial = await runCase(target, next, { signal, onEvent });
     if (trial === null) continue;
     const isSuspect = trial.violations.length > 0;
-    const confirmed = isSuspect
-      ? await runCase(target, next, { signal, periods: CONFIRMATION })
-      : null;
-    const isFailing = (confirmed?.violations.length ?? 0) > 0;
+    const isFailing = isSuspect && (await confirm(target, trial, signal));
     const most = {
       nodes: next.nodes,
       items: Number(trial.settings.items),
@@ -92,6 +90,15 @@ export async function runSeries(
     messages = sent.sort((a, b) => a.sent - b.sent);
   }
   return tried;
+}
+
+/** Whether a case still fails after a longer quiet period. */
+async function confirm(target: Target, suspect: Trial, signal?: AbortSignal): Promise<boolean> {
+  const longer = await runCase(target, suspect.case, { signal, periods: CONFIRMATION });
+  if (longer !== null) return longer.violations.length > 0;
+  throw inputError(
+    msg`in one case, ${suspect.violations[0].text}, but this cannot be confirmed, because a longer run would exceed the limits on items or time: lower ${setting('quiet')}, or raise ${setting('itemInterval')}`,
+  );
 }
 
 /** Runs a series, in this thread or in another. It must reject when the search's signal aborts. */

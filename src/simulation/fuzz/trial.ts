@@ -60,7 +60,13 @@ function toSettings(
   const { nodes, peers, latency, jitter, seed, faults } = drawn;
   const faultsEnd = Math.max(fixedFaults.end, ...faults.map(({ from, until = from }) => until));
   // A protocol that backs off may need as long to recover as the faults have lasted.
-  const rest = periods * Math.max(quiet, faultsEnd);
+  const period = Math.max(quiet, faultsEnd);
+  // For `recovery`, a fixed duration must hold three rests: two with items, and one in which the last of them arrives.
+  const room =
+    given.duration === undefined
+      ? Infinity
+      : (microseconds(`${given.duration}`) / 1000 - faultsEnd) / 3;
+  const rest = Math.max(period, Math.min(periods * period, room));
   const interval =
     given.itemInterval === undefined
       ? drawn.interval
