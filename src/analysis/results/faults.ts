@@ -98,6 +98,14 @@ export function listUnhealthyStates(simulation: WithSettings): string[] {
   ].filter((word) => word !== false);
 }
 
+/** Checks whether a fault selects all nodes, as a whole rollout does. No node is then meant to stay healthy. */
+export function hasFaultOnAllNodes(simulation: WithSettings): boolean {
+  return readFaults(simulation).some(
+    ({ isRolling, values: { share, count, nodes } }) =>
+      share === 1 || (isRolling && (share ?? count ?? nodes) === undefined),
+  );
+}
+
 /** Checks whether the nodes of a timed fault crash or leave, and then come back. */
 export function isRecovering(fault: Fault): boolean {
   return STOPS.includes(fault.kind) && (endOf(fault) < Infinity || isEndRandom(fault));

@@ -497,9 +497,16 @@ function choiceNotes(choice: Choice): DraftNote[] {
   const assuming = requirements.filter(assumesNoOutliers);
   const maxima = requirements.filter(({ statistic }) => statistic.kind === 'maximum');
   const hasRates = requirements.some(({ statistic }) => statistic.kind === 'rate');
+  const spansLimit = ({ verdict, interval }: Candidate['checks'][number], at: number) =>
+    verdict !== 'undecided' &&
+    interval !== null &&
+    interval.low < requirements[at].limit &&
+    requirements[at].limit < interval.high;
   return [
     ...warnings(
       'assumption',
+      candidates.some(({ checks }) => checks.some(spansLimit)) &&
+        'Verdicts come from one-sided tests, so they can decide a limit that lies inside a two-sided interval.',
       maxima.length > 0 &&
         candidates.some(({ verdict }) => verdict === 'meets') &&
         `A maximum has no confidence interval: the chance that one more run exceeds the maximum of ${minRuns} is up to 1 in ${minRuns + 1}.`,

@@ -18,6 +18,7 @@ import {
   warnings,
 } from '../../answer/answer.ts';
 import { EMPTY_CELL, listText, rangeCell } from '../../answer/format.ts';
+import { hasFaultOnAllNodes } from '../../results/faults.ts';
 import { type Estimate, estimateCell, measuredPart } from '../estimate.ts';
 import { poolsRuns } from '../pooled.ts';
 import { isMeaningful } from '../protocol-descriptions.ts';
@@ -50,11 +51,15 @@ export function hasRates(rows: readonly Pick<OutcomeRow, 'timedKind' | 'settings
   );
 }
 
-/** Checks whether a count of the false deaths of healthy nodes is worth showing, because there are others too. */
+/**
+ * Checks whether a count of the false deaths of healthy nodes is worth showing, because there are others too. Without
+ * healthy nodes, it is 0 by definition, which would read as a finding.
+ */
 export function differsFromFalseDeaths(
-  rows: readonly Pick<OutcomeRow, 'estimates'>[],
+  rows: readonly Pick<OutcomeRow, 'estimates' | 'settings'>[],
   name: OutcomeName,
 ): boolean {
+  if (rows.some(hasFaultOnAllNodes)) return false;
   return rows.some(
     ({ estimates }) => estimates[name] && estimates[name].events !== estimates.false_deaths?.events,
   );

@@ -33,7 +33,7 @@ import {
 import type { Estimate } from '../estimate.ts';
 import { absenceCaveats, isMeaningful } from '../protocol-descriptions.ts';
 import { knownMean } from '../summarize.ts';
-import type { OutcomeRow } from './columns.ts';
+import { differsFromFalseDeaths, type OutcomeRow } from './columns.ts';
 import { hasSuperseded } from './reading-aids.ts';
 
 /** Formats the mean of an outcome, with its unit, over the runs that have a value. Null if no run has a value. */
@@ -180,7 +180,7 @@ function alarmsTexts(row: OutcomeRow): (string | false)[] {
   const byWhom = healthyName === 'healthy_deaths' ? 'by any node' : 'by healthy nodes';
   return [
     `${deaths.events ? describeEvents(deaths, 'running', 'marked failed') : 'No running node was marked failed'} ${hours}${including}: ${formatRate(deaths, 'false death')}.`,
-    hasUnhealthy &&
+    differsFromFalseDeaths([row], healthyName) &&
       `${healthy!.events ? describeEvents(healthy!, 'healthy', `marked failed ${byWhom}`) : `Healthy nodes were never marked failed ${byWhom}`}: ${formatRate(healthy!)}.`,
     isMeaningful(row, 'false_suspicions') &&
       (probes!.events

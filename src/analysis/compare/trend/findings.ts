@@ -121,7 +121,7 @@ export function leadSentences(
     if (known === 1) return `${capitalized(where)}, only ${names[0]} has ${value}.`;
     const who =
       needed > 0
-        ? `${listText(names)} ${names.length > 1 ? 'each ' : ''}${is} in these runs${needed < Infinity ? `, but a significance test needs at least ${needed} runs` : ''}`
+        ? `${names.length > 1 ? 'each of ' : ''}${listText(names)} ${is} in these runs${needed < Infinity ? `, but a significance test needs at least ${needed} runs` : ''}`
         : names.length === 1
           ? `${names[0]} ${is}`
           : `${listText(names)} may each ${may}: these runs show no significant difference`;

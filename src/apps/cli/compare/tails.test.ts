@@ -176,6 +176,26 @@ test('the beliefs of an unplugged node are no deaths among healthy nodes', async
   );
 });
 
+test('a rollout of all nodes reports its false deaths, and nothing about healthy nodes', async () => {
+  const roll = (nodes) =>
+    ask(
+      `run --nodes 12 --protocol swim --latency 1ms --rolling-restart ${nodes}@10s:batch=2:down=6s --repetitions 5 --explain`,
+    );
+  const all = await roll('all');
+  assert.match(all, /Running nodes were marked failed \d+ times/);
+  assert.not.match(all, /among healthy|Healthy nodes were/);
+  assert.match(await roll('8'), 'deaths among healthy');
+});
+
+test('a limit that is met inside its interval comes with the reason', async () => {
+  const limit = (runs) =>
+    ask(
+      `compare --nodes 6 --protocol flood --deadline 1s --require delivered_in_time>=99% --repetitions ${runs}`,
+    );
+  assert.match(await limit(21), /meets.*\(98\.\d+ to 100\).*one-sided tests/s);
+  assert.not.match(await limit(30), 'one-sided tests');
+});
+
 test('the headline says how many items a crashed publisher never published', async () => {
   const flags =
     '--nodes 50 --protocol plumtree+hyparview --source 0 --crash 0.5@10s --duration 70s';
