@@ -110,7 +110,7 @@ export function compareCommand(done: (code: number) => void): Command {
         if (wrong !== undefined) {
           const { long } = command.options.find((option) => option.attributeName() === wrong)!;
           throw inputError(
-            `${long} applies to new runs only, but ${where[0]} has stored results: remove the flag`,
+            `${long} applies to new runs only, but ${where[0]} has stored results: remove the flag. To compare only some of the results, name their folders or use --simulation`,
           );
         }
         const deadline = parseStoredDeadline(flags);

@@ -156,6 +156,14 @@ for (const [what, text, message, flags = []] of REFUSED) {
     }));
 }
 
+test('--latency edges does not blame the file for an edge that --connect has added', () =>
+  inFolder({ 'g.csv': 'source,target,latency\na,b,5\nc,d,7\n' }, async (folder) => {
+    const flags = ['--latency', 'edges', '--connect', 'edges'];
+    const { code, stderr } = await gossip('plan', join(folder, 'g.csv'), ...flags);
+    assert.is(code, 2);
+    assert.match(stderr, /edges added to join the components of g have none: .* --connect largest/);
+  }));
+
 test('advises no flags for a Graph resource, on which they have no effect', async () => {
   const { stderr } = await gossip('plan', KARATE, ...WEIGHTED);
   assert.match(

@@ -143,7 +143,9 @@ export async function planGraph(
   checkGraphName(source);
   const needsAllPairs = isMembership(protocol.protocol);
   const network = isTimed(spec)
-    ? await withErrorPlace(place, () => planLatency(spec, source, needsAllPairs, warnings))
+    ? await withErrorPlace(place, () =>
+        planLatency(spec, { ...simulated, source }, needsAllPairs, warnings),
+      )
     : null;
   const latency = network?.latency ?? null;
   const selectable: Selectable =

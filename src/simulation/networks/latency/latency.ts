@@ -18,6 +18,7 @@ import { edgeCountOf, type UsedAttributes } from '../../../graph/source.ts';
 import type { SimulationSpec } from '../../../model/settings.ts';
 import type { Latency } from '../../../model/time/settings.ts';
 import type { SimulationSource } from '../../requests/simulation.ts';
+import type { SimulatedGraph } from '../connected-graph.ts';
 import { distanceLatency, listCoordinateAttributes } from './coordinates.ts';
 import { edgeLatency, findEdgeAttribute, withEdgeMeaning } from './edges.ts';
 import { parseForm, parseRange } from './form.ts';
@@ -81,7 +82,7 @@ export function latencyAttributes(spec: SimulationSpec, source: GraphSource): Us
  */
 export function planLatency(
   spec: SimulationSpec,
-  source: GraphSource,
+  { source, connection }: SimulatedGraph,
   needsAllPairs: boolean,
   warnings: Message[],
 ): { readonly latency: Latency; readonly summary?: Message; readonly range?: string } {
@@ -92,6 +93,12 @@ export function planLatency(
     throw inputError(
       msg`${setting({ latency })} gives only ${source.graph.edgeCount} of the ${pairs} pairs of nodes in ${source.name} a latency, but the nodes of ${spec.protocol!} find their peers themselves: list every pair, or use a latency such as ${setting({ latency: '10ms..150ms' })} or ${setting({ latency: 'regions' })}`,
       { field: 'spec.latency' },
+    );
+  }
+  if (kind === 'edges' && connection?.addedEdges) {
+    throw inputError(
+      msg`${setting({ latency })} needs a latency on each edge, but the edges added to join the components of ${source.name} have none: simulate one component with ${setting({ connect: 'largest' })}, or add connecting edges to the file`,
+      { field: 'spec.connect' },
     );
   }
   if (kind === 'edges') return edgeLatency(spec, source, warnings);
