@@ -2,6 +2,7 @@ import { visibleLine } from '../../base/errors/index.ts';
 import { isRecord, toRecord } from '../../base/schema/record.ts';
 
 const MAX_CONTENT_LENGTH = 100;
+const ENVELOPE_FIELDS = ['type', 'msg_id', 'in_reply_to', 'gossip'];
 
 /** Returns a message's kind and its fields on one line. For a program, these are the fields of its body without the ids. */
 export function describeContent(kind: string, message: unknown): string {
@@ -19,14 +20,8 @@ export function describeContent(kind: string, message: unknown): string {
 
 function parseBody(line: string): unknown {
   try {
-    const {
-      type: _,
-      msg_id: __,
-      in_reply_to: ___,
-      gossip: ____,
-      ...fields
-    } = JSON.parse(line).body;
-    return fields;
+    const fields = Object.entries(JSON.parse(line).body);
+    return Object.fromEntries(fields.filter(([name]) => !ENVELOPE_FIELDS.includes(name)));
   } catch {
     return { line };
   }

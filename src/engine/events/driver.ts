@@ -1,3 +1,8 @@
+/**
+ * The driver of a timed protocol. It calls the protocol's handlers event by event, either in virtual time or, in a live
+ * run, by a real clock. Events with the same time are processed in the order in which they were added. During setup,
+ * the outage events are added first, then the start events of all nodes, and then the workload's events.
+ */
 import type { PolledProtocol } from '../../model/protocols/polled-protocol.ts';
 import type { Agreement } from './agreement.ts';
 import type { Deliveries } from './deliveries.ts';

@@ -1,3 +1,7 @@
+/**
+ * Carries each message from the sending handler through its connection, the sender's uplink and the network into the
+ * event queue.
+ */
 import type { TimedProtocol } from '../../model/protocols/timed-protocol.ts';
 import { copyMessage } from '../../model/time/copy-message.ts';
 import { createNetwork, TIMED_OUT, type Transport } from '../../model/time/network.ts';

@@ -1,6 +1,7 @@
 /**
  * Writes the trace and the log of a timed run. The trace has one JSON object per line for each message, in the order in
- * which the messages leave their nodes, and on request for each other event. The log has the nodes' lines of text, in the order in which they were written.
+ * which the messages leave their nodes, and on request for each other event. The log has the nodes' lines of text,
+ * in the order in which they were written.
  */
 import { closeSync, openSync, readSync, statSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
