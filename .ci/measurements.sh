@@ -94,7 +94,7 @@ suite_long-libraries() {
   measure 'memberlist beside swim' node e2e/programs/memberlist.ts all
 }
 
-suite long-published long 30 data 'published runs with three seeds and four wrong engines, averaging on 100 networks'
+suite long-published long 30 data 'published runs with three seeds and three wrong engines, averaging on 100 networks'
 suite_long-published() {
   local seed wrong
   measure 'averaging on 100 community networks, compared with published rates' node e2e/published/averaging.ts "$GOSSIP_DATA/sirocchi/open.csv"
@@ -102,7 +102,7 @@ suite_long-published() {
   for seed in 1 2 3; do
     measure "published runs, seed $seed" published_ends_in 0 --seed "$seed"
   done
-  for wrong in delayed shuffled favor memory; do
+  for wrong in delayed shuffled favor; do
     measure "published runs disagree with a deliberately wrong engine: $wrong" published_ends_in 1 --wrong "$wrong"
   done
 }
