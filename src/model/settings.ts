@@ -363,7 +363,7 @@ export const SETTINGS = {
   },
   source: {
     schema: source,
-    help: 'with start: source, the nodes that know the rumor first: a list of ids or names (such as ann,bob), a selection by attribute (such as class=home), or one of the keywords "random" and "max-degree"',
+    help: 'with start: source, the nodes that know the rumor first; with a broadcast or membership protocol, the nodes that publish the items. Use a list of ids or names (such as ann,bob), a selection by attribute (such as class=home), or one of the keywords "random" and "max-degree"',
     assumed: 'random',
     role: 'condition',
     flag: 'nodes',
@@ -539,7 +539,8 @@ export const SETTINGS = {
     schema: z.int().min(0).max(MAX_ITEMS),
     help: 'number of items that are published in a run; 0 is only allowed with a membership protocol',
     assumed: 20,
-    defaultText: '20, or as many as fit into the duration; 0 with the protocol swim',
+    defaultText:
+      '20, or as many as fit into the duration; more if a fault begins or ends after the last item; 0 with the protocol swim',
     role: 'other',
     modes: BROADCASTS,
   },

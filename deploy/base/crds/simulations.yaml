@@ -431,7 +431,7 @@ spec:
                     - random
                     - source
                 source:
-                  description: 'with start: source, the nodes that know the rumor first: a list of ids or names (such as ann,bob), a selection by attribute (such as class=home), or one of the keywords "random" and "max-degree" (default: random)'
+                  description: 'with start: source, the nodes that know the rumor first; with a broadcast or membership protocol, the nodes that publish the items. Use a list of ids or names (such as ann,bob), a selection by attribute (such as class=home), or one of the keywords "random" and "max-degree" (default: random)'
                   minimum: 0
                   maximum: 9007199254740991
                   maxLength: 10000
@@ -1691,7 +1691,7 @@ spec:
                   maxLength: 1000
                   x-kubernetes-int-or-string: true
                 items:
-                  description: "number of items that are published in a run; 0 is only allowed with a membership protocol (default: 20, or as many as fit into the duration; 0 with the protocol swim)"
+                  description: "number of items that are published in a run; 0 is only allowed with a membership protocol (default: 20, or as many as fit into the duration; more if a fault begins or ends after the last item; 0 with the protocol swim)"
                   type: integer
                   minimum: 0
                   maximum: 1000000

@@ -1745,7 +1745,7 @@ spec:
                   minimum: -9007199254740991
                   x-kubernetes-int-or-string: true
                 items:
-                  description: "number of items that are published in a run; 0 is only allowed with a membership protocol (default: 20, or as many as fit into the duration; 0 with the protocol swim)"
+                  description: "number of items that are published in a run; 0 is only allowed with a membership protocol (default: 20, or as many as fit into the duration; more if a fault begins or ends after the last item; 0 with the protocol swim)"
                   maximum: 1000000
                   minimum: 0
                   type: integer
@@ -2065,7 +2065,7 @@ spec:
                     - message: a key has at most 1000 characters
                       rule: self.all(key, size(key) <= 1000)
                 source:
-                  description: 'with start: source, the nodes that know the rumor first: a list of ids or names (such as ann,bob), a selection by attribute (such as class=home), or one of the keywords "random" and "max-degree" (default: random)'
+                  description: 'with start: source, the nodes that know the rumor first; with a broadcast or membership protocol, the nodes that publish the items. Use a list of ids or names (such as ann,bob), a selection by attribute (such as class=home), or one of the keywords "random" and "max-degree" (default: random)'
                   maxLength: 10000
                   maximum: 9007199254740991
                   minimum: 0

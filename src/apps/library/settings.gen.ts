@@ -37,7 +37,7 @@ export interface SettingOptions {
   readonly connect?: "edges" | "largest" | "none";
   /** what the nodes start with: "values" uses the valueList of the graph, or else the node attribute "value"; "numbers" uses the numeric node ids; "random" draws random values; "source" starts a rumor that only the source nodes know (default: "values" if the graph has a valueList, otherwise "random") */
   readonly start?: "values" | "numbers" | "random" | "source";
-  /** with start: source, the nodes that know the rumor first: a list of ids or names (such as ann,bob), a selection by attribute (such as class=home), or one of the keywords "random" and "max-degree" (default: random) */
+  /** with start: source, the nodes that know the rumor first; with a broadcast or membership protocol, the nodes that publish the items. Use a list of ids or names (such as ann,bob), a selection by attribute (such as class=home), or one of the keywords "random" and "max-degree" (default: random) */
   readonly source?: number | string | readonly (number | string)[];
   /** with start: source, the number of nodes that know the rumor first; they are chosen at random unless the setting "source" names them (default: 1) */
   readonly sources?: number;
@@ -489,7 +489,7 @@ export interface SettingOptions {
   readonly streams?: "tcp" | "tcp-no-idle-restart" | "quic" | "retransmitted" | "reliable";
   /** how long a sender keeps retransmitting a message on a stream before it gives up (default: 30s for the protocols gossipsub and flood; otherwise the protocol's own default, or 10s if it has none) */
   readonly streamTimeout?: number | string;
-  /** number of items that are published in a run; 0 is only allowed with a membership protocol (default: 20, or as many as fit into the duration; 0 with the protocol swim) */
+  /** number of items that are published in a run; 0 is only allowed with a membership protocol (default: 20, or as many as fit into the duration; more if a fault begins or ends after the last item; 0 with the protocol swim) */
   readonly items?: number;
   /** the payload size of an item, or the message size of an exchange protocol (default: 200B; 8B with swim) */
   readonly itemSize?: number | string;

@@ -301,7 +301,7 @@ export const TIMED_OUTCOMES = {
     priority: 1,
     unit: 'share of pairs',
     definition:
-      'share of the expected deliveries that happened; each item is expected at each surviving node other than the source of the item. With an exchange protocol, the only item is the final value, and nodes that are down at the end may lack it. If the nodes compute a mean, it counts as delivered to all of them at the moment when they agree',
+      'share of the expected deliveries that happened; each item is expected at each surviving node that is up when it is published, except its source. With an exchange protocol, the only item is the final value, and nodes that are down at the end may lack it. If the nodes compute a mean, it counts as delivered to all of them at the moment when they agree',
     lessIsBetter: false,
     // With no (item, node) pairs, nothing was missed and the share is 1, unless no node survived.
     of: ({ spread: { pairs, delivered }, liveNodes }) =>

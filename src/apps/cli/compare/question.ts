@@ -60,7 +60,7 @@ export function questionOptions(command: Command): Command {
     )
     .option(
       '--minimize <outcome>',
-      'choose the parameter combination with the lowest value of this outcome (default with --require: "messages"; in a timed simulation, "bytes_per_item"; in a timed simulation without items, "bytes_per_s")',
+      'choose the parameter combination with the lowest value of this outcome (default with --require: "messages"; in a timed simulation, "bytes_per_item"; in a timed simulation without items, "bytes_per_s"; if all limits are on traffic, the rounds or the time)',
     )
     .option(
       '--details',
