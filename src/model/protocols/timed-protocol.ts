@@ -278,7 +278,7 @@ export interface TimedProtocol<
    */
   settle?(values: Values, given: ReadonlySet<keyof Values>): Values | string;
 
-  /** Called at time 0, and whenever a node restarts after losing its state. Returns the node's initial state. */
+  /** Called at time 0 or when a node joins, and whenever it restarts without its state. Returns its initial state. */
   start?(node: TimedNode<undefined, Message, Timer, Values> & More): State;
   /** Called on the source node to publish an item. */
   publish(node: TimedNode<State, Message, Timer, Values> & More, item: Item): void;
@@ -297,7 +297,7 @@ export interface TimedProtocol<
   unreachable?(node: TimedNode<State, Message, Timer, Values> & More, peer: number): void;
   /**
    * Called when a peer that was reported as `unreachable` can be reached again, because no crash or partition separates
-   * the two nodes anymore. There is one call for each call to `unreachable`.
+   * the two nodes anymore. There is one call for each call to `unreachable`, unless the node loses its state first.
    *
    * If the protocol runs on top of a membership protocol, this is instead called when a peer enters the node's view.
    */
