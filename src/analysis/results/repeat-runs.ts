@@ -11,7 +11,6 @@ import {
   openDrawer,
   type RecordedExecution,
   type RecordingExecutor,
-  type RecordingSetup,
   recordRounds,
 } from '../../simulation/index.ts';
 import {
@@ -21,7 +20,7 @@ import {
   runsPerBlockOf,
 } from '../../simulation/manifests/index.ts';
 import type { SimulationPlan } from '../../simulation/plan/index.ts';
-import { LATEST_RULES, mayHaveLateResets } from '../../simulation/plan/rules.ts';
+import { LATEST_RULES, listPossibleConfigurations } from '../../simulation/plan/rules.ts';
 import { evaluateStoredTrace } from '../../simulation/run/live.ts';
 import {
   type Content,
@@ -101,39 +100,30 @@ async function createComparer(
   const compare = compareRun(storage, { plan, manifest, signal, notice });
   const compareRow = await createCompareRow(storage, manifest, folder);
 
-  async function repeat(
-    run: StoredRun,
-    adjust = (setup: RecordingSetup) => setup,
-  ): ReturnType<Compare> {
+  return async (run) => {
     const graph = manifest.graphs.findIndex(({ name }) => name === run.graph);
     const { repetitions } = plan.spec;
     const isPlanned = graph >= 0 && run.execution <= plan.executions.length;
     if (!isPlanned || run.run > repetitions) return unplanned(run);
-    const { setup: planned, recorded } = await executionOf(graph, run.execution);
-    const setup = adjust(planned);
-    const outcome = plan.spec.live
-      ? await evaluateStoredTrace(
-          storage,
-          { ...recorded.place, folder, run: run.run },
-          setup.host,
-        ).catch(asInputError)
-      : await execute(setup, run.run);
-    if (outcome instanceof GossipError) return outcome;
-    const difference = await compare(run, graph, recorded, outcome);
-    if (difference !== null) return difference;
+    const { setup, recorded } = await executionOf(graph, run.execution);
     const record = (graph * plan.executions.length + run.execution - 1) * repetitions + run.run;
-    return compareRow(record, rowOfRecord(createRunRecord(recorded, run.run, outcome)));
-  }
-
-  if (!mayHaveLateResets(plan, plan.rules)) return repeat;
-  return async (run) => {
-    const difference = await repeat(run);
-    return difference === null || (await repeat(run, withLateResets)) === null ? null : difference;
+    let firstFound: Difference | null = null;
+    for (const host of listPossibleConfigurations(setup.host, plan, plan.rules)) {
+      const outcome = plan.spec.live
+        ? await evaluateStoredTrace(
+            storage,
+            { ...recorded.place, folder, run: run.run },
+            host,
+          ).catch(asInputError)
+        : await execute(host === setup.host ? setup : { ...setup, host }, run.run);
+      if (outcome instanceof GossipError) return outcome;
+      const difference = await compare(run, graph, recorded, outcome);
+      if (difference === null)
+        return compareRow(record, rowOfRecord(createRunRecord(recorded, run.run, outcome)));
+      firstFound ??= difference;
+    }
+    return firstFound;
   };
-}
-
-function withLateResets({ host, ...setup }: RecordingSetup): RecordingSetup {
-  return { ...setup, host: { ...host, time: { ...host.time!, hasLateResets: true } } };
 }
 
 function asInputError(error: unknown): GossipError {

@@ -10,6 +10,7 @@
  */
 import { microseconds } from '../../base/schema/units.ts';
 import { mayCoincideWithReset } from '../../model/faults/coinciding.ts';
+import type { HostConfiguration } from '../../model/index.ts';
 import type { SimulationSpec } from '../../model/settings.ts';
 import type { Parameters } from '../../model/strategies/index.ts';
 import { hasWindow } from '../../model/time/settings.ts';
@@ -153,12 +154,17 @@ export function hasLateResets(simulation: Simulation, rules: number): boolean {
 }
 
 /**
- * Whether stored runs may have either order of resets. Versions with revision 6 corrected the simulations of
- * `scheduledResets` too, but wrote the same manifests as their predecessors. New runs get the correct order.
+ * Lists the configurations that a stored run may have had, beginning with the planned one. Versions with revision 6
+ * corrected the simulations of `scheduledResets` too, but wrote the same manifests as their predecessors.
  */
-export function mayHaveLateResets(simulation: Simulation, rules: number): boolean {
+export function listPossibleConfigurations(
+  planned: HostConfiguration,
+  simulation: Simulation,
+  rules: number,
+): HostConfiguration[] {
   const { revision, affects } = CORRECTIONS.scheduledResets;
-  return rules < revision && affects(simulation);
+  if (rules >= revision || !affects(simulation)) return [planned];
+  return [planned, { ...planned, time: { ...planned.time!, hasLateResets: true } }];
 }
 
 /** Returns the parameters that were released with the revisions after `rules`. */

@@ -22,7 +22,8 @@ import {
   withMeasuredLatencies,
 } from '../../../../engine/live/trace.ts';
 import { hasFullViews } from '../../../../model/protocols/timed-protocol.ts';
-import { timedKindOf } from '../../../../simulation/manifests/index.ts';
+import { rulesOf, timedKindOf } from '../../../../simulation/manifests/index.ts';
+import { listPossibleConfigurations } from '../../../../simulation/plan/rules.ts';
 import { listRunOutcomes } from '../../../../simulation/record/create-record.ts';
 import type { FeedReader } from '../../../../simulation/record/live-feed.ts';
 import type { RunOutcome } from '../../../../simulation/record/outcomes.ts';
@@ -178,20 +179,19 @@ export function getRecording(
     const head = host.time!.isLive && (await openTrace(storage, place, nodeCount, facts));
     if (head && predicted)
       return recordRun(withMeasuredLatencies(host, head.hosts), requested.run, options);
-    const recording = await (head
-      ? createTraceRecorder(
-          host,
-          requested.run,
-          head.hosts,
-          options,
-        )({ ...head, facts: facts.take() })
-      : recordRun(host, requested.run, options));
-    const other = outcomes.find(
-      ({ name }) => !matchesStored(recording.outcomes[name], getCell(row ?? {}, name)),
-    );
-    if (other === undefined) return recording;
+    const trace = head && { ...head, facts: facts.take() };
+    let other: RunOutcome | undefined;
+    for (const possible of listPossibleConfigurations(host, manifest, rulesOf(manifest))) {
+      const recording = await (trace
+        ? createTraceRecorder(possible, requested.run, trace.hosts, options)(trace)
+        : recordRun(possible, requested.run, options));
+      other = outcomes.find(
+        ({ name }) => !matchesStored(recording.outcomes[name], getCell(row ?? {}, name)),
+      );
+      if (other === undefined) return recording;
+    }
     throw failedPrecondition(
-      `${describeRunPlace(requested)} cannot be shown: the replayed value of "${other.name}" differs from the stored value. Run gossip verify to check the stored results`,
+      `${describeRunPlace(requested)} cannot be shown: the replayed value of "${other!.name}" differs from the stored value. Run gossip verify to check the stored results`,
     );
   }
 
