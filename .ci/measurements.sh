@@ -61,7 +61,7 @@ suite_long-processes() {
   measure '200 combinations of protocol, schedule, faults and strategy, on processes of Node and Deno and in a second implementation' node e2e/runs/same-behavior.ts 200
 }
 
-suite long-fuzz long 20 'chromium page' 'thousands of random inputs for servers, readers and engines'
+suite long-fuzz long 30 'chromium page' 'thousands of random inputs for servers, readers and engines'
 suite_long-fuzz() {
   measure 'servers: 20,000 random or hostile inputs, and attacks' node e2e/fuzz/run.ts
   measure '20,000 randomly changed archives' env GOSSIP_FUZZ=20000 uvu src/analysis/results 'changed-archives\.test\.ts$'

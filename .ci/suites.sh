@@ -142,7 +142,7 @@ suite_clients() {
   check 'the same with a node service, on each of its entries' node e2e/clients/connect-web/node-service.ts
 }
 
-suite page all 5 'deno chromium go page' 'the web UI, its export, the playground, reports and the engine in Chromium'
+suite page all 17 'deno chromium go page' 'the web UI, its export, the playground, reports and the engine in Chromium'
 suite_page() {
   lines 'flows of the web UI' node e2e/page/check.ts
   check 'an exported page repeats stored runs, from disk and without a network' node e2e/page/exported.ts
