@@ -49,6 +49,22 @@ test('a fixed duration does not turn a violation into a slow recovery', async ()
   }
 });
 
+test('a fixed duration leaves the last item time to arrive', async () => {
+  const options = { protocol: 'flood', faults: ['pause'], nodes: 2, latency: '3s', runs: 12 };
+  for (const duration of ['65s', '71s']) {
+    const { runs, violations } = await fuzz({ ...options, check: 'recovery', duration, seed: 1 });
+    assert.equal([runs, violations], [12, []], duration);
+  }
+});
+
+test('no drawn fault outlasts a fixed duration', async () => {
+  for (const kind of ['pause', 'partition']) {
+    const options = { faults: [kind], nodes: 2, items: 1, duration: '20s', runs: 60 };
+    const { runs, violations } = await search(repeating(500), options);
+    assert.equal([runs, violations], [60, []], kind);
+  }
+});
+
 test('a violation whose longer run is impossible is not taken for a slow recovery', async () => {
   const options = { quiet: '24h', runs: 6 };
   assert.match(await search(silent, options).then(JSON.stringify, String), 'cannot be confirmed');

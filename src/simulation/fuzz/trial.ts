@@ -44,12 +44,17 @@ export async function runCase(
   const settings = toSettings(target, drawn, options.periods ?? 1);
   try {
     const run = await target.plan(settings);
-    if (!isFair(run)) return null;
+    if (!isFair(run, drawn)) return null;
     return { case: drawn, settings, run, violations: await checkRun(run, options) };
   } catch (error) {
     if (error instanceof GossipError && error.code === 'input') return null;
     throw error;
   }
+}
+
+/** Returns when the last drawn fault ends, or begins if it is permanent, in milliseconds. */
+function findFaultsEnd({ faults }: Case): number {
+  return Math.max(0, ...faults.map(({ from, until = from }) => until));
 }
 
 function toSettings(
@@ -58,19 +63,20 @@ function toSettings(
   periods: number,
 ): Settings {
   const { nodes, peers, latency, jitter, seed, faults } = drawn;
-  const faultsEnd = Math.max(fixedFaults.end, ...faults.map(({ from, until = from }) => until));
+  const faultsEnd = Math.max(fixedFaults.end, findFaultsEnd(drawn));
   // A protocol that backs off may need as long to recover as the faults have lasted.
   const period = Math.max(quiet, faultsEnd);
-  // For `recovery`, a fixed duration must hold three rests: two with items, and one in which the last of them arrives.
-  const room =
-    given.duration === undefined
-      ? Infinity
-      : (microseconds(`${given.duration}`) / 1000 - faultsEnd) / 3;
-  const rest = Math.max(period, Math.min(periods * period, room));
   const interval =
     given.itemInterval === undefined
       ? drawn.interval
       : microseconds(`${given.itemInterval}`) / 1000;
+  // For `recovery`, a fixed duration must hold three rests: two with items, which are rounded up to a whole interval,
+  // and one in which the last item arrives.
+  const room =
+    given.duration === undefined
+      ? Infinity
+      : (microseconds(`${given.duration}`) / 1000 - faultsEnd - interval) / 3;
+  const rest = Math.min(periods * period, room);
   // `recovery` looks at the items in the second half of the time after the faults.
   const needed =
     property === 'recovery' ? 1 + Math.ceil((faultsEnd + 2 * rest) / interval) : drawn.items;
@@ -115,10 +121,11 @@ function groupFaults(entries: readonly Settings[], loss: unknown): Settings {
  * Checks that a correct protocol can pass: at least two nodes survive, and they stay connected in the graph. With
  * membership, some node must keep its state throughout, or else there is no cluster to return to.
  */
-function isFair({ host, repetition }: CheckedRun): boolean {
+function isFair({ host, repetition }: CheckedRun, drawn: Case): boolean {
   const { survivors, resetAt, lastChange } = findFates(host, repetition);
-  // Only a duration that the user has given can be this short.
-  if (survivors.length < 2 || 2000 * lastChange > host.time!.duration) return false;
+  // Only a duration that the user has given can be this short. `lastChange` omits the end of a fault that outlasts the run.
+  const faultsEnd = Math.max(lastChange, findFaultsEnd(drawn));
+  if (survivors.length < 2 || 2000 * faultsEnd > host.time!.duration) return false;
   if (isMembership(host.timedProtocol))
     return survivors.some((node) => resetAt[node] === -Infinity);
   const { offsets, neighbors } = host.graph;
