@@ -20,11 +20,12 @@ const FIELD = { field: 'spec.algorithm' };
  * @throws GossipError `input` if an edge has no numeric value, or if the weights are unusable for `edge_weighted`
  */
 export function loadEdgeAttributes(
-  { source, connection }: SimulatedGraph,
+  simulated: SimulatedGraph,
   algorithm: LoadedStrategy,
   spec: SimulationSpec,
   warnings: Message[],
 ): Record<string, Float64Array> {
+  const { source } = simulated;
   const { name: graph, file, listedEdges } = source;
   const entries = (algorithm.strategy.edgeAttributes ?? []).map((name) => {
     const needs = `${algorithm.name} needs the numeric attribute ${quoted(name)} on each edge`;
@@ -34,13 +35,7 @@ export function loadEdgeAttributes(
         msg`${needs}, but ${describeAvailableAttributes(source, name)}`,
         FIELD,
       );
-    if (connection?.addedEdges) {
-      throw graphError(
-        file,
-        msg`${needs}, but the edges added to join the components of the graph ${graph} lack this attribute: simulate one component with ${setting({ connect: 'largest' })}, or add connecting edges with this attribute to the file`,
-        { field: 'spec.connect' },
-      );
-    }
+    refuseAddedEdges(simulated, needs);
     const { values, summed } = valuesByEntry(source.graph, listedEdges, name);
     const missing = values.findIndex(Number.isNaN);
     if (missing !== -1) {
@@ -61,6 +56,20 @@ export function loadEdgeAttributes(
   if (algorithm.base === 'edge_weighted' && algorithm.sha256 === null)
     warnings.push(...checkWeights(source, attributes.weight, spec));
   return attributes;
+}
+
+/**
+ * Throws if the setting `connect` has added edges to a graph, because those have no attributes.
+ *
+ * @param needs the start of the message, which says what needs which value on each edge
+ */
+export function refuseAddedEdges({ source, connection }: SimulatedGraph, needs: Message): void {
+  if (!connection?.addedEdges) return;
+  throw graphError(
+    source.file,
+    msg`${needs}, but the edges added to join the components of ${source.name} have none: simulate one component with ${setting({ connect: 'largest' })}, or add connecting edges with such a value to the file`,
+    { field: 'spec.connect' },
+  );
 }
 
 /**

@@ -19,6 +19,7 @@ import type { SimulationSpec } from '../../../model/settings.ts';
 import type { Latency } from '../../../model/time/settings.ts';
 import type { SimulationSource } from '../../requests/simulation.ts';
 import type { SimulatedGraph } from '../connected-graph.ts';
+import { refuseAddedEdges } from '../edge-attributes.ts';
 import { distanceLatency, listCoordinateAttributes } from './coordinates.ts';
 import { edgeLatency, findEdgeAttribute, withEdgeMeaning } from './edges.ts';
 import { parseForm, parseRange } from './form.ts';
@@ -82,10 +83,11 @@ export function latencyAttributes(spec: SimulationSpec, source: GraphSource): Us
  */
 export function planLatency(
   spec: SimulationSpec,
-  { source, connection }: SimulatedGraph,
+  simulated: SimulatedGraph,
   needsAllPairs: boolean,
   warnings: Message[],
 ): { readonly latency: Latency; readonly summary?: Message; readonly range?: string } {
+  const { source } = simulated;
   const { latency = '', regions } = spec;
   const { kind } = parseForm(spec);
   const pairs = (source.graph.nodeCount * (source.graph.nodeCount - 1)) / 2;
@@ -95,13 +97,10 @@ export function planLatency(
       { field: 'spec.latency' },
     );
   }
-  if (kind === 'edges' && connection?.addedEdges) {
-    throw inputError(
-      msg`${setting({ latency })} needs a latency on each edge, but the edges added to join the components of ${source.name} have none: simulate one component with ${setting({ connect: 'largest' })}, or add connecting edges to the file`,
-      { field: 'spec.connect' },
-    );
+  if (kind === 'edges') {
+    refuseAddedEdges(simulated, msg`${setting({ latency })} needs a latency on each edge`);
+    return edgeLatency(spec, source, warnings);
   }
-  if (kind === 'edges') return edgeLatency(spec, source, warnings);
   if (kind === 'distance')
     return { latency: distanceLatency(source, spec.nodes === undefined, warnings) };
   if (kind === 'regions' && regions !== undefined) return regionLatency(source, regions);
