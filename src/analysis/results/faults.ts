@@ -98,12 +98,22 @@ export function listUnhealthyStates(simulation: WithSettings): string[] {
   ].filter((word) => word !== false);
 }
 
-/** Checks whether a fault selects all nodes, as a whole rollout does. No node is then meant to stay healthy. */
-export function hasFaultOnAllNodes(simulation: WithSettings): boolean {
-  return readFaults(simulation).some(
-    ({ isRolling, values: { share, count, nodes } }) =>
-      share === 1 || (isRolling && (share ?? count ?? nodes) === undefined),
-  );
+/** Returns how many nodes a fault selects by name, attribute or count. Undefined for any other selection. */
+export function countSelected({ values: { nodes, count } }: Fault): number | undefined {
+  return nodes?.toString().split(' ').length ?? (typeof count === 'number' ? count : undefined);
+}
+
+/**
+ * Checks whether a fault selects all nodes, as a whole rollout does. No node is then meant to stay healthy.
+ *
+ * @param nodeCount the size of the network, or null if it is unknown or varies
+ */
+export function hasFaultOnAllNodes(simulation: WithSettings, nodeCount: number | null): boolean {
+  return readFaults(simulation).some((fault) => {
+    const count = countSelected(fault);
+    if (count !== undefined) return count === nodeCount;
+    return fault.values.share === undefined ? fault.isRolling : fault.values.share === 1;
+  });
 }
 
 /** Checks whether the nodes of a timed fault crash or leave, and then come back. */

@@ -56,10 +56,10 @@ export function hasRates(rows: readonly Pick<OutcomeRow, 'timedKind' | 'settings
  * healthy nodes, it is 0 by definition, which would read as a finding.
  */
 export function differsFromFalseDeaths(
-  rows: readonly Pick<OutcomeRow, 'estimates' | 'settings'>[],
+  rows: readonly Pick<OutcomeRow, 'estimates' | 'settings' | 'conditions'>[],
   name: OutcomeName,
 ): boolean {
-  if (rows.some(hasFaultOnAllNodes)) return false;
+  if (rows.some((row) => hasFaultOnAllNodes(row, row.conditions.nodes))) return false;
   return rows.some(
     ({ estimates }) => estimates[name] && estimates[name].events !== estimates.false_deaths?.events,
   );

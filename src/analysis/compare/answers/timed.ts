@@ -284,7 +284,8 @@ function falseDeaths(
     return findings('alarms', `${subject} running node was marked failed in any run.`);
   }
   const healthy = preferredOutcome(rows, 'healthy_deaths');
-  const hasOthers = differsFromFalseDeaths(rows, healthy);
+  const withConditions = rows.map((row) => ({ ...row, conditions: table.conditions }));
+  const hasOthers = differsFromFalseDeaths(withConditions, healthy);
   const outcome = OUTCOME[hasOthers ? healthy : 'false_deaths'];
   const rateOf = (row: ComparedRow) => row.estimates[outcome.name]!;
   const lowest = rows.reduce((best, row) =>

@@ -5,7 +5,7 @@
 
 import { type Message, msg, setting } from '../../../base/errors/index.ts';
 import { settingAmount } from '../../answer/format.ts';
-import { endOf, type Fault, readFaults, SCHEDULE } from '../../results/faults.ts';
+import { countSelected, endOf, type Fault, readFaults, SCHEDULE } from '../../results/faults.ts';
 import type { Experiment } from './claim.ts';
 
 /** The items of a timed run. An exchange protocol has a single item, at time 0. */
@@ -45,8 +45,7 @@ export function faultWindows(experiment: Experiment): FaultWindow[] {
       const value = values[name] ?? values[`${name}_ms`];
       return typeof value === 'number' ? value : undefined;
     };
-    const named = values.nodes?.toString().split(' ').length;
-    const nodes = named ?? field('count') ?? (field('share') ?? 1) * (conditions.nodes ?? 1);
+    const nodes = countSelected(fault) ?? (field('share') ?? 1) * (conditions.nodes ?? 1);
     const rate = field('rate');
     const upTime = rate ? (timedKind ? 1000 : 1) / rate : (field('session_mean') ?? field('every'));
     return {

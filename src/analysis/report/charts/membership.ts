@@ -11,6 +11,7 @@ import {
 } from '../../../simulation/record/outcomes.ts';
 import { percentText } from '../../answer/format.ts';
 import { differsFromFalseDeaths } from '../../compare/answers/columns.ts';
+import { rowsIn } from '../../compare/answers/ranking.ts';
 import type { ComparedGraph, ComparedRow } from '../../compare/index.ts';
 import { UNSTEADY_RATE_CAVEAT } from '../../compare/kinds/workloads.ts';
 import { isMeaningful, outcomeCaveats } from '../../compare/protocol-descriptions.ts';
@@ -126,7 +127,7 @@ export function membershipFigures(
   const mains = tables.flatMap(({ main }) => main ?? []);
   if (mains.length === 0) return {};
   const isRanked = ({ outcomes }: Question) => Number(outcomes.includes(mains[0].ranked));
-  const rows = tables.flatMap((table) => table.rows);
+  const rows = tables.flatMap(rowsIn);
   const listShown = (outcomes: readonly OutcomeName[]) =>
     outcomes.flatMap((name) => {
       const preferred = preferredOutcome(

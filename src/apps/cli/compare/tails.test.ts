@@ -181,9 +181,12 @@ test('a rollout of all nodes reports its false deaths, and nothing about healthy
     ask(
       `run --nodes 12 --protocol swim --latency 1ms --rolling-restart ${nodes}@10s:batch=2:down=6s --repetitions 5 --explain`,
     );
-  const all = await roll('all');
-  assert.match(all, /Running nodes were marked failed \d+ times/);
-  assert.not.match(all, /among healthy|Healthy nodes were/);
+  const names = Array.from({ length: 12 }, (_, node) => node).join('+');
+  for (const selection of ['all', '12', `name=${names}`]) {
+    const all = await roll(selection);
+    assert.match(all, /Running nodes were marked failed \d+ times/);
+    assert.not.match(all, /among healthy|Healthy nodes were/, selection);
+  }
   assert.match(await roll('8'), 'deaths among healthy');
 });
 
