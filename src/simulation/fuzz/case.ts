@@ -52,6 +52,11 @@ export function formatTime(ms: number): string {
   return ms === 0 ? '0s' : durationText(1000 * ms);
 }
 
+/** Lists the times at which the faults of a case begin and end. A permanent fault has its start twice. */
+export function listChanges({ faults }: Case): number[] {
+  return faults.flatMap(({ from, until = from }) => [from, until]);
+}
+
 /** Returns a fault as an entry of `faults.schedule`. */
 export function toEntry({ kind, nodes, direction, peer, amount, ...times }: Fault): Settings {
   const [from, until] = [times.from, times.until].map((ms) =>

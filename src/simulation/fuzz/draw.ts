@@ -5,7 +5,7 @@
  */
 import { pow } from '../../base/random/index.ts';
 import type { MessageEvent } from '../../engine/events/tracing/trace.ts';
-import type { Case, Fault, FuzzedFault } from './case.ts';
+import { type Case, type Fault, type FuzzedFault, listChanges } from './case.ts';
 import { MAX_NODES, type Target } from './target.ts';
 
 /** Returns a seeded random number in [0, 1). */
@@ -112,7 +112,7 @@ function drawFault(
 /** Draws a time near a publication, a change of a fault or a message, with the node to hit and another one. */
 function drawMoment(random: Random, drawn: Case, messages: readonly Aim[]) {
   const publications = range(Math.max(1, drawn.items)).map((item) => item * drawn.interval);
-  const changes = drawn.faults.flatMap(({ from, until = from }) => [from, until]);
+  const changes = listChanges(drawn);
   const near = pick(random, changes.length > 0 && random() < 0.6 ? changes : publications);
   const next = messages.findIndex(({ sent, arrives }) => (arrives ?? sent) >= near);
   const message =

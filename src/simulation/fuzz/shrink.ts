@@ -1,6 +1,6 @@
 /** Shrinks a failing case: it tries simpler cases, and keeps each one that is fair and fails in the same way. */
 import type { Violation } from '../checks/properties.ts';
-import { type Case, FAULT_KINDS, type Fault, type FuzzedFault } from './case.ts';
+import { type Case, FAULT_KINDS, type Fault, type FuzzedFault, listChanges } from './case.ts';
 import type { Target } from './target.ts';
 import { CONFIRMATION, runCase, type Trial } from './trial.ts';
 
@@ -111,9 +111,7 @@ function withoutNode(drawn: Case, removed: number): Case[] {
 
 /** Removes whole seconds between two changes of faults. Timers whose periods divide a second keep their phases. */
 function* closeGaps(drawn: Case): Iterable<Case> {
-  const changes = drawn.faults
-    .flatMap(({ from, until = from }) => [from, until])
-    .sort((a, b) => a - b);
+  const changes = listChanges(drawn).sort((a, b) => a - b);
   for (const [at, change] of changes.entries()) {
     const seconds = Math.ceil((change - (changes[at - 1] ?? -1)) / 1000) - 1;
     for (const cut of new Set([seconds, seconds - 1, seconds >> 1])) {

@@ -7,7 +7,7 @@ import { type CheckedRun, checkRun } from '../checks/check-run.ts';
 import { findCutOff } from '../checks/connected.ts';
 import { findFates } from '../checks/fates.ts';
 import type { Violation } from '../checks/properties.ts';
-import { type Case, formatTime, toEntry } from './case.ts';
+import { type Case, formatTime, listChanges, toEntry } from './case.ts';
 import type { Target } from './target.ts';
 
 /** A violation counts only if it is still there after this many quiet periods. Otherwise, the protocol is only slow. */
@@ -52,18 +52,13 @@ export async function runCase(
   }
 }
 
-/** Returns when the last drawn fault ends, or begins if it is permanent, in milliseconds. */
-function findFaultsEnd({ faults }: Case): number {
-  return Math.max(0, ...faults.map(({ from, until = from }) => until));
-}
-
 function toSettings(
   { given, property, quiet, fixedFaults }: Target,
   drawn: Case,
   periods: number,
 ): Settings {
   const { nodes, peers, latency, jitter, seed, faults } = drawn;
-  const faultsEnd = Math.max(fixedFaults.end, findFaultsEnd(drawn));
+  const faultsEnd = Math.max(fixedFaults.end, ...listChanges(drawn));
   // A protocol that backs off may need as long to recover as the faults have lasted.
   const period = Math.max(quiet, faultsEnd);
   const interval =
@@ -124,7 +119,7 @@ function groupFaults(entries: readonly Settings[], loss: unknown): Settings {
 function isFair({ host, repetition }: CheckedRun, drawn: Case): boolean {
   const { survivors, resetAt, lastChange } = findFates(host, repetition);
   // Only a duration that the user has given can be this short. `lastChange` omits the end of a fault that outlasts the run.
-  const faultsEnd = Math.max(lastChange, findFaultsEnd(drawn));
+  const faultsEnd = Math.max(lastChange, ...listChanges(drawn));
   if (survivors.length < 2 || 2000 * faultsEnd > host.time!.duration) return false;
   if (isMembership(host.timedProtocol))
     return survivors.some((node) => resetAt[node] === -Infinity);
