@@ -39,9 +39,9 @@ import {
 } from '../statistic.ts';
 import { deliveredShare, hasRumors } from '../summarize.ts';
 import { objectionSentences } from '../support/texts.ts';
-import type { OutcomeRow } from './columns.ts';
 import { probabilityCell, reachText } from './rounds.ts';
 import { RUNS_COLUMN, wordingOf } from './rows.ts';
+import type { RankedRow } from './wording.ts';
 
 /** If there are more tables than this and some form a series of graphs, the conclusions describe only the series. */
 const MAX_DESCRIBED_TABLES = 3;
@@ -50,8 +50,6 @@ const MAX_DESCRIBED_TABLES = 3;
  * output.
  */
 const MAX_SLOWDOWNS = 6;
-
-type RankedRow = ComparedRow & OutcomeRow;
 
 /** Returns the rows of a table, each with the table's conditions attached. */
 export function rowsIn({ rows, conditions }: ComparedGraph): RankedRow[] {

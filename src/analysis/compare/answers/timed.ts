@@ -49,7 +49,7 @@ import {
   PARTIAL_MEANS_NOTE,
   readingAids,
 } from './reading-aids.ts';
-import type { Wording } from './wording.ts';
+import type { RankedRow, RankedTable, Wording } from './wording.ts';
 
 type Rows = readonly OutcomeRow[];
 
@@ -272,8 +272,8 @@ function deliveryText(row: OutcomeRow): string {
  * failure detection comes at the cost of more false deaths.
  */
 function falseDeaths(
-  table: ComparedGraph,
-  leaders: readonly ComparedRow[],
+  table: RankedTable,
+  leaders: readonly RankedRow[],
   { rowName }: Names,
 ): Note[] {
   const rows = table.rows.filter((row) => estimateIn(row, 'false_deaths'));
@@ -284,8 +284,7 @@ function falseDeaths(
     return findings('alarms', `${subject} running node was marked failed in any run.`);
   }
   const healthy = preferredOutcome(rows, 'healthy_deaths');
-  const withConditions = rows.map((row) => ({ ...row, conditions: table.conditions }));
-  const hasOthers = differsFromFalseDeaths(withConditions, healthy);
+  const hasOthers = differsFromFalseDeaths(rows, healthy);
   const outcome = OUTCOME[hasOthers ? healthy : 'false_deaths'];
   const rateOf = (row: ComparedRow) => row.estimates[outcome.name]!;
   const lowest = rows.reduce((best, row) =>

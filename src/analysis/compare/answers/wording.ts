@@ -5,6 +5,14 @@ import type { Names } from '../distinguish/names.ts';
 import type { Statistic } from '../statistic.ts';
 import type { OutcomeColumn, OutcomeRow } from './columns.ts';
 
+/** A row of a ranking, with the conditions of its table. */
+export type RankedRow = ComparedRow & OutcomeRow;
+
+/** A table whose rows carry its conditions. */
+export interface RankedTable extends ComparedGraph {
+  readonly rows: readonly RankedRow[];
+}
+
 /** The columns and sentences of one kind of simulation. Each conclusion is one sentence. */
 export interface Wording {
   /** Returns the outcome columns for a table of these rows. */
@@ -25,7 +33,7 @@ export interface Wording {
    */
   qualify(leaders: readonly ComparedRow[], rankedBy: Statistic, names: Names): string;
   /** Returns conclusions about the drawbacks of a table's best rows, and about rows that are best by other criteria. */
-  tradeOffs(table: ComparedGraph, leaders: readonly ComparedRow[], names: Names): Note[];
+  tradeOffs(table: RankedTable, leaders: readonly RankedRow[], names: Names): Note[];
   /** Returns the warnings about these rows that belong in the headline if there is room. */
   caveats(rows: readonly OutcomeRow[]): DraftNote[];
   /** Returns the notes needed by any table that shows these statistics for these rows. */

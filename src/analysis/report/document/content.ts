@@ -8,7 +8,7 @@ import {
 } from '../../answer/answer.ts';
 import { capitalized, textCell } from '../../answer/format.ts';
 import { describeSubjects } from '../../answer/subjects.ts';
-import { rankingTables } from '../../compare/answers/ranking.ts';
+import { rankingTables, rowsIn } from '../../compare/answers/ranking.ts';
 import { trendTitle } from '../../compare/answers/trend.ts';
 import { createNames } from '../../compare/distinguish/names.ts';
 import {
@@ -58,9 +58,7 @@ export function renderContent(
   const comparisons = parts.map(({ comparison }) => comparison);
   const isMixed = parts.length > 1;
   const samples = [
-    ...comparisons.flatMap(({ graphs }) =>
-      graphs.flatMap(({ rows, conditions }) => rows.map((row) => ({ ...row, conditions }))),
-    ),
+    ...comparisons.flatMap(({ graphs }) => graphs.flatMap(rowsIn)),
     ...(live?.parts ?? []).map(({ sample }) => sample),
   ];
   const sources = renderSources(samples, command);
