@@ -3,10 +3,10 @@ import type { Host } from '../../engine/index.ts';
 import { computeProgress, countHolding, type RunStart } from '../../model/index.ts';
 import { ZERO_COUNTS } from '../../model/node/counters.ts';
 import type { NodeClient } from '../node-service/client.ts';
-import type { SimulationNode } from './simulation.ts';
+import type { DrivenNode } from './simulation.ts';
 
 /** Presents the node services of a graph, each a server of its own, as a single `Host`. */
-export interface NodeHosts extends Host {
+interface NodeHosts extends Pick<Host, 'reset' | 'play' | 'values' | 'participations'> {
   /** Number of exchanges in the run that changed a value. Valid only after `participations` has been called. */
   readonly useful: number;
 }
@@ -15,19 +15,21 @@ export interface NodeHosts extends Host {
 const CHECKED_ROUNDS = 20;
 
 /**
- * Combines the nodes of a graph into one `Host`. The nodes must be given in the order in which they take turns.
+ * Combines the nodes of a graph into one `Host` for one run. The nodes must be given in the order in which they take turns.
  *
- * These nodes always keep the smaller of two values. They have their own neighbors, weights and parameters, so
- * `configure` does nothing. The nodes must be ready for their first run, and each Reset call moves them to the next
- * run. The first `reset` therefore only reads the values.
+ * These nodes always keep the smaller of two values. They must be at the start of the run, so `reset` only reads their
+ * values.
  *
  * Each turn is one exchange with two participants, so `participations` throws unless the nodes report exactly two
- * participations per turn. Any other count means that an exchange was lost, or that another runner is using the same
- * nodes.
+ * participations per turn. Any other count means that an exchange was lost, or that the nodes have another caller.
+ *
+ * @param check throws if the nodes have a problem. It is called during long runs, and after the last read of a run.
  */
-export function createNodeHosts(connected: readonly SimulationNode[]): NodeHosts {
+export function createNodeHosts(
+  connected: readonly DrivenNode[],
+  check: () => Promise<void>,
+): NodeHosts {
   const nodes = connected.map(({ client }) => client);
-  let begun = false;
   let round = 0;
   let values = new Float64Array(nodes.length);
   let beginning: RunStart = { values, final: 0, allowed: 0 };
@@ -42,7 +44,8 @@ export function createNodeHosts(connected: readonly SimulationNode[]): NodeHosts
       return await call();
     } catch (error) {
       if (!(error instanceof GossipError)) throw error;
-      throw new GossipError('failed', msg`round ${round}: ${withPlace(error)}`, { cause: error });
+      const options = { cause: error, reason: error.reason ?? undefined };
+      throw new GossipError('failed', msg`round ${round}: ${withPlace(error)}`, options);
     }
   }
 
@@ -50,27 +53,11 @@ export function createNodeHosts(connected: readonly SimulationNode[]): NodeHosts
     values = Float64Array.from(await all((node) => node.currentValue({})), ({ value }) => value);
   }
 
-  /** Throws if a node reports an exchange that failed or reached the wrong node. Only Gossip's nodes can. */
-  async function throwIfProblem(): Promise<void> {
-    const inspected = connected
-      .filter(({ state }) => state !== null)
-      .map(({ client }) => client.inspectNode({}));
-    await inRound(async () => {
-      const problem = (await Promise.all(inspected)).find(({ node }) => node?.problem)?.node
-        ?.problem;
-      if (problem) throw new GossipError('failed', problem);
-    });
-  }
-
   return {
     get useful() {
       return useful;
     },
-    async configure() {},
     async reset() {
-      if (begun) await all((node) => node.reset({}));
-      begun = true;
-      round = 0;
       await readValues();
       beginning = {
         values,
@@ -83,7 +70,7 @@ export function createNodeHosts(connected: readonly SimulationNode[]): NodeHosts
       round = of;
       for (const node of nodes) await inRound(() => node.gossip({}));
       // A node that cannot reach its neighbors would otherwise go unnoticed until the last round.
-      if (round % CHECKED_ROUNDS === 0) await throwIfProblem();
+      if (round % CHECKED_ROUNDS === 0) await inRound(check);
       await readValues();
       return {
         ...ZERO_COUNTS,
@@ -98,8 +85,8 @@ export function createNodeHosts(connected: readonly SimulationNode[]): NodeHosts
       return values;
     },
     async participations() {
-      await throwIfProblem();
       const histories = await all((node) => node.history({}));
+      await inRound(check);
       useful = 0;
       let sum = 0;
       for (const { valueEntries } of histories) {
@@ -112,21 +99,21 @@ export function createNodeHosts(connected: readonly SimulationNode[]): NodeHosts
       }
       const expected = 2 * round * nodes.length;
       if (sum !== expected) {
+        const surplus = connected.every(({ state }) => state !== null)
+          ? 'another runner or client has called the nodes during the run'
+          : 'the nodes were already used for an earlier run, or another runner is using them; restart the nodes';
         throw new GossipError(
           'failed',
-          `after ${round} rounds, the nodes report ${sum} participations in exchanges instead of the expected ${expected}: ${sum < expected ? 'a neighbor was unreachable (see the logs of the nodes)' : 'the nodes were already used for an earlier run, or another runner is using them; restart the nodes'}`,
+          `after ${round} rounds, the nodes report ${sum} participations in exchanges instead of the expected ${expected}: ${sum < expected ? 'a neighbor was unreachable (see the logs of the nodes)' : surplus}`,
         );
       }
       return Uint32Array.from(histories, ({ valueEntries }) => valueEntries.length - 1);
-    },
-    async stop() {
-      await stopNodes(connected);
     },
   };
 }
 
 /** Stops all nodes. Returns an error message for each node that did not respond. */
-export async function stopNodes(nodes: readonly SimulationNode[]): Promise<Message[]> {
+export async function stopNodes(nodes: readonly DrivenNode[]): Promise<Message[]> {
   const answers = await Promise.allSettled(nodes.map(({ client }) => client.stopApplication({})));
   return answers.flatMap((answer) =>
     answer.status === 'rejected' ? [errorText(answer.reason)] : [],

@@ -174,7 +174,7 @@ for (const call of CALLS) {
     assert.match(
       (error as GossipError).message,
       new RegExp(
-        `^round \\d+: node 2 \\(ring-g0-n2 at 127.0.0.1:\\d+\\) did not answer ${call}: out of order$`,
+        `^${call === 'reset' ? '' : 'round \\d+: '}node 2 \\(ring-g0-n2 at 127.0.0.1:\\d+\\) did not answer ${call}: out of order$`,
         'i',
       ),
     );

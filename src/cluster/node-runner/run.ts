@@ -1,11 +1,10 @@
-import { inputError, type Message, msg, setting } from '../../base/errors/index.ts';
+import { inputError, msg, setting } from '../../base/errors/index.ts';
 import { adjacencyText, components, type Graph, numberOf } from '../../graph/index.ts';
 import {
   createDrawer,
   createRecorder,
   createRoundsRecorder,
   type Drawer,
-  executeRun,
   type RecordedExecution,
   toConfiguredAlgorithm,
 } from '../../simulation/index.ts';
@@ -20,11 +19,13 @@ import {
   type Storage,
 } from '../../simulation/storage/index.ts';
 import { closeAll } from '../node-service/client.ts';
-import { createNodeHosts } from './hosts.ts';
+import type { RetrySettings } from '../processes/retry.ts';
+import { waitForConnected } from './connect.ts';
+import { createNodeDriver } from './driver.ts';
 import type { NodeSimulation, SimulationNode } from './simulation.ts';
 
 /** Options for running a simulation on node services. */
-export interface NodeRunOptions {
+export interface NodeRunOptions extends RetrySettings {
   readonly storage: Storage;
   /**
    * The number of rounds after which a run stops even if it has not converged. If null, the limit is 10,000 rounds, and
@@ -34,7 +35,6 @@ export interface NodeRunOptions {
   /** The timestamp for summaries: YYYY-MM-DD-HH-MM-SS. */
   readonly timestamp: string;
   readonly signal: AbortSignal;
-  readonly notice: (text: Message) => void;
   readonly onRun: (row: RunRow) => void;
 }
 
@@ -44,8 +44,7 @@ const DEFAULT_MAX_ROUNDS = 10_000;
  * Runs a simulation on its nodes, with every parameter combination and repetition. Writes the same result objects as
  * the original Python implementation, and returns the rows of runs.csv. The nodes keep running.
  *
- * Failed runs and calls are not retried, because each node counts the runs itself and gossip.Gossip cannot tell it to
- * repeat a run.
+ * A failed run is retried, unless there is a node of the original Python implementation, which cannot repeat a run.
  *
  * @param nodes in the order in which they take turns
  * @throws GossipError `input` if the graph is disconnected and there is no `maxRounds`
@@ -57,7 +56,7 @@ export async function runOnNodes(
   nodes: readonly SimulationNode[],
   options: NodeRunOptions,
 ): Promise<RunRow[]> {
-  const { source, folder, executions, repetitions, visualize } = simulation;
+  const { source, folder, executions, repetitions, visualize, seed, graphHash } = simulation;
   const { storage, signal, maxRounds } = options;
   const { graph } = source;
   const { count } = components(graph);
@@ -68,10 +67,15 @@ export async function runOnNodes(
   }
   // Calls in flight would delay the end.
   signal.addEventListener('abort', () => closeAll(nodes));
-  await configureNodes(simulation, nodes);
   await recordNodes(storage, folder, source);
-  const hosts = createNodeHosts(nodes);
+  const drive = createNodeDriver({
+    ...options,
+    retries: nodes.every(({ state }) => state !== null) ? options.retries : 0,
+    connect: () => waitForConnected(nodes, signal),
+  });
   const settings = {
+    repetitions,
+    draws: graphHash === undefined ? undefined : { seed: BigInt(seed!), graphHash },
     maxRounds: maxRounds ?? DEFAULT_MAX_ROUNDS,
     history: 'rounds',
     aggregate: 'minimum',
@@ -88,12 +92,11 @@ export async function runOnNodes(
     );
     for (let repetition = 1; repetition <= repetitions; repetition++) {
       const rounds = createRoundsRecorder(settings);
-      const outcome = await executeRun(hosts, settings, repetition, signal, rounds.onRound);
+      const outcome = await drive(settings, { execution: index + 1, repetition }, rounds.onRound);
       signal.throwIfAborted();
       const { history, valuesByRound } = rounds.recorded();
       const [row] = await recorder.record(repetition, {
         ...outcome,
-        counts: { ...outcome.counts, useful: hosts.useful },
         history,
         valuesByRound: valuesByRound?.map((values) => toNodeOrder(graph, nodes, values)) ?? null,
       });
@@ -105,18 +108,6 @@ export async function runOnNodes(
   const others = simulation.isSeries ? await readOtherGraphRows(simulation, storage) : [];
   await storage.put(runsCsvKey(folder), runsCsv([...others, ...rows]), { contentType: 'text/csv' });
   return rows;
-}
-
-/** Returns Gossip's nodes to their first run, in case they were used. Original nodes cannot go back. */
-async function configureNodes(
-  { repetitions, seed, graphHash }: NodeSimulation,
-  nodes: readonly SimulationNode[],
-): Promise<void> {
-  const calls = nodes.map(({ client, state }, index) => {
-    const draws = graphHash === undefined ? {} : { seed: BigInt(seed!), graphHash, index };
-    return state && client.configureNode({ repetitions, ...draws });
-  });
-  await Promise.all(calls);
 }
 
 async function createNodeDrawer(

@@ -27,8 +27,11 @@ export interface NodeSimulation {
   readonly metadata: Pick<Summary, 'graphMetadata' | 'algorithmMetadata'>;
 }
 
-/** A node of a simulation. `state` is null for a node of the original Python implementation. */
-export interface SimulationNode extends ConnectedNode<NodeState | null> {
+/** A node that a runner drives. `state` is null for a node of the original Python implementation. */
+export type DrivenNode = ConnectedNode<NodeState | null>;
+
+/** A node of a simulation. */
+export interface SimulationNode extends DrivenNode {
   /** Its id in the graph. */
   readonly number: number;
 }

@@ -44,7 +44,7 @@ export interface NodeCallSettings extends Pick<CallerSettings, 'peerDescription'
 /** The time between two calls that follow a node, in milliseconds. */
 const POLL_INTERVAL = 250;
 /** The deadline of a call to an idle node, in milliseconds. */
-const SHORT_DEADLINE = 5000;
+export const SHORT_DEADLINE = 5000;
 /** The deadline of other calls, in milliseconds. It is longer than a node's own deadline for a neighbor's reply. */
 export const CALL_DEADLINE = 30_000;
 

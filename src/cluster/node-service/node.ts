@@ -12,18 +12,29 @@ import {
 import type { Choice } from '../../model/partners/choice.ts';
 import { drawSeed } from '../../simulation/plan/draw-seed.ts';
 import type { NodeSettings } from './settings.ts';
+import { locateRun, type RunPosition } from './state.ts';
 import type { NodeWeights } from './weights.ts';
 
 /** The settings that a runner may change when it begins a simulation. */
-export type SimulationSettings = Pick<NodeSettings, 'repetitions' | 'seed' | 'graphHash' | 'index'>;
+export interface SimulationSettings
+  extends Pick<NodeSettings, 'repetitions' | 'seed' | 'graphHash' | 'index'> {
+  /** Identifies the runner. */
+  readonly runnerId?: string;
+  /** The number of runs to skip. Default: 0. */
+  readonly skippedRuns?: number;
+  /** Whether each node of the graph weights all its neighbors equally. Default: a guess. */
+  readonly isUniform?: boolean;
+}
 
 /** The state of a node service. It picks partners and keeps the smaller of two values. It does no I/O. */
 export interface GossipNode {
   readonly name: string;
   /** The seed that it was started with, or else the one that it drew. */
   readonly seed: number;
-  /** Returns the combination of parameters in use and its run, both from 1. */
-  position(): { readonly execution: number; readonly repetition: number };
+  /** Returns the id of the runner that configured it last, or an empty string. */
+  runnerId(): string;
+  /** Returns the position of the current run. */
+  position(): RunPosition;
   /** Returns the weight of each neighbor for the next pick. */
   weights(): Float64Array;
   /** Returns the current value, an int32. */
@@ -44,7 +55,7 @@ export interface GossipNode {
    * advances to the next combination of parameters. After the last combination, it keeps using that combination.
    */
   reset(): void;
-  /** Returns to the first run of the first combination. Without a seed, the node uses `seed`. */
+  /** Goes to the first run that is not skipped. Without a seed, the node uses `seed`. */
   configure(settings: SimulationSettings): void;
 }
 
@@ -60,10 +71,8 @@ export interface GossipNode {
  * - the neighbors are in the order of the graph's nodes, and
  * - each node has one turn per round.
  *
- * There is one exception. If all nodes of a graph have uniform weights, an in-memory simulation uses fewer random bits
- * per draw. A single node cannot detect that case, because it knows only its own weights. With a strategy that uses
- * graph measures and has no memory, the node may then pick a different partner than the in-memory simulation does. The
- * probability of that is degree / 2^32 per draw.
+ * If all nodes of a graph have uniform weights, an in-memory simulation uses fewer random bits per draw. A node knows
+ * only its own weights, so unless its runner sets `isUniform`, a pick can differ with the probability degree / 2^32.
  */
 export function createNode(
   settings: NodeSettings,
@@ -100,12 +109,13 @@ export function createNode(
     simulation = { seed: given.seed ?? seed, graphWords };
     const { k0, k1 } = deriveStreamKey(simulation, Purpose.start);
     first = settings.value ?? integer(k0, k1, given.index, RANDOM_START_MAXIMUM + 1);
-    beginExecution(0);
+    const position = locateRun(given.skippedRuns ?? 0, given.repetitions, executions.length);
+    beginExecution(position.execution - 1, position.repetition);
   }
 
-  function beginExecution(next: number): void {
+  function beginExecution(next: number, firstRepetition = 1): void {
     execution = next;
-    startWeights = weigh(execution);
+    startWeights = weigh(execution, current.isUniform);
     const factor = executions[execution].priorPartnerFactor;
     const priorPartnerFactor = typeof factor === 'number' ? factor : 1;
     // Pass a placeholder for the table of reverse edges. That table is needed only to update other nodes, and this
@@ -115,7 +125,7 @@ export function createNode(
       { weights: startWeights, memory, priorPartnerFactor },
       () => new Uint32Array(degree),
     );
-    beginRun(1);
+    beginRun(firstRepetition);
   }
 
   function beginRun(next: number): void {
@@ -131,6 +141,7 @@ export function createNode(
     name,
     seed,
     configure,
+    runnerId: () => current.runnerId ?? '',
     position: () => ({ execution: execution + 1, repetition }),
     weights: () => choice.memory?.weights ?? startWeights ?? new Float64Array(degree).fill(1),
     value: () => history[history.length - 1],

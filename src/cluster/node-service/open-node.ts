@@ -1,4 +1,6 @@
+import { bytesToHex } from '@noble/hashes/utils.js';
 import { registryOfValues } from '../../base/plugins/registry.ts';
+import { createSha256 } from '../../base/runtime/sha256.ts';
 import { createStrategies, STRATEGY } from '../../model/strategies/algorithms.ts';
 import type { Parameters, Strategies } from '../../model/strategies/index.ts';
 import type { metricsText } from '../telemetry/metrics.ts';
@@ -24,6 +26,8 @@ export interface OpenedNode {
   readonly platform: Platform;
   /** The combinations of parameters that it sweeps. */
   readonly executions: readonly Parameters[];
+  /** Tells a runner whether the node has the same settings after a restart. See `NodeState`. */
+  readonly settingsHash: string;
   readonly host: NodeHost;
   readonly listener: PeerListener;
 }
@@ -43,5 +47,10 @@ export async function openNode(settings: NodeSettings, platform: Platform): Prom
   const transport = settings.transport ?? platform.createTransport(settings);
   const host = createNodeHost(createNode(settings, weights), transport, settings);
   const listener = await transport.listen(name, host.answer);
-  return { settings, platform, executions: weights.executions, host, listener };
+  const hash = createSha256();
+  hash.update(
+    JSON.stringify([weights.codeHash, settings.measures, settings.graphHash, settings.index]),
+  );
+  const settingsHash = bytesToHex(hash.digest());
+  return { settings, platform, executions: weights.executions, settingsHash, host, listener };
 }

@@ -13,6 +13,9 @@ import { findProblems } from './settings.ts';
 
 /** The number of values of its history that a node shows when it is inspected. */
 const MAX_SHOWN_VALUES = 100;
+const MAX_RUNNER_ID_LENGTH = 100;
+/** Keeps the number of a repetition within the uint32 of `NodeState`. */
+const MAX_SKIPPED_RUNS = 2 ** 31;
 
 /**
  * Returns the services and endpoints of a node, which all of its entries serve: gossip.Gossip, gossip.v1.NodeService,
@@ -87,6 +90,7 @@ function implementNodeService({
   host,
   settings,
   executions,
+  settingsHash,
 }: OpenedNode): ServiceImpl<typeof NodeService> {
   const { node } = host;
   const { name, algorithm, neighbors } = settings;
@@ -108,6 +112,8 @@ function implementNodeService({
           })),
           problem: host.problem(),
           seed: settings.seed === undefined ? undefined : BigInt(settings.seed),
+          runnerId: node.runnerId(),
+          settingsHash,
         },
       };
     },
@@ -118,9 +124,17 @@ function implementNodeService({
         graphHash: request.graphHash ?? settings.graphHash,
         index: request.index ?? settings.index,
       };
-      const [problem] = findProblems({ name, neighbors: [neighbors[0].name], ...simulation });
-      if (problem !== undefined) throw new ConnectError(problem, Code.InvalidArgument);
-      await host.configure(simulation);
+      const runnerId = request.runnerId || crypto.randomUUID();
+      const { skippedRuns, isUniform } = request;
+      const problems = [...findProblems({ name, neighbors: [neighbors[0].name], ...simulation })];
+      if (runnerId.length > MAX_RUNNER_ID_LENGTH)
+        problems.push(
+          `runnerId is too long: it must have at most ${MAX_RUNNER_ID_LENGTH} characters`,
+        );
+      if (skippedRuns > MAX_SKIPPED_RUNS)
+        problems.push(`skippedRuns is ${skippedRuns}: it must be at most ${MAX_SKIPPED_RUNS}`);
+      if (problems.length > 0) throw new ConnectError(problems[0], Code.InvalidArgument);
+      await host.configure({ ...simulation, runnerId, skippedRuns, isUniform });
       return {};
     },
   };

@@ -1,4 +1,4 @@
-/** What the terminal and the web UI derive from the state of a node. */
+/** What runners, the terminal and the web UI derive from the state of a node. */
 import type { NodeState } from '../../base/gen/gossip/v1/node_pb.ts';
 
 /** Returns the probability with which a node picks each of its neighbors. */
@@ -10,4 +10,17 @@ export function pickProbabilities(neighbors: readonly { readonly weight: number 
 /** Lists the values of the node in this run. The text begins with "…" if the state lacks the earliest ones. */
 export function describeHistory({ history, participations }: NodeState): string {
   return [...(history.length > participations ? [] : ['…']), ...history].join(', ');
+}
+
+/** A combination of parameters and one of its runs, both from 1. */
+export type RunPosition = Pick<NodeState, 'execution' | 'repetition'>;
+
+/** Returns the position of a node after a number of runs. It stays in the last combination of parameters. */
+export function locateRun(
+  earlierRuns: number,
+  repetitions: number,
+  executions: number,
+): RunPosition {
+  const finished = Math.min(Math.floor(earlierRuns / repetitions), executions - 1);
+  return { execution: finished + 1, repetition: earlierRuns - finished * repetitions + 1 };
 }

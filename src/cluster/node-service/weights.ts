@@ -1,4 +1,5 @@
 import { GossipError, inputError, msg, withPlace } from '../../base/errors/index.ts';
+import { fingerprint } from '../../base/plugins/hashes.ts';
 import type { MemoryKind } from '../../model/index.ts';
 import {
   createParameterSchema,
@@ -13,13 +14,17 @@ import { formatInput, listProblems, type NodeSettings } from './settings.ts';
 /** The partner selection weights that an algorithm gives to the neighbors of one node. */
 export interface NodeWeights {
   readonly memory: MemoryKind;
+  /** The hash of the strategy's files; null unless they are custom. */
+  readonly codeHash: string | null;
   /** The parameter combinations to sweep, in the order in which they are run. */
   readonly executions: readonly Parameters[];
   /**
    * Returns the neighbors' weights for one parameter combination. Returns null if the algorithm uses uniform weights at
    * every node of the graph. It is not enough that this node's own weights are uniform.
+   *
+   * @param areAllUniform whether the other nodes' weights are uniform. Default: true if the strategy reads no measures
    */
-  weigh(execution: number): Float64Array | null;
+  weigh(execution: number, areAllUniform?: boolean): Float64Array | null;
 }
 
 /**
@@ -69,7 +74,10 @@ export async function loadWeights(
   );
   const view = { degree, measures } as View;
 
-  function weigh(execution: number): Float64Array | null {
+  function weigh(
+    execution: number,
+    areAllUniform = strategy.measures.length === 0,
+  ): Float64Array | null {
     const weights = new Float64Array(degree);
     strategy.weigh(view, combinations[execution], weights);
     const invalidIndex = weights.findIndex((weight) => !(weight >= 0 && weight < Infinity));
@@ -80,11 +88,16 @@ export async function loadWeights(
     }
     const [first] = weights;
     const isUniform = first > 0 && weights.every((weight) => weight === first);
-    return isUniform && strategy.measures.length === 0 ? null : weights;
+    return isUniform && areAllUniform ? null : weights;
   }
 
   for (const execution of combinations.keys()) weigh(execution);
-  return { memory: algorithm.memory, executions: combinations, weigh };
+  return {
+    memory: algorithm.memory,
+    codeHash: fingerprint(algorithm),
+    executions: combinations,
+    weigh,
+  };
 }
 
 function* findMissingMeasures(

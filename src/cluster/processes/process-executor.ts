@@ -1,4 +1,3 @@
-import { GossipError, type Message, msg, withPlace } from '../../base/errors/index.ts';
 import { histogramQuantile } from '../../base/statistics/index.ts';
 import {
   concurrentRunsFor,
@@ -13,12 +12,10 @@ import type { LiveRun } from './live-run.ts';
 import { type Processes, startProcesses } from './processes.ts';
 import { createRemoteHosts, type HostsInProcesses } from './remote-host.ts';
 import type { RemoteRun } from './remote-run.ts';
+import { type RetrySettings, retryRun } from './retry.ts';
 
 /** How nodes are distributed over local processes. */
-export interface ProcessSettings extends Sharing {
-  /** How many times a failed run is retried. */
-  readonly retries: number;
-  readonly notice: (text: Message) => void;
+export interface ProcessSettings extends Sharing, RetrySettings {
   /** Extra arguments for the hosts that this program starts, such as directories with custom code. */
   readonly hostArguments?: readonly string[];
   /** Starts the processes. By default, spawns copies of this program. */
@@ -156,22 +153,19 @@ export function createProcessExecutor(settings: ProcessSettings): Executor {
     }
   }
 
-  async function executeWithRetries<Result>(
+  function executeWithRetries<Result>(
     setup: RunSetup,
     repetition: number,
     execute: (run: Run, replays: number) => Promise<Result>,
   ): Promise<Result> {
-    let failures = 0;
-    for (let replays = 0; ; replays++) {
-      try {
+    let attempts = 0;
+    return retryRun(repetition, settings, abort.signal, async () => {
+      for (;;) {
+        const replays = attempts++;
         const outcome = await executeOnce(setup, repetition, (run) => execute(run, replays));
         if (outcome !== null) return outcome;
-      } catch (error) {
-        const isRetryable = error instanceof GossipError && error.code === 'failed';
-        if (!isRetryable || failures++ >= settings.retries || abort.signal.aborted) throw error;
-        settings.notice(msg`run ${repetition}: ${withPlace(error)}; retrying the run`);
       }
-    }
+    });
   }
 
   return {

@@ -35,6 +35,7 @@ import {
 import { DEFAULT_RESULTS } from '../flags/flags.ts';
 import { simulationFlags } from '../flags/run-flags.ts';
 import { guardToken } from '../flags/tls-flags.ts';
+import { DEFAULT_RETRIES } from '../run.ts';
 import { forReader, notice, printRead } from '../terminal/print.ts';
 import { watchRuns } from '../terminal/progress.ts';
 import type { RunnerFlags } from './flags.ts';
@@ -48,7 +49,6 @@ const HOSTS_ONLY = [
   'saveLatency',
   'nodesPerHost',
   'runsAtOnce',
-  'retries',
   'strategies',
   'protocols',
   'programs',
@@ -180,7 +180,7 @@ async function readOneGraph(paths: readonly string[], flags: RunnerFlags): Promi
 async function runAndPrint(
   simulation: NodeSimulation,
   connect: (signal: AbortSignal) => Promise<readonly SimulationNode[]>,
-  flags: Pick<RunnerFlags, 'format' | 'stop'> & {
+  flags: Pick<RunnerFlags, 'format' | 'stop' | 'retries'> & {
     readonly results: string;
     readonly maxRounds?: number;
   },
@@ -198,6 +198,7 @@ async function runAndPrint(
         const options = {
           storage,
           maxRounds,
+          retries: flags.retries ?? DEFAULT_RETRIES,
           timestamp: timestamp(new Date()),
           signal,
           notice,

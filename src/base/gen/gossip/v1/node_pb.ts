@@ -12,7 +12,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file gossip/v1/node.proto.
  */
 export const file_gossip_v1_node: GenFile = /*@__PURE__*/
-  fileDesc("ChRnb3NzaXAvdjEvbm9kZS5wcm90bxIJZ29zc2lwLnYxIhQKEkluc3BlY3ROb2RlUmVxdWVzdCI5ChNJbnNwZWN0Tm9kZVJlc3BvbnNlEiIKBG5vZGUYASABKAsyFC5nb3NzaXAudjEuTm9kZVN0YXRlIvgBCglOb2RlU3RhdGUSDAoEbmFtZRgBIAEoCRIRCglhbGdvcml0aG0YAiABKAkSEgoKZXhlY3V0aW9ucxgDIAMoCRIRCglleGVjdXRpb24YBCABKA0SEgoKcmVwZXRpdGlvbhgFIAEoDRINCgV2YWx1ZRgGIAEoBRIWCg5wYXJ0aWNpcGF0aW9ucxgHIAEoDRIPCgdoaXN0b3J5GAggAygFEioKCW5laWdoYm9ycxgJIAMoCzIXLmdvc3NpcC52MS5Ob2RlTmVpZ2hib3ISDwoHcHJvYmxlbRgKIAEoCRIRCgRzZWVkGAsgASgESACIAQFCBwoFX3NlZWQiLAoMTm9kZU5laWdoYm9yEgwKBG5hbWUYASABKAkSDgoGd2VpZ2h0GAIgASgBIqIBChRDb25maWd1cmVOb2RlUmVxdWVzdBIYCgtyZXBldGl0aW9ucxgBIAEoDUgAiAEBEhEKBHNlZWQYAiABKARIAYgBARIXCgpncmFwaF9oYXNoGAMgASgJSAKIAQESEgoFaW5kZXgYBCABKA1IA4gBAUIOCgxfcmVwZXRpdGlvbnNCBwoFX3NlZWRCDQoLX2dyYXBoX2hhc2hCCAoGX2luZGV4IhcKFUNvbmZpZ3VyZU5vZGVSZXNwb25zZTKvAQoLTm9kZVNlcnZpY2USTAoLSW5zcGVjdE5vZGUSHS5nb3NzaXAudjEuSW5zcGVjdE5vZGVSZXF1ZXN0Gh4uZ29zc2lwLnYxLkluc3BlY3ROb2RlUmVzcG9uc2USUgoNQ29uZmlndXJlTm9kZRIfLmdvc3NpcC52MS5Db25maWd1cmVOb2RlUmVxdWVzdBogLmdvc3NpcC52MS5Db25maWd1cmVOb2RlUmVzcG9uc2ViBnByb3RvMw");
+  fileDesc("ChRnb3NzaXAvdjEvbm9kZS5wcm90bxIJZ29zc2lwLnYxIhQKEkluc3BlY3ROb2RlUmVxdWVzdCI5ChNJbnNwZWN0Tm9kZVJlc3BvbnNlEiIKBG5vZGUYASABKAsyFC5nb3NzaXAudjEuTm9kZVN0YXRlIrUCCglOb2RlU3RhdGUSDAoEbmFtZRgBIAEoCRIRCglhbGdvcml0aG0YAiABKAkSEgoKZXhlY3V0aW9ucxgDIAMoCRIRCglleGVjdXRpb24YBCABKA0SEgoKcmVwZXRpdGlvbhgFIAEoDRINCgV2YWx1ZRgGIAEoBRIWCg5wYXJ0aWNpcGF0aW9ucxgHIAEoDRIPCgdoaXN0b3J5GAggAygFEioKCW5laWdoYm9ycxgJIAMoCzIXLmdvc3NpcC52MS5Ob2RlTmVpZ2hib3ISDwoHcHJvYmxlbRgKIAEoCRIRCgRzZWVkGAsgASgESACIAQESFgoJcnVubmVyX2lkGAwgASgJSAGIAQESFQoNc2V0dGluZ3NfaGFzaBgNIAEoCUIHCgVfc2VlZEIMCgpfcnVubmVyX2lkIiwKDE5vZGVOZWlnaGJvchIMCgRuYW1lGAEgASgJEg4KBndlaWdodBgCIAEoASLzAQoUQ29uZmlndXJlTm9kZVJlcXVlc3QSGAoLcmVwZXRpdGlvbnMYASABKA1IAIgBARIRCgRzZWVkGAIgASgESAGIAQESFwoKZ3JhcGhfaGFzaBgDIAEoCUgCiAEBEhIKBWluZGV4GAQgASgNSAOIAQESEQoJcnVubmVyX2lkGAUgASgJEhQKDHNraXBwZWRfcnVucxgGIAEoDRIXCgppc191bmlmb3JtGAcgASgISASIAQFCDgoMX3JlcGV0aXRpb25zQgcKBV9zZWVkQg0KC19ncmFwaF9oYXNoQggKBl9pbmRleEINCgtfaXNfdW5pZm9ybSIXChVDb25maWd1cmVOb2RlUmVzcG9uc2UyrwEKC05vZGVTZXJ2aWNlEkwKC0luc3BlY3ROb2RlEh0uZ29zc2lwLnYxLkluc3BlY3ROb2RlUmVxdWVzdBoeLmdvc3NpcC52MS5JbnNwZWN0Tm9kZVJlc3BvbnNlElIKDUNvbmZpZ3VyZU5vZGUSHy5nb3NzaXAudjEuQ29uZmlndXJlTm9kZVJlcXVlc3QaIC5nb3NzaXAudjEuQ29uZmlndXJlTm9kZVJlc3BvbnNlYgZwcm90bzM");
 
 /**
  * @generated from message gossip.v1.InspectNodeRequest
@@ -120,6 +120,20 @@ export type NodeState = Message<"gossip.v1.NodeState"> & {
    * @generated from field: optional uint64 seed = 11;
    */
   seed?: bigint | undefined;
+
+  /**
+   * The runner_id of the latest ConfigureNode; empty if there was none since the node started. Older nodes lack it.
+   *
+   * @generated from field: optional string runner_id = 12;
+   */
+  runnerId?: string | undefined;
+
+  /**
+   * A hash of the settings that the other fields do not show, such as its measures and the code of its strategy.
+   *
+   * @generated from field: string settings_hash = 13;
+   */
+  settingsHash: string;
 };
 
 /**
@@ -185,6 +199,29 @@ export type ConfigureNodeRequest = Message<"gossip.v1.ConfigureNodeRequest"> & {
    * @generated from field: optional uint32 index = 4;
    */
   index?: number | undefined;
+
+  /**
+   * Identifies the caller, which can then tell if the node restarts or gets another runner. At most 100 characters.
+   * Default: a random id.
+   *
+   * @generated from field: string runner_id = 5;
+   */
+  runnerId: string;
+
+  /**
+   * Continues a simulation: the node skips this many runs, as if Reset had been called as often. At most 2^31.
+   *
+   * @generated from field: uint32 skipped_runs = 6;
+   */
+  skippedRuns: number;
+
+  /**
+   * Whether each node of the graph weights all its neighbors equally. A simulation in memory then draws partners with
+   * fewer random bits. Without this field, the node guesses it from its strategy.
+   *
+   * @generated from field: optional bool is_uniform = 7;
+   */
+  isUniform?: boolean | undefined;
 };
 
 /**

@@ -1,0 +1,134 @@
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { render, spellOption } from '../../base/errors/index.ts';
+import { closeAll, findNodeService } from '../node-service/client.ts';
+import { serveTestNode } from '../node-service/served-node.fixture.ts';
+import { createMemoryTransport } from '../node-service/transport.ts';
+import { freePort } from '../transport/free-port.fixture.ts';
+import { timedTest } from '../transport/within.fixture.ts';
+import { waitForConnected } from './connect.ts';
+import { createNodeDriver } from './driver.ts';
+
+const PATH = {
+  a: { NEIGHBORS: 'b', COMMUNITY_NEIGHBORS: 'b', NODE_VALUE: '8' },
+  b: { NEIGHBORS: 'a,c', COMMUNITY_NEIGHBORS: 'a', NODE_VALUE: '7' },
+  c: { NEIGHBORS: 'b', COMMUNITY_NEIGHBORS: '', NODE_VALUE: '6' },
+};
+const SWEEP = { ALGORITHM: 'weighted_factor', FACTOR: '0.001,1000' };
+const SETUP = {
+  aggregate: 'minimum',
+  maxRounds: 100,
+  repetitions: 2,
+  draws: { seed: 1n, graphHash: '0'.repeat(64) },
+};
+const RUNS = [1, 2].flatMap((execution) => [1, 2].map((repetition) => ({ execution, repetition })));
+
+/** Hides the fields that nodes of commit 753e9477 do not have. */
+function asOlder({ client, state, address }) {
+  const hide = (node) => ({ ...node, runnerId: undefined, settingsHash: '' });
+  const older = {
+    ...client,
+    inspectNode: async () => ({ node: hide((await client.inspectNode({})).node) }),
+    configureNode: (request) => client.configureNode({ ...request, skippedRuns: 0 }),
+  };
+  return { address, client: older, state: hide(state) };
+}
+
+function onPath(what, body) {
+  timedTest(what, async () => {
+    const transport = createMemoryTransport();
+    const { signal } = new AbortController();
+    const served = {};
+    const nodes = [];
+    const notices = [];
+    async function restart(name, changes) {
+      await served[name]?.stop();
+      const port = served[name]?.port ?? (await freePort());
+      const variables = { HOSTNAME: name, ...SWEEP, ...PATH[name], ...changes };
+      served[name] = await serveTestNode(variables, { port, transport, log() {} });
+    }
+    const createDriver = (driven = nodes) =>
+      createNodeDriver({
+        connect: () => waitForConnected(driven, signal),
+        retries: 1,
+        notice: (text) => notices.push(render(text, spellOption)),
+        signal,
+      });
+    try {
+      for (const name of Object.keys(PATH)) {
+        await restart(name);
+        nodes.push(await findNodeService(`127.0.0.1:${served[name].port}`, { token: '' }));
+      }
+      await body({ nodes, served, notices, restart, createDriver });
+    } finally {
+      closeAll(nodes);
+      await Promise.all(Object.values(served).map((node) => node.stop()));
+    }
+  });
+}
+
+/** Returns the result of each run, with the values of its rounds. `disturb` is called after the first run. */
+async function runAll(drive, disturb) {
+  const results = [];
+  for (const position of RUNS) {
+    const rounds = [];
+    const result = await drive(SETUP, position, (round, values) =>
+      rounds.splice(round, Infinity, values.join()),
+    );
+    if (results.push({ result, rounds }) === 1) await disturb?.();
+  }
+  return results;
+}
+
+for (const [what, disturb, notice, wrap = (node) => node] of [
+  ['a restart', ({ restart }) => restart('b'), /"b" has restarted; retrying/],
+  ['the restart of an older node', ({ restart }) => restart('b'), /"b" has restarted, or/, asOlder],
+  ["a client's Reset", ({ nodes }) => nodes[1].client.reset({}), /"b" was reset by another/],
+]) {
+  onPath(`after ${what}, the runs are the same as without it`, async (path) => {
+    const expected = await runAll(path.createDriver());
+    assert.equal(path.notices, []);
+    assert.equal(
+      await runAll(path.createDriver(path.nodes.map(wrap)), () => disturb(path)),
+      expected,
+    );
+    assert.is(path.notices.length, 1);
+    assert.match(path.notices[0], notice);
+    assert.equal([...path.served.b.host.node.weights()], [1000, 1]);
+  });
+}
+
+for (const [changes, message] of [
+  [{ FACTOR: '0.001,2' }, 'other parameters'],
+  [{ NODE_VALUE: '1' }, 'another start value'],
+  [{ COMMUNITY_NEIGHBORS: 'c' }, 'other measures'],
+]) {
+  onPath(`a restart with ${message} ends the simulation`, async ({ createDriver, restart }) => {
+    const error = await runAll(createDriver(), () => restart('b', changes)).catch(String);
+    assert.match(error, `the node "b" has restarted with ${message}`);
+  });
+}
+
+onPath('the first runner yields to a second, and says so', async ({ createDriver, notices }) => {
+  const error = await runAll(createDriver(), () => createDriver()(SETUP, RUNS[0])).catch(String);
+  assert.match(error, 'another runner has taken over the node "a"');
+  assert.equal(notices, []);
+});
+
+onPath('a runner that sends no id is not taken for a restart', async ({ createDriver, nodes }) => {
+  const error = await runAll(createDriver(), () => nodes[2].client.configureNode({})).catch(String);
+  assert.match(error, 'another runner has taken over the node "c"');
+});
+
+onPath('ConfigureNode limits the id and the skipped runs', async ({ nodes: [{ client }] }) => {
+  assert.match(
+    await client.configureNode({ runnerId: 'x'.repeat(101) }).catch(String),
+    'at most 100',
+  );
+  assert.match(
+    await client.configureNode({ skippedRuns: 2 ** 32 - 1 }).catch(String),
+    'at most 2147483648',
+  );
+});
+
+test.run();

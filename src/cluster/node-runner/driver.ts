@@ -1,0 +1,194 @@
+/**
+ * Executes runs on the node services of one graph.
+ *
+ * gossip.Gossip does not name runs: each node counts its Reset calls. A node that restarts loses that count, and a
+ * second runner changes it. The driver therefore gives the nodes an id with ConfigureNode, and accepts a run only if
+ * all of them still have that id and the right position after it. Nodes of the original Python implementation have
+ * only gossip.Gossip, so they can neither be checked nor repeat a run.
+ */
+import { setTimeout as sleep } from 'node:timers/promises';
+import { isDeepStrictEqual } from 'node:util';
+import { GossipError, quoted } from '../../base/errors/index.ts';
+import type { NodeState } from '../../base/gen/gossip/v1/node_pb.ts';
+import {
+  executeRun,
+  type OnRound,
+  type RunSettings,
+} from '../../simulation/run/executors/execute-run.ts';
+import type { RunResult } from '../../simulation/run/executors/tally.ts';
+import { locateRun, type RunPosition } from '../node-service/state.ts';
+import { permanentFailure, type RetrySettings, retryRun } from '../processes/retry.ts';
+import { createNodeHosts } from './hosts.ts';
+import type { DrivenNode } from './simulation.ts';
+
+/** What consecutive runs share. The nodes are configured again when a run has another such object. */
+export interface NodeSetup extends RunSettings {
+  /** The number of runs of each combination of parameters. */
+  readonly repetitions: number;
+  /** The fields of ConfigureNode that make the draws those of a simulation in memory. Default: the nodes' own. */
+  readonly draws?: {
+    readonly seed: bigint;
+    readonly graphHash: string;
+    readonly isUniform?: boolean;
+  };
+  /** Throws if the nodes, which were just configured, do not fit the runs. */
+  verify?(states: readonly NodeState[]): void;
+}
+
+/** How a driver reaches its nodes. */
+export interface DriverSettings extends RetrySettings {
+  /** Returns the nodes in the order of their turns. It is called before the first run, and after each failure. */
+  connect(): Promise<readonly DrivenNode[]>;
+  readonly signal: AbortSignal;
+}
+
+/**
+ * Executes one run, and repeats it if it fails. Calls must not overlap.
+ *
+ * @throws GossipError `failed` if the retries are exhausted, if another runner has taken over, or if a node has
+ * restarted with other settings
+ */
+export type NodeDriver = (
+  setup: NodeSetup,
+  position: RunPosition,
+  onRound?: OnRound,
+) => Promise<RunResult>;
+
+/** The pause before a retry grows by this many milliseconds, so that exchanges end and cached addresses expire. */
+const BACKOFF_MS = 1000;
+
+/** Creates a driver. It does not close the clients of the nodes. */
+export function createNodeDriver(settings: DriverSettings): NodeDriver {
+  const { connect, signal } = settings;
+  const runnerId = crypto.randomUUID();
+  let nodes: readonly DrivenNode[] = [];
+  /** The ids that are no sign of a later runner: ours, none, and those that the nodes had before. */
+  let knownIds: ReadonlySet<string | undefined>;
+  /** The states after the first configuration. */
+  let firstStates: readonly NodeState[];
+  /** The run that Reset would begin; null if that is unknown. */
+  let next: { readonly setup: NodeSetup; readonly run: number } | null = null;
+
+  function rejectOtherRunner(states: readonly NodeState[]): void {
+    const taken = states.find((state) => !knownIds.has(state.runnerId));
+    if (taken === undefined) return;
+    throw permanentFailure(
+      `another runner has taken over the node ${quoted(taken.name)}: nodes serve one runner at a time, so wait until that one ends, or start more nodes`,
+    );
+  }
+
+  async function configure(setup: NodeSetup, run: number): Promise<void> {
+    const before = await inspect(nodes);
+    knownIds ??= new Set([runnerId, '', undefined, ...before.map((state) => state.runnerId)]);
+    rejectOtherRunner(before);
+    await Promise.all(nodes.map((node, index) => configureNode(node, index, setup, run, runnerId)));
+    const states = await inspect(nodes);
+    rejectOtherRunner(states);
+    rejectOtherRun(states, setup, run);
+    // An exchange would have changed the values and weights that are compared next.
+    if (states.some(({ participations }) => participations > 0))
+      throw new GossipError('failed', 'another runner or client is calling the nodes');
+    firstStates ??= states;
+    for (const [index, state] of states.entries()) rejectOtherSettings(firstStates[index], state);
+    setup.verify?.(states);
+  }
+
+  async function check(setup: NodeSetup, run: number): Promise<void> {
+    const states = await inspect(nodes);
+    rejectOtherRunner(states);
+    rejectOtherRun(states, setup, run);
+    const problem = states.find(({ problem }) => problem !== '')?.problem;
+    if (problem !== undefined) throw new GossipError('failed', problem);
+  }
+
+  return (setup, { execution, repetition }, onRound) =>
+    retryRun(repetition, settings, signal, async (failures) => {
+      const run = (execution - 1) * setup.repetitions + repetition - 1;
+      const isNext = next?.setup === setup && next.run === run;
+      if (failures > 0) await sleep(failures * BACKOFF_MS, undefined, { signal });
+      if (next === null) nodes = await connect();
+      next = null;
+      await (isNext ? reset(nodes) : configure(setup, run));
+      const hosts = createNodeHosts(nodes, () => check(setup, run));
+      const result = await executeRun(hosts, setup, repetition, signal, onRound);
+      next = { setup, run: run + 1 };
+      return { ...result, counts: { ...result.counts, useful: hosts.useful } };
+    });
+}
+
+/** Returns the current states of the nodes that have one. */
+function inspect(nodes: readonly DrivenNode[]): Promise<NodeState[]> {
+  const inspectable = nodes.filter(({ state }) => state !== null);
+  return Promise.all(inspectable.map(async ({ client }) => (await client.inspectNode({})).node!));
+}
+
+/** Whether a node is of a release that ignores `runnerId` and `skippedRuns`. */
+function isOlder({ state }: DrivenNode): boolean {
+  return state?.runnerId === undefined;
+}
+
+async function configureNode(
+  node: DrivenNode,
+  index: number,
+  { repetitions, draws }: NodeSetup,
+  skippedRuns: number,
+  runnerId: string,
+): Promise<void> {
+  const { client, state } = node;
+  if (state === null) return;
+  await client.configureNode({
+    repetitions,
+    skippedRuns,
+    runnerId,
+    ...(draws && { ...draws, index }),
+  });
+  if (isOlder(node)) for (let run = 0; run < skippedRuns; run++) await client.reset({});
+}
+
+async function reset(nodes: readonly DrivenNode[]): Promise<void> {
+  // Without an id, the only sign of a restart may be that a node has forgotten the last run.
+  const states = await inspect(nodes.filter(isOlder));
+  const restarted = states.find(({ participations }) => participations === 0);
+  if (restarted !== undefined) throw otherRunError(restarted);
+  await Promise.all(nodes.map(({ client }) => client.reset({})));
+}
+
+function rejectOtherRun(
+  states: readonly NodeState[],
+  { repetitions }: NodeSetup,
+  run: number,
+): void {
+  for (const state of states) {
+    const { execution, repetition } = locateRun(run, repetitions, state.executions.length);
+    if (state.runnerId === '' || state.execution !== execution || state.repetition !== repetition)
+      throw otherRunError(state);
+  }
+}
+
+function otherRunError({ name, runnerId }: NodeState): GossipError {
+  const causes = [
+    ...(runnerId ? [] : ['has restarted']),
+    ...(runnerId === '' ? [] : ['was reset by another runner or client']),
+  ];
+  return new GossipError('failed', `the node ${quoted(name)} ${causes.join(', or ')}`);
+}
+
+/** What a node must keep through a restart, by the words for it in a message. */
+const KEPT_SETTINGS: Readonly<Record<string, (state: NodeState) => unknown>> = {
+  'another HOSTNAME': ({ name }) => name,
+  'other NEIGHBORS': ({ neighbors }) => neighbors.map(({ name }) => name),
+  'another ALGORITHM': ({ algorithm }) => algorithm,
+  'other parameters': ({ executions }) => executions,
+  'another SEED': ({ seed }) => seed,
+  'another start value, which NODE_VALUE or SEED determines': ({ value }) => value,
+  'other measures, strategy code, NODE_INDEX or GRAPH_HASH': ({ settingsHash }) => settingsHash,
+};
+
+function rejectOtherSettings(before: NodeState, now: NodeState): void {
+  for (const [change, read] of Object.entries(KEPT_SETTINGS)) {
+    if (isDeepStrictEqual(read(before), read(now))) continue;
+    throw permanentFailure(
+      `the node ${quoted(before.name)} has restarted with ${change}: give it the same settings at every start, and run the simulation again`,
+    );
+  }
+}
