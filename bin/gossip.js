@@ -23,7 +23,7 @@ Or run "npm run package" in a checkout and install the resulting tarball, which 
     module.enableCompileCache?.();
     process.env.GOSSIP_CACHE ??= `${XDG_CACHE_HOME}/gossip/measures`;
   }
-  if (process.argv[2] === 'node') import('#host');
+  if (['node', 'host'].includes(process.argv[2])) import('#host');
   else import('#cli');
 }
 

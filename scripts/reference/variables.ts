@@ -12,7 +12,7 @@ export function variablesPage(): string[] {
     '## A node',
     'The flags `--port`, `--peer-port`, `--host` and `--allow-origin` of `gossip node` take precedence. `--host` sets the address of both ports. By default, `GRPC_PORT` listens on 127.0.0.1 if all neighbors have a loopback address and a port, and otherwise on all addresses.',
     '`FACTOR`, `PRIOR_PARTNER_FACTOR` and `WEIGHTING_PARAM_A` can each list several values, which is called a sweep. The node then goes through all their combinations, and moves to the next one after every `REPETITIONS` runs.',
-    'The variables from `COMMUNITY_NEIGHBORS` to `DEGREES_NEIGHBORS` are [measures of the graph](../guides/node-service.md#measures). A node needs only those that its strategy reads, and names any that are missing. List their numbers in the order of `NEIGHBORS`.',
+    'The variables from `COMMUNITY_NEIGHBORS` to `DEGREES_NEIGHBORS` are measures of the graph, which [`gossip configure`](../guides/node-service.md#write-the-configuration) computes. A node needs only those that its strategy reads, and names any that are missing. List their numbers in the order of `NEIGHBORS`.',
     describeVariables(NODE_VARIABLES),
     '## The runner',
     '`gossip runner GRAPH --hosts …` needs none of these variables. They are for a runner without `--hosts`, which reads its whole simulation from them, like the runner of the [original Python implementation](../project/migration.md). Such a runner stops the nodes at the end. If `MINIO_ENDPOINT` is set, it stores the results in the bucket `simulations`. It sends `GOSSIP_TOKEN` to the nodes that ask for a token.',

@@ -74,7 +74,7 @@ spec:
                   message: it is valid only with "protocol" and without "protocols"
                   fieldPath: .moduleSha256
                 - rule: "!has(self.live) || !self.live || !has(self.deployment) || self.deployment == 'hosts'"
-                  message: 'live runs execute on hosts, not on workers: remove the fields "deployment" and "parallelism", or remove the field "live"'
+                  message: 'live runs execute on hosts, not on workers or node services: remove the fields "deployment" and "parallelism", or remove the field "live"'
                   fieldPath: .live
                 - rule: "!has(self.nodesPerHost) || !has(self.deployment) || self.deployment == 'hosts'"
                   message: 'it is valid only with "deployment: hosts"'
@@ -82,6 +82,9 @@ spec:
                 - rule: "!has(self.tls) || !has(self.deployment) || self.deployment == 'hosts'"
                   message: 'it is valid only with "deployment: hosts"'
                   fieldPath: .tls
+                - rule: "!has(self.keep) || (has(self.deployment) && self.deployment == 'node-services')"
+                  message: 'it is valid only with "deployment: node-services"'
+                  fieldPath: .keep
                 - rule: "!has(self.parallelism) || (has(self.deployment) && self.deployment == 'memory')"
                   message: 'it is valid only with "deployment: memory"; with "deployment: hosts", set nodesPerHost instead'
                   fieldPath: .parallelism
@@ -255,6 +258,9 @@ spec:
                   reason: FieldValueForbidden
                 - rule: has(self.deployment) == has(oldSelf.deployment) && (!has(self.deployment) || self.deployment == oldSelf.deployment)
                   message: "spec.deployment cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                - rule: has(self.keep) == has(oldSelf.keep) && (!has(self.keep) || self.keep == oldSelf.keep)
+                  message: "spec.keep cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
                 - rule: has(self.nodesPerHost) == has(oldSelf.nodesPerHost) && (!has(self.nodesPerHost) || self.nodesPerHost == oldSelf.nodesPerHost)
                   message: "spec.nodesPerHost cannot be changed: create a Simulation with another name"
@@ -1760,11 +1766,18 @@ spec:
                     type: string
                     maxLength: 1000
                 deployment:
-                  description: 'how to use the cluster: with "hosts", the nodes run in pods that communicate over the network; with "memory", each worker pod simulates whole runs in memory (default: hosts)'
+                  description: 'how to use the cluster: with "hosts", the nodes run in pods that communicate over the network; with "memory", each worker pod simulates whole runs in memory; with "node-services", each node is a pod that serves gossip.Gossip, or a process outside a cluster (default: hosts)'
                   type: string
                   enum:
                     - hosts
                     - memory
+                    - node-services
+                keep:
+                  description: "with deployment: node-services, how long the nodes stay up after the last run, such as 10min; from 1s to 24h (default: they stop at once)"
+                  minimum: -9007199254740991
+                  maximum: 9007199254740991
+                  maxLength: 1000
+                  x-kubernetes-int-or-string: true
                 nodesPerHost:
                   description: "with deployment: hosts, number of nodes per pod (default: 1; for live runs, the smallest number that fits all nodes into at most 100 pods)"
                   type: integer
@@ -1901,7 +1914,7 @@ spec:
                             maxLength: 253
                             description: name of the Secret
                     resources:
-                      description: resource requests and limits of each host pod, or of each worker pod if "deployment" is "memory"
+                      description: resource requests and limits of each pod of a host or node service, or of each worker pod if "deployment" is "memory"
                       type: object
                       properties:
                         requests:
@@ -2065,7 +2078,7 @@ spec:
                   minimum: 0
                   maximum: 9007199254740991
                 hosts:
-                  description: number of ready hosts (or workers) of the current graph
+                  description: number of ready hosts, node services or workers of the current graph
                   type: object
                   required:
                     - ready
@@ -2081,6 +2094,21 @@ spec:
                       minimum: 0
                       maximum: 9007199254740991
                       description: total number
+                kept:
+                  description: present while spec.keep leaves the node services of a completed Simulation up
+                  type: object
+                  required:
+                    - until
+                    - commands
+                  properties:
+                    until:
+                      type: string
+                      format: date-time
+                      description: when the node services are removed
+                    commands:
+                      type: string
+                      maxLength: 32768
+                      description: shell commands that reach them with grpcurl and the web UI
                 results:
                   description: location of the results, such as s3://simulations/name-0123abcd
                   type: string

@@ -1,6 +1,6 @@
 # Allowed connections, if the network plugin enforces NetworkPolicies. The operator also creates a policy for each
 # Simulation: only the runner and the hosts of the same Simulation can connect to its hosts, and hosts can connect only to
-# each other.
+# each other. The same holds for node services, which also connect to their runner and to DNS.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -21,6 +21,15 @@ spec:
             matchLabels:
               app.kubernetes.io/name: gossip
               app.kubernetes.io/component: operator
+      ports:
+        - protocol: TCP
+          port: 8080
+    # Node services get their variables. Their own policy lets them connect to no other runner.
+    - from:
+        - podSelector:
+            matchLabels:
+              app.kubernetes.io/managed-by: gossip-operator
+              app.kubernetes.io/component: host
       ports:
         - protocol: TCP
           port: 8080

@@ -578,10 +578,11 @@ spec:
                   minimum: -9007199254740991
                   x-kubernetes-int-or-string: true
                 deployment:
-                  description: 'how to use the cluster: with "hosts", the nodes run in pods that communicate over the network; with "memory", each worker pod simulates whole runs in memory (default: hosts)'
+                  description: 'how to use the cluster: with "hosts", the nodes run in pods that communicate over the network; with "memory", each worker pod simulates whole runs in memory; with "node-services", each node is a pod that serves gossip.Gossip, or a process outside a cluster (default: hosts)'
                   enum:
                     - hosts
                     - memory
+                    - node-services
                   type: string
                 duration:
                   description: "the length of a run after the warm-up; a run of an exchange protocol ends earlier if all running nodes agree (default: the number of items multiplied by the item interval, plus 10s or the deadline if that is longer; a membership protocol also gets enough time to react to the last fault; an exchange protocol runs until 1000 periods after the last fault)"
@@ -1755,6 +1756,12 @@ spec:
                   maximum: 9007199254740991
                   minimum: -9007199254740991
                   x-kubernetes-int-or-string: true
+                keep:
+                  description: "with deployment: node-services, how long the nodes stay up after the last run, such as 10min; from 1s to 24h (default: they stop at once)"
+                  maxLength: 1000
+                  maximum: 9007199254740991
+                  minimum: -9007199254740991
+                  x-kubernetes-int-or-string: true
                 latency:
                   description: "the one-way delay of a message. Use a duration such as 50ms; a range such as 10ms..150ms, to draw a delay for each pair of nodes; \"edges\" or \"edges:NAME\", to read the delay from an edge attribute; \"distance\", to compute the delay from the nodes' coordinates; \"regions\", or a subset such as \"regions:east-us,west-europe\", to use the built-in latencies between regions (East US, West US 2, Brazil South, West Europe, Central India, Southeast Asia, Japan East, Australia East); or a file with a table of latencies between sites (default: 50ms for a broadcast or membership protocol; 0ms in live runs, and for an exchange protocol if \"period\" is set; otherwise the simulation has no latency and runs in rounds)"
                   maxLength: 1000
@@ -1905,7 +1912,7 @@ spec:
                       minLength: 1
                       type: string
                     resources:
-                      description: resource requests and limits of each host pod, or of each worker pod if "deployment" is "memory"
+                      description: resource requests and limits of each pod of a host or node service, or of each worker pod if "deployment" is "memory"
                       properties:
                         limits:
                           additionalProperties:
@@ -2194,7 +2201,7 @@ spec:
                   message: it is valid only with "protocol" and without "protocols"
                   rule: "!has(self.moduleSha256) || (has(self.protocol) && !has(self.protocols))"
                 - fieldPath: .live
-                  message: 'live runs execute on hosts, not on workers: remove the fields "deployment" and "parallelism", or remove the field "live"'
+                  message: 'live runs execute on hosts, not on workers or node services: remove the fields "deployment" and "parallelism", or remove the field "live"'
                   rule: "!has(self.live) || !self.live || !has(self.deployment) || self.deployment == 'hosts'"
                 - fieldPath: .nodesPerHost
                   message: 'it is valid only with "deployment: hosts"'
@@ -2202,6 +2209,9 @@ spec:
                 - fieldPath: .tls
                   message: 'it is valid only with "deployment: hosts"'
                   rule: "!has(self.tls) || !has(self.deployment) || self.deployment == 'hosts'"
+                - fieldPath: .keep
+                  message: 'it is valid only with "deployment: node-services"'
+                  rule: "!has(self.keep) || (has(self.deployment) && self.deployment == 'node-services')"
                 - fieldPath: .parallelism
                   message: 'it is valid only with "deployment: memory"; with "deployment: hosts", set nodesPerHost instead'
                   rule: "!has(self.parallelism) || (has(self.deployment) && self.deployment == 'memory')"
@@ -2376,6 +2386,9 @@ spec:
                 - message: "spec.deployment cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
                   rule: has(self.deployment) == has(oldSelf.deployment) && (!has(self.deployment) || self.deployment == oldSelf.deployment)
+                - message: "spec.keep cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                  rule: has(self.keep) == has(oldSelf.keep) && (!has(self.keep) || self.keep == oldSelf.keep)
                 - message: "spec.nodesPerHost cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
                   rule: has(self.nodesPerHost) == has(oldSelf.nodesPerHost) && (!has(self.nodesPerHost) || self.nodesPerHost == oldSelf.nodesPerHost)
@@ -2510,7 +2523,7 @@ spec:
                     - total
                   type: object
                 hosts:
-                  description: number of ready hosts (or workers) of the current graph
+                  description: number of ready hosts, node services or workers of the current graph
                   properties:
                     ready:
                       description: number ready
@@ -2525,6 +2538,21 @@ spec:
                   required:
                     - ready
                     - total
+                  type: object
+                kept:
+                  description: present while spec.keep leaves the node services of a completed Simulation up
+                  properties:
+                    commands:
+                      description: shell commands that reach them with grpcurl and the web UI
+                      maxLength: 32768
+                      type: string
+                    until:
+                      description: when the node services are removed
+                      format: date-time
+                      type: string
+                  required:
+                    - until
+                    - commands
                   type: object
                 lateRuns:
                   description: for a completed live Simulation, the number of runs whose hosts could not keep up with real time

@@ -323,6 +323,14 @@ spec:
       ports:
         - port: 8080
           protocol: TCP
+    - from:
+        - podSelector:
+            matchLabels:
+              app.kubernetes.io/component: host
+              app.kubernetes.io/managed-by: gossip-operator
+      ports:
+        - port: 8080
+          protocol: TCP
   podSelector:
     matchExpressions:
       - key: app.kubernetes.io/component

@@ -39,7 +39,7 @@ export function certificatesCommand(): Command {
       console.log(`Created certificates in ${folder}, valid for ${days} days.
 
 Start each host with ca.pem, host.pem and host-key.pem:
-  gossip node --host 0.0.0.0 ${flagsFor(folder, 'host')}
+  gossip host --host 0.0.0.0 ${flagsFor(folder, 'host')}
 
 Start the runner with ca.pem, runner.pem and runner-key.pem:
   gossip runner PATH --hosts HOST:50051,… ${flagsFor(folder, 'runner')}`);

@@ -160,7 +160,11 @@ function runAndCompare(
   return runFromFlags(
     paths,
     { ...flags, format: 'table' },
-    (plans) => requireInMemory(plans, flags),
+    (requests) =>
+      requireInMemory(
+        requests.map(({ plan }) => plan),
+        flags,
+      ),
     async (simulations, { baseline }) => {
       const storage = await openStorage(flags.results ?? DEFAULT_RESULTS, process.env, { notice });
       const samples = simulations.flatMap(buildCompletedSamples);

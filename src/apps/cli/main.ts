@@ -16,7 +16,9 @@ export const COMMANDS: Commands = {
   verify: async () => (await import('./verify.ts')).verifyCommand,
   serve: async () => (await import('./serve.ts')).serveCommand,
   page: async () => (await import('./page.ts')).pageCommand,
+  configure: async () => (await import('./configure.ts')).configureCommand,
   node: async () => (await import('./node.ts')).nodeCommand,
+  host: async () => (await import('./node.ts')).hostCommand,
   runner: async () => (await import('./runner.ts')).runnerCommand,
   inspect: async () => (await import('./inspect.ts')).inspectCommand,
   certificates: async () => (await import('./certificates.ts')).certificatesCommand,
@@ -29,7 +31,7 @@ const GROUPS = {
   'Simulations:': ['run', 'compare', 'study', 'fuzz', 'plan', 'strategies', 'protocols'],
   'Graphs:': ['generate', 'measure'],
   'Results:': ['results', 'verify', 'serve', 'page'],
-  'Hosts:': ['node', 'runner', 'inspect', 'certificates'],
+  'Node services and hosts:': ['configure', 'node', 'host', 'runner', 'inspect', 'certificates'],
   'Kubernetes:': ['operator', 'logs'],
 };
 

@@ -52,6 +52,7 @@ interface MeasureFlags extends Reading {
  */
 export function measureCommand(): Command {
   const command = new DocumentedCommand('measure')
+    .summary('measure graphs: distances, centralities, communities and more')
     .description('measure graphs: distances, centralities, communities, connectivity and more')
     .argument('<path...>', 'files and folders with graphs')
     .option('--only <a,b,…>', 'compute only these measures', listFlag)

@@ -4,11 +4,11 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { needs } from '../../base/needs.fixture.ts';
 import { within } from '../../cluster/transport/within.fixture.ts';
-import { gossip, startGossip } from './command.fixture.ts';
+import { gossip, gossipWith, startGossip } from './command.fixture.ts';
 
 /** Starts a host as a child process with open standard input. `stop` calls its method Stop. */
 async function startHost() {
-  const { child, ended } = startGossip('node', '--with-parent', '--port', '0', '--peer-port', '0');
+  const { child, ended } = startGossip('host', '--with-parent', '--port', '0', '--peer-port', '0');
   const [line] = await within('a host says its ports', once(child.stdout!, 'data'));
   const url = `http://127.0.0.1:${JSON.parse(String(line)).port}/gossip.v1.HostService/Stop`;
   const headers = { 'content-type': 'application/json' };
@@ -53,7 +53,7 @@ test('a host exits when its parent is gone', async () => {
 
 test('a host that other machines can reach requires a token, certificates or --no-token', async () => {
   const ports = ['--port', '0', '--peer-port', '0', '--host', '0.0.0.0'];
-  const { code, stderr } = await gossip('node', ...ports);
+  const { code, stderr } = await gossip('host', ...ports);
   assert.is(code, 2);
   assert.match(
     stderr,
@@ -63,6 +63,21 @@ test('a host that other machines can reach requires a token, certificates or --n
   await within('a host says its ports', once(child.stdout!, 'data'));
   child.stdin!.end();
   assert.is((await within('leaving with its parent', ended)).code, 1);
+});
+
+test('gossip node says when it is a host, and names a near miss of NEIGHBORS', async () => {
+  // A host refuses this address without a token, which ends the command.
+  const start = async (command, variables) =>
+    (await gossipWith(variables, command, '--host', '0.0.0.0')).stderr;
+  assert.match(
+    await start('node', {}),
+    /this process is a host.* set NEIGHBORS; for a host, run gossip host/,
+  );
+  assert.match(
+    await start('node', { NEIGHBOURS: 'b' }),
+    'rename the variable NEIGHBOURS to NEIGHBORS',
+  );
+  assert.match(await start('host', { NEIGHBORS: 'b' }), /^gossip: everyone who can reach/);
 });
 
 test.run();

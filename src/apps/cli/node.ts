@@ -1,5 +1,5 @@
 import { type Command, InvalidArgumentError } from 'commander';
-import { inputError, render } from '../../base/errors/index.ts';
+import { inputError, nearest, render } from '../../base/errors/index.ts';
 import { VERSION } from '../../base/runtime/index.ts';
 import { serveHost } from '../../cluster/host/server/serve-host.ts';
 import { jsonLog } from '../../cluster/http/index.ts';
@@ -39,19 +39,57 @@ interface NodeFlags extends TlsFlags, CodeFlags {
   readonly peerPort?: number;
   readonly host?: string;
   readonly allowOrigin?: string[];
+  readonly variables?: string;
 }
 
-/**
- * Creates the command `gossip node`. It normally starts a host that a runner configures. Depending on the environment,
- * it instead starts a node service.
- */
-export function nodeCommand(done: (code: number) => void): Command {
-  const port = integerFlag(0, 65535);
-  const command = new DocumentedCommand('node')
-    .summary('start a node service, or a host for a runner to use')
+/** A running host or node service. */
+interface Server {
+  readonly port: number;
+  readonly peerAddress?: string;
+  readonly stopped: Promise<unknown>;
+  stop(deadline: number): Promise<void>;
+}
+
+/** Creates the command `gossip host`. */
+export function hostCommand(done: (code: number) => void): Command {
+  const command = new DocumentedCommand('host')
+    .summary('start a host for a runner to use')
     .description(
-      'start a node service or a host\n\nIf the environment variable NEIGHBORS or ALGORITHM is set, this command starts a node service: a single node, with the name HOSTNAME and the ports GRPC_PORT and PEER_PORT (see docs/guides/node-service.md). Otherwise it starts a host, which is a process that runs the nodes that a runner assigns to it (see gossip runner --hosts). The defaults below are those of a host.',
+      'start a host\n\nA host is a process that runs the nodes that a runner assigns to it (see gossip runner --hosts). It does not serve gossip.Gossip; for that, start a node service with gossip node.',
     )
+    .examples('gossip host', 'gossip host --port 50061 --peer-port 50062');
+  return serverOptions(command).action(async (flags: NodeFlags) => done(await serve(host, flags)));
+}
+
+/** Creates the command `gossip node`. Without a node's variables, it starts a host, as released programs expect. */
+export function nodeCommand(done: (code: number) => void): Command {
+  const command = new DocumentedCommand('node')
+    .summary('start a node service')
+    .description(
+      'start a node service\n\nA node service is a single node. Environment variables such as HOSTNAME, NEIGHBORS, GRPC_PORT and PEER_PORT configure it, and gossip configure writes them for a graph (see docs/guides/node-service.md).\n\nWithout NEIGHBORS, ALGORITHM and --variables, this command acts as gossip host. The defaults below are those of a host.',
+    )
+    .option(
+      '--variables <file>',
+      "read the node's variables from this file instead of the environment, which only adds its token, STRATEGY_DIR and ALLOW_ORIGINS; a pod gives the URL of its runner",
+    )
+    .examples('gossip node --variables nodes/node-0.env');
+  return serverOptions(command).action(async (flags: NodeFlags) => {
+    const isNodeService =
+      (flags.variables ?? process.env.ALGORITHM ?? process.env.NEIGHBORS) !== undefined;
+    if (!isNodeService) jsonLog(explainHost());
+    done(await serve(isNodeService ? nodeService : host, flags));
+  });
+}
+
+function explainHost(): string {
+  const miss = Object.keys(process.env).find((name) => nearest(name.toUpperCase(), ['NEIGHBORS']));
+  const fix = miss === undefined ? 'set NEIGHBORS' : `rename the variable ${miss} to NEIGHBORS`;
+  return `NEIGHBORS is not set, so this process is a host, which does not serve gossip.Gossip: for a node service, ${fix}; for a host, run gossip host`;
+}
+
+function serverOptions(command: Command): Command {
+  const port = integerFlag(0, 65535);
+  command
     .option(
       '--port <n>',
       `port that the runner connects to; it accepts the protocols gRPC, gRPC-web and Connect (default: ${HOST_PORT})`,
@@ -75,23 +113,33 @@ export function nodeCommand(done: (code: number) => void): Command {
     .option(
       '--with-parent',
       'run as a child process: print the ports when ready, and exit when standard input closes',
-    )
-    .examples('gossip node', 'gossip node --port 50061 --peer-port 50062');
-  return tlsOptions(command).action(async (flags: NodeFlags) => done(await serve(flags)));
+    );
+  return tlsOptions(command);
 }
 
-async function serve(flags: NodeFlags): Promise<number> {
+async function serve(
+  start: (flags: NodeFlags, signal: AbortSignal) => Promise<Server>,
+  flags: NodeFlags,
+): Promise<number> {
   const { signal, stop } = onSignals();
   const interrupted = Promise.withResolvers<number>();
   signal.addEventListener('abort', () => interrupted.resolve(exitCodeOf(signal)));
   let code: number;
   try {
-    const node = isNodeService() ? await nodeService(flags) : await host(flags);
+    const node = await start(flags, signal);
+    if (flags.withParent) {
+      // The parent can wait for this line to learn that the process is ready.
+      console.log(JSON.stringify({ port: node.port, peerAddress: node.peerAddress }));
+      exitWithParent();
+    }
     code = await Promise.race([node.stopped.then(() => 0), interrupted.promise]);
     // Shutdown has begun. Stop listening to standard input, so that the process does not exit with code 1 if the parent
     // closes that stream now.
     if (flags.withParent) process.stdin.removeAllListeners();
     await node.stop(STOP_DEADLINE_MS);
+  } catch (error) {
+    if (!signal.aborted) throw error;
+    code = exitCodeOf(signal);
   } finally {
     stop();
   }
@@ -100,13 +148,8 @@ async function serve(flags: NodeFlags): Promise<number> {
   return code;
 }
 
-/** Returns whether the environment describes a node service. Otherwise, this process is a host that a runner configures. */
-function isNodeService(): boolean {
-  return process.env.ALGORITHM !== undefined || process.env.NEIGHBORS !== undefined;
-}
-
-async function nodeService(flags: NodeFlags) {
-  const cause = 'ALGORITHM or NEIGHBORS is set, so this process is a node service';
+async function nodeService(flags: NodeFlags, signal: AbortSignal): Promise<Server> {
+  const cause = `${flags.variables === undefined ? 'ALGORITHM or NEIGHBORS' : '--variables'} is set, so this process is a node service`;
   if (flags.tlsCert ?? flags.tlsKey ?? flags.tlsCa)
     throw inputError(
       `${cause}, which does not support TLS: remove --tls-cert, --tls-key and --tls-ca`,
@@ -118,7 +161,12 @@ async function nodeService(flags: NodeFlags) {
     );
   }
   const { readNodeOptions, serveNode } = await import('../../cluster/node-service/index.ts');
-  const options = readNodeOptions(process.env);
+  const { readVariables } = await import('./node/variables.ts');
+  const options = readNodeOptions(
+    flags.variables === undefined
+      ? process.env
+      : await readVariables(flags.variables, flags, signal),
+  );
   return serveNode(
     {
       ...options,
@@ -133,8 +181,8 @@ async function nodeService(flags: NodeFlags) {
   );
 }
 
-async function host(flags: NodeFlags) {
-  const { port, peerPort, host = '127.0.0.1', allowOrigin = [], withParent } = flags;
+async function host(flags: NodeFlags): Promise<Server> {
+  const { port, peerPort, host = '127.0.0.1', allowOrigin = [] } = flags;
   const token = process.env.GOSSIP_TOKEN ?? '';
   const credentials = await loadCredentials(flags);
   if (token === '' && credentials === undefined && !isLoopback(host) && flags.token) {
@@ -145,7 +193,7 @@ async function host(flags: NodeFlags) {
   guardToken({ token, addresses: [{ host }], credentials }, flags, (text) =>
     jsonLog(render(text, spellFlag)),
   );
-  const served = await serveHost({
+  return serveHost({
     port: port ?? HOST_PORT,
     peerPort: peerPort ?? HOST_PEER_PORT,
     host,
@@ -158,12 +206,6 @@ async function host(flags: NodeFlags) {
     // Kubernetes sets this variable in the pods of a Simulation.
     spell: process.env.JOB_COMPLETION_INDEX === undefined ? spellFlag : spellInPod,
   });
-  if (withParent) {
-    // The parent can wait for this line to learn that the host is ready. This process exits when its parent does.
-    console.log(JSON.stringify({ port: served.port, peerAddress: served.peerAddress }));
-    exitWithParent();
-  }
-  return served;
 }
 
 /**

@@ -160,7 +160,7 @@ test('rejects flags that have no effect on a plan', async () => {
     [[KARATE, '--most-pods', '3'], /--max-pods requires --on kubernetes/],
     [[KARATE, '--machines', '3'], /--machines requires --on kubernetes/],
     [[KARATE, '--cpu', '3'], /--cpu requires --on kubernetes/],
-    [[KARATE, '--deployment', 'memory'], /--deployment requires --on kubernetes/],
+    [[KARATE, '--deployment', 'hosts'], /--deployment hosts requires --on kubernetes/],
     [[KARATE, '--memory', 'much'], /such as 500M or 16Gi/],
     [
       [KARATE, '--on', 'kubernetes', '--processes', '3'],

@@ -104,7 +104,7 @@ async function plan(
 async function resolvePlanned(paths: readonly string[], flags: PlanFlags): Promise<Planned[]> {
   if (flags.from !== undefined) {
     const { plan } = await loadRepetition(flags.from, paths, flags);
-    return [{ plan, way: resolveLocalPlacement([plan], flags) }];
+    return [{ plan, way: resolveLocalPlacement([{ plan, drawn: false }], flags) }];
   }
   return resolvePlacements(await planFromFlags(paths, flags), flags);
 }

@@ -1,7 +1,7 @@
 import { withPlace } from '../../base/errors/index.ts';
 import { explainUncaught } from '../../base/plugins/uncaught.ts';
+import { expandWildcards } from './flags/wildcards.ts';
 import { notice } from './terminal/print.ts';
-import { expandWildcards } from './wildcards.ts';
 
 /**
  * Runs a command line as the main program of this process. Handles signals and errors on the standard streams, and sets
@@ -38,8 +38,8 @@ export function runProcess(main: (args: readonly string[]) => Promise<number>): 
     }
   }
 
-  // `gossip node` calls process.exit itself when its runner stops it.
-  let mayExit = args[0] === 'node';
+  // A host or node service calls process.exit itself when its runner stops it.
+  let mayExit = args[0] === 'node' || args[0] === 'host';
   process.on('exit', (code) => {
     if (mayExit || code !== 0) return;
     console.error(

@@ -2,6 +2,7 @@ import { availableParallelism } from 'node:os';
 import type { Command } from 'commander';
 import { inputError, type Message } from '../../base/errors/index.ts';
 import type { ProcessSettings } from '../../cluster/index.ts';
+import { onProcesses } from '../../cluster/processes/on-processes.ts';
 import { MAX_LIVE_HOSTS } from '../../model/time/settings.ts';
 import type { SimulationPlan } from '../../simulation/plan/index.ts';
 import { checkOptions } from './flags/check-flags.ts';
@@ -9,6 +10,7 @@ import { type CodeFlags, codeArguments } from './flags/code-folders.ts';
 import { createChoiceOption, integerFlag } from './flags/flags.ts';
 import {
   checkKubernetesFlags,
+  deploymentOptions,
   type KubernetesFlags,
   kubernetesOptions,
 } from './flags/on-kubernetes-flags.ts';
@@ -17,8 +19,10 @@ import { runOptions } from './flags/run-flags.ts';
 import { DocumentedCommand } from './help/command.ts';
 import { SIMULATION_FLAGS, SIMULATION_SECTIONS } from './help/common-flags.ts';
 import { TOPICS } from './help/topics.ts';
+import { findNodeDeployment, onLocalNodeServices } from './run/on-node-services.ts';
 import { planFromFlags } from './run/plan-from-flags.ts';
-import { runFromFlags } from './run/run-planned.ts';
+import type { SimulationRequest } from './run/resume.ts';
+import { type CommandExecutors, runFromFlags } from './run/run-planned.ts';
 
 /** The flags of `gossip run` that select where nodes run, as commander parses them. */
 export interface WhereFlags extends KubernetesFlags, CodeFlags {
@@ -28,7 +32,7 @@ export interface WhereFlags extends KubernetesFlags, CodeFlags {
   readonly retries?: number;
 }
 
-/** How many times to retry a run that failed on host processes. */
+/** How many times to retry a run that failed on hosts or node services. */
 export const DEFAULT_RETRIES = 2;
 /** Maximum number of concurrent runs that a host accepts. */
 export const MAX_RUNS_AT_ONCE = 64;
@@ -110,8 +114,8 @@ export function runCommand(done: (code: number) => void): Command {
       return done(await runOnKubernetes(await planFromFlags(paths, flags), flags));
     }
     done(
-      await runFromFlags(paths, flags, (plans, notice) =>
-        resolveProcessSettings(plans, flags, notice),
+      await runFromFlags(paths, flags, (requests, notice) =>
+        resolveExecutors(requests, flags, notice),
       ),
     );
   });
@@ -140,7 +144,24 @@ export function whereOptions(command: Command): Command {
     )
     .option(...RUNS_AT_ONCE_FLAG, integerFlag(1, MAX_RUNS_AT_ONCE))
     .option(...RETRIES_FLAG, integerFlag(0, 100));
-  return kubernetesOptions(command);
+  return kubernetesOptions(deploymentOptions(command));
+}
+
+/** Returns the hosts or node services that run simulations on this machine, or null to run them in memory. */
+export function resolveExecutors(
+  requests: readonly SimulationRequest[],
+  flags: WhereFlags & Pick<RunFlags, 'live'>,
+  notice: (text: Message) => void,
+): CommandExecutors | null {
+  const deployment = findNodeDeployment(requests, flags);
+  if (deployment !== null)
+    return onLocalNodeServices(deployment, { retries: flags.retries ?? DEFAULT_RETRIES, notice });
+  const settings = resolveProcessSettings(
+    requests.map(({ plan }) => plan),
+    flags,
+    notice,
+  );
+  return settings && onProcesses(settings);
 }
 
 /**

@@ -3,14 +3,15 @@ import type { Command } from 'commander';
 import { inputError } from '../../base/errors/index.ts';
 import type { Identity } from '../../cluster/host/client/index.ts';
 import { openHosts, stopHosts } from '../../cluster/index.ts';
+import { onProcesses } from '../../cluster/processes/on-processes.ts';
 import { parseAddress } from '../../cluster/transport/address.ts';
 import type { SimulationPlan } from '../../simulation/plan/index.ts';
-import { integerFlag, listFlag } from './flags/flags.ts';
+import { createChoiceOption, integerFlag, listFlag } from './flags/flags.ts';
 import { runOptions } from './flags/run-flags.ts';
 import { guardToken, loadCredentials, tlsOptions } from './flags/tls-flags.ts';
 import { DocumentedCommand } from './help/command.ts';
 import { SIMULATION_FLAGS, SIMULATION_SECTIONS } from './help/common-flags.ts';
-import { type ProcessSettingsResolver, runFromFlags } from './run/run-planned.ts';
+import { type ExecutorsResolver, runFromFlags } from './run/run-planned.ts';
 import { DEFAULT_RETRIES, MAX_RUNS_AT_ONCE, RETRIES_FLAG, RUNS_AT_ONCE_FLAG } from './run.ts';
 import type { RunnerFlags } from './runner/flags.ts';
 import { notice } from './terminal/print.ts';
@@ -39,7 +40,7 @@ export function runnerCommand(done: (code: number) => void): Command {
   const command = new DocumentedCommand('runner')
     .summary('run simulations on running hosts or node services')
     .description(
-      'run simulations on hosts or node services that were started with gossip node\n\nNode services have their own algorithm and start values, so with them the command takes one graph file, and only the settings --repetitions, --seed, --max-rounds and --name.\n\nWithout --hosts, this command acts as the runner of the original Python implementation. Environment variables (SIMULATION, NODES, ADJ_LIST …) then define the simulation and its nodes.',
+      'run simulations on hosts or node services that were started with gossip host or gossip node\n\nNode services have their own algorithm and start values, so with them the command takes one graph file, and only the settings --repetitions, --seed, --max-rounds and --name. For nodes with the variables of gossip configure, add --deployment node-services.\n\nWithout --hosts, this command acts as the runner of the original Python implementation. Environment variables (SIMULATION, NODES, ADJ_LIST …) then define the simulation and its nodes.',
     )
     .argument('[path...]', 'files and folders, as for gossip run')
     .examples('gossip runner graph.txt --hosts localhost:50051,localhost:50061')
@@ -62,6 +63,13 @@ export function runnerCommand(done: (code: number) => void): Command {
       '--nodes-per-host <n>',
       'number of nodes per host; if this results in more hosts than --hosts has addresses, an address serves several hosts (default: nodes are divided evenly among the addresses)',
       integerFlag(1, 2 ** 32),
+    )
+    .addOption(
+      createChoiceOption(
+        '--deployment <how>',
+        'plan the simulation as gossip run does, check that the node services at --hosts match it, and store it with a manifest',
+        ['node-services'],
+      ),
     )
     .option(...RUNS_AT_ONCE_FLAG, integerFlag(1, MAX_RUNS_AT_ONCE))
     .option(...RETRIES_FLAG, integerFlag(0, 100))
@@ -124,6 +132,8 @@ async function onHosts(paths: readonly string[], flags: RunnerFlags): Promise<nu
   const token = process.env.GOSSIP_TOKEN ?? '';
   const identity: Identity = { token, credentials: await loadCredentials(flags) };
   guardToken({ ...identity, addresses: hosts.map(parseAddress) }, flags, notice);
+  if (flags.deployment !== undefined)
+    return (await loadOnNodes()).runPlanOnNodeServices(paths, flags, identity);
   // Check that all hosts respond before anything is measured or written.
   try {
     await (await openHosts(hosts, identity)).kill();
@@ -133,10 +143,11 @@ async function onHosts(paths: readonly string[], flags: RunnerFlags): Promise<nu
     if (nodes === null) throw error;
     return runOnNodeServices(nodes, paths, flags);
   }
-  const resolveProcesses: ProcessSettingsResolver = (plans, notice) => {
+  const resolveExecutors: ExecutorsResolver = (requests, notice) => {
+    const plans = requests.map(({ plan }) => plan);
     const isLive = plans.some(({ spec }) => spec.live);
     let opened = 0;
-    return {
+    return onProcesses({
       // For live runs, default to one node per host. This default spreads even the smallest graph over all addresses in
       // --hosts. It also works for larger graphs, because an address can serve several hosts.
       nodesPerHost: nodesPerHost ?? (isLive ? 1 : Math.ceil(maxNodeCount(plans) / hosts.length)),
@@ -150,9 +161,9 @@ async function onHosts(paths: readonly string[], flags: RunnerFlags): Promise<nu
         opened = count;
         return openHosts(hosts.slice(0, count), identity, signal);
       },
-    };
+    });
   };
-  const code = await runFromFlags(paths, flags, resolveProcesses);
+  const code = await runFromFlags(paths, flags, resolveExecutors);
   if (code !== 0 || !flags.stop) return code;
   for (const problem of await stopHosts(hosts, identity)) notice(problem);
   return code;

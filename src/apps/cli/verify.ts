@@ -53,6 +53,7 @@ interface VerifyFlags extends ChoiceFlags, CodeFlags, Reading {
 /** Creates `gossip verify WHERE [PATH…]`, which repeats stored runs and reports differences. */
 export function verifyCommand(done: (code: number) => void): Command {
   const command = new DocumentedCommand('verify')
+    .summary('check stored results by repeating a sample of their runs')
     .description(
       'repeat a random sample of stored runs and compare the results; for live runs, recompute the outcomes from their traces',
     )

@@ -5,7 +5,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { nameFromGraphFile } from '../../graph/formats/name.ts';
 import { filesBelow, gossip, inFolder } from './command.fixture.ts';
-import { expandWildcards } from './wildcards.ts';
+import { expandWildcards } from './flags/wildcards.ts';
 
 const TESTING = fileURLToPath(new URL('../../../testing/results', import.meta.url));
 const STORED = join(TESTING, 'study-path-names');

@@ -38,6 +38,7 @@ export {
   shellPath,
   shellWord,
   splitCamelCase,
+  usesWindowsShell,
   visible,
   visibleLine,
 } from './quote.ts';

@@ -32,10 +32,16 @@ export function quoted(text: string): string {
   return JSON.stringify(excerpt(text));
 }
 
-/** Quotes a word for the user's shell if necessary. On Windows, a shell such as Git Bash sets SHELL. */
+/** Whether the user's shell is PowerShell or cmd.exe. On Windows, a shell such as Git Bash sets SHELL. */
+export function usesWindowsShell(): boolean {
+  return (
+    globalThis.navigator?.platform?.startsWith('Win') === true && !globalThis.process?.env.SHELL
+  );
+}
+
+/** Quotes a word for the user's shell if necessary. */
 export function shellWord(word: string): string {
-  const isWindows = globalThis.navigator?.platform?.startsWith('Win');
-  return isWindows && !globalThis.process?.env.SHELL ? windowsWord(word) : posixWord(word);
+  return usesWindowsShell() ? windowsWord(word) : posixWord(word);
 }
 
 /**

@@ -1,4 +1,4 @@
-import { createServer } from 'node:http';
+import { createServer, type IncomingMessage } from 'node:http';
 import { setting } from '../../base/errors/index.ts';
 import { catchingErrors } from './handler.ts';
 import { type Listening, listenOn } from './listen.ts';
@@ -16,19 +16,20 @@ export interface ServedPages {
  * @throws GossipError `input` if the server cannot listen on the address
  */
 export async function servePages(
-  pages: Readonly<Record<string, () => Page | Promise<Page>>>,
+  pages: Readonly<Record<string, (request: IncomingMessage) => Page | Promise<Page>>>,
   address: Listening,
 ): Promise<ServedPages> {
   const notFoundText = `not found; available paths: ${Object.keys(pages).join(', ')}\n`;
-  const renderPage = (method = '', path: string) => {
+  const renderPage = (request: IncomingMessage) => {
+    const { method, url = '' } = request;
+    const [path] = url.split('?', 1);
     if (method !== 'GET' && method !== 'HEAD')
       return textPage('only GET and HEAD are allowed\n', 405);
-    return Object.hasOwn(pages, path) ? pages[path]() : textPage(notFoundText, 404);
+    return Object.hasOwn(pages, path) ? pages[path](request) : textPage(notFoundText, 404);
   };
   const server = createServer(
     catchingErrors(async (request, response) => {
-      const [path] = (request.url ?? '').split('?', 1);
-      const { status, type, body } = await renderPage(request.method, path);
+      const { status, type, body } = await renderPage(request as IncomingMessage);
       response.writeHead(status, { 'Content-Type': type });
       response.end(body);
     }),

@@ -1,9 +1,10 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { errorText, msg } from '../../base/errors/index.ts';
+import { errorText, GossipError, msg, quoted } from '../../base/errors/index.ts';
 import { resolveAll } from '../host/client/index.ts';
 import {
   allOrClose,
   CALL_DEADLINE,
+  type ConnectedNode,
   connectToNode,
   type NodeCallSettings,
   SHORT_DEADLINE,
@@ -53,21 +54,20 @@ const POLL_INTERVAL_MS = 500;
 /**
  * Calls `reach` until it succeeds.
  *
- * @param deadline how long to try, in milliseconds
- * @throws a permanent failure with the last error at the deadline, or an AbortError
+ * @param end when to give up, as a time of `performance.now()`
+ * @throws a permanent failure with the last error at that time, or an AbortError
  */
 export async function waitForNode<Result>(
   reach: () => Promise<Result>,
-  deadline: number,
+  end: number,
   signal: AbortSignal,
 ): Promise<Result> {
-  const end = performance.now() + deadline;
   for (;;) {
     try {
       return await reach();
     } catch (error) {
       if (performance.now() > end)
-        throw permanentFailure(msg`after ${deadline / 1000} s of waiting, ${errorText(error)}`);
+        throw permanentFailure(msg`gave up waiting for a node: ${errorText(error)}`);
     }
     await sleep(POLL_INTERVAL_MS, undefined, { signal });
   }
@@ -78,11 +78,35 @@ export async function waitForConnected<Node extends DrivenNode>(
   nodes: readonly Node[],
   signal: AbortSignal,
 ): Promise<readonly Node[]> {
+  const end = performance.now() + RESTART_DEADLINE_MS;
   const waits = nodes
     .filter(({ state }) => state !== null)
-    .map(({ client }) =>
-      waitForNode(() => client.inspectNode({}, SHORT_DEADLINE), RESTART_DEADLINE_MS, signal),
-    );
+    .map(({ client }) => waitForNode(() => client.inspectNode({}, SHORT_DEADLINE), end, signal));
   await Promise.all(waits);
   return nodes;
+}
+
+/**
+ * Connects to a node that this runner's plan has configured.
+ *
+ * @param connectDeadline of the first call, in milliseconds
+ * @throws GossipError if it does not answer, or if another server has the address
+ */
+export async function connectToPlanned(
+  name: string,
+  address: string,
+  token: string,
+  signal: AbortSignal,
+  connectDeadline = CALL_DEADLINE,
+): Promise<ConnectedNode> {
+  const { client, state } = await connectToNode(address, {
+    peerDescription: `the node ${quoted(name)} at ${address}`,
+    deadline: CALL_DEADLINE,
+    connectDeadline,
+    readToken: () => token,
+    signal,
+  });
+  if (state?.name === name) return { address, client, state };
+  client.close();
+  throw new GossipError('failed', `the server at ${address} is not the node ${quoted(name)}`);
 }

@@ -14,6 +14,7 @@ import { drawSeed } from '../../simulation/plan/draw-seed.ts';
 import { simulationFolder } from '../../simulation/storage/index.ts';
 import type { ConnectedNode } from '../node-service/client.ts';
 import { parseNodeNumber } from '../node-service/names.ts';
+import { nameNodes } from './node-variables.ts';
 import type { NodeSimulation, SimulationNode } from './simulation.ts';
 
 /** What the user asks of running nodes. */
@@ -74,14 +75,15 @@ function findCommonSeed([first, ...others]: readonly ConnectedNode[]): number | 
     : undefined;
 }
 
-/** Finds each node of the graph by its label, or by the number at the end of a name such as sim-g0-n5. */
-function orderByGraph(graph: Graph, connected: readonly ConnectedNode[]): ConnectedNode[] {
+/** Finds each node of the graph by its label, by the name from `nameNodes`, or by the number that ends sim-g0-n5. */
+export function orderByGraph(graph: Graph, connected: readonly ConnectedNode[]): ConnectedNode[] {
   const labels = Array.from({ length: graph.nodeCount }, (_, node) => labelOf(graph, node));
   const indexes = new Map(labels.map((label, index) => [label, index]));
+  const derived = new Map(nameNodes(graph).map((name, index) => [name, index]));
   const ordered = new Array<ConnectedNode | undefined>(graph.nodeCount);
   for (const node of connected) {
     const { name } = node.state;
-    const index = indexes.get(name) ?? indexes.get(`${parseNodeNumber(name)}`);
+    const index = indexes.get(name) ?? derived.get(name) ?? indexes.get(`${parseNodeNumber(name)}`);
     if (index === undefined) {
       throw inputError(
         msg`the node at ${node.address} is named ${quoted(name)}, which is not in the graph: set its HOSTNAME to a label of the graph, such as ${quoted(labels[0])}, or remove it from ${setting('hosts')}`,

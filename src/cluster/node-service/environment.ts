@@ -4,15 +4,7 @@ import { jsonLog } from '../http/log.ts';
 import { parseNamedAddress } from './names.ts';
 import type { NodeServiceOptions } from './options.ts';
 import { findProblems, listProblems } from './settings.ts';
-import { DEFAULT_PORT, NODE_VARIABLES } from './variables.ts';
-
-/** The variable of each option. */
-const VARIABLES = new Map(
-  Object.entries(NODE_VARIABLES.shape).flatMap(([variable, schema]) => {
-    const option = schema.meta()?.option;
-    return option === undefined ? [] : [[option as string, variable] as const];
-  }),
-);
+import { DEFAULT_PORT, NODE_VARIABLES, OPTION_VARIABLES, parseParameters } from './variables.ts';
 
 /**
  * Reads the options of a node from environment variables, such as `process.env` or the bindings of a worker. `port` is
@@ -35,6 +27,7 @@ export function readNodeOptions(
     NEIGHBORS,
     COMMUNITY_NEIGHBORS,
     NODE_VALUE,
+    PARAMETERS = [],
     RANDOM_INITIALIZATION,
     GOSSIP_TOKEN,
     REQUIRE_TOKEN = 'false',
@@ -63,7 +56,18 @@ export function readNodeOptions(
       `COMMUNITY_NEIGHBORS names ${quoted(stranger)}: it must name only nodes that are in NEIGHBORS`,
     );
 
-  const options = toOptions({
+  const parameters = parseParameters(PARAMETERS);
+  if (parameters === null)
+    problems.push(
+      `PARAMETERS is ${quoted(PARAMETERS.join())}: it must name each parameter once, with its values, as in power=1,2,mode=fast`,
+    );
+  for (const name of Object.keys(parameters ?? {})) {
+    const variable = OPTION_VARIABLES.get(`parameters.${name}`);
+    if (variable && environment[variable])
+      problems.push(`${variable} and PARAMETERS both set ${name}: remove one of them`);
+  }
+
+  const options = toOptions(parameters ?? {}, {
     ...variables,
     GRPC_PORT: variables.GRPC_PORT ?? DEFAULT_PORT,
     NODE_VALUE: isRandom ? undefined : NODE_VALUE,
@@ -81,12 +85,17 @@ const IGNORED_TOKEN =
   'GOSSIP_TOKEN is set, but anyone who can reach this node can control it: to require the token, set REQUIRE_TOKEN=True';
 
 function toOptions(
+  parameters: Readonly<Record<string, readonly string[]>>,
   values: Readonly<Record<string, unknown>>,
 ): NodeServiceOptions & { port: number } {
+  const listed = new Map(
+    Object.keys(parameters).map((name) => [`parameters.${name}`, `${name} in PARAMETERS`]),
+  );
   const options: Record<string, unknown> = {
-    nameOption: (option: string) => VARIABLES.get(option) ?? option,
+    ...(listed.size > 0 && { parameters }),
+    nameOption: (option: string) => listed.get(option) ?? OPTION_VARIABLES.get(option) ?? option,
   };
-  for (const [path, variable] of VARIABLES) {
+  for (const [path, variable] of OPTION_VARIABLES) {
     const value = values[variable];
     if (value === undefined) continue;
     const [option, key] = path.split('.');

@@ -273,4 +273,20 @@ test('node: names a strategy with invalid weights', async () => {
   }
 });
 
+test('with isUniform, a node makes the rare draw that depends on all other weights as in memory', async () => {
+  const NEIGHBORS = Array.from({ length: 100 }, (_, slot) => slot).join();
+  const node = await createTestNode({
+    HOSTNAME: 'a',
+    NEIGHBORS,
+    ALGORITHM: 'weighted_factor',
+    COMMUNITY_NEIGHBORS: '',
+  });
+  const picks = [true, false].map((isUniform) => {
+    // This is the first index for which 32 and 53 random bits select different neighbors.
+    node.configure({ repetitions: 1, seed: 1, index: 77693530, isUniform });
+    return node.pick();
+  });
+  assert.equal(picks, ['12', '13']);
+});
+
 test.run();

@@ -94,6 +94,9 @@ export const NODE_VARIABLES = z.object({
     text,
     'Whom `factor` favors: partners `inside` or `outside` the community. Default: `inside`.',
   ),
+  PARAMETERS: list.describe(
+    'The parameters of a custom strategy, each with one value or several to sweep: `power=1,2,mode=fast`. In names and values, write `,`, `=` and `%` as `%2C`, `%3D` and `%25`.',
+  ),
   REPETITIONS: sets(
     'repetitions',
     integer,
@@ -148,3 +151,55 @@ export const NODE_VARIABLES = z.object({
     "The SHA-256 of the graph's content in hex, which is combined with `SEED`.",
   ),
 });
+
+/** The variable of each option, by the option's path. */
+export const OPTION_VARIABLES: ReadonlyMap<string, string> = new Map(
+  Object.entries(NODE_VARIABLES.shape).flatMap(([variable, schema]) => {
+    const option = schema.meta()?.option;
+    return option === undefined ? [] : [[option as string, variable] as const];
+  }),
+);
+
+/** Environment variables, by name. */
+export type Variables = Readonly<Record<string, string>>;
+
+/**
+ * Formats the value of PARAMETERS. It is not JSON, because it must need no quotes: shells remove them from a file of
+ * variables, whereas `docker --env-file` keeps them.
+ */
+export function formatParameters(lists: Readonly<Record<string, readonly unknown[]>>): string {
+  const encode = (value: unknown): string =>
+    encodeURIComponent(`${value}`).replace(
+      /[!'()*~]/g,
+      (sign) => `%${sign.charCodeAt(0).toString(16)}`,
+    );
+  return Object.entries(lists)
+    .map(([name, values]) => `${encode(name)}=${values.map(encode)}`)
+    .join();
+}
+
+/** Parses the items of PARAMETERS. Returns null if they are malformed, or name a parameter twice. */
+export function parseParameters(items: readonly string[]): Record<string, string[]> | null {
+  const lists = new Map<string, string[]>();
+  let values: string[] | undefined;
+  for (const item of items) {
+    const parts = item.split('=').map(decode);
+    if (parts.length > 2 || parts.includes(null)) return null;
+    if (parts.length === 2) {
+      if (!parts[0] || lists.has(parts[0])) return null;
+      values = [];
+      lists.set(parts[0], values);
+    }
+    if (values === undefined) return null;
+    values.push(parts.at(-1)!);
+  }
+  return Object.fromEntries(lists);
+}
+
+function decode(text: string): string | null {
+  try {
+    return decodeURIComponent(text.trim());
+  } catch {
+    return null;
+  }
+}

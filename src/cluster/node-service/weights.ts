@@ -1,5 +1,6 @@
 import { GossipError, inputError, msg, withPlace } from '../../base/errors/index.ts';
 import { fingerprint } from '../../base/plugins/hashes.ts';
+import { parseDecimal } from '../../base/schema/index.ts';
 import type { MemoryKind } from '../../model/index.ts';
 import {
   createParameterSchema,
@@ -9,6 +10,7 @@ import {
   type Strategies,
   type View,
 } from '../../model/strategies/index.ts';
+import type { ParameterSchema } from '../../model/strategies/strategy.ts';
 import { formatInput, listProblems, type NodeSettings } from './settings.ts';
 
 /** The partner selection weights that an algorithm gives to the neighbors of one node. */
@@ -54,7 +56,10 @@ export async function loadWeights(
     );
   }
   const lists = Object.fromEntries(
-    Object.entries(parameters).map(([name, value]) => [name, [value ?? []].flat()]),
+    Object.entries(parameters).map(([name, value]) => [
+      name,
+      [value ?? []].flat().map((item) => toDeclaredType(item, algorithm.parameters[name])),
+    ]),
   );
   const problems = [
     ...findMissingMeasures(algorithm, settings),
@@ -98,6 +103,12 @@ export async function loadWeights(
     executions: combinations,
     weigh,
   };
+}
+
+/** Variables hold text, and only the strategy knows which of its parameters are numbers. */
+function toDeclaredType(value: number | string, schema?: ParameterSchema): number | string {
+  const number = parseDecimal(`${value}`);
+  return schema?.type === 'number' && !Number.isNaN(number) ? number : value;
 }
 
 function* findMissingMeasures(

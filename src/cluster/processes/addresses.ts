@@ -92,7 +92,7 @@ function explainFailure({ address }: HostClient, { credentials }: Identity, sign
     if (toRecord(toRecord(cause).cause).code === UNIMPLEMENTED) {
       throw new GossipError(
         'failed',
-        msg`the gRPC server at ${address} is not one of Gossip's: give the port of a gossip node process; for nodes of the original Python implementation, set the runner's variables instead of ${setting('hosts')}`,
+        msg`the gRPC server at ${address} is not one of Gossip's: give the port of a host or a node service; for nodes of the original Python implementation, set the runner's variables instead of ${setting('hosts')}`,
         { cause },
       );
     }

@@ -1,7 +1,8 @@
-import { formatCount, type Message, msg, setting } from '../../base/errors/index.ts';
+import { formatCount, type Message, msg } from '../../base/errors/index.ts';
+import { podNoun } from '../requests/deployment.ts';
 import type { DeploymentSpec } from '../requests/index.ts';
 import { clusterNeeds, findLargestSizes } from './cluster.ts';
-import { type Machine, podsThatFit, usableMachines } from './fit.ts';
+import { type Machine, podsThatFit, suggestHosts, usableMachines } from './fit.ts';
 import { countText } from './format.ts';
 import type { SimulationSizes } from './sizes.ts';
 
@@ -39,7 +40,7 @@ export function checkClusterCapacity(
   }
   const { holders, runner } = clusterNeeds(sizes, deployment);
   const fitting = podsThatFit(machines, holders, runner);
-  const word = runner === null ? 'worker' : 'host';
+  const word = podNoun(deployment);
   const where = `the ${formatCount(machines.length, 'machine')} available to the simulation`;
   if (fitting === 0) {
     const { cpu, memory } = holders.requests;
@@ -56,7 +57,7 @@ export function checkClusterCapacity(
   const fix = suggestNodesPerHost(machines, sizes, deployment, fitting);
   return {
     ...room,
-    problems: [msg`it needs ${formatCount(holders.count, 'host')}, but ${held} ${alone}: ${fix}`],
+    problems: [msg`it needs ${formatCount(holders.count, word)}, but ${held} ${alone}: ${fix}`],
   };
 }
 
@@ -72,9 +73,13 @@ function suggestNodesPerHost(
 ): Message {
   const { nodes } = findLargestSizes(sizes.graphs);
   for (let nodesPerHost = Math.ceil(nodes / fitting); ; ) {
-    const { holders, runner } = clusterNeeds(sizes, { ...deployment, nodesPerHost });
+    const { holders, runner } = clusterNeeds(sizes, {
+      ...deployment,
+      deployment: 'hosts',
+      nodesPerHost,
+    });
     if (podsThatFit(machines, holders, runner) >= holders.count)
-      return msg`set ${setting({ nodesPerHost })}`;
+      return suggestHosts(deployment, nodesPerHost);
     if (nodesPerHost === nodes) return 'it cannot run there';
     nodesPerHost = Math.min(nodes, Math.ceil(nodesPerHost * GROWTH));
   }

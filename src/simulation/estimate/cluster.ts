@@ -1,9 +1,14 @@
 import { parseQuantity } from '../../base/schema/index.ts';
-import { type DeploymentSpec, resolveNodesPerHost } from '../requests/deployment.ts';
+import {
+  type DeploymentSpec,
+  hasNodeServices,
+  resolveNodesPerHost,
+} from '../requests/deployment.ts';
 import { ETCD, SECRET } from './costs.ts';
 import {
   hostResources,
   liveResources,
+  nodeServiceResources,
   type PodResources,
   runnerResources,
   workerResources,
@@ -69,8 +74,9 @@ export function clusterNeeds(sizes: SimulationSizes, deployment: DeploymentSpec)
     : undefined;
   const onHosts = deployment.deployment !== 'memory';
   const count = onHosts ? Math.ceil(largest.nodes / nodesPerHost) : parallelism;
+  const special = hasNodeServices(deployment) ? nodeServiceResources() : live?.host;
   const estimated = onHosts
-    ? (live?.host ?? hostResources(largest, nodesPerHost))
+    ? (special ?? hostResources(largest, nodesPerHost))
     : workerResources(largest, sizes.named?.keepsObjects, sizes.named?.views, isModule);
   const holders = { count, ...mergeResources(estimated, pod?.resources) };
   const runner = onHosts

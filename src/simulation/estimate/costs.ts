@@ -83,6 +83,20 @@ export const ROUND_NODE = 3e-7;
  */
 export const MESSAGE = { alone: 4e-4, among: 2.8e-5 } as const;
 
+/**
+ * The costs of a node service.
+ * - `start`: seconds that each process adds until the first run begins, on 2 cores
+ * - `call`: seconds per call of the runner, with the exchange that it may cause
+ * - `processBytes`: the memory of a process that runs from the source
+ * - `podBytes`: the memory of a pod, which runs the bundle under a memory limit
+ */
+export const NODE_SERVICE = {
+  start: 0.3,
+  call: 1e-3,
+  processBytes: 135e6,
+  podBytes: 80e6,
+} as const;
+
 /** Seconds of wall time until the first pod on a machine is ready, and for each additional pod on that machine. */
 export const START_POD = { first: 4, each: 0.36 } as const;
 /** CPU seconds per pod to load and compile the code for its first request and first rounds. */

@@ -1,6 +1,7 @@
 import { formatCount, type Message, msg, setting } from '../../base/errors/index.ts';
 import { parseQuantity } from '../../base/schema/index.ts';
 import { MAX_LIVE_HOSTS } from '../../model/time/settings.ts';
+import { hasNodeServices, podNoun } from '../requests/deployment.ts';
 import type { DeploymentSpec } from '../requests/index.ts';
 import type { ClusterNeeds, Pods } from './cluster.ts';
 import { bytesText, coresText } from './format.ts';
@@ -45,7 +46,8 @@ const MAX_PODS_PER_JOB = 100_000;
 export function findLimitViolations(
   cluster: ClusterNeeds,
   limits: Limits,
-  isLive = false,
+  isLive: boolean,
+  deployment: DeploymentSpec,
 ): Message[] {
   const { hosts, pods, cpu, memory, quotas = [] } = limits;
   const bounds: Bound[] = [
@@ -66,7 +68,9 @@ export function findLimitViolations(
       bounds.push({ resource, most: max, says: `the ResourceQuota ${name} allows`, allowed });
     }
   }
-  return bounds.flatMap((bound) => checkBound(cluster, bound));
+  return bounds.flatMap((bound) =>
+    checkBound(computeNeed(cluster, deployment, bound.resource), bound),
+  );
 }
 
 /** The limit on a resource, and the wording that describes the limit in a message. */
@@ -86,11 +90,7 @@ interface Need {
   readonly instead?: (max: number) => Message;
 }
 
-function checkBound(
-  cluster: ClusterNeeds,
-  { resource, most, says, allowed = '' }: Bound,
-): Message[] {
-  const need = computeNeed(cluster, resource);
+function checkBound(need: Need | null, { most, says, allowed = '' }: Bound): Message[] {
   if (need === null || most === undefined || need.amount <= most) return [];
   const { amount, text, verb, instead } = need;
   const better = instead === undefined ? '' : msg`: ${instead(most)}`;
@@ -103,13 +103,17 @@ function checkBound(
  * Returns how much of a resource the simulation needs. `resource` is a ResourceQuota resource name, or one of the
  * internal names `holders` and `secret`. Returns null for any other resource.
  */
-function computeNeed(cluster: ClusterNeeds, resource: string): Need | null {
+function computeNeed(
+  cluster: ClusterNeeds,
+  deployment: DeploymentSpec,
+  resource: string,
+): Need | null {
   const { holders, runner, nodes, pods, requests, limits, objects, secretBytes } = cluster;
   const others = runner === null ? 0 : 1;
   const suggestFewerPods = (maxPods: number) => {
     if (maxPods - others < 1) return 'it cannot run there';
     if (runner === null) return msg`set ${setting({ parallelism: maxPods })} or less`;
-    return msg`set ${setting({ nodesPerHost: Math.ceil(nodes / (maxPods - others)) })} or more`;
+    return msg`${suggestHosts(deployment, Math.ceil(nodes / (maxPods - others)))} or more`;
   };
   const counted = (amount: number, noun: string, instead?: Need['instead']): Need => ({
     amount,
@@ -121,7 +125,7 @@ function computeNeed(cluster: ClusterNeeds, resource: string): Need | null {
     amount === null ? null : { amount, text, verb };
   switch (resource) {
     case 'holders':
-      return counted(holders.count, runner === null ? 'worker' : 'host', (maxHolders) =>
+      return counted(holders.count, podNoun(deployment), (maxHolders) =>
         suggestFewerPods(maxHolders + others),
       );
     case 'pods':
@@ -156,6 +160,12 @@ function computeNeed(cluster: ClusterNeeds, resource: string): Need | null {
     default:
       return null;
   }
+}
+
+/** Advises to put this many nodes into each pod, which only hosts can do. */
+export function suggestHosts(deployment: DeploymentSpec, nodesPerHost: number): Message {
+  const hosts = hasNodeServices(deployment) ? msg`${setting({ deployment: 'hosts' })} and ` : '';
+  return msg`set ${hosts}${setting({ nodesPerHost })}`;
 }
 
 function memoryText(bytes: number): string {

@@ -1,9 +1,11 @@
 import { formatCount, type Message, msg } from '../../base/errors/index.ts';
 import { parseQuantity } from '../../base/schema/index.ts';
 import { concurrentRunsFor, type Sharing } from '../plan/index.ts';
+import { hasNodeServices } from '../requests/deployment.ts';
 import type { DeploymentSpec } from '../requests/index.ts';
 import { type ClusterNeeds, clusterNeeds, findLargestSizes } from './cluster.ts';
 import { checkClusterCapacity } from './cluster-capacity.ts';
+import { NODE_SERVICE } from './costs.ts';
 import { findLimitViolations, type Limits } from './fit.ts';
 import { bytesText } from './format.ts';
 import { findHeapProblem, findHeapWarning } from './heap.ts';
@@ -22,10 +24,12 @@ import {
 import { fewerThreadsText, findViewsProblem, threadsFor, viewBytes } from './views.ts';
 import type { HostSizes } from './work.ts';
 
+type ProcessSharing = Sharing & Pick<HostSizes, 'areNodeServices'>;
+
 /** Where a simulation runs: in memory, on processes of this machine, or in a cluster. */
 export type ExecutionTarget =
   | { readonly on: 'memory'; readonly jobs: number }
-  | ({ readonly on: 'processes'; readonly cores: number } & Sharing)
+  | ({ readonly on: 'processes'; readonly cores: number } & ProcessSharing)
   | { readonly on: 'kubernetes'; readonly deployment: DeploymentSpec };
 
 /**
@@ -40,9 +44,10 @@ export interface Needs<Text extends Message = Message> {
   readonly events?: RoundsEstimate;
   /**
    * The names of the engine loops that will execute the runs. There is usually a single loop, but graphs of different
-   * sizes can use different loops. A simulation that runs on hosts always uses the loop `shards`.
+   * sizes can use different loops. A simulation that runs on hosts always uses the loop `shards`, and one on
+   * node services the loop `calls`.
    */
-  readonly loops: readonly (GraphSizes['loop'] | 'shards')[];
+  readonly loops: readonly (GraphSizes['loop'] | 'shards' | 'calls')[];
   /** The number of host processes, host pods or worker pods; 0 if the simulation runs in memory. */
   readonly processes: number;
   /**
@@ -87,7 +92,12 @@ export function estimateNeeds(
   const isOnHosts =
     target.on === 'processes' ||
     (target.on === 'kubernetes' && target.deployment.deployment !== 'memory');
-  const loops = [...new Set(sizes.graphs.map(({ loop }) => (isOnHosts ? 'shards' : loop)))];
+  const areNodeServices =
+    target.on === 'kubernetes'
+      ? hasNodeServices(target.deployment)
+      : target.on === 'processes' && target.areNodeServices;
+  const remoteLoop = areNodeServices ? 'calls' : 'shards';
+  const loops = [...new Set(sizes.graphs.map(({ loop }) => (isOnHosts ? remoteLoop : loop)))];
   const common = { runs, ...(collectEventEstimates(sizes) ?? { rounds }), loops, results };
   if (target.on === 'kubernetes')
     return { ...common, ...inCluster(sizes, target.deployment, limits, rounds) };
@@ -207,7 +217,7 @@ function inMemory(sizes: SimulationSizes, jobs: number, { byGraph }: RoundsEstim
 
 function onProcesses(
   sizes: SimulationSizes,
-  target: Sharing & { readonly cores: number },
+  target: ProcessSharing & { readonly cores: number },
   { byGraph }: RoundsEstimate,
 ) {
   const shares = sizes.graphs.map(({ nodes }) => computeHostSizes(nodes, target));
@@ -216,7 +226,8 @@ function onProcesses(
   const nodesEach = Math.ceil(largest.nodes / processes);
   const memory =
     runnerBytes(largest, processes) +
-    processes * hostBytes(largest, nodesEach) +
+    processes *
+      (target.areNodeServices ? NODE_SERVICE.processBytes : hostBytes(largest, nodesEach)) +
     externalBytes(sizes);
   return { processes, memory, time: timeOnProcesses(sizes, byGraph, shares, target.cores) };
 }
@@ -233,7 +244,12 @@ function inCluster(
   const known = room && Math.max(1, Math.min(room.machines, needed.pods));
   const cluster = { ...needed, machines: limits.machines ?? known ?? needed.machines };
   const { holders, runner, machines, requests } = cluster;
-  const sharing = { nodesPerHost: needed.nodesPerHost, processes: null, runsAtOnce: null };
+  const sharing = {
+    nodesPerHost: needed.nodesPerHost,
+    processes: null,
+    runsAtOnce: null,
+    areNodeServices: hasNodeServices(deployment),
+  };
   const shares = sizes.graphs.map(({ nodes }) => computeHostSizes(nodes, sharing));
   const cores = limits.cpu === undefined ? CORES_PER_MACHINE : Math.max(1, limits.cpu / machines);
   const time =
@@ -247,7 +263,7 @@ function inCluster(
     time,
     problems: [
       ...viewsOnWorkers(sizes, cluster),
-      ...findLimitViolations(cluster, limits, sizes.live !== undefined),
+      ...findLimitViolations(cluster, limits, sizes.live !== undefined, deployment),
       ...(room?.problems ?? []),
     ],
     notes: [
@@ -260,12 +276,12 @@ function inCluster(
 
 function computeHostSizes(
   nodes: number,
-  { nodesPerHost, processes, runsAtOnce }: Sharing,
+  { nodesPerHost, processes, runsAtOnce, areNodeServices }: ProcessSharing,
 ): HostSizes {
   const hosts = Math.ceil(nodes / nodesPerHost);
   const count = Math.min(processes ?? hosts, hosts);
   const runs = concurrentRunsFor(nodes, { nodesPerHost, processes: count, runsAtOnce });
-  return { processes: count, nodesPerHost, runsAtOnce: runs };
+  return { processes: count, nodesPerHost, runsAtOnce: runs, areNodeServices };
 }
 
 function checkMemoryLimit(memory: number, limits: Limits): string[] {

@@ -1,6 +1,6 @@
 import { parseQuantity } from '../../base/schema/index.ts';
 import { concurrentRunsFor } from '../plan/index.ts';
-import { HOST, RUNNER, TIMED_RUN_BYTES, WORKER } from './costs.ts';
+import { HOST, NODE_SERVICE, RUNNER, TIMED_RUN_BYTES, WORKER } from './costs.ts';
 import { type ViewSizes, viewBytes } from './views.ts';
 
 /** The `resources` of a container ("10m", "64Mi"). */
@@ -74,6 +74,11 @@ export function hostResources(graph: PodGraph, nodesPerHost = 1): PodResources {
   const localNodes = Math.min(nodesPerHost, graph.nodes);
   const cpu = Math.min(MAX_HOST_CPU, HOST_CPU + (localNodes - 1) * NODE_CPU);
   return createResources(cpu, hostBytes(graph, localNodes));
+}
+
+/** Returns the resources of the pod of a node service, which knows only its neighbors. */
+export function nodeServiceResources(): PodResources {
+  return createResources(HOST_CPU, NODE_SERVICE.podBytes);
 }
 
 /** Returns the resources of a runner pod for this number of hosts. */

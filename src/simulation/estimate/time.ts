@@ -1,5 +1,12 @@
 import { MIN_WORK_FOR_THREADS } from '../plan/index.ts';
-import { OPERATOR, POD_WARM_UP, START_HOST, START_POD, START_PROGRAM } from './costs.ts';
+import {
+  NODE_SERVICE,
+  OPERATOR,
+  POD_WARM_UP,
+  START_HOST,
+  START_POD,
+  START_PROGRAM,
+} from './costs.ts';
 import { workOfTimedRun } from './events.ts';
 import type { GraphSizes, SimulationSizes } from './sizes.ts';
 import {
@@ -84,9 +91,10 @@ export function timeOnProcesses(
   cores: number,
 ): TimeNeeds {
   let starting = START_PROGRAM;
-  for (const [index, { processes }] of shares.entries()) {
-    // The processes of the previous graph are reused if this graph needs the same number of processes.
-    if (processes !== shares[index - 1]?.processes) starting += processes * START_HOST;
+  for (const [index, { processes, areNodeServices }] of shares.entries()) {
+    if (areNodeServices) starting += processes * NODE_SERVICE.start;
+    // The hosts of the previous graph are reused if this graph needs the same number of processes.
+    else if (processes !== shares[index - 1]?.processes) starting += processes * START_HOST;
   }
   const measuring = measuringAll(sizes, cores);
   const work = onHosts(sizes, rounds, shares, cores, 'folder');

@@ -10,6 +10,7 @@ import {
   LANES_TIME_FACTOR,
   MEASURE_SLOT,
   MESSAGE,
+  NODE_SERVICE,
   PLAN_NODE,
   PUT,
   READ_SLOT,
@@ -99,6 +100,8 @@ export interface HostSizes {
   readonly processes: number;
   readonly nodesPerHost: number;
   readonly runsAtOnce: number;
+  /** Whether the processes are node services instead of hosts. */
+  readonly areNodeServices?: boolean;
 }
 
 /** Returns the CPU time to configure all hosts. */
@@ -121,9 +124,11 @@ export function runOnHosts(
   sizes: SimulationSizes,
   graph: GraphSizes,
   rounds: number,
-  { processes, nodesPerHost, runsAtOnce }: HostSizes,
+  { processes, nodesPerHost, runsAtOnce, areNodeServices }: HostSizes,
 ): Work {
   const { nodes, edges } = graph;
+  // Each node gets two calls per round and four per run. The runner waits for them, so more cores hardly help.
+  if (areNodeServices) return { runner: nodes * (2 * rounds + 4) * NODE_SERVICE.call, hosts: 0 };
   const executedRounds = rounds * OVERSHOOT_FACTOR;
   const calls = processes * CALLS_PER_RUN;
   const concurrentNodes = Math.max(1, (nodes / processes) * runsAtOnce);

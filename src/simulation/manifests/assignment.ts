@@ -33,6 +33,8 @@ const assignment = z.strictObject({
       service: name,
       /** How long the hosts may take to start, in seconds. */
       startDeadlineSeconds: z.int().min(1),
+      /** Present if the pods are node services instead of hosts. `isKept` says whether they outlast the runner. */
+      nodeServices: z.strictObject({ isKept: z.boolean() }).optional(),
     }),
     /**
      * Workers divide the runs of all graphs among themselves. Each worker reads its own index from the environment

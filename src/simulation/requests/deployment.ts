@@ -1,5 +1,6 @@
 import * as z from 'zod';
 import { inputError, msg, setting } from '../../base/errors/index.ts';
+import { amountIn } from '../../base/schema/amount.ts';
 import { createMapSchema, orOne, type Rule, withRules } from '../../base/schema/index.ts';
 import { isTimed, type SimulationSpec } from '../../model/settings.ts';
 import { MAX_LIVE_HOSTS } from '../../model/time/settings.ts';
@@ -124,20 +125,31 @@ const pod = z.strictObject({
     })
     .optional()
     .describe(
-      'resource requests and limits of each host pod, or of each worker pod if "deployment" is "memory"',
+      'resource requests and limits of each pod of a host or node service, or of each worker pod if "deployment" is "memory"',
     ),
 });
 
 /** The folder of the pods' image that holds WebAssembly modules, which are too large for a ConfigMap. */
 export const MODULE_FOLDER = '/programs';
 
-/** The fields of a Simulation's spec that only matter on a cluster. Results do not depend on them. */
+/** The values of the field `deployment`. */
+export const DEPLOYMENTS = ['hosts', 'memory', 'node-services'] as const;
+
+/** The range of `keep`, in microseconds. */
+const KEEP_RANGE = { least: 1e6, most: 24 * 3.6e9 };
+
+/** The fields of a Simulation's spec that say where it runs. Results do not depend on them. */
 export const deploymentSpec = z.strictObject({
   deployment: z
-    .enum(['hosts', 'memory'])
+    .enum(DEPLOYMENTS)
     .optional()
     .describe(
-      'how to use the cluster: with "hosts", the nodes run in pods that communicate over the network; with "memory", each worker pod simulates whole runs in memory (default: hosts)',
+      'how to use the cluster: with "hosts", the nodes run in pods that communicate over the network; with "memory", each worker pod simulates whole runs in memory; with "node-services", each node is a pod that serves gossip.Gossip, or a process outside a cluster (default: hosts)',
+    ),
+  keep: amountIn('duration', KEEP_RANGE)
+    .optional()
+    .describe(
+      'with deployment: node-services, how long the nodes stay up after the last run, such as 10min; from 1s to 24h (default: they stop at once)',
     ),
   nodesPerHost: z
     .int()
@@ -200,6 +212,16 @@ export const deploymentSpec = z.strictObject({
 /** The settings that control how a cluster runs a Simulation. */
 export type DeploymentSpec = z.infer<typeof deploymentSpec>;
 
+/** Whether each node runs as a node service. */
+export function hasNodeServices({ deployment }: Pick<DeploymentSpec, 'deployment'>): boolean {
+  return deployment === 'node-services';
+}
+
+/** Returns what messages call a pod that holds nodes. */
+export function podNoun({ deployment = 'hosts' }: Pick<DeploymentSpec, 'deployment'>): string {
+  return { hosts: 'host', memory: 'worker', 'node-services': 'node service' }[deployment];
+}
+
 /**
  * Returns the deployment settings that a command submits to the cluster for a planned spec. Live runs require host
  * pods, and all other timed runs require worker pods. If the user did not choose a deployment, the required kind is
@@ -244,21 +266,28 @@ export const deploymentRules: readonly Rule<
   {
     field: 'live',
     message:
-      'live runs execute on hosts, not on workers: remove the fields "deployment" and "parallelism", or remove the field "live"',
-    holds: ({ live, deployment }) => !live || deployment !== 'memory',
+      'live runs execute on hosts, not on workers or node services: remove the fields "deployment" and "parallelism", or remove the field "live"',
+    holds: ({ live, deployment = 'hosts' }) => !live || deployment === 'hosts',
     cel: "!has(self.live) || !self.live || !has(self.deployment) || self.deployment == 'hosts'",
   },
   {
     field: 'nodesPerHost',
     message: 'it is valid only with "deployment: hosts"',
-    holds: ({ nodesPerHost, deployment }) => nodesPerHost === undefined || deployment !== 'memory',
+    holds: ({ nodesPerHost, deployment = 'hosts' }) =>
+      nodesPerHost === undefined || deployment === 'hosts',
     cel: "!has(self.nodesPerHost) || !has(self.deployment) || self.deployment == 'hosts'",
   },
   {
     field: 'tls',
     message: 'it is valid only with "deployment: hosts"',
-    holds: ({ tls, deployment }) => tls === undefined || deployment !== 'memory',
+    holds: ({ tls, deployment = 'hosts' }) => tls === undefined || deployment === 'hosts',
     cel: "!has(self.tls) || !has(self.deployment) || self.deployment == 'hosts'",
+  },
+  {
+    field: 'keep',
+    message: 'it is valid only with "deployment: node-services"',
+    holds: ({ keep, deployment }) => keep === undefined || deployment === 'node-services',
+    cel: "!has(self.keep) || (has(self.deployment) && self.deployment == 'node-services')",
   },
   {
     field: 'parallelism',

@@ -7,13 +7,15 @@ import type { Executor } from './executors/executor.ts';
 import type { RecordingSetup } from './executors/recording-executor.ts';
 import type { Measurer } from './measures.ts';
 
-/** Hosts in other processes that execute the runs instead of this process. */
+/** Hosts or node services in other processes that execute the runs instead of this process. */
 export interface RemoteExecutors {
   /**
    * Throws GossipError `input` for plans that these hosts cannot execute. Called before anything is started or written.
    */
   refuse(plans: readonly SimulationPlan[]): void;
   createExecutor(): Promise<Executor>;
+  /** Whether users inspect the nodes afterward. If all runs are stored already, the last one is then repeated. */
+  readonly isKept?: boolean;
 }
 
 /** Options that all runs of a command share. */

@@ -68,5 +68,6 @@ export async function createRunSetup(
       pictureRounds: spec.visualize ? maxPicturedRounds(graph) : 0,
       numbers: graph.numbers,
     },
+    origin: { plan, graph: planned, measures, execution: executionIndex + 1 },
   };
 }

@@ -119,6 +119,7 @@ export async function runSimulations(
     const shares: number[] = [];
     /** The number of timed runs that have finished but are not stored yet. */
     let waiting = 0;
+    let hasExecuted = false;
     const report = () => options.onProgress?.(shares.reduce((sum, share) => sum + share, waiting));
     // Execute live runs one at a time, and write nothing but the live feed during a run. Any other work could delay the
     // run's timers.
@@ -132,6 +133,7 @@ export async function runSimulations(
         };
         for await (const task of takeFrom(tasks)) {
           options.signal.throwIfAborted();
+          hasExecuted = true;
           const { setup, place, repetitions, recorder } = task;
           const isTimed = setup.host.time !== undefined;
           const store = async (repetition: number, result: CompletedRun) => {
@@ -174,6 +176,8 @@ export async function runSimulations(
     );
     await Promise.race([allFinished, writing.failed]);
     await writing.end();
+    if (options.processes?.isKept && !hasExecuted)
+      await repeatLastRun(finished.at(-1)!, executors[0], options);
     options.signal.throwIfAborted();
   } catch (error) {
     options.signal.throwIfAborted();
@@ -188,6 +192,17 @@ export async function runSimulations(
     await timings.flush();
   }
   return finished;
+}
+
+/** Executes the last run of a simulation without storing it. */
+async function repeatLastRun(
+  { plan, manifest }: CompletedSimulation,
+  executor: RecordingExecutor,
+  options: RunOptions,
+): Promise<void> {
+  const [graph, execution] = [plan.graphs.length - 1, plan.executions.length - 1];
+  const setup = await createInterruptibleSetup(plan, manifest, graph, execution, options, false);
+  await executor.execute(setup, plan.spec.repetitions);
 }
 
 /** Executes a timed task, which has one run. Adds the run's place to its error, and how to repeat the run. */

@@ -30,8 +30,7 @@ async function withKubeconfig(use: (folder: string) => Promise<void>): Promise<v
 test('help lists the flags of --on kubernetes under a heading', async () => {
   const { stdout } = await gossip('run', '--help');
   const [, section = ''] = stdout.split('With --on kubernetes:');
-  for (const flag of ['namespace', 'context', 'deployment', 'parallelism'])
-    assert.match(section, `--${flag} <`);
+  for (const flag of ['namespace', 'context', 'parallelism']) assert.match(section, `--${flag} <`);
   assert.match(stdout, /--on <where>.*\n? *memory, processes,\s+kubernetes/);
 });
 

@@ -1,23 +1,33 @@
-import type { Command } from 'commander';
+import { type Command, InvalidArgumentError } from 'commander';
 import { inputError } from '../../../base/errors/index.ts';
 import { type PlannedSimulation, rejectTimedOnHosts } from '../../../simulation/plan/index.ts';
-import { deploymentFor } from '../../../simulation/requests/deployment.ts';
+import {
+  MAX_NODE_SERVICES,
+  validateForNodeServices,
+} from '../../../simulation/plan/node-services.ts';
+import {
+  DEPLOYMENTS,
+  deploymentFor,
+  deploymentSpec,
+  hasNodeServices,
+} from '../../../simulation/requests/deployment.ts';
 import type { DeploymentSpec } from '../../../simulation/requests/index.ts';
 import { toFlag } from '../../../simulation/requests/to-flags.ts';
 import { TOPICS } from '../help/topics.ts';
 import { createChoiceOption, integerFlag } from './flags.ts';
 
-/** The flags of `gossip run --on kubernetes` that describe the deployment. */
+/** The flags that name a cluster, or set the deployment fields of a Simulation. */
 export interface KubernetesFlags {
   readonly namespace?: string;
   readonly context?: string;
-  readonly deployment?: 'hosts' | 'memory';
+  readonly deployment?: DeploymentSpec['deployment'];
+  readonly keep?: string;
   readonly parallelism?: number;
   readonly nodesPerHost?: number;
 }
 
 /** Flags that require --on kubernetes. */
-const KUBERNETES_ONLY = ['namespace', 'context', 'deployment', 'parallelism'] as const;
+const KUBERNETES_ONLY = ['namespace', 'context', 'parallelism'] as const;
 
 /** Flags that cannot be used with --on kubernetes, each with the reason or an alternative for the error message. */
 const UNSUPPORTED_FLAGS: Readonly<Record<string, string>> = {
@@ -39,20 +49,42 @@ export const CONTEXT_FLAG = [
   'kubeconfig context (default: the current context)',
 ] as const;
 
+/** Adds --deployment and --keep. */
+export function deploymentOptions(command: Command): Command {
+  return command
+    .addOption(
+      createChoiceOption(
+        '--deployment <how>',
+        '"node-services" starts a process or pod for each node, which serves gossip.Gossip; "memory" simulates whole runs in memory, on Kubernetes in worker pods; "hosts" spreads the nodes over host pods',
+        DEPLOYMENTS,
+        'on Kubernetes, hosts, or memory for timed simulations',
+      ),
+    )
+    .option(
+      '--keep <duration>',
+      'with --deployment node-services, leave the nodes up for this long after the last run, such as 10min, and print how to reach them',
+      parseKeepFlag,
+    )
+    .hook('preAction', () => {
+      // Like any flag, --on memory overrides the field of a Simulation.
+      const { on, deployment = 'memory' } = command.opts();
+      if (on === 'memory' && command.getOptionValueSource('on') === 'cli')
+        command.setOptionValue('deployment', deployment);
+    });
+}
+
+function parseKeepFlag(text: string): string {
+  const { data } = deploymentSpec.shape.keep.safeParse(text);
+  if (data !== undefined) return data;
+  throw new InvalidArgumentError('It must be a duration from 1s to 24h, such as 10min.');
+}
+
 /** Adds the flags that require --on kubernetes. */
 export function kubernetesOptions(command: Command): Command {
   return command
     .optionsGroup(TOPICS.kubernetes)
     .option('--namespace <name>', "namespace of the Simulations (default: the context's namespace)")
     .option(...CONTEXT_FLAG)
-    .addOption(
-      createChoiceOption(
-        '--deployment <how>',
-        'whether to spread the nodes over host pods, or to simulate whole runs in the memory of worker pods',
-        ['hosts', 'memory'],
-        'hosts; memory for timed simulations',
-      ),
-    )
     .option(
       '--parallelism <w>',
       'with --deployment memory: number of worker pods (default: 1)',
@@ -69,7 +101,7 @@ export function kubernetesOptions(command: Command): Command {
  * @throws GossipError `input`
  */
 export function checkKubernetesFlags(
-  flags: { readonly on: string },
+  flags: KubernetesFlags & { readonly on: string },
   given: (flag: string) => boolean,
   more: readonly string[] = [],
 ): void {
@@ -77,6 +109,15 @@ export function checkKubernetesFlags(
   if (flags.on !== 'kubernetes') {
     const wrong = [...KUBERNETES_ONLY, ...more].find(isSet);
     if (wrong !== undefined) throw inputError(`${toFlag(wrong)} requires --on kubernetes`);
+    const { on, deployment } = flags;
+    if (deployment === 'hosts')
+      throw inputError(
+        '--deployment hosts requires --on kubernetes: for hosts on this machine, replace it with --on processes',
+      );
+    if (deployment !== undefined && isSet('on') && (deployment === 'memory') !== (on === 'memory'))
+      throw inputError(
+        `--deployment ${deployment} cannot be combined with --on ${on}: remove one of them`,
+      );
     return;
   }
   for (const [flag, why] of Object.entries(UNSUPPORTED_FLAGS)) {
@@ -85,11 +126,27 @@ export function checkKubernetesFlags(
   }
 }
 
+/** Throws GossipError `input` for --keep without node services, and for a flag of hosts or workers with them. */
+export function rejectMismatchedFlags(deployment: DeploymentSpec, flags: KubernetesFlags): void {
+  if (!hasNodeServices(deployment)) {
+    if (flags.keep !== undefined) throw inputError('--keep requires --deployment node-services');
+    return;
+  }
+  const wrong = ['nodesPerHost', 'processes', 'runsAtOnce', 'parallelism'].find((flag) =>
+    Object.hasOwn(flags, flag),
+  );
+  if (wrong !== undefined)
+    throw inputError(
+      `${toFlag(wrong)} does not apply to node services, each of which holds one node of one run: remove the flag`,
+    );
+}
+
 /** Returns the deployment fields that are set by flags. */
 export function deploymentFlags(flags: KubernetesFlags): DeploymentSpec {
-  const { deployment, parallelism, nodesPerHost } = flags;
+  const { deployment, keep, parallelism, nodesPerHost } = flags;
   return {
     ...(deployment !== undefined && { deployment }),
+    ...(keep !== undefined && { keep }),
     ...(parallelism !== undefined && { parallelism }),
     ...(nodesPerHost !== undefined && { nodesPerHost }),
   };
@@ -107,7 +164,9 @@ export function resolveDeployment(
     ...simulation.deployment,
     ...deploymentFlags(flags),
   });
-  if (deployment.deployment !== 'memory') {
+  rejectMismatchedFlags(deployment, flags);
+  if (hasNodeServices(deployment)) validateForNodeServices(plan, MAX_NODE_SERVICES);
+  else if (deployment.deployment !== 'memory') {
     rejectTimedOnHosts(
       plan,
       'use --deployment memory without --nodes-per-host; the runs are then divided among worker pods, and --parallelism sets the number of these pods',

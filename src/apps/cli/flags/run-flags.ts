@@ -55,22 +55,10 @@ export function runOptions(
   command: Command,
   formats: readonly string[] = ['table', 'json', 'csv'],
 ): Command {
-  readingOptions(settingOptions(command, 'graphs'));
-  settingOptions(command, 'algorithms');
-  settingOptions(command, 'messages');
-  settingOptions(command, 'values').option(
-    '--values <which>',
-    'start values: a table file with the value of each node, or the name of a node attribute; implies --start values',
+  simulationOptions(command).option(
+    '--from <manifest>',
+    'repeat the simulation recorded in this manifest.json; a live simulation is resumed in its existing results folder; if --results names another location, the live simulation is measured again from the start',
   );
-  settingOptions(command, 'faults');
-  settingOptions(command, 'network');
-  settingOptions(command, 'workload');
-  settingOptions(command, 'runs')
-    .option('--name <name>', 'name of the simulation (default: derived from the first path)')
-    .option(
-      '--from <manifest>',
-      'repeat the simulation recorded in this manifest.json; a live simulation is resumed in its existing results folder; if --results names another location, the live simulation is measured again from the start',
-    );
   programOptions(preparingOptions(command));
   return settingOptions(command, 'output')
     .option(...RESULTS_FLAG)
@@ -97,6 +85,24 @@ export function runOptions(
       '--save-latency <file>',
       'write a CSV file with the latencies that live runs measured between hosts; you can pass this file to --latency',
     );
+}
+
+/** Adds the options that define a simulation. */
+export function simulationOptions(command: Command): Command {
+  readingOptions(settingOptions(command, 'graphs'));
+  settingOptions(command, 'algorithms');
+  settingOptions(command, 'messages');
+  settingOptions(command, 'values').option(
+    '--values <which>',
+    'start values: a table file with the value of each node, or the name of a node attribute; implies --start values',
+  );
+  settingOptions(command, 'faults');
+  settingOptions(command, 'network');
+  settingOptions(command, 'workload');
+  return settingOptions(command, 'runs').option(
+    '--name <name>',
+    'name of the simulation (default: derived from the first path)',
+  );
 }
 
 /** Adds the options for custom code, betweenness and threads. */

@@ -2,7 +2,6 @@ import { availableParallelism } from 'node:os';
 import { type Message, render } from '../../../base/errors/index.ts';
 import { readSources } from '../../../base/plugins/sources.ts';
 import { getMemoryLimits } from '../../../base/runtime/memory.ts';
-import { validatePlansForProcesses } from '../../../cluster/index.ts';
 import { resolveModuleFields } from '../../../cluster/kubernetes/submit/module.ts';
 import {
   computeSimulationSizes,
@@ -23,7 +22,9 @@ import { spellFlag } from '../../../simulation/requests/to-flags.ts';
 import { estimateRoundsByPilot, estimateTimedByPilot } from '../../../simulation/run/pilot-run.ts';
 import { resolveDeployment } from '../flags/on-kubernetes-flags.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
-import { resolveProcessSettings, type WhereFlags } from '../run.ts';
+import { findNodeDeployment } from '../run/on-node-services.ts';
+import type { SimulationRequest } from '../run/resume.ts';
+import { resolveExecutors, resolveProcessSettings, type WhereFlags } from '../run.ts';
 
 /** A simulation and where it will run. */
 export interface Planned {
@@ -45,21 +46,24 @@ export function resolvePlacements(
       },
     }));
   }
-  const plans = requested.map(({ plan }) => plan);
-  const way = resolveLocalPlacement(plans, flags);
-  return plans.map((plan) => ({ plan, way }));
+  const way = resolveLocalPlacement(requested, flags);
+  return requested.map(({ plan }) => ({ plan, way }));
 }
 
 /** Determines how simulations will run on this machine. Throws the same errors as `resolvePlacements`. */
 export function resolveLocalPlacement(
-  plans: readonly SimulationPlan[],
+  requests: readonly SimulationRequest[],
   flags: WhereFlags & Pick<RunFlags, 'jobs'>,
 ): ExecutionTarget {
+  const plans = requests.map(({ plan }) => plan);
+  resolveExecutors(requests, flags, () => {})?.refuse(plans);
+  const local = { on: 'processes', cores: availableParallelism() } as const;
+  if (findNodeDeployment(requests, flags) !== null)
+    return { ...local, nodesPerHost: 1, processes: null, runsAtOnce: 1, areNodeServices: true };
   const settings = resolveProcessSettings(plans, flags, () => {});
   if (settings === null) return { on: 'memory', jobs: flags.jobs };
-  validatePlansForProcesses(plans, settings);
   const { nodesPerHost, processes, runsAtOnce } = settings;
-  return { on: 'processes', cores: availableParallelism(), nodesPerHost, processes, runsAtOnce };
+  return { ...local, nodesPerHost, processes, runsAtOnce };
 }
 
 /**

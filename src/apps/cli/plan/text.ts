@@ -11,6 +11,7 @@ import {
   type SimulationSizes,
   secondsText,
 } from '../../../simulation/estimate/index.ts';
+import { podNoun } from '../../../simulation/requests/deployment.ts';
 import { plainTable } from '../terminal/table.ts';
 
 /** A row of the table. */
@@ -65,33 +66,37 @@ function holderLines(
     ];
   }
   if (way.on === 'processes') {
+    const share = way.areNodeServices
+      ? 'one node service per node'
+      : `${formatCount(way.nodesPerHost, 'node')} per host`;
     return [
       [
         'processes',
         countText(processes),
-        `${live ? 'they share the nodes' : `${formatCount(way.nodesPerHost, 'node')} per host`}; plus the runner`,
+        `${live ? 'they share the nodes' : share}; plus the runner`,
       ],
       ['addresses', countText(2 * processes), 'ports on this machine, two per process'],
-      ['memory', bytesText(memory), `${live ? 'rough guess' : 'at most'}, for all processes`],
+      [
+        'memory',
+        bytesText(memory),
+        `${live || way.areNodeServices ? 'rough guess' : 'at most'}, for all processes`,
+      ],
     ];
   }
   const { holders, runner, pods, machines, requests, limits, objects, bytes, graphBytes } =
     cluster!;
   const each =
     runner === null ? 'they share the runs' : `${formatCount(cluster!.nodesPerHost, 'node')} each`;
+  const noun = `${podNoun(way.deployment)}s`;
   const limitText = limits.memory === null ? '' : `; limits ${bytesText(limits.memory)}`;
   return [
-    [
-      runner === null ? 'workers' : 'hosts',
-      formatCount(holders.count, 'pod'),
-      `${each}; ${podText(holders)}`,
-    ],
+    [noun, formatCount(holders.count, 'pod'), `${each}; ${podText(holders)}`],
     ...(runner === null ? [] : [['runner', formatCount(1, 'pod'), podText(runner)] as const]),
     ['machines', countText(machines), 'assumed for the time estimate'],
     [
       'addresses',
       countText(pods),
-      runner === null ? 'one per pod' : 'one per pod; hosts listen on ports 50051 and 50052',
+      runner === null ? 'one per pod' : `one per pod; ${noun} listen on ports 50051 and 50052`,
     ],
     ['CPU', coresText(requests.cpu), 'requested'],
     ['memory', bytesText(requests.memory), `requested${limitText}`],
@@ -106,6 +111,7 @@ const LOOPS: Readonly<Record<Needs['loops'][number], string>> = {
   general: 'one exchange at a time; the faster loops do not support these settings',
   events: 'event by event, as a timed simulation',
   shards: 'each host simulates its own nodes',
+  calls: 'the runner calls one node service after the other',
 };
 
 function commonLines(

@@ -23,6 +23,7 @@ import {
   type Submitted,
   submit,
 } from '../../../cluster/kubernetes/submit/index.ts';
+import { listPodAccessCommands } from '../../../cluster/kubernetes/submit/kubectl.ts';
 import { liveTimeText } from '../../../simulation/estimate/index.ts';
 import { type CompletedSimulation, countRuns } from '../../../simulation/index.ts';
 import { endsCutOff, type Manifest } from '../../../simulation/manifests/index.ts';
@@ -116,6 +117,7 @@ export async function runOnKubernetes(
         storage,
         finished.map(({ plan }) => plan),
       );
+      for (const result of complete) printKept(result, namespace, flags.context);
     }
     progress.stop();
     return exitCode(ended);
@@ -131,6 +133,20 @@ export async function runOnKubernetes(
     interruption.stop();
     cluster.close();
   }
+}
+
+/** Says how to reach a Simulation's node services, if they are kept. */
+function printKept(
+  { name, uid, status: { kept, accepted } }: EndedSimulation,
+  namespace: string,
+  context?: string,
+): void {
+  if (kept === undefined || accepted === undefined) return;
+  console.error(
+    `gossip: the node services of ${name} stay up until ${kept.until}, or until you delete the Simulation. To look at them, run:`,
+  );
+  for (const command of listPodAccessCommands({ name, namespace, uid }, accepted, context))
+    console.error(`  ${command}`);
 }
 
 /** Returns 0 if all simulations completed, 1 if any failed, and 2 if the only problems are invalid input. */

@@ -7,8 +7,6 @@ import {
   shellWord,
   withoutRepeats,
 } from '../../../base/errors/index.ts';
-import type { ProcessSettings } from '../../../cluster/index.ts';
-import { onProcesses, validatePlansForProcesses } from '../../../cluster/processes/on-processes.ts';
 import { requireCheckable } from '../../../simulation/checks/checkable.ts';
 import { rejectTooLarge } from '../../../simulation/estimate/threads.ts';
 import { countRuns, createMeasurer, runSimulations } from '../../../simulation/index.ts';
@@ -22,6 +20,7 @@ import {
 import { gexfBytes } from '../../../simulation/pictures/limits.ts';
 import type { SimulationPlan } from '../../../simulation/plan/index.ts';
 import { spellFlag } from '../../../simulation/requests/to-flags.ts';
+import type { RemoteExecutors } from '../../../simulation/run/run-options.ts';
 import {
   manifestKey,
   openStorageToWrite,
@@ -44,18 +43,26 @@ import {
   selectRun,
 } from './select-run.ts';
 
-/** Returns the settings for the host processes that run these plans, or null to run them in memory. */
-export type ProcessSettingsResolver = (
-  plans: readonly SimulationPlan[],
+/** The hosts or node services of a command. */
+export interface CommandExecutors extends RemoteExecutors {
+  /** Called after the answer is printed. Returns the exit code. */
+  finish?(): Promise<number>;
+  /** Called at the end, even after a failure. */
+  close?(): Promise<void>;
+}
+
+/** Returns what runs these simulations, or null to run them in memory. */
+export type ExecutorsResolver = (
+  requests: readonly SimulationRequest[],
   notice: (text: Message) => void,
-) => ProcessSettings | null;
+) => CommandExecutors | null;
 
 /** The simulations to run, and how. */
 export interface RunPlannedRequest {
   readonly asked: readonly SimulationRequest[];
   /** The manifests of the simulations that are being repeated. Empty for new simulations. */
   readonly manifests: readonly Manifest[];
-  readonly resolveProcesses: ProcessSettingsResolver;
+  readonly resolveExecutors: ExecutorsResolver;
   readonly print: typeof printAnswer;
   /** The timestamp for the manifests of new simulations, as YYYY-MM-DD-HH-MM-SS. Default: now. */
   readonly timestamp?: string;
@@ -76,7 +83,7 @@ export interface RunPlannedRequest {
 export async function runFromFlags(
   paths: readonly string[],
   flags: RunFlags,
-  resolveProcesses: ProcessSettingsResolver,
+  resolveExecutors: ExecutorsResolver,
   print: typeof printAnswer = printAnswer,
   check: (plans: readonly SimulationPlan[]) => void = () => {},
 ): Promise<number> {
@@ -87,7 +94,7 @@ export async function runFromFlags(
   if (flags.from === undefined) {
     const requested = await planFromFlags(paths, flags);
     check(requested.map(({ plan }) => plan));
-    return runPlanned({ asked: requested, manifests: [], resolveProcesses, print }, flags);
+    return runPlanned({ asked: requested, manifests: [], resolveExecutors, print }, flags);
   }
   const { resolveMeasurement, loadRepetition } = await import('./from-manifest.ts');
   const repeated = await loadRepetition(flags.from, paths, flags);
@@ -96,12 +103,12 @@ export async function runFromFlags(
     : { ...repeated, results: flags.results, isNew: false };
   const request = { asked: [{ plan, drawn: false }], manifests: [repeated.manifest] };
   const resumeHint = isNew ? undefined : SAME_COMMAND;
-  return runPlanned({ ...request, resolveProcesses, print, resumeHint }, { ...flags, results });
+  return runPlanned({ ...request, resolveExecutors, print, resumeHint }, { ...flags, results });
 }
 
 /** Runs planned simulations, prints the results, and returns the exit code. */
 export async function runPlanned(
-  { asked, manifests, resolveProcesses, print, spell = spellFlag, ...options }: RunPlannedRequest,
+  { asked, manifests, resolveExecutors, print, spell = spellFlag, ...options }: RunPlannedRequest,
   flags: RunFlags,
 ): Promise<number> {
   const isRepeated = manifests.length > 0;
@@ -118,9 +125,9 @@ export async function runPlanned(
   validateCheck(plans, flags);
   const exact = flags.exact === true || isRepeated;
   let isViolated = false;
+  let processes = null as CommandExecutors | null;
   if (flags.only !== undefined) {
-    const processes = resolveProcesses(plans, notice);
-    if (processes !== null) validatePlansForProcesses(plans, processes);
+    resolveExecutors(asked, notice)?.refuse(plans);
     return runOnly(selectRun(plans, flags)!, flags, { exact, sample });
   }
 
@@ -136,8 +143,8 @@ export async function runPlanned(
     const notice = withoutRepeats((text) => runs.notice(render(text, spell)));
     for (const { warnings } of plans) warnings.forEach(notice);
     warnOfSize(plans, flags, notice);
-    const processes = resolveProcesses(plans, notice);
-    if (processes !== null) validatePlansForProcesses(plans, processes);
+    processes = resolveExecutors(asked, notice);
+    processes?.refuse(plans);
     const storage = await openStorageToWrite(results, process.env, { notice, signal });
     if (flags.resume) plans = await resumePlans(asked, storage, notice);
     countWith(() => countStoredRuns(plans, storage));
@@ -167,7 +174,7 @@ export async function runPlanned(
       measurer,
       onProgress,
       jobs: flags.jobs,
-      processes: processes && onProcesses(processes),
+      processes,
       history: manifests[0]?.history ?? flags.history ?? null,
       sample,
       timestamp: options.timestamp ?? timestamp(new Date()),
@@ -197,14 +204,14 @@ export async function runPlanned(
     printResults(storage, plans);
   }
 
-  const code = await watchRuns(
-    countRuns(plans),
-    results,
-    runAll,
-    (finished) =>
-      `. ${options.resumeHint ?? (asked.some(isNewMeasurement) ? liveResumeHint(plans, finished, flags) : defaultResumeHint(plans, flags))}`,
-  );
-  return code || +isViolated;
+  const describeResume = (finished: number): string =>
+    `. ${options.resumeHint ?? (asked.some(isNewMeasurement) ? liveResumeHint(plans, finished, flags) : defaultResumeHint(plans, flags))}`;
+  try {
+    const code = await watchRuns(countRuns(plans), results, runAll, describeResume);
+    return code || (await processes?.finish?.()) || +isViolated;
+  } finally {
+    await processes?.close?.();
+  }
 }
 
 async function countStoredRuns(

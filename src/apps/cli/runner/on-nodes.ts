@@ -5,9 +5,10 @@ import { parametersText } from '../../../analysis/compare/samples.ts';
 import { summarize } from '../../../analysis/compare/summarize.ts';
 import { formatCount, inputError, visibleLine } from '../../../base/errors/index.ts';
 import type { Identity } from '../../../cluster/host/client/index.ts';
-import { connectToListed } from '../../../cluster/node-runner/connect.ts';
+import { connectToListed, waitForConnected } from '../../../cluster/node-runner/connect.ts';
 import { readRunnerEnvironment } from '../../../cluster/node-runner/environment.ts';
-import { describeNodeSimulation } from '../../../cluster/node-runner/from-graph.ts';
+import { createNodeExecutor, type NodeProvider } from '../../../cluster/node-runner/executor.ts';
+import { describeNodeSimulation, orderByGraph } from '../../../cluster/node-runner/from-graph.ts';
 import { stopNodes } from '../../../cluster/node-runner/hosts.ts';
 import { runOnNodes } from '../../../cluster/node-runner/run.ts';
 import type { NodeSimulation, SimulationNode } from '../../../cluster/node-runner/simulation.ts';
@@ -23,6 +24,7 @@ import type { GraphSource } from '../../../graph/index.ts';
 import { DEFAULT_REPETITIONS } from '../../../model/settings.ts';
 import { timestamp } from '../../../simulation/manifests/index.ts';
 import { summarizeReadGraphs } from '../../../simulation/plan/index.ts';
+import { requireOneGraph } from '../../../simulation/plan/node-services.ts';
 import { tidyRow } from '../../../simulation/record/tidy-runs.ts';
 import { parseRequest, readResources } from '../../../simulation/requests/index.ts';
 import { toFlag } from '../../../simulation/requests/to-flags.ts';
@@ -33,8 +35,10 @@ import {
   runsCsv,
 } from '../../../simulation/storage/index.ts';
 import { DEFAULT_RESULTS } from '../flags/flags.ts';
+import { rejectMismatchedFlags } from '../flags/on-kubernetes-flags.ts';
 import { simulationFlags } from '../flags/run-flags.ts';
 import { guardToken } from '../flags/tls-flags.ts';
+import { runFromFlags } from '../run/run-planned.ts';
 import { DEFAULT_RETRIES } from '../run.ts';
 import { forReader, notice, printRead } from '../terminal/print.ts';
 import { watchRuns } from '../terminal/progress.ts';
@@ -79,6 +83,38 @@ export async function findNodeServices(
   );
 }
 
+/** Runs a planned simulation on the node services at --hosts, and returns the exit code. */
+export async function runPlanOnNodeServices(
+  paths: readonly string[],
+  flags: RunnerFlags,
+  identity: Identity,
+): Promise<number> {
+  const { hosts = [], deployment, retries = DEFAULT_RETRIES } = flags;
+  rejectMismatchedFlags({ deployment }, flags);
+  if (identity.credentials !== undefined)
+    throw inputError('node services do not support TLS: remove --tls-cert, --tls-key and --tls-ca');
+  const nodes = await findNodeServices(hosts, identity);
+  if (nodes === null)
+    throw inputError(
+      `--hosts: no node service answers at ${hosts[0]}: start the nodes with gossip node, and give the GRPC_PORT of each`,
+    );
+  const provider: NodeProvider = {
+    connect: ({ graph }, signal) =>
+      waitForConnected(orderByGraph(graph.source.graph, nodes), signal),
+    close: async () => closeAll(nodes),
+  };
+  try {
+    const code = await runFromFlags(paths, flags, (_, notice) => ({
+      refuse: (plans) => void orderByGraph(requireOneGraph(plans).source.graph, nodes),
+      createExecutor: async () => createNodeExecutor(provider, { retries, notice }),
+    }));
+    if (code === 0 && flags.stop) (await stopNodes(nodes)).forEach(notice);
+    return code;
+  } finally {
+    await provider.close();
+  }
+}
+
 /** Simulates a graph file on node services, closes their clients, and returns the exit code. */
 export async function runOnNodeServices(
   connected: readonly ConnectedNode[],
@@ -90,7 +126,7 @@ export async function runOnNodeServices(
     const [wrong] = findHostFlags(others);
     if (wrong !== undefined) {
       throw inputError(
-        `${wrong} does not apply to node services, which take their algorithm and start value from variables such as ALGORITHM and NODE_VALUE: remove ${wrong}, or start hosts (gossip node without NEIGHBORS)`,
+        `${wrong} does not apply to node services, which take their algorithm and start value from variables such as ALGORITHM and NODE_VALUE: remove ${wrong}, add --deployment node-services if gossip configure wrote those variables, or start hosts (gossip host)`,
       );
     }
     const source = await readOneGraph(paths, flags);
@@ -121,7 +157,7 @@ export function runFromEnvironment(paths: readonly string[], flags: RunnerFlags)
   }
   const [wrong] = [
     ...paths,
-    ...findHostFlags({ ...flags, maxRounds: undefined }, ['stop', ...READING_FIELDS]),
+    ...findHostFlags({ ...flags, maxRounds: undefined }, ['stop', 'deployment', ...READING_FIELDS]),
   ];
   if (wrong !== undefined) {
     throw inputError(
@@ -165,7 +201,7 @@ async function readOneGraph(paths: readonly string[], flags: RunnerFlags): Promi
   const { graphs, simulations, warnings } = await readResources(paths, pickReading(flags));
   if (graphs.length !== 1 || simulations.length > 0) {
     throw inputError(
-      `node services run on one graph, but ${formatCount(graphs.length, 'graph')} and ${formatCount(simulations.length, 'Simulation')} were given: pass one file with only the graph of their NEIGHBORS, such as an edge list`,
+      `node services run on one graph, but ${formatCount(graphs.length, 'graph')} and ${formatCount(simulations.length, 'Simulation')} were given: pass one file with only the graph of their NEIGHBORS, such as an edge list, or add --deployment node-services if gossip configure wrote their variables`,
     );
   }
   printRead(summarizeReadGraphs(graphs));

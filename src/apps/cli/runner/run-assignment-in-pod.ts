@@ -1,4 +1,5 @@
 import { readFile } from 'node:fs/promises';
+import type { IncomingMessage } from 'node:http';
 import {
   errorText,
   inputError,
@@ -24,7 +25,13 @@ import {
   readClusterDomain,
   runnerMetrics,
 } from '../../../cluster/index.ts';
-import { HOST_PORT, PROGRESS_PORT } from '../../../cluster/kubernetes/operator/names.ts';
+import {
+  HOST_PORT,
+  PROGRESS_PORT,
+  VARIABLES_PATH,
+} from '../../../cluster/kubernetes/operator/names.ts';
+import { variablesPage } from '../../../cluster/kubernetes/runner/variables-page.ts';
+import type { Variables } from '../../../cluster/node-service/variables.ts';
 import { metricsText } from '../../../cluster/telemetry/metrics.ts';
 import { openTracing } from '../../../cluster/telemetry/tracing.ts';
 import type { Strategies } from '../../../model/strategies/index.ts';
@@ -91,7 +98,8 @@ async function openAndRun(
   { progress, log, signal, open }: PodContext,
 ): Promise<AssignmentResult> {
   const strategies = await openAssignedCode(assignment, flags);
-  const pages = await serveRunnerPages(progress, flags.port ?? PROGRESS_PORT);
+  let variables: readonly Variables[] | null = null;
+  const pages = await serveRunnerPages(progress, flags.port ?? PROGRESS_PORT, () => variables);
   open.push(() => pages.close());
   const tracing = await openTracing('gossip-runner', log);
   const trace = tracing && traceRunner(tracing, assignment.simulation.uid, progress);
@@ -116,6 +124,9 @@ async function openAndRun(
     domain: await readClusterDomain(),
     hostPort: HOST_PORT,
     lookup: createLookup(),
+    serveVariables(computed) {
+      variables = computed;
+    },
     progress: trace?.progress ?? progress,
     signal,
     notice,
@@ -159,7 +170,8 @@ async function loadIdentity(
     token: process.env.GOSSIP_TOKEN ?? '',
     credentials: await loadCredentials(flags),
   };
-  const addresses = play.on === 'hosts' ? [{ host: 'its hosts' }] : [];
+  const addresses =
+    play.on === 'hosts' ? [{ host: play.nodeServices ? 'its node services' : 'its hosts' }] : [];
   guardToken({ ...identity, addresses }, flags, notice);
   return identity;
 }
@@ -180,12 +192,17 @@ function parseWorkerIndex(text = '0'): number {
 }
 
 /**
- * Serves /progress (as JSON), /metrics and /healthz of a runner on all addresses of this machine.
+ * Serves /progress (as JSON), /metrics, /healthz and /variables of a runner on all addresses of this machine.
  *
  * @param port the port to listen on; 0 selects a free port
+ * @param readVariables returns the variables of its node services, or null if there are none yet
  * @throws GossipError `input` if the port is not available
  */
-export function serveRunnerPages(progress: ProgressTracker, port: number): Promise<ServedPages> {
+export function serveRunnerPages(
+  progress: ProgressTracker,
+  port: number,
+  readVariables: () => readonly Variables[] | null = () => null,
+): Promise<ServedPages> {
   const metrics = metricsText(runnerMetrics(progress));
   const pages = {
     '/progress': () => ({
@@ -195,6 +212,8 @@ export function serveRunnerPages(progress: ProgressTracker, port: number): Promi
     }),
     '/metrics': async () => metricsPage(await metrics()),
     '/healthz': () => textPage('serving\n'),
+    [VARIABLES_PATH]: (request: IncomingMessage) =>
+      variablesPage(request, process.env.GOSSIP_TOKEN ?? '', readVariables()),
   };
   return servePages(pages, { port });
 }

@@ -1,7 +1,6 @@
 import { dirname } from 'node:path';
 import { buildCompletedSamples, type Comparison } from '../../../analysis/compare/index.ts';
 import { type Message, render, type Spelling } from '../../../base/errors/index.ts';
-import { validatePlansForProcesses } from '../../../cluster/processes/on-processes.ts';
 import type { MeasureName } from '../../../graph/measures/index.ts';
 import { rejectTooLarge } from '../../../simulation/estimate/threads.ts';
 import type { CompletedSimulation } from '../../../simulation/index.ts';
@@ -29,7 +28,7 @@ import {
 import { DEFAULT_RESULTS } from '../flags/flags.ts';
 import { measureGraphs, measuresAnswer } from '../run/measured-graphs.ts';
 import { type RunPlannedRequest, runPlanned } from '../run/run-planned.ts';
-import { resolveProcessSettings, type WhereFlags } from '../run.ts';
+import { resolveExecutors, type WhereFlags } from '../run.ts';
 import { notice } from '../terminal/print.ts';
 import { findEarlierStudy } from './earlier.ts';
 import { pathFrom } from './graphs.ts';
@@ -159,12 +158,16 @@ export async function repeatStudy(
 /** Rejects plans that cannot run on this machine with these flags. Called before the study's manifest is written. */
 function checkRunnable(plans: readonly SimulationPlan[], flags: StudyFlags): void {
   rejectTooLarge(plans);
-  const processes = resolveProcessSettings(plans, flags, notice);
-  if (processes === null) return;
+  const processes = resolveExecutors(
+    plans.map((plan) => ({ plan, drawn: false })),
+    flags,
+    notice,
+  );
   // Reject timed simulations here, with advice that suits a study. The default advice suggests --live, which studies do
   // not support.
-  for (const plan of plans) rejectTimedOnHosts(plan, 'remove --on processes and its flags');
-  validatePlansForProcesses(plans, processes);
+  if (flags.on === 'processes')
+    for (const plan of plans) rejectTimedOnHosts(plan, 'remove --on processes and its flags');
+  processes?.refuse(plans);
 }
 
 /**
@@ -228,10 +231,10 @@ function openResultsStorage({ results = DEFAULT_RESULTS }: StudyFlags): Promise<
 function sharedRequestFields(
   flags: StudyFlags,
   spell: Spelling,
-): Pick<RunPlannedRequest, 'resolveProcesses' | 'resumeHint' | 'spell'> {
+): Pick<RunPlannedRequest, 'resolveExecutors' | 'resumeHint' | 'spell'> {
   return {
     spell,
-    resolveProcesses: (plans, notice) => resolveProcessSettings(plans, flags, notice),
+    resolveExecutors: (requests, notice) => resolveExecutors(requests, flags, notice),
     resumeHint: 'To continue, run the same command again.',
   };
 }

@@ -42,7 +42,7 @@ export function forReader(text: string): string | Uint8Array {
 }
 
 /** Prints a stream of strings. Stops when the reader closes the output. */
-export async function printAll(texts: AsyncIterable<string>): Promise<void> {
+export async function printAll(texts: AsyncIterable<string> | Iterable<string>): Promise<void> {
   const { gone, print, close } = createPrinter();
   try {
     for await (const piece of inChunks(texts)) {
@@ -58,7 +58,9 @@ export async function printAll(texts: AsyncIterable<string>): Promise<void> {
 const CHUNK_LENGTH = 1 << 16;
 
 /** Joins short strings into larger chunks. */
-export async function* inChunks(texts: AsyncIterable<string>): AsyncGenerator<string> {
+export async function* inChunks(
+  texts: AsyncIterable<string> | Iterable<string>,
+): AsyncGenerator<string> {
   let piece = '';
   for await (const text of texts) {
     piece += text;

@@ -13,7 +13,7 @@ export const OUTPUT_FLAG = ['--output <file>', 'write to this file instead of pr
  */
 export async function writeTexts(
   output: string | undefined,
-  texts: AsyncIterable<string>,
+  texts: AsyncIterable<string> | Iterable<string>,
 ): Promise<void> {
   if (output === undefined) return printAll(texts);
   await writeAtomically(output, async (temporary) => {

@@ -122,7 +122,7 @@ function toInputError(address: string, variable: string, error: ConnectError): G
       return inputError(`the host at ${address} rejected the request: ${message}`, cause);
     case Code.Unimplemented:
       return inputError(
-        `${address} is not a host or a node service of Gossip: use the port that gossip node --port or GRPC_PORT sets`,
+        `${address} is not a host or a node service of Gossip: use the port that gossip host --port or GRPC_PORT sets`,
         cause,
       );
     default:

@@ -137,7 +137,7 @@ export function createGate(
 function createCertificateRejection({ authorized }: TLSSocket): Rejection {
   const problem = authorized
     ? 'the presented certificate was issued for another role; use runner.pem and runner-key.pem'
-    : 'the certificate must be currently valid, and issued by the authority that the server trusts (see gossip node --tls-ca)';
+    : 'the certificate must be currently valid, and issued by the authority that the server trusts (see gossip host --tls-ca)';
   return {
     code: 'permission_denied',
     message: `this server requires the certificate of a runner (see gossip run --tls-cert and --tls-key): ${problem}`,

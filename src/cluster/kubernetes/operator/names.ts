@@ -93,6 +93,11 @@ export function findQueueName(labels: Labels = {}): string | null {
 export const HOST_PORT = 50051;
 export const PEER_PORT = 50052;
 
+/** The host name of the runner of node services, within the domain of their Service. */
+export const RUNNER_HOSTNAME = 'runner';
+/** The path at which that runner serves the variables of the node whose index is in the query: `?node=3`. */
+export const VARIABLES_PATH = '/variables';
+
 /** The port where a runner or worker reports its progress. */
 export const PROGRESS_PORT = 8080;
 

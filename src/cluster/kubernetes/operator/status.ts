@@ -94,7 +94,17 @@ export const simulationStatus = z.strictObject({
   hosts: z
     .strictObject({ ready: count.describe('number ready'), total: part.total })
     .optional()
-    .describe('number of ready hosts (or workers) of the current graph'),
+    .describe('number of ready hosts, node services or workers of the current graph'),
+  kept: z
+    .strictObject({
+      until: time.describe('when the node services are removed'),
+      commands: z
+        .string()
+        .max(MAX_MESSAGE_LENGTH)
+        .describe('shell commands that reach them with grpcurl and the web UI'),
+    })
+    .optional()
+    .describe('present while spec.keep leaves the node services of a completed Simulation up'),
   results: line
     .optional()
     .describe('location of the results, such as s3://simulations/name-0123abcd'),

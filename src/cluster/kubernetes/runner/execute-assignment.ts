@@ -25,7 +25,6 @@ import {
   runsCsvKey,
   type Storage,
 } from '../../../simulation/storage/index.ts';
-import { onProcesses } from '../../processes/on-processes.ts';
 import { LATE_FIX } from '../operator/runner-messages.ts';
 import type { AssignmentDependencies } from './dependencies.ts';
 import { readAssignedGraphs } from './graphs.ts';
@@ -53,9 +52,9 @@ const DEFAULT_LEASE_TIMEOUT_MS = 5000;
 /**
  * Executes an assignment, either as a runner or as a worker.
  *
- * A runner executes the runs of one graph on hosts. The hosts start up while the runner computes the graph measures. A
- * worker executes runs in memory, and shares the runs of all graphs with the other workers. For a worker, this function
- * returns when all runs are finished, regardless of which workers executed them.
+ * A runner executes the runs of one graph on hosts or node services, whose pods start while it computes the graph
+ * measures. A worker executes runs in memory, and shares the runs of all graphs with the other workers. For a worker,
+ * this function returns when all runs are finished, regardless of which workers executed them.
  *
  * Runs that are already finished are skipped. If this function throws, finished runs remain in the storage.
  *
@@ -73,7 +72,11 @@ export async function executeAssignment(
   const failed = new AbortController();
   const signal = AbortSignal.any([dependencies.signal, failed.signal]);
   const fail = (error: unknown) => failed.abort(error);
-  const hosts = waitForHosts(assignment, plan, { ...dependencies, signal }, fail);
+  const { play, simulation } = assignment;
+  const hosts =
+    play.on === 'hosts' && play.nodeServices
+      ? (await import('./node-pods.ts')).openNodePods(play, simulation.namespace, dependencies)
+      : waitForHosts(assignment, plan, { ...dependencies, signal }, fail);
   const finished = createFinishedRunCounter(partOfAllRuns(plan).end, part);
   const onFound = (found: Part) => {
     finished.add(found);
@@ -89,7 +92,7 @@ export async function executeAssignment(
       // that needs them, and there is no user here to ask for confirmation.
       measurer: createMeasurer({ jobs, exact: true, sample: null, signal, notice }),
       jobs,
-      processes: hosts && onProcesses(hosts.settings),
+      processes: hosts?.executors ?? null,
       history: null,
       sample: null,
       timestamp: assignment.timestamp,

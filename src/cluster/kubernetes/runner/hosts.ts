@@ -1,6 +1,7 @@
 import type { Assignment } from '../../../simulation/manifests/index.ts';
 import { processesFor, type SimulationPlan } from '../../../simulation/plan/index.ts';
-import type { ProcessSettings } from '../../processes/process-executor.ts';
+import type { RemoteExecutors } from '../../../simulation/run/run-options.ts';
+import { onProcesses } from '../../processes/on-processes.ts';
 import type { Processes } from '../../processes/processes.ts';
 import type { AssignmentDependencies } from './dependencies.ts';
 import { hostNames } from './dns.ts';
@@ -9,16 +10,23 @@ import { hostNames } from './dns.ts';
  * Maximum number of retries after a host is lost. It is high because pods are often replaced, and losing one pod makes
  * all runs in progress fail.
  */
-const RETRIES = 10;
+export const RETRIES = 10;
 /**
  * How long a host may go without responding, in milliseconds. The timeout is long because many hosts may share a busy
  * machine. A dead host is still detected immediately, because its connections close.
  */
 const LIVENESS_TIMEOUT_MS = 120_000;
 
+/** The hosts or node services of an assignment. */
+export interface AssignedPods {
+  readonly executors: RemoteExecutors;
+  /** Stops waiting for the pods, and closes the connections to them. */
+  end(): Promise<void>;
+}
+
 /**
  * Starts waiting for an assignment's hosts to become ready. Returns null if the assignment has no hosts. When the
- * executor calls `settings.start` again after losing a host, that call waits for all hosts again.
+ * executor calls `start` again after losing a host, that call waits for all hosts again.
  *
  * @param fail called if the hosts are not ready before the start deadline
  */
@@ -27,7 +35,7 @@ export function waitForHosts(
   plan: SimulationPlan,
   { identity, domain, hostPort: port, lookup, progress, signal, notice }: AssignmentDependencies,
   fail: (error: unknown) => void,
-): { readonly settings: ProcessSettings; end(): Promise<void> } | null {
+): AssignedPods | null {
   if (play.on === 'memory') return null;
   const { nodesPerHost, startDeadlineSeconds, hosts: processes } = play;
   const sharing = { nodesPerHost, processes, runsAtOnce: null };
@@ -61,13 +69,13 @@ export function waitForHosts(
     return opened;
   };
   return {
-    settings: {
+    executors: onProcesses({
       ...sharing,
       retries: RETRIES,
       notice,
       start,
       livenessTimeoutMs: LIVENESS_TIMEOUT_MS,
-    },
+    }),
     async end() {
       ended.abort(new Error('the executor is closed'));
       await first?.then(

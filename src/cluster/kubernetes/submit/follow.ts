@@ -1,6 +1,7 @@
 import { createInterface } from 'node:readline';
 import { type ErrorCode, GossipError } from '../../../base/errors/index.ts';
 import { countRuns } from '../../../simulation/index.ts';
+import { podNoun } from '../../../simulation/requests/deployment.ts';
 import { type Cluster, type RawSimulation, SIMULATION, watchAll } from '../api/index.ts';
 import { parseRawSimulation, type SimulationStatus } from '../operator/index.ts';
 import { isFinal, NEXT_GRAPH } from '../operator/status.ts';
@@ -82,7 +83,7 @@ export async function follow(
     const { plan } = one.asked;
     const done = runsDone(status, countRuns([plan]));
     for (; followed.runs < done; followed.runs++) progress.step();
-    const pods = one.deployment.deployment === 'memory' ? 'workers' : 'hosts';
+    const pods = `${podNoun(one.deployment)}s`;
     for (const line of describeChange(before, status, pods)) report(name, line);
     followed.status = status;
     const how = readSimulationEnd(status);
@@ -164,7 +165,7 @@ export function readSimulationEnd(status: SimulationStatus): SimulationEnd | nul
  * Returns the lines to print after a status change. The final result and the number of finished runs are reported
  * elsewhere.
  *
- * @param pods what to call the pods: "hosts" or "workers"
+ * @param pods what to call the pods, such as "hosts"
  */
 export function describeChange(
   before: SimulationStatus,

@@ -1,5 +1,7 @@
 import { shellWord } from '../../../base/errors/index.ts';
+import { listAccessCommands } from '../../node-runner/access.ts';
 import type { Cluster } from '../api/index.ts';
+import { createObjectNames, HOST_PORT, JOB_INDEX, JOB_NAME } from '../operator/names.ts';
 
 /**
  * Returns the kubectl command that deletes the given objects. If the user chose a kubeconfig context, the command
@@ -13,4 +15,38 @@ export function deleteCommand(
 ): string {
   const chosen = context === undefined ? [] : ['--context', context];
   return ['kubectl', 'delete', kind, ...names, '-n', namespace, ...chosen].map(shellWord).join(' ');
+}
+
+/** The local port that leads to the first node. */
+const FIRST_FORWARDED_PORT = 8101;
+/** Each forwarded pod needs a process of kubectl. */
+const MAX_FORWARDED_PODS = 100;
+
+/** Returns the commands, for a POSIX shell, that reach the kept node services of a Simulation's last graph. */
+export function listPodAccessCommands(
+  simulation: { readonly name: string; readonly namespace: string; readonly uid: string },
+  graphs: readonly { readonly nodes: number }[],
+  context?: string,
+): string[] {
+  const { hosts, secret } = createObjectNames(simulation, graphs.length - 1);
+  const { nodes } = graphs.at(-1)!;
+  const count = Math.min(nodes, MAX_FORWARDED_PODS);
+  const chosen = context === undefined ? [] : ['--context', context];
+  const kubectl = ['kubectl', '-n', simulation.namespace, ...chosen].map(shellWord).join(' ');
+  const addresses = Array.from(
+    { length: count },
+    (_, node) => `127.0.0.1:${FIRST_FORWARDED_PORT + node}`,
+  );
+  return [
+    ...(count < nodes ? [`# These commands reach the first ${count} of the ${nodes} nodes.`] : []),
+    `for i in $(seq 0 ${count - 1}); do`,
+    `  pod=$(${kubectl} get pod -o name --field-selector status.phase=Running -l ${JOB_NAME}=${hosts},${JOB_INDEX}=$i)`,
+    `  ${kubectl} port-forward $pod $((${FIRST_FORWARDED_PORT} + i)):${HOST_PORT} >/dev/null &`,
+    'done',
+    `curl -fs --retry 30 --retry-delay 1 --retry-connrefused -o /dev/null http://${addresses[0]}/healthz`,
+    ...listAccessCommands(
+      addresses,
+      `${kubectl} get secret ${secret} -o go-template='{{.data.token | base64decode}}'`,
+    ),
+  ];
 }

@@ -158,7 +158,7 @@ function parameterField(name: string | null): string | null {
 }
 
 /** Returns the list of values for each parameter. Each combination of these values is one execution. */
-function collectValueLists(spec: SimulationSpec): Record<string, readonly unknown[]> {
+export function collectValueLists(spec: SimulationSpec): Record<string, readonly unknown[]> {
   const lists: Record<string, readonly unknown[]> = {};
   for (const name of SWEEPS) if (spec[name] !== undefined) lists[name] = [spec[name]].flat();
   if (spec.favor !== undefined) lists.favor = [spec.favor];

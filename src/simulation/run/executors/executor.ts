@@ -6,6 +6,8 @@ import { loadRoundsKernel } from '../../../engine/rounds/lanes/layout.ts';
 import { chooseLoop } from '../../../engine/rounds/loops.ts';
 import type { HostConfiguration } from '../../../model/index.ts';
 import { createCutOff } from '../../../model/node/cut-off.ts';
+import type { NodeMeasures } from '../../../model/strategies/view.ts';
+import type { PlannedGraph, SimulationPlan } from '../../plan/plan.ts';
 import {
   executeInLanes,
   executeRun,
@@ -21,6 +23,17 @@ import type { RunResult } from './tally.ts';
 export interface RunSetup {
   readonly host: HostConfiguration;
   readonly run: RunSettings;
+  /** What the setup was made from, for nodes that compute their own weights. Worker threads do not get it. */
+  readonly origin?: MeasuredPlanGraph & {
+    /** From 1. */ readonly execution: number;
+  };
+}
+
+/** A graph of a plan, with the measures that the plan's strategy reads. */
+export interface MeasuredPlanGraph {
+  readonly plan: SimulationPlan;
+  readonly graph: PlannedGraph;
+  readonly measures: NodeMeasures;
 }
 
 /** Executes runs. */

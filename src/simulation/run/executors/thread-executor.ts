@@ -6,7 +6,7 @@ import type { RecordingExecutor, RecordingSetup } from './recording-executor.ts'
 
 /** A request to the worker thread: the setup (null if unchanged) and the repetitions to execute. */
 export interface ThreadRequest {
-  readonly setup: (Omit<RecordingSetup, 'host'> & { readonly host: Setup }) | null;
+  readonly setup: (Pick<RecordingSetup, 'run'> & { readonly host: Setup }) | null;
   readonly repetitions: readonly number[];
 }
 
@@ -70,7 +70,7 @@ export function createThreadExecutor(): RecordingExecutor {
         },
       };
       worker.postMessage({
-        setup: setup === sent ? null : { ...setup, host: toSetup(setup.host) },
+        setup: setup === sent ? null : { run: setup.run, host: toSetup(setup.host) },
         repetitions,
       } satisfies ThreadRequest);
       sent = setup;

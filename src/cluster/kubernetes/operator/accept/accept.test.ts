@@ -231,4 +231,24 @@ test('accepts a module by its hash alone, as a timed protocol', async () => {
   await refused(fields, [], [], { deployment: 'memory' });
 });
 
+test('refuses what node services cannot run, without loading custom code', async () => {
+  const nodes = { deployment: 'node-services', strategies: 'map', protocols: 'map' };
+  assert.match(
+    (await accepted({ algorithm: 'mine' }, [graph('a')], [], nodes)).message,
+    '3 node services',
+  );
+  for (const [fields, stored, message] of [
+    [
+      { aggregate: 'mean' },
+      [],
+      'do not support "aggregate: mean": simulate it with "deployment: memory"',
+    ],
+    [{ protocol: 'mine' }, [], 'do not support "protocol: mine"'],
+    [{}, [unlisted('big', 1001)], 'at most 1,000 node services'],
+    [{}, [unlisted('big', 101)], 'set "deployment: hosts" and "nodesPerHost: 2"'],
+  ]) {
+    assert.match((await refused(fields, [graph('a')], stored, nodes)).message, message);
+  }
+});
+
 test.run();

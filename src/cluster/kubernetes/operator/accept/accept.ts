@@ -25,7 +25,13 @@ import {
   type SimulationPlan,
   withSeed,
 } from '../../../../simulation/plan/index.ts';
+import {
+  MAX_NODE_SERVICES,
+  rejectTooManyNodeServices,
+  validateForNodeServices,
+} from '../../../../simulation/plan/node-services.ts';
 import { openStrategies } from '../../../../simulation/plugins/index.ts';
+import { hasNodeServices, podNoun } from '../../../../simulation/requests/deployment.ts';
 import type { DeploymentSpec } from '../../../../simulation/requests/index.ts';
 import {
   type AcceptedGraph,
@@ -92,6 +98,15 @@ async function validate(request: AcceptRequest): Promise<Acceptance> {
   const { plan, warnings, unlisted } = isProtocolKnown
     ? await planSpec(plannableSpec, request, strategies)
     : await planWithCustomProtocol(plannableSpec, request, strategies);
+  if (hasNodeServices(deployment)) {
+    // The plan has a stand-in for a custom protocol.
+    validateForNodeServices(
+      { ...plan, spec: { ...plan.spec, protocol: spec.protocol } },
+      MAX_NODE_SERVICES,
+    );
+    for (const { name, nodes } of unlisted)
+      rejectTooManyNodeServices(name, nodes, MAX_NODE_SERVICES);
+  }
   if (isTimed(plan.spec) && !spec.live && onHosts(deployment)) {
     throw inputError(
       'spec.deployment: a timed simulation runs on workers, not on hosts: add "deployment: memory" to simulate it, or add "live: true" to measure real runs on hosts',
@@ -300,7 +315,7 @@ function formatSummary(
   const pods = countPods(deployment, maxNodes);
   return [
     graphs.length === 1 ? `a graph of ${size}` : `${graphs.length} graphs of ${size}`,
-    onHosts(deployment) ? `${pods} hosts` : `${pods} workers`,
+    `${pods} ${podNoun(deployment)}s`,
     ...(runs === null ? [] : [`${runs} runs`]),
   ].join(', ');
 }

@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import { podNoun } from '../../../../simulation/requests/deployment.ts';
 import type { DeploymentSpec } from '../../../../simulation/requests/index.ts';
 import { currentJobs, type GraphJobs } from '../jobs.ts';
 import { countPods, onHosts } from '../objects/blueprint.ts';
@@ -15,7 +16,7 @@ export interface DecisionContext extends GraphJobs {
   readonly onHosts: boolean;
   /** The number of pods in the Job of hosts or workers. */
   readonly pods: number;
-  /** The word that status messages use for the Job's pods: "hosts" or "workers". */
+  /** The word that status messages use for the Job's pods, such as "hosts". */
   readonly noun: string;
 }
 
@@ -34,7 +35,7 @@ export function createDecisionContext(
     onHosts: hosted,
     ...jobs,
     pods: countPods(deployment, status.accepted[jobs.graph].nodes),
-    noun: hosted ? 'hosts' : 'workers',
+    noun: `${podNoun(deployment)}s`,
   };
 }
 

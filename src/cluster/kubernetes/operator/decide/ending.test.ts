@@ -68,4 +68,35 @@ test('the status says how many runs were cut off', () => {
   assert.match(complete!.message, /; 1 of 1 run was cut off: crashes or .*; results in /);
 });
 
+for (const [what, end] of [
+  ['the time is over', (all) => all.wait(1)],
+  [
+    'the Simulation is suspended',
+    (all) => Object.assign(all.get().requested.deployment, { suspend: true }),
+  ],
+]) {
+  test(`keeps the node services of the last graph until ${what}, despite a TTL`, () => {
+    const all = started([3, 2], {
+      deployment: 'node-services',
+      keep: '600s',
+      ttlSecondsAfterFinished: 0,
+    });
+    const countNodeJobs = () => all.jobs().filter((name) => !name.endsWith('runner')).length;
+    all.setJob('runner', over('Complete'));
+    all.reconcile({ ending: null });
+    assert.is(countNodeJobs(), 0);
+    all.reconcile();
+    all.setJob('runner', over('Complete'), { graph: 1 });
+    all.reconcile({ ending: null });
+    const { state, kept } = all.get().status;
+    assert.equal([state, kept.until], ['Complete', new Date(BEGIN + 600_000).toISOString()]);
+    assert.match(kept.commands, /seq 0 1\b.*get secret \S+-g1 /s);
+    all.wait(599);
+    assert.equal([all.reconcile().again, countNodeJobs()], [1000, 1]);
+    end(all);
+    all.reconcile();
+    assert.equal([all.get().status.kept, all.jobs()], [undefined, []]);
+  });
+}
+
 test.run();

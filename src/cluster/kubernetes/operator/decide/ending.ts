@@ -1,4 +1,6 @@
+import { microseconds } from '../../../../base/schema/units.ts';
 import { cutOffText } from '../../../../simulation/record/outcomes.ts';
+import { listPodAccessCommands } from '../../submit/kubectl.ts';
 import {
   graphIndexOf,
   hasEnded,
@@ -100,8 +102,21 @@ function decideGraphDone(context: DecisionContext): Decision {
   const late = lateRuns ? `; ${describeLateRuns(lateRuns)}` : '';
   const why = { reason: 'Complete', message: `completed ${what}${note}${late}${where}` };
   const completionTime = observed.now.toISOString();
-  const over = buildStatus(observed, 'Complete', why, { ...changes, lateRuns, completionTime });
-  return createDecision(observed, over, { removals, again: 0 });
+  const { keep } = context.deployment;
+  const kept =
+    keep === undefined
+      ? undefined
+      : {
+          until: new Date(observed.now.getTime() + microseconds(keep) / 1000).toISOString(),
+          commands: `${listPodAccessCommands(observed.simulation, status.accepted).join('\n')}\n`,
+        };
+  const over = buildStatus(observed, 'Complete', why, {
+    ...changes,
+    lateRuns,
+    completionTime,
+    kept,
+  });
+  return createDecision(observed, over, { removals: kept ? [] : removals, again: 0 });
 }
 
 function describeLateRuns(runs: number): string {
@@ -123,7 +138,7 @@ export function markFailed(context: DecisionContext, why: StateReason): Decision
 
 /**
  * Cleans up after a Simulation has ended: removes running pods immediately, and all other objects after
- * `ttlSecondsAfterFinished`.
+ * `ttlSecondsAfterFinished`. Both wait while node services are kept, which suspending the Simulation ends.
  */
 export function decideCleanup(observed: Observation): Decision {
   const { simulation, jobs, now } = observed;
@@ -131,7 +146,11 @@ export function decideCleanup(observed: Observation): Decision {
   const { completionTime = now.toISOString(), state = 'Complete' } = status;
   const deployment = typeof requested === 'string' ? {} : requested.deployment;
   const { ttlSecondsAfterFinished: ttl } = deployment;
-  const next = buildStatus(observed, state, readStateReason(status), { completionTime });
+  const keptMs =
+    status.kept && !deployment.suspend ? Date.parse(status.kept.until) - now.getTime() : 0;
+  const kept = keptMs > 0 ? status.kept : undefined;
+  const next = buildStatus(observed, state, readStateReason(status), { completionTime, kept });
+  if (kept !== undefined) return createDecision(observed, next, { again: keptMs });
   const left = ttl === undefined ? undefined : ttl * 1000 - elapsedSince(completionTime, now);
   if (left !== undefined && left <= 0) {
     return createDecision(observed, next, { removals: listGraphIndexes(jobs).map(removalOfAll) });

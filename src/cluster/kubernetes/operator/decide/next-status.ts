@@ -1,5 +1,6 @@
+import { type DeploymentSpec, podNoun } from '../../../../simulation/requests/deployment.ts';
+import { onHosts } from '../objects/blueprint.ts';
 import type { Observation } from '../observation.ts';
-import { hasHosts } from '../simulation.ts';
 import type { SimulationStatus } from '../status.ts';
 
 type Condition = NonNullable<SimulationStatus['conditions']>[number];
@@ -142,10 +143,11 @@ export function buildStatus(
       time,
     ),
   };
-  const hosted = hasHosts(simulation);
+  const { requested } = simulation;
+  const deployment = typeof requested === 'string' ? {} : requested.deployment;
   return omitUndefined({
     ...status,
-    progress: formatProgressLine(status, { reason, message: truncatedMessage }, hosted),
+    progress: formatProgressLine(status, { reason, message: truncatedMessage }, deployment),
   });
 }
 
@@ -154,19 +156,22 @@ export function buildStatus(
  * runs on workers, the line does not name a current graph, because workers run all graphs at once.
  */
 function formatProgressLine(
-  { state, graphs, hosts, runs, lateRuns }: SimulationStatus,
+  { state, graphs, hosts, runs, lateRuns, kept }: SimulationStatus,
   why: StateReason,
-  hosted: boolean,
+  deployment: DeploymentSpec,
 ): string {
   const { message } = why;
   if (state === 'Refused' || state === 'Failed' || state === 'Queued' || needsAttention(why)) {
     return message.length > MAX_LINE_LENGTH ? `${message.slice(0, MAX_LINE_LENGTH - 1)}…` : message;
   }
   return [
-    graphs && hosted && `graph ${Math.min(graphs.done + 1, graphs.total)}/${graphs.total}`,
-    hosts && `${hosted ? 'hosts' : 'workers'} ${hosts.ready}/${hosts.total}`,
+    graphs &&
+      onHosts(deployment) &&
+      `graph ${Math.min(graphs.done + 1, graphs.total)}/${graphs.total}`,
+    hosts && `${podNoun(deployment)}s ${hosts.ready}/${hosts.total}`,
     runs && `runs ${runs.done}/${runs.total}`,
     lateRuns && `${lateRuns} late`,
+    kept && `nodes stay up until ${kept.until}`,
   ]
     .filter(Boolean)
     .join(', ');

@@ -1,3 +1,4 @@
+import { hasNodeServices } from '../../../../simulation/requests/deployment.ts';
 import type { Job } from '../../api/index.ts';
 import { lacksPods, readyPodCount, startTimeOf } from '../jobs.ts';
 import { findQueueName, REQUESTED_ANNOTATION } from '../names.ts';
@@ -121,7 +122,9 @@ export function decideStartTimeout(
   const { observed, hosts, pods, noun } = context;
   const { missing, crash } = observed.lookups;
   const absent = pods - readyPodCount(hosts);
-  if (absent === 0) {
+  // Node services wait for their variables until the runner has started.
+  const awaitsRunner = hasNodeServices(context.deployment) && readyPodCount(context.player) === 0;
+  if (absent === 0 || awaitsRunner) {
     if (crash === undefined) return needsLookup('crash');
     return decideNoCapacity(context, {
       reason: 'RunnerDidNotStart',

@@ -65,7 +65,7 @@ export function namesFor({ simulation, graph }: Blueprint) {
   return createObjectNames(simulation, graph);
 }
 
-/** Whether the nodes run on hosts. Otherwise, workers simulate whole runs in memory. */
+/** Whether the nodes run on hosts or node services. Otherwise, workers simulate whole runs in memory. */
 export function onHosts({ deployment }: Pick<DeploymentSpec, 'deployment'>): boolean {
   return deployment !== 'memory';
 }
@@ -96,7 +96,7 @@ export function startDeadlineOf({
   return startDeadlineSeconds;
 }
 
-/** The component that a pod runs. */
+/** The component that a pod runs. Node services take the place of hosts, and have their labels. */
 export type Component = 'host' | 'runner' | 'worker';
 
 /** Returns the labels that are set on every Kubernetes object created for one graph of a Simulation. */

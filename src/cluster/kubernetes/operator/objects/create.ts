@@ -7,6 +7,8 @@ import {
   runnerResources,
   workerResources,
 } from '../../../../simulation/estimate/index.ts';
+import { nodeServiceResources } from '../../../../simulation/estimate/pods.ts';
+import { hasNodeServices } from '../../../../simulation/requests/deployment.ts';
 import type { Certificates } from '../../../tls/credentials.ts';
 import { type Cluster, JOB, type Job, NETWORK_POLICY, SECRET, SERVICE } from '../../api/index.ts';
 import { readClusterDomain } from '../../runner/dns.ts';
@@ -47,6 +49,7 @@ export function createBlueprint(
   const live = spec.live
     ? liveResources(size, deployment.nodesPerHost!, namedViews(spec), isModule)
     : null;
+  const special = hasNodeServices(deployment) ? nodeServiceResources() : live?.host;
   return {
     ...settings,
     simulation: { name, namespace, uid },
@@ -58,7 +61,7 @@ export function createBlueprint(
     graph,
     startTime,
     resources: onHosts(deployment)
-      ? (live?.host ?? hostResources(size, deployment.nodesPerHost))
+      ? (special ?? hostResources(size, deployment.nodesPerHost))
       : workerResources(size, keepsObjects(spec), namedViews(spec), isModule),
     runnerResources: live?.runner ?? runnerResources(size, countPods(deployment, size.nodes)),
   };

@@ -1,11 +1,14 @@
+import { hasNodeServices } from '../../../../simulation/requests/deployment.ts';
 import type { Job } from '../../api/index.ts';
-import { HOST_PORT, PEER_PORT } from '../names.ts';
+import { HOST_PORT, PEER_PORT, PROGRESS_PORT, RUNNER_HOSTNAME, VARIABLES_PATH } from '../names.ts';
 import { type Blueprint, countPods, namesFor, startDeadlineOf } from './blueprint.ts';
 import {
   buildJob,
+  type ContainerParts,
   customCodeParts,
   IGNORE_DISRUPTIONS,
   mergeResources,
+  mountPathOf,
   podTemplate,
 } from './pod.ts';
 import { credentialFiles, encryptionFlags, isEncrypted } from './secret.ts';
@@ -18,9 +21,35 @@ const RETRIES = 4;
 /** Seconds between startup probes. The period is short because a host responds soon after it starts. */
 const STARTUP_PERIOD = 1;
 
+/** What a container runs. */
+type Command = Required<Pick<ContainerParts, 'args' | 'env'>>;
+
+const HOST_COMMAND: Command = {
+  args: ['host', '--host', '0.0.0.0', '--port', `${HOST_PORT}`, '--peer-port', `${PEER_PORT}`],
+  env: [],
+};
+
 /**
- * Returns the Indexed Job that runs the hosts. The pod with index k runs host k. The pods have a startup probe but no
- * liveness probe, because a busy host must not be killed and the runner already detects unresponsive hosts.
+ * All pods of a Job have one template, and the operator computes no measures, so each node gets its variables from the
+ * runner. Kubernetes fills in the pod's index.
+ */
+function nodeServiceCommand(blueprint: Blueprint): Command {
+  const runner = `${RUNNER_HOSTNAME}.${namesFor(blueprint).hosts}:${PROGRESS_PORT}`;
+  return {
+    args: ['node', '--variables', `http://${runner}${VARIABLES_PATH}?node=$(JOB_COMPLETION_INDEX)`],
+    env: [
+      { name: 'REQUIRE_TOKEN', value: 'True' },
+      ...(blueprint.deployment.strategies
+        ? [{ name: 'STRATEGY_DIR', value: mountPathOf('strategies') }]
+        : []),
+    ],
+  };
+}
+
+/**
+ * Returns the Indexed Job that runs the hosts or node services. The pod with index k runs host k or node k. The pods
+ * have a startup probe but no liveness probe, because a busy pod must not be killed and the runner already detects
+ * unresponsive ones.
  */
 export function hostsJob(blueprint: Blueprint): Job {
   const names = namesFor(blueprint);
@@ -28,6 +57,8 @@ export function hostsJob(blueprint: Blueprint): Job {
   const encrypted = isEncrypted(blueprint);
   const code = customCodeParts(blueprint.deployment);
   const credentials = { secretName: names.secret, items: credentialFiles(blueprint, 'host') };
+  const isNodeService = hasNodeServices(blueprint.deployment);
+  const { args, env } = isNodeService ? nodeServiceCommand(blueprint) : HOST_COMMAND;
   return buildJob(blueprint, names.hosts, {
     completionMode: 'Indexed',
     completions: hosts,
@@ -41,17 +72,12 @@ export function hostsJob(blueprint: Blueprint): Job {
       'host',
       {
         args: [
-          'node',
-          '--host',
-          '0.0.0.0',
-          '--port',
-          `${HOST_PORT}`,
-          '--peer-port',
-          `${PEER_PORT}`,
+          ...args,
           ...encryptionFlags(blueprint, CREDENTIALS),
-          ...code.args,
+          ...(isNodeService ? [] : code.args),
         ],
         env: [
+          ...env,
           {
             name: 'GOSSIP_TOKEN',
             valueFrom: { secretKeyRef: { name: names.secret, key: 'token' } },

@@ -1,10 +1,24 @@
+import { hasNodeServices } from '../../../../simulation/requests/deployment.ts';
 import type { NetworkPolicy, Service } from '../../api/index.ts';
-import { HOST_PORT, PEER_PORT } from '../names.ts';
-import { type Blueprint, namesFor, onHosts, ownedMetadata, podLabels } from './blueprint.ts';
+import { HOST_PORT, PEER_PORT, PROGRESS_PORT } from '../names.ts';
+import {
+  type Blueprint,
+  createLabels,
+  namesFor,
+  onHosts,
+  ownedMetadata,
+  podLabels,
+} from './blueprint.ts';
+
+/** The ports of DNS servers, which are 5353 with OpenShift and 8053 with Gardener. */
+const DNS_PORTS = [
+  ...[53, 5353, 8053].map((port) => ({ protocol: 'UDP', port })),
+  { protocol: 'TCP', port: 53 },
+];
 
 /**
  * Returns the headless Service through which the runner finds hosts, at `<job>-<index>.<service>`. These names resolve
- * even before a host is ready.
+ * even before a host is ready. Node services also find each other and their runner through it.
  */
 export function hostsService(blueprint: Blueprint): Service {
   return {
@@ -14,7 +28,9 @@ export function hostsService(blueprint: Blueprint): Service {
     spec: {
       clusterIP: 'None',
       publishNotReadyAddresses: true,
-      selector: podLabels(blueprint, 'host'),
+      selector: hasNodeServices(blueprint.deployment)
+        ? createLabels(blueprint)
+        : podLabels(blueprint, 'host'),
       ports: [
         { name: 'grpc', port: HOST_PORT },
         { name: 'peers', port: PEER_PORT },
@@ -28,6 +44,8 @@ export function hostsService(blueprint: Blueprint): Service {
  * other hosts, and can connect only to other hosts. This policy allows no connections to workers. Separate policies let
  * the operator poll progress, and let runners and workers open outgoing connections.
  *
+ * Node services may also look up names, and get their variables from the runner.
+ *
  * This policy must be created before the Secret, because it is the Secret's owner.
  */
 export function networkPolicy(blueprint: Blueprint): NetworkPolicy {
@@ -36,6 +54,12 @@ export function networkPolicy(blueprint: Blueprint): NetworkPolicy {
   ];
   const port = (number: number) => [{ protocol: 'TCP', port: number }];
   const hosts = onHosts(blueprint.deployment);
+  const nodes = hasNodeServices(blueprint.deployment);
+  const egress = [
+    { to: pods('host'), ports: port(PEER_PORT) },
+    // Hosts get IP addresses from the runner, so they need no DNS.
+    ...(nodes ? [{ to: pods('runner'), ports: port(PROGRESS_PORT) }, { ports: DNS_PORTS }] : []),
+  ];
   return {
     apiVersion: 'networking.k8s.io/v1',
     kind: 'NetworkPolicy',
@@ -49,8 +73,7 @@ export function networkPolicy(blueprint: Blueprint): NetworkPolicy {
             { from: pods('host'), ports: port(PEER_PORT) },
           ]
         : [],
-      // Hosts get IP addresses from the runner, so they need no DNS.
-      ...(hosts && { egress: [{ to: pods('host'), ports: port(PEER_PORT) }] }),
+      ...(hosts && { egress }),
     },
   };
 }

@@ -137,6 +137,11 @@ function omitUndefined<T extends object>(fields: T): Partial<T> {
  */
 const FIELDS = ['strategies', 'protocols'] as const;
 
+/** Returns the folder in which pods find the custom code of a field. */
+export function mountPathOf(field: (typeof FIELDS)[number]): string {
+  return `/etc/gossip-${field}`;
+}
+
 /** What a pod needs to run the custom code of its Simulation. */
 export interface CustomCodeParts {
   /** The flags that allow the pod's program to run the custom code. */
@@ -150,7 +155,6 @@ export interface CustomCodeParts {
  */
 export function customCodeParts(deployment: DeploymentSpec): CustomCodeParts {
   const named = FIELDS.filter((field) => deployment[field] !== undefined);
-  const mountPathOf = (field: string) => `/etc/gossip-${field}`;
   return {
     args: [
       ...named.flatMap((field) => [`--${field}`, mountPathOf(field)]),

@@ -1,5 +1,6 @@
+import { hasNodeServices } from '../../../../simulation/requests/deployment.ts';
 import type { Job } from '../../api/index.ts';
-import { PROGRESS_PORT } from '../names.ts';
+import { PROGRESS_PORT, RUNNER_HOSTNAME } from '../names.ts';
 import { type Blueprint, type Component, countPods, namesFor } from './blueprint.ts';
 import {
   buildJob,
@@ -59,7 +60,7 @@ function executorPodTemplate(
   component: Component,
   resources: ContainerParts['resources'],
 ) {
-  const { secret } = namesFor(blueprint);
+  const { secret, hosts } = namesFor(blueprint);
   const code = customCodeParts(blueprint.deployment);
   const container = {
     args: [
@@ -86,6 +87,7 @@ function executorPodTemplate(
     ],
   };
   return podTemplate(blueprint, component, container, {
+    ...(hasNodeServices(blueprint.deployment) && { hostname: RUNNER_HOSTNAME, subdomain: hosts }),
     serviceAccountName: ACCOUNT,
     automountServiceAccountToken: true,
     volumes: [

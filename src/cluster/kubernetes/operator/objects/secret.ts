@@ -1,5 +1,6 @@
 import type { V1KeyToPath } from '@kubernetes/client-node';
 import type { Assignment } from '../../../../simulation/manifests/index.ts';
+import { hasNodeServices } from '../../../../simulation/requests/deployment.ts';
 import type { Certificates, Role } from '../../../tls/credentials.ts';
 import type { NetworkPolicy, Secret } from '../../api/index.ts';
 import {
@@ -64,6 +65,9 @@ export function buildAssignment(blueprint: Blueprint): Assignment {
         job: names.hosts,
         service: names.hosts,
         startDeadlineSeconds: startDeadlineOf(deployment),
+        ...(hasNodeServices(deployment) && {
+          nodeServices: { isKept: deployment.keep !== undefined && graph === graphs.length - 1 },
+        }),
       }
     : { on: 'memory', workers: countPods(deployment, 0) };
   return {
@@ -86,9 +90,9 @@ function formatManifestTimestamp(time: string): string {
 
 const PARTS = ['cert', 'key', 'ca'] as const;
 
-/** Whether hosts and their runner use TLS. */
+/** Whether hosts and their runner use TLS. Node services have none. */
 export function isEncrypted({ deployment }: Pick<Blueprint, 'deployment'>): boolean {
-  return onHosts(deployment) && deployment.tls !== false;
+  return onHosts(deployment) && !hasNodeServices(deployment) && deployment.tls !== false;
 }
 
 /** Returns the credentials as entries of a Secret, such as `host-key.pem`. */

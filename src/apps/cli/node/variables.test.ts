@@ -1,0 +1,43 @@
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { servePages } from '../../../cluster/http/index.ts';
+import { variablesPage } from '../../../cluster/kubernetes/runner/variables-page.ts';
+import { timedTest } from '../../../cluster/transport/within.fixture.ts';
+import { readVariables } from './variables.ts';
+
+timedTest(
+  'a pod waits for its variables, needs the token, and takes no code from the runner',
+  async () => {
+    const nodes = [
+      { HOSTNAME: 'a' },
+      { HOSTNAME: 'b', STRATEGY_DIR: '/x', REQUIRE_TOKEN: 'False' },
+    ];
+    let requests = 0;
+    const pages = {
+      '/variables': (request) => variablesPage(request, 'secret', requests++ === 0 ? null : nodes),
+    };
+    const { port, close } = await servePages(pages, { host: '127.0.0.1', port: 0 });
+    const read = (node) =>
+      readVariables(
+        `http://127.0.0.1:${port}/variables?node=${node}`,
+        {},
+        new AbortController().signal,
+      );
+    try {
+      process.env.GOSSIP_TOKEN = 'secret';
+      const { HOSTNAME, STRATEGY_DIR, REQUIRE_TOKEN } = await read(1);
+      assert.equal(
+        [HOSTNAME, STRATEGY_DIR, REQUIRE_TOKEN, requests],
+        ['b', undefined, undefined, 2],
+      );
+      assert.match(await read(2).catch(String), 'answers 404');
+      process.env.GOSSIP_TOKEN = 'other';
+      assert.match(await read(1).catch(String), 'answers 401');
+    } finally {
+      delete process.env.GOSSIP_TOKEN;
+      await close();
+    }
+  },
+);
+
+test.run();

@@ -1,0 +1,79 @@
+import { readFile } from 'node:fs/promises';
+import { get, type IncomingMessage } from 'node:http';
+import { text } from 'node:stream/consumers';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { parseEnv } from 'node:util';
+import { inputError, render } from '../../../base/errors/index.ts';
+import { jsonLog } from '../../../cluster/http/index.ts';
+import { TOKEN_HEADER } from '../../../cluster/transport/token.ts';
+import { spellFlag } from '../../../simulation/requests/to-flags.ts';
+import { guardToken, type TlsFlags } from '../flags/tls-flags.ts';
+
+const POLL_INTERVAL_MS = 1000;
+const REQUEST_DEADLINE_MS = 10_000;
+
+/**
+ * Reads the variables of a node from a file, or waits until a runner serves that file at a URL.
+ *
+ * @throws GossipError `input` if the file cannot be read, or if the runner refuses the request
+ */
+export async function readVariables(
+  source: string,
+  flags: TlsFlags,
+  signal: AbortSignal,
+): Promise<NodeJS.ProcessEnv> {
+  const { GOSSIP_TOKEN, REQUIRE_TOKEN, STRATEGY_DIR, ALLOW_ORIGINS } = process.env;
+  const own = { GOSSIP_TOKEN, REQUIRE_TOKEN, STRATEGY_DIR, ALLOW_ORIGINS };
+  const url = URL.parse(source);
+  if (url?.protocol !== 'http:') return { ...own, ...parseEnv(await readText(source)) };
+  const token = GOSSIP_TOKEN ?? '';
+  guardToken({ token, addresses: [{ host: url.hostname }] }, flags, (warning) =>
+    jsonLog(render(warning, spellFlag)),
+  );
+  // Nothing from the network decides which code is loaded, or who may call the node.
+  return { ...parseEnv(await download(url, token, signal)), ...own };
+}
+
+async function readText(file: string): Promise<string> {
+  const bytes = await readFile(file).catch((cause) => {
+    throw inputError(
+      `--variables ${file}: ${cause.message}; give a file that gossip configure --format env wrote`,
+      { cause },
+    );
+  });
+  // Windows PowerShell writes UTF-16. The decoder drops the byte order mark.
+  return new TextDecoder(bytes[0] === 0xff ? 'utf-16le' : 'utf-8').decode(bytes);
+}
+
+async function download(url: URL, token: string, signal: AbortSignal): Promise<string> {
+  for (let logged = ''; ; await sleep(POLL_INTERVAL_MS, undefined, { signal })) {
+    const { status, body } = await request(url, token, signal).catch((error: Error) => ({
+      status: 503,
+      body: error.message,
+    }));
+    if (status === 200) return body;
+    if (status !== 503)
+      throw inputError(
+        `--variables ${url}: the server answers ${status}: check the URL and GOSSIP_TOKEN`,
+      );
+    if (body !== logged) jsonLog('waiting for the variables', { url, reason: body.trim() });
+    logged = body;
+  }
+}
+
+/** Does not use `fetch`, which would cost each pod megabytes, and would take the token along a redirect. */
+async function request(
+  url: URL,
+  token: string,
+  signal: AbortSignal,
+): Promise<{ status?: number; body: string }> {
+  const sent = get(url, {
+    headers: { [TOKEN_HEADER]: token },
+    agent: false,
+    signal: AbortSignal.any([signal, AbortSignal.timeout(REQUEST_DEADLINE_MS)]),
+  });
+  const response = await new Promise<IncomingMessage>((resolve, reject) =>
+    sent.on('response', resolve).on('error', reject),
+  );
+  return { status: response.statusCode, body: await text(response) };
+}

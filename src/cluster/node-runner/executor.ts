@@ -1,0 +1,113 @@
+import { bytesToHex } from '@noble/hashes/utils.js';
+import { excerpt, inputError, quoted } from '../../base/errors/index.ts';
+import type { NodeState } from '../../base/gen/gossip/v1/node_pb.ts';
+import { contentHash } from '../../graph/content-hash.ts';
+import { computeRunStart } from '../../model/node/progress.ts';
+import type {
+  Executor,
+  MeasuredPlanGraph,
+  RunSetup,
+} from '../../simulation/run/executors/executor.ts';
+import { type ConnectedNode, closeAll } from '../node-service/client.ts';
+import type { RetrySettings } from '../processes/retry.ts';
+import { createNodeDriver, type NodeDriver, type NodeSetup } from './driver.ts';
+
+/** Provides node services: as local processes, as pods, or at given addresses. */
+export interface NodeProvider {
+  /**
+   * Returns the nodes of a graph, in its order, once all of them answer. It is called for each graph of each plan, and
+   * again after a run has failed. The nodes of the call before are then no longer needed.
+   */
+  connect(origin: MeasuredPlanGraph, signal: AbortSignal): Promise<readonly ConnectedNode[]>;
+  /** Closes the clients, and stops the nodes if it has started them. */
+  close(): Promise<void>;
+}
+
+/** Creates an executor whose nodes are node services. The caller closes the provider, so the nodes can outlast it. */
+export function createNodeExecutor(provider: NodeProvider, retry: RetrySettings): Executor {
+  const abort = new AbortController();
+  const { signal } = abort;
+  let nodes: readonly ConnectedNode[] = [];
+  let isRunning = false;
+  let last: RunSetup | undefined;
+  let drive: NodeDriver;
+  let nodeSetup: NodeSetup;
+
+  async function connect(origin: MeasuredPlanGraph): Promise<readonly ConnectedNode[]> {
+    nodes = await provider.connect(origin, signal);
+    signal.throwIfAborted();
+    return nodes;
+  }
+
+  return {
+    atOnce: 1,
+    async execute(setup, repetition, onRound) {
+      const origin = setup.origin!;
+      if (origin.plan !== last?.origin?.plan || origin.graph !== last.origin.graph)
+        drive = createNodeDriver({ ...retry, signal, connect: () => connect(origin) });
+      if (setup !== last) nodeSetup = toNodeSetup(setup);
+      last = setup;
+      isRunning = true;
+      try {
+        return await drive(nodeSetup, { execution: origin.execution, repetition }, onRound);
+      } finally {
+        isRunning = false;
+      }
+    },
+    async close() {
+      abort.abort(new Error('the executor is closed'));
+      // Calls in flight would delay the end.
+      if (isRunning) closeAll(nodes);
+    },
+  };
+}
+
+function toNodeSetup(setup: RunSetup): NodeSetup {
+  const { plan, graph } = setup.origin!;
+  return {
+    ...setup.run,
+    repetitions: plan.spec.repetitions,
+    draws: {
+      seed: BigInt(plan.seed),
+      graphHash: bytesToHex(contentHash(graph.source.graph)),
+      isUniform: setup.host.weights === null,
+    },
+    verify: (states) => verifyNodes(states, setup),
+  };
+}
+
+/** The manifest promises the runs of the plan, so the nodes must have everything that determines these runs. */
+function verifyNodes(states: readonly NodeState[], { host, origin }: RunSetup): void {
+  const { plan, execution } = origin!;
+  const { offsets, neighbors } = host.graph;
+  const { values } = computeRunStart(host, 1);
+  const show = (value: unknown): string => excerpt(JSON.stringify(value));
+  for (const [node, state] of states.entries()) {
+    const row = [...neighbors.subarray(offsets[node], offsets[node + 1])];
+    const pairs = {
+      algorithm: [state.algorithm, plan.algorithm.name],
+      'number of parameter combinations': [state.executions.length, plan.executions.length],
+      parameters: [
+        JSON.parse(state.executions[state.execution - 1]),
+        plan.executions[execution - 1],
+      ],
+      neighbors: [
+        state.neighbors.map(({ name }) => name),
+        row.map((neighbor) => states[neighbor].name),
+      ],
+      'start value': [state.value, values[node]],
+      weights: [
+        state.neighbors.map(({ weight }) => weight),
+        row.map((_, slot) => host.weights?.[offsets[node] + slot] ?? 1),
+      ],
+    };
+    for (const [what, [actual, planned]] of Object.entries(pairs)) {
+      if (JSON.stringify(actual) === JSON.stringify(planned)) continue;
+      const purity =
+        what === 'weights' ? ', and test a custom strategy with "gossip strategies check"' : '';
+      throw inputError(
+        `the node ${quoted(state.name)} has the ${what} ${show(actual)}, but ${plan.name} needs ${show(planned)}: start the nodes with the variables that "gossip configure" writes for the same settings and seed${purity}`,
+      );
+    }
+  }
+}

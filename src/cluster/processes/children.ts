@@ -1,0 +1,240 @@
+/** Starts hosts or node services as child processes, and explains why one fails. */
+import { type ChildProcess, spawn } from 'node:child_process';
+import { randomBytes } from 'node:crypto';
+import { createInterface } from 'node:readline';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { fileURLToPath } from 'node:url';
+import { GossipError, type Message, msg } from '../../base/errors/index.ts';
+import { resolveProgramFile } from '../../base/runtime/index.ts';
+import { createCpuActivityCheck } from './remote-process.ts';
+
+/** What the children are. */
+export interface ChildKind {
+  /** Their command of `gossip`. */
+  readonly command: 'host' | 'node';
+  /** How users can make do with fewer processes. */
+  readonly advice: Message;
+  /** Further arguments of the command. */
+  readonly args?: readonly string[];
+  /** Returns the environment of the child with a zero-based index. */
+  environmentOf(index: number): NodeJS.ProcessEnv;
+}
+
+/** How to start children. */
+export interface ChildOptions {
+  /**
+   * Returns the command that starts the process with the given zero-based index. By default, the command runs this
+   * program with the current runtime (Node or Deno).
+   */
+  readonly commandOf?: (index: number) => readonly string[];
+  /** Deadline for the start of a process, in milliseconds. */
+  readonly startDeadline?: number;
+  /** Aborting this signal during the start kills all processes. */
+  readonly signal?: AbortSignal;
+}
+
+/** Where a process listens for its runner and for its peers. */
+interface Ports {
+  readonly port: number;
+  /** Only hosts report it. */
+  readonly peerAddress?: string;
+}
+
+/** A child that listens on 127.0.0.1. */
+interface Child extends Ports {
+  readonly pid: number;
+  /** Describes how it ended, or returns null while it is running. */
+  fate(): Message | null;
+}
+
+/** Children that have started. */
+export interface Children {
+  readonly children: readonly Child[];
+  /** The random token that they got as GOSSIP_TOKEN. */
+  readonly token: string;
+  /** Kills all of them. Resolves when all have exited. */
+  kill(): Promise<void>;
+}
+
+/** Number of processes to start concurrently. More would only compete for the CPU. */
+const START_CONCURRENCY = 8;
+const START_DEADLINE = 60_000;
+/** A starting process that uses no CPU time for this many milliseconds is considered hung. */
+const IDLE_TIMEOUT_MS = 4000;
+const USUAL_START_MS = 1000;
+/** Number of trailing characters of a process's stderr to keep. */
+const STDERR_TAIL_LENGTH = 10_000;
+
+/**
+ * Starts child processes. They exit whenever this process exits, even if it is killed.
+ *
+ * @throws GossipError `failed` if a process does not start, or the signal's reason if the signal aborts. In both cases,
+ * all processes are killed.
+ */
+export async function startChildren(
+  count: number,
+  kind: ChildKind,
+  { commandOf = defaultCommand, startDeadline = START_DEADLINE, signal }: ChildOptions,
+): Promise<Children> {
+  const token = randomBytes(24).toString('base64url');
+  const args = [kind.command, '--with-parent', '--host', '127.0.0.1', ...(kind.args ?? [])];
+  const spawned: ChildProcess[] = [];
+  const children: Child[] = [];
+  let failed = false;
+  const kill = async (): Promise<void> => {
+    await Promise.all(spawned.map(killChild));
+  };
+  signal?.addEventListener('abort', kill);
+  const startSome = async (): Promise<void> => {
+    while (spawned.length < count && !failed && !signal?.aborted) {
+      const index = spawned.length;
+      const [program, ...leading] = commandOf(index);
+      const env = { ...kind.environmentOf(index), GOSSIP_TOKEN: token };
+      const child = spawn(program, [...leading, ...args], { stdio: 'pipe', env });
+      spawned.push(child);
+      const { fate, ports } = monitorChild(child, kind, startDeadline);
+      children[index] = { ...(await ports), pid: child.pid!, fate };
+    }
+  };
+  try {
+    await Promise.all(Array.from({ length: Math.min(START_CONCURRENCY, count) }, startSome));
+    signal?.throwIfAborted();
+  } catch (error) {
+    failed = true;
+    await kill();
+    signal?.throwIfAborted();
+    throw error;
+  } finally {
+    signal?.removeEventListener('abort', kill);
+  }
+  return { children, token, kill };
+}
+
+function defaultCommand(): string[] {
+  const program = fileURLToPath(resolveProgramFile('bin/gossip.js'));
+  return 'Deno' in globalThis
+    ? [process.execPath, 'run', '-A', program]
+    : [process.execPath, program];
+}
+
+/**
+ * Monitors a child process. The returned `ports` promise resolves once the process prints its ports. The returned
+ * `fate` function describes how the process ended, or returns null while it is running.
+ */
+function monitorChild(child: ChildProcess, { command, advice }: ChildKind, deadline: number) {
+  const { promise: ports, resolve, reject } = Promise.withResolvers<Ports>();
+  const fail = (what: Message) =>
+    reject(new GossipError('failed', msg`a ${command} process ${what}`));
+  let stderr = '';
+  let describeExit: () => Message | null = () => null;
+  child.once('error', (error) => {
+    describeExit = () => describeSpawnError(error, advice);
+    fail(describeSpawnError(error, advice));
+  });
+  child.once('exit', (code, signal) => {
+    describeExit = () => describeTermination(code, signal, stderr, advice);
+  });
+  // Fail on 'close' rather than 'exit', because only then has all of the process's output been read.
+  child.once('close', (code, signal) => fail(describeTermination(code, signal, stderr, advice)));
+  // A process that did not start may have no streams.
+  child.stderr?.on('data', (text) => {
+    stderr = (stderr + text).slice(-STDERR_TAIL_LENGTH);
+  });
+  if (child.stdout) {
+    createInterface({ input: child.stdout }).on('line', (line) => {
+      // A node service runs its strategy before it listens, and a custom one may print.
+      if (command === 'node' && !line.startsWith('{"port":')) return;
+      try {
+        resolve(JSON.parse(line));
+      } catch {
+        fail(`printed ${JSON.stringify(line.slice(0, 200))} instead of its ports`);
+      }
+    });
+  }
+  const timer = setTimeout(() => fail(`did not start within ${deadline} ms`), deadline);
+  const started = new AbortController();
+  void failIdle(child, started.signal, () =>
+    fail(msg`hung during startup: ${EXHAUSTION_HINT}, or ${advice}`),
+  );
+  const over = () => {
+    clearTimeout(timer);
+    started.abort();
+  };
+  ports.then(over, over);
+  return { fate: () => describeExit(), ports };
+}
+
+/** Calls `fail` if a starting process uses no CPU time for `IDLE_TIMEOUT_MS` milliseconds. */
+async function failIdle(child: ChildProcess, started: AbortSignal, fail: () => void) {
+  const isComputing = createCpuActivityCheck(child.pid!);
+  // Most processes start sooner, and off Linux each check starts another process.
+  await sleep(USUAL_START_MS, undefined, { signal: started }).catch(() => {});
+  while (!started.aborted) {
+    if (!(await isComputing(IDLE_TIMEOUT_MS, started)) && !started.aborted) fail();
+  }
+}
+
+function killChild(child: ChildProcess): Promise<void> {
+  // A process that never started has no pid and will not exit.
+  if (child.pid === undefined || child.exitCode !== null || child.signalCode !== null) {
+    return Promise.resolve();
+  }
+  return new Promise((resolve) => {
+    child.once('exit', () => resolve());
+    child.kill('SIGKILL');
+  });
+}
+
+/**
+ * The hint to show if a process aborts or hangs without an error message. Some runtimes fail silently like this when
+ * they cannot start threads.
+ */
+const EXHAUSTION_HINT =
+  'the process may have reached the thread limit (ulimit -u) or the memory limit: raise the limit';
+const NO_THREADS =
+  "this user cannot start more processes or threads: raise the limit (ulimit -u, or the container's process limit)";
+const NO_MEMORY = 'out of memory: raise the limit (ulimit -v, NODE_OPTIONS=--max-old-space-size=…)';
+
+/** Explanations for the system error codes that indicate an exhausted resource. */
+const ERRNO_HINTS: Readonly<Record<string, Message>> = {
+  EMFILE: 'too many open files: raise the limit (ulimit -n)',
+  ENFILE: 'this machine has too many open files: stop programs that keep many files open',
+  EAGAIN: NO_THREADS,
+  ENOMEM: NO_MEMORY,
+};
+/** Explanations for messages that runtimes print before they exit. */
+const STDERR_HINTS: readonly [RegExp, Message][] = [
+  [/out of memory|cannot allocate memory/i, NO_MEMORY],
+  [/pthread_create|resource temporarily unavailable/i, NO_THREADS],
+  [/EMFILE|too many open files/i, ERRNO_HINTS.EMFILE],
+];
+
+function describeSpawnError(
+  { code = '', message }: NodeJS.ErrnoException,
+  advice: Message,
+): Message {
+  return msg`did not start: ${code in ERRNO_HINTS ? msg`${ERRNO_HINTS[code]}, or ${advice}` : message}`;
+}
+
+/** Explains how a process ended. `stderr` is the tail of its stderr. */
+function describeTermination(
+  code: number | null,
+  signal: string | null,
+  stderr: string,
+  advice: Message,
+): Message {
+  const ended = signal === null ? `exited with code ${code}` : `was killed by ${signal}`;
+  const short = STDERR_HINTS.find(([sign]) => sign.test(stderr))?.[1];
+  const hint = short ?? (signal === 'SIGABRT' ? EXHAUSTION_HINT : null);
+  const words = hint === null ? cleanStderr(stderr) : msg`${hint}, or ${advice}`;
+  return words === '' ? ended : msg`${ended}: ${words}`;
+}
+
+/** Returns a process's stderr without log entries and stack traces. */
+function cleanStderr(stderr: string): string {
+  return stderr
+    .split('\n')
+    .filter((line) => !/^\s*($|\{|at )/.test(line))
+    .join('\n')
+    .trim();
+}

@@ -1,0 +1,110 @@
+/** What node services can run. */
+import {
+  formatCount,
+  inputError,
+  type Message,
+  msg,
+  quoted,
+  setting,
+} from '../../base/errors/index.ts';
+import { components, labelOf } from '../../graph/index.ts';
+import { computeRunStart } from '../../model/node/progress.ts';
+import { resolveDefault, type SettingName, settingsWhere } from '../../model/settings.ts';
+import { type PlannedGraph, plannedSetup, type SimulationPlan } from './plan.ts';
+
+/** The most node services that one machine runs, and the most that a graph may have anywhere. */
+export const MAX_LOCAL_NODE_SERVICES = 100;
+export const MAX_NODE_SERVICES = 1000;
+
+/** The settings that may have any value, besides the strategy and its parameters. All others must have their default. */
+const SUPPORTED: readonly SettingName[] = [
+  'repetitions',
+  'randomInitialization',
+  'visualize',
+  'tolerance',
+  'orderNodes',
+  'connect',
+  'start',
+  'source',
+  'sources',
+  'communities',
+  'seed',
+  'maxRounds',
+  'measureDecimals',
+  'nodes',
+  'nodeTable',
+  'simulationProperties',
+];
+
+const IN_MEMORY = msg`simulate it with ${setting({ deployment: 'memory' })}`;
+
+/**
+ * Rejects a plan that node services would not run exactly as a simulation in memory does.
+ *
+ * @throws GossipError `input` that names the alternative
+ */
+export function validateForNodeServices(plan: SimulationPlan, maxNodes: number): void {
+  const [problem] = findProblems(plan);
+  if (problem !== undefined) throw inputError(msg`${plan.name}: ${problem}`);
+  for (const { source } of plan.graphs)
+    rejectTooManyNodeServices(source.name, source.graph.nodeCount, maxNodes);
+}
+
+/** Validates plans for one set of node services, and returns their only graph. Throws GossipError `input`. */
+export function requireOneGraph(plans: readonly SimulationPlan[]): PlannedGraph {
+  const [plan] = plans;
+  if (plans.length > 1 || plan.graphs.length > 1) {
+    const given =
+      plans.length > 1
+        ? formatCount(plans.length, 'simulation')
+        : formatCount(plan.graphs.length, 'graph');
+    throw inputError(
+      `a set of node services runs one simulation on one graph, but there are ${given}: give one graph, and list several values only for the parameters of the algorithm. To run all in turn, use gossip run --deployment node-services`,
+    );
+  }
+  validateForNodeServices(plan, MAX_NODE_SERVICES);
+  return plan.graphs[0];
+}
+
+/** Throws GossipError `input` if a graph has more than `maxNodes` nodes. */
+export function rejectTooManyNodeServices(graph: string, nodes: number, maxNodes: number): void {
+  if (nodes <= maxNodes) return;
+  const where = maxNodes < MAX_NODE_SERVICES ? ' on this machine' : '';
+  throw inputError(
+    msg`the graph ${graph} has ${formatCount(nodes, 'node')}, but at most ${formatCount(maxNodes, 'node service')} can run${where}: ${IN_MEMORY}, which gives the same results`,
+  );
+}
+
+/** Returns the start values of a graph's nodes, which are the same in all runs on node services. */
+export function computeStartValues(plan: SimulationPlan, graph: PlannedGraph): Float64Array {
+  return computeRunStart({ ...plannedSetup(plan, graph), behavior: undefined }, 1).values;
+}
+
+function* findProblems(plan: SimulationPlan): Generator<Message> {
+  const { spec, algorithm } = plan;
+  if (spec.live)
+    yield msg`live runs need hosts, not node services: remove ${setting('deployment')}`;
+  for (const [name, declaration] of settingsWhere(({ role }) => role !== 'parameter')) {
+    const value = spec[name];
+    if (SUPPORTED.includes(name) || value === undefined || value === resolveDefault(declaration))
+      continue;
+    // Several settings imply a latency, and each kind of fault has its own flag.
+    const given = typeof value === 'object' ? setting(name) : setting({ [name]: value });
+    const lacking = name === 'latency' ? 'timed simulations' : name === 'faults' ? 'faults' : given;
+    yield msg`node services do not support ${lacking}: ${IN_MEMORY}`;
+  }
+  const { learning, attributes = [], edgeAttributes = [] } = algorithm.strategy;
+  if (learning !== undefined)
+    yield msg`${algorithm.name} learns from exchanges, in which node services send only their values: ${IN_MEMORY}`;
+  if (attributes.length + edgeAttributes.length > 0)
+    yield msg`${algorithm.name} reads attributes of nodes or edges, which node services do not have: ${IN_MEMORY}`;
+  for (const planned of plan.graphs) {
+    const { name, graph } = planned.source;
+    if (components(graph).count > 1)
+      yield msg`node services need a connected graph, which ${name} is not: set ${setting({ connect: 'largest' })}, or ${IN_MEMORY}`;
+    const values = computeStartValues(plan, planned);
+    const node = values.findIndex((value) => value !== (value | 0));
+    if (node !== -1)
+      yield msg`the node ${quoted(labelOf(graph, node))} of ${name} starts with ${values[node]}, but node services hold only 32-bit integers: ${IN_MEMORY}`;
+  }
+}
