@@ -57,9 +57,10 @@ suite_deno() {
     $(unit_tests_with '\bDeno\b|node:(child_process|worker_threads)|startGossip|commandLine\(|childrenOf\(process')
 }
 
-suite processes all 5 'deno page' 'hosts and commands as processes on Node and Deno: same results, signals, lost hosts'
+suite processes all 5 'deno page' 'hosts, node services and commands as processes on Node and Deno: same results, signals, lost hosts'
 suite_processes() {
   on_node_and_deno 'tests with processes' e2e/commands/ e2e/runs/
+  lines 'a process for each node service: same results, lost nodes, signals, --keep' node e2e/runs/node-services.ts
   check 'the same seed gives the same results in memory and on processes' node e2e/runs/same-traces.ts
   check 'every pair of protocol, clock, faults, strategy and other fields: the same rounds in memory and on processes' node e2e/runs/same-behavior.ts
   check 'SIGTERM stops every command while it is busy' node e2e/commands/ends.ts
@@ -185,7 +186,7 @@ suite_compose() {
   alone lines 'compose.yaml' e2e/compose/run
 }
 
-suite kubernetes all 16 'cluster chromium page' 'the image, the operator and Simulations on a real cluster'
+suite kubernetes all 16 'cluster chromium go page' 'the image, the operator and Simulations on a real cluster'
 suite_kubernetes() {
   # Its pods use all cores.
   alone lines 'Simulations on a cluster' e2e/kubernetes/run

@@ -1,0 +1,192 @@
+// node e2e/kubernetes/node-services.ts: checks `deployment: node-services` on the cluster that KUBECONFIG names, with
+// deploy/try. It runs the commands that the Simulation prints, so ports 8101 to 8110 must be free.
+import assert from 'node:assert/strict';
+import { execFileSync, spawn, spawnSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { filesBelow, gossip } from '../../src/apps/cli/command.fixture.ts';
+import { launchChromium } from '../../testing/chromium.ts';
+import {
+  apply,
+  ended,
+  kubectl,
+  leftOf,
+  NAMESPACE,
+  notComplete,
+  objectsInCluster,
+  objectsInMemory,
+  PATIENCE,
+  read,
+  remove,
+  simulation,
+  until,
+} from '../../testing/kubernetes/cluster.ts';
+import { killed, podsOf } from '../../testing/kubernetes/faults.ts';
+import { differences } from '../../testing/objects.ts';
+import { check, exitCode } from '../../testing/report.ts';
+import { temporaryFolder } from '../../testing/temporary-folder.ts';
+import { lookAt } from '../page/look.ts';
+import { openTab } from '../page/tab.ts';
+
+const EXAMPLE = 'examples/kubernetes/node-services/kite.yaml';
+const SERIES = 'series-low-degree';
+const grpcurl = execFileSync(
+  'testing/go-tool',
+  ['github.com/fullstorydev/grpcurl/cmd/grpcurl@v1.9.4'],
+  { encoding: 'utf8' },
+).trim();
+const runsDone = () => simulation('kite').status?.runs?.done ?? 0;
+const runnerLog = () =>
+  kubectl(['-n', NAMESPACE, 'logs', '--tail=-1', '-l', podsOf('kite', 'runner')]);
+
+async function checkExample() {
+  apply(EXAMPLE);
+  await until('a run is stored', PATIENCE, () => runsDone() > 0);
+  killed(podsOf('kite', 'host'));
+  await until('the runner has all nodes again', PATIENCE, () =>
+    /retrying the run.*are ready/s.test(runnerLog()),
+  );
+  killed(podsOf('kite', 'runner'));
+  const done = await ended('kite', PATIENCE);
+  assert.deepEqual(notComplete(done), []);
+  const expected = await objectsInMemory([EXAMPLE], 1, ['--deployment', 'memory']);
+  assert(expected.size > 100);
+  return differences(await objectsInCluster(done), expected);
+}
+
+/** The cluster for tests does not enforce policies, so this applies their selectors to the real pods. */
+async function checkPolicies() {
+  const select = ({ matchLabels = {}, matchExpressions = [] }) => {
+    const terms = [
+      ...Object.entries(matchLabels).map((pair) => pair.join('=')),
+      ...matchExpressions.map(({ key, values }) => `${key} in (${values})`),
+    ];
+    const names = read('get', 'pods', '-l', terms.join()).items.map(
+      ({ metadata: { labels } }) =>
+        `${labels['gossip.io/simulation']} ${labels['app.kubernetes.io/component']}`,
+    );
+    return [...new Set(names)].join();
+  };
+  const describe = (rules) =>
+    rules.map(
+      ({ from, to, ports }) =>
+        `${(from ?? to)?.map(({ podSelector }) => select(podSelector)) ?? 'any'}: ${ports.map(({ port }) => port)}`,
+    );
+  const [{ spec }, ...others] = read('get', 'networkpolicies').items.filter(({ spec }) =>
+    select(spec.podSelector).includes('kite host'),
+  );
+  assert.deepEqual(others, []);
+  assert.deepEqual(spec.policyTypes, ['Ingress', 'Egress']);
+  assert.deepEqual(describe(spec.ingress), ['kite runner: 50051', 'kite host: 50052']);
+  assert.deepEqual(describe(spec.egress), [
+    'kite host: 50052',
+    'kite runner: 8080',
+    'any: 53,5353,8053,53',
+  ]);
+  assert.match(
+    describe(read('get', 'networkpolicy', 'gossip-runner').spec.ingress)[1],
+    /kite host.*: 8080/,
+  );
+  return [];
+}
+
+async function checkAccess() {
+  const script = `grpcurl() { ${grpcurl} "$@"; }
+    gossip() { node bin/gossip.js "$@" --port 0 --results ${temporaryFolder()}; }
+    ${simulation('kite').status.kept.commands}`;
+  const browser = await launchChromium();
+  const shell = spawn('bash', ['-ec', script], {
+    detached: true,
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
+  let printed = '';
+  shell.stdout.on('data', (text) => (printed += text));
+  try {
+    await until(
+      'the web UI starts',
+      PATIENCE,
+      () => printed.includes('Gossip is at') || shell.exitCode !== null,
+    );
+    const [history, url] = printed.trim().split('Gossip is at ');
+    assert(JSON.parse(history).valueEntries.length > 1);
+    assert.match(
+      `${spawnSync(grpcurl, ['-plaintext', '127.0.0.1:8101', 'gossip.Gossip/History']).stderr}`,
+      /Unauthenticated/,
+    );
+    const tab = await openTab(browser, `${url}#/hosts`);
+    for (let node = 0; node < 10; node++)
+      await tab.page
+        .getByRole('row', { name: new RegExp(`^${node} betweenness_weighted factor=4.* 50 `) })
+        .waitFor();
+    return [...(await lookAt(tab, 'node-pods')), ...tab.complaints];
+  } finally {
+    process.kill(-shell.pid, 'SIGKILL');
+    await browser.close();
+  }
+}
+
+async function checkCommand() {
+  const path = join(temporaryFolder(), 'path-n3.txt');
+  writeFileSync(path, 'a b\nb c\n');
+  const line = `run testing/configured/labels.csv ${path} --name series --strategies examples/strategies --algorithm low_degree --parameter power=1,4 --repetitions 3 --seed 1`;
+  async function run(more) {
+    const results = temporaryFolder();
+    const { code, stdout, stderr } = await gossip(
+      ...`${line} ${more}`.split(' '),
+      '--results',
+      results,
+    );
+    assert.equal(code, 0, stderr);
+    return {
+      stderr,
+      answer: [
+        stdout,
+        Object.entries(filesBelow(results)).find(([key]) => key.endsWith('/runs.csv')),
+      ],
+    };
+  }
+  const onPods = await run(
+    `--on kubernetes --namespace ${NAMESPACE} --deployment node-services --keep 20s`,
+  );
+  assert.deepEqual(onPods.answer, (await run('--on memory')).answer);
+  assert.match(onPods.stderr, /stay up until.*seq 0 2\b.*get secret/s);
+  await until('only the logs of the runners are left', PATIENCE, () =>
+    leftOf(SERIES).every((name) => name.includes('-runner')),
+  );
+  assert.equal(simulation(SERIES).status.kept, undefined);
+  return [];
+}
+
+try {
+  await check(
+    'the example stores the objects of memory, although a node and the runner are deleted',
+    checkExample,
+  );
+  await check(
+    'only the nodes may reach the peer port, and only the runner the other',
+    checkPolicies,
+  );
+  await check(
+    'the printed commands show the kept pods in grpcurl and Chromium, only with the token',
+    checkAccess,
+  );
+  await check('deleting the Simulation leaves nothing', async () => {
+    assert(leftOf('kite').length > 10);
+    await remove('kite');
+    return leftOf('kite');
+  });
+  await check('gossip run: a custom strategy on two graphs, and the end of --keep', checkCommand);
+} finally {
+  await remove('kite', SERIES);
+  kubectl([
+    '-n',
+    NAMESPACE,
+    'delete',
+    'graph',
+    '--ignore-not-found',
+    'kite-n10',
+    'labels',
+    'path-n3',
+  ]);
+}
+process.exitCode = exitCode();

@@ -1,0 +1,134 @@
+// node e2e/runs/node-services.ts: checks `gossip run --deployment node-services` with real processes, on Linux.
+import assert from 'node:assert/strict';
+import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import {
+  filesBelow,
+  gossip,
+  gossipWith,
+  KARATE,
+  startGossip,
+  timeless,
+} from '../../src/apps/cli/command.fixture.ts';
+import { childrenOf, gone } from '../../src/cluster/processes/processes.fixture.ts';
+import { openStrategies } from '../../src/simulation/plugins/index.ts';
+import { check, exitCode } from '../../testing/report.ts';
+import { temporaryFolder } from '../../testing/temporary-folder.ts';
+
+/** Six nodes in two communities, whose labels have spaces, commas, quotes and dollar signs. */
+const LABELS = 'testing/configured/labels.csv';
+const PATH = join(temporaryFolder(), 'path.txt');
+writeFileSync(PATH, 'a b\nb c\n');
+const SWEEP = `${PATH} --algorithm default_memory --prior-partner-factor 0.1,0.9 --repetitions 40`;
+
+/** Starts the command on node services. `finish` waits for it, and compares its output and files with memory's. */
+function start(line, more = [], results = temporaryFolder()) {
+  const args = ['run', ...line.split(' '), '--seed', '1', '--results'];
+  const { child, ended } = startGossip(...args, results, '--deployment', 'node-services', ...more);
+  let printed = '';
+  child.stderr.on('data', (text) => (printed += text));
+  return {
+    child,
+    ended,
+    results,
+    async until(holds) {
+      for (; !holds(printed); await sleep(20)) assert.equal(child.exitCode, null, printed);
+      return printed;
+    },
+    hasRun: () => Object.keys(filesBelow(results)).some((path) => path.endsWith('_run.json')),
+    async finish() {
+      const { code, stdout, stderr } = await ended;
+      assert.equal(code, 0, stderr);
+      const inMemory = temporaryFolder();
+      assert.equal(stdout, (await gossip(...args, inMemory)).stdout);
+      assert.deepEqual(timeless(filesBelow(results)), timeless(filesBelow(inMemory)));
+      assert.equal((await gossip('verify', results)).code, 0);
+      return stderr;
+    },
+  };
+}
+
+async function checkSame(what, line) {
+  await check(`the files of memory: ${what}`, async () => {
+    const run = start(line);
+    await run.until(() => childrenOf(run.child.pid).length > 0);
+    return /retrying/.test(await run.finish()) ? ['a run was retried'] : [];
+  });
+}
+
+const algorithms = openStrategies()
+  .names()
+  .filter((name) => !/^(edge_weighted|community_label_propagation)/.test(name));
+assert.equal(algorithms.length, 28);
+await checkSame(
+  'all 28 algorithms',
+  `${LABELS} --algorithm ${algorithms} --favor outside --factor 3 --repetitions 3`,
+);
+await checkSame(
+  'a sweep of a custom strategy on two graphs, with pictures',
+  `${LABELS} ${PATH} --strategies examples/strategies --algorithm low_degree_memory --parameter power=1,4 --repetitions 2 --visualize`,
+);
+await checkSame(
+  'karate on 34 processes',
+  `${KARATE} --algorithm betweenness_weighted --repetitions 5`,
+);
+
+await check('a killed node changes no result', async () => {
+  const run = start(SWEEP);
+  await run.until(run.hasRun);
+  process.kill(childrenOf(run.child.pid)[1], 'SIGKILL');
+  assert.match(await run.finish(), /retrying the run/);
+  return [];
+});
+
+for (const signal of ['SIGINT', 'SIGKILL']) {
+  await check(
+    `${signal} leaves no node, while they start or run, and --resume finishes`,
+    async () => {
+      const results = temporaryFolder();
+      for (const isStarting of [true, false]) {
+        const run = start(SWEEP, [], results);
+        await run.until(isStarting ? () => childrenOf(run.child.pid).length === 3 : run.hasRun);
+        const pids = childrenOf(run.child.pid);
+        assert.equal(pids.length, 3);
+        run.child.kill(signal);
+        await run.ended;
+        await gone(pids);
+      }
+      assert.match(
+        await start(SWEEP, ['--resume'], results).finish(),
+        /skipped (?!80)\d+ of 80 runs/,
+      );
+      return [];
+    },
+  );
+}
+
+await check(
+  '--keep shows the last run to whoever has the token, even if it was stored before',
+  async () => {
+    const results = temporaryFolder();
+    await gossip('run', PATH, '--seed', '1', '--results', results);
+    const run = start(PATH, ['--keep', '10min'], results);
+    const printed = await run.until((text) => text.includes('gossip serve'));
+    const [, file, address] = /cat (\S+)\).* (127\S+) gossip.Gossip/s.exec(printed);
+    const pids = childrenOf(run.child.pid);
+    try {
+      const token = readFileSync(file, 'utf8');
+      assert.equal(statSync(file).mode & 0o777, 0o600);
+      assert(!printed.includes(token));
+      assert.match((await gossip('inspect', address)).stderr, /requires a token/);
+      assert.match(
+        (await gossipWith({ GOSSIP_TOKEN: token }, 'inspect', address)).stdout,
+        /repetition 30; value \d+ after [1-9]/,
+      );
+    } finally {
+      run.child.kill('SIGINT');
+    }
+    await run.ended;
+    await gone(pids);
+    return existsSync(file) ? ['the token file is left'] : [];
+  },
+);
+process.exitCode = exitCode();
