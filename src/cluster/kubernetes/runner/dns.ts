@@ -2,7 +2,7 @@ import { Resolver } from 'node:dns/promises';
 import { readFile } from 'node:fs/promises';
 
 /** The cluster domain to assume if resolv.conf does not name one. */
-const DEFAULT_DOMAIN = 'cluster.local';
+export const DEFAULT_DOMAIN = 'cluster.local';
 
 /**
  * Extracts the cluster's DNS domain from a pod's /etc/resolv.conf, whose search line lists `<namespace>.svc.<domain>`,

@@ -97,7 +97,7 @@ export async function createObjects(
   const hosted = onHosts(blueprint.deployment);
   if (hosted) await cluster.apply(SERVICE, hostsService(blueprint), { signal });
   for (const job of hosted
-    ? [hostsJob(blueprint), runnerJob(blueprint)]
+    ? [hostsJob(blueprint, await readClusterDomain()), runnerJob(blueprint)]
     : [workersJob(blueprint)]) {
     const found = existing.find(({ metadata }) => metadata?.name === job.metadata?.name);
     // Use `create` rather than `apply`. If Kueue has just admitted the Job, `apply` would suspend it again.

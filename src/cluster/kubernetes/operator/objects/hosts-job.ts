@@ -1,5 +1,6 @@
 import { hasNodeServices } from '../../../../simulation/requests/deployment.ts';
 import type { Job } from '../../api/index.ts';
+import { DEFAULT_DOMAIN } from '../../runner/dns.ts';
 import { HOST_PORT, PEER_PORT, PROGRESS_PORT, RUNNER_HOSTNAME, VARIABLES_PATH } from '../names.ts';
 import { type Blueprint, countPods, namesFor, startDeadlineOf } from './blueprint.ts';
 import {
@@ -33,8 +34,10 @@ const HOST_COMMAND: Command = {
  * All pods of a Job have one template, and the operator computes no measures, so each node gets its variables from the
  * runner. Kubernetes fills in the pod's index.
  */
-function nodeServiceCommand(blueprint: Blueprint): Command {
-  const runner = `${RUNNER_HOSTNAME}.${namesFor(blueprint).hosts}:${PROGRESS_PORT}`;
+function nodeServiceCommand(blueprint: Blueprint, domain: string): Command {
+  // With a relative name, a search domain could lead the token to another server until the runner's name resolves.
+  const service = `${namesFor(blueprint).hosts}.${blueprint.simulation.namespace}.svc.${domain}.`;
+  const runner = `${RUNNER_HOSTNAME}.${service}:${PROGRESS_PORT}`;
   return {
     args: ['node', '--variables', `http://${runner}${VARIABLES_PATH}?node=$(JOB_COMPLETION_INDEX)`],
     env: [
@@ -50,15 +53,17 @@ function nodeServiceCommand(blueprint: Blueprint): Command {
  * Returns the Indexed Job that runs the hosts or node services. The pod with index k runs host k or node k. The pods
  * have a startup probe but no liveness probe, because a busy pod must not be killed and the runner already detects
  * unresponsive ones.
+ *
+ * @param domain the cluster's DNS domain
  */
-export function hostsJob(blueprint: Blueprint): Job {
+export function hostsJob(blueprint: Blueprint, domain = DEFAULT_DOMAIN): Job {
   const names = namesFor(blueprint);
   const hosts = countPods(blueprint.deployment, blueprint.graphs[blueprint.graph].nodes);
   const encrypted = isEncrypted(blueprint);
   const code = customCodeParts(blueprint.deployment);
   const credentials = { secretName: names.secret, items: credentialFiles(blueprint, 'host') };
   const isNodeService = hasNodeServices(blueprint.deployment);
-  const { args, env } = isNodeService ? nodeServiceCommand(blueprint) : HOST_COMMAND;
+  const { args, env } = isNodeService ? nodeServiceCommand(blueprint, domain) : HOST_COMMAND;
   return buildJob(blueprint, names.hosts, {
     completionMode: 'Indexed',
     completions: hosts,
