@@ -82,8 +82,10 @@ export const BUSY: Readonly<Record<string, readonly Busy[]>> = {
   // All of them have the same code.
   ...Object.fromEntries(Object.keys(FAMILIES).map((family) => [`generate ${family}`, []])),
   measure: [at(/takes about/, ({ folder }) => ['measure', join(folder, 'ring.txt'), '--exact'])],
+  configure: [at(/stuck/, () => ['configure', KARATE, '--algorithm', 'loads'])],
+  host: [at(/listening/, () => ['host', ...FREE_PORTS])],
   node: [
-    at(/listening/, () => ['node', ...FREE_PORTS]),
+    at('calls', ({ server }) => ['node', '--variables', `http://${server}/`]),
     {
       when: /stuck/,
       args: () => ['node', ...FREE_PORTS],
