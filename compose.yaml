@@ -87,8 +87,8 @@ services:
       test: [CMD, node, -e, "fetch('http://127.0.0.1:8080/healthz').then(r=>process.exit(r.ok?0:1))"]
 
   minio:
-    # MinIO has removed its images from Docker Hub. This is its last release on Quay.
-    image: quay.io/minio/minio:RELEASE.2025-09-07T16-13-09Z
+    # The first start compiles MinIO, which takes minutes. To use an existing image instead, set MINIO_IMAGE.
+    extends: { file: deploy/minio/images.yaml, service: '${MINIO_IMAGE:+pre}built' }
     command: [server, /data, --quiet]
     environment: { MINIO_ROOT_USER: *user, MINIO_ROOT_PASSWORD: *password, MINIO_BROWSER: 'off' }
     ports: ['127.0.0.1:9000:9000']

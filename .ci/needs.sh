@@ -118,13 +118,13 @@ has_kubectl() { kubectl version --client 2>/dev/null | grep '^Client Version' | 
 # need_cluster: the cluster that KUBECONFIG names, with the images of deploy/try, or else one of ../shared/kube (10 minutes, once)
 need_cluster() {
   [ -z "${KUBECONFIG:-}" ] || { kubectl version; return; }
-  ../shared/kube/build && testing/minio-server
+  ../shared/kube/build && testing/minio-image
 }
 
-# need_containers: Docker with Compose, or else root, podman from apt-get, Compose from conda-forge, and the base image of ../shared/kube
+# need_containers: Docker with Compose, or else root, Go, podman from apt-get, Compose from conda-forge, and the base image of ../shared/kube
 need_containers() {
   ! docker info >/dev/null 2>&1 || { docker compose version; return; }
-  need_root && from_conda containers docker-compose && ../shared/kube/build && testing/minio-server || return
+  need_root && from_conda containers docker-compose && ../shared/kube/build && testing/minio-image || return
   { command -v podman && command -v dnsmasq; } ||
     from_debian podman golang-github-containernetworking-plugin-dnsname dnsmasq-base
 }

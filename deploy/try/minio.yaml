@@ -23,7 +23,7 @@ spec:
       enableServiceLinks: false
       securityContext:
         runAsNonRoot: true
-        # MinIO's own image would run as root, a new volume belongs to root, and MinIO opens only files that it owns. On a
+        # MinIO's image would run as root, a new volume belongs to root, and MinIO opens only files that it owns. On a
         # cluster that assigns ids, deploy/openshift removes these three.
         runAsUser: 1000
         runAsGroup: 1000

@@ -69,6 +69,32 @@ async function checkResults(): Promise<string[]> {
   }
 }
 
+/**
+ * The archive is the /data of MinIO's RELEASE.2025-09-07T16-13-09Z (Go version v0.0.0-20250907161309-07c3a429bfed), run as
+ * root with the credentials of compose.yaml, after `gossip run example --seed 1 --repetitions 2 --results s3://simulations`.
+ */
+async function checkOldVolume(): Promise<string[]> {
+  compose('down', '--volumes');
+  compose('create', 'minio');
+  execFileSync(program, [...leading, 'cp', '-', 'minio:/data'], {
+    input: readFileSync('e2e/compose/old-volume.tar.gz'),
+    stdio: 'pipe',
+  });
+  compose('up', '--wait', 'minio');
+  assert.match(gossip('results', 's3://simulations'), / 3b91a272 .* 2 of 2 /);
+  gossip('verify', 's3://simulations');
+  gossip('run', graph, '--results', 's3://simulations');
+  return [];
+}
+
+async function checkOtherImage(): Promise<string[]> {
+  const image = 'localhost/another:1';
+  // Names the file, because podman.yaml would add a build.
+  const args = [...leading, '--file', 'compose.yaml', 'config'];
+  const { minio } = parse(output('env', `MINIO_IMAGE=${image}`, program, ...args)).services;
+  return minio.image === image && !minio.build && !minio.pull_policy ? [] : [JSON.stringify(minio)];
+}
+
 try {
   await check('up prints the answer of a simulation in memory', up);
   await check('up again', up);
@@ -78,8 +104,8 @@ try {
       .filter(({ PublishedPort }) => PublishedPort !== 0)
       .map(({ URL, PublishedPort }) => `${URL}:${PublishedPort}`);
     assert.deepEqual(ports.sort(), ['127.0.0.1:50051', '127.0.0.1:8080', '127.0.0.1:9000']);
-    const grpcurl = output('testing/go-tool', 'github.com/fullstorydev/grpcurl/cmd/grpcurl@v1.9.4');
-    const reply = output(grpcurl.trim(), '-plaintext', 'localhost:50051', 'gossip.Gossip/History');
+    const grpcurl = process.env.GRPCURL!;
+    const reply = output(grpcurl, '-plaintext', 'localhost:50051', 'gossip.Gossip/History');
     return JSON.parse(reply).valueEntries.length > 1 ? [] : [reply];
   });
   await check('all containers stop without being killed', async () => {
@@ -101,6 +127,8 @@ try {
     'MinIO and the web UI have all four results; a run plays; Hosts has the nodes',
     checkResults,
   );
+  await check("MinIO reads and writes a volume of the vendor's last image", checkOldVolume);
+  await check('MINIO_IMAGE selects an image, which no build overwrites', checkOtherImage);
 } finally {
   compose('down', '--volumes');
 }

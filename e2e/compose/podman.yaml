@@ -9,4 +9,7 @@ services:
         BUILDPLATFORM: linux/amd64
         TARGETPLATFORM: linux/amd64
   minio:
-    image: localhost/minio:compose
+    build:
+      network: host
+      args:
+        BASE: localhost/golang:local
