@@ -1,5 +1,5 @@
 // node e2e/kubernetes/node-services.ts: checks `deployment: node-services` on the cluster that KUBECONFIG names, with
-// deploy/try. It runs the commands that the Simulation prints, so ports 8101 to 8110 must be free.
+// deploy/try. It runs the commands that the Simulation prints, so ports 18101 to 18110 must be free.
 import assert from 'node:assert/strict';
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
@@ -110,7 +110,7 @@ async function checkAccess() {
     const [history, url] = printed.trim().split('Gossip is at ');
     assert(JSON.parse(history).valueEntries.length > 1);
     assert.match(
-      `${spawnSync(grpcurl, ['-plaintext', '127.0.0.1:8101', 'gossip.Gossip/History']).stderr}`,
+      `${spawnSync(grpcurl, ['-plaintext', '127.0.0.1:18101', 'gossip.Gossip/History']).stderr}`,
       /Unauthenticated/,
     );
     const tab = await openTab(browser, `${url}#/hosts`);

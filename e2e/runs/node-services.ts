@@ -124,7 +124,7 @@ await check(
         /repetition 30; value \d+ after [1-9]/,
       );
     } finally {
-      run.child.kill('SIGINT');
+      run.child.kill('SIGHUP');
     }
     await run.ended;
     await gone(pids);

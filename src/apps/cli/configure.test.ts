@@ -195,4 +195,13 @@ test('refuses what one set of nodes cannot run, and a folder with files', () =>
     assert.equal(filesBelow(folder), { 'node-0.env': 'mine' });
   }));
 
+test('a line that could be misread is refused', async () => {
+  for (const line of ['FACTOR: 1,2', 'GOSSIP_TOKEN=a#b', 'SEED="1']) {
+    const error = await inFolder({ file: `A='a#b' # fine\n${line}\n` }, (folder) =>
+      readVariables(join(folder, 'file'), {}).catch(String),
+    );
+    assert.match(error, 'line 2: write NAME=value');
+  }
+});
+
 test.run();

@@ -76,15 +76,20 @@ export function nodeCommand(done: (code: number) => void): Command {
   return serverOptions(command).action(async (flags: NodeFlags) => {
     const isNodeService =
       (flags.variables ?? process.env.ALGORITHM ?? process.env.NEIGHBORS) !== undefined;
-    if (!isNodeService) jsonLog(explainHost());
+    if ((flags.variables ?? process.env.NEIGHBORS) === undefined)
+      explainMissingNeighbors(isNodeService);
     done(await serve(isNodeService ? nodeService : host, flags));
   });
 }
 
-function explainHost(): string {
+function explainMissingNeighbors(isNodeService: boolean): void {
   const miss = Object.keys(process.env).find((name) => nearest(name.toUpperCase(), ['NEIGHBORS']));
   const fix = miss === undefined ? 'set NEIGHBORS' : `rename the variable ${miss} to NEIGHBORS`;
-  return `NEIGHBORS is not set, so this process is a host, which does not serve gossip.Gossip: for a node service, ${fix}; for a host, run gossip host`;
+  if (!isNodeService)
+    jsonLog(
+      `NEIGHBORS is not set, so this process is a host, which does not serve gossip.Gossip: for a node service, ${fix}; for a host, run gossip host`,
+    );
+  else if (miss !== undefined) jsonLog(`NEIGHBORS is not set: ${fix}`);
 }
 
 function serverOptions(command: Command): Command {

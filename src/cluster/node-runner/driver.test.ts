@@ -1,6 +1,8 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { filesBelow, inFolder } from '../../apps/cli/command.fixture.ts';
 import { render, spellOption } from '../../base/errors/index.ts';
+import { createDirectoryStorage } from '../../simulation/storage/index.ts';
 import { closeAll, findNodeService } from '../node-service/client.ts';
 import { serveTestNode } from '../node-service/served-node.fixture.ts';
 import { createMemoryTransport } from '../node-service/transport.ts';
@@ -8,6 +10,8 @@ import { freePort } from '../transport/free-port.fixture.ts';
 import { timedTest } from '../transport/within.fixture.ts';
 import { waitForConnected } from './connect.ts';
 import { createNodeDriver } from './driver.ts';
+import { readRunnerEnvironment } from './environment.ts';
+import { runOnNodes } from './run.ts';
 
 const PATH = {
   a: { NEIGHBORS: 'b', COMMUNITY_NEIGHBORS: 'b', NODE_VALUE: '8' },
@@ -129,6 +133,54 @@ onPath('ConfigureNode limits the id and the skipped runs', async ({ nodes: [{ cl
     await client.configureNode({ skippedRuns: 2 ** 32 - 1 }).catch(String),
     'at most 2147483648',
   );
+});
+
+/** Runs the path as the runner without a plan does. Returns the error, and the number of stored runs. */
+function runByHand(nodes, FACTOR, onRun) {
+  const { simulation } = readRunnerEnvironment({
+    ...SWEEP,
+    FACTOR,
+    SIMULATION: 's',
+    SIMULATION_ID: '1',
+    GRAPH_NAME: 'path',
+    REPETITIONS: '2',
+    ADJ_LIST: '0 1,1 2,2,',
+    NODES: 's-n0,s-n1,s-n2',
+  });
+  return inFolder({}, async (folder) => {
+    const options = {
+      storage: createDirectoryStorage(folder),
+      maxRounds: null,
+      timestamp: '',
+      signal: new AbortController().signal,
+      retries: 1,
+      notice() {},
+      onRun,
+    };
+    const error = await runOnNodes(
+      simulation,
+      nodes.map((node, number) => ({ ...node, number })),
+      options,
+    ).catch(String);
+    return [
+      error,
+      Object.keys(filesBelow(folder)).filter((path) => path.endsWith('_run.json')).length,
+    ];
+  });
+}
+
+onPath('runs are not stored under parameters that the nodes do not use', async ({ nodes }) => {
+  const [error, stored] = await runByHand(nodes, '0.001,1000,5');
+  assert.match(error, 'would use factor=1000 in runs that are stored as factor=5');
+  assert.is(stored, 0);
+});
+
+onPath('without a plan, older nodes do not repeat a run', async ({ nodes, served }) => {
+  const [error, stored] = await runByHand(nodes.map(asOlder), SWEEP.FACTOR, () =>
+    served.b.host.node.reset(),
+  );
+  assert.match(error, '"b" has restarted, or was reset');
+  assert.is(stored, 1);
 });
 
 test.run();

@@ -122,8 +122,8 @@ function inspect(nodes: readonly DrivenNode[]): Promise<NodeState[]> {
   return Promise.all(inspectable.map(async ({ client }) => (await client.inspectNode({})).node!));
 }
 
-/** Whether a node is of a release that ignores `runnerId` and `skippedRuns`. */
-function isOlder({ state }: DrivenNode): boolean {
+/** Whether a node predates `runnerId`, `skippedRuns` and `settingsHash`. */
+export function isOlder({ state }: DrivenNode): boolean {
   return state?.runnerId === undefined;
 }
 

@@ -103,10 +103,15 @@ function verifyNodes(states: readonly NodeState[], { host, origin }: RunSetup): 
     };
     for (const [what, [actual, planned]] of Object.entries(pairs)) {
       if (JSON.stringify(actual) === JSON.stringify(planned)) continue;
-      const purity =
-        what === 'weights' ? ', and test a custom strategy with "gossip strategies check"' : '';
+      const causes = [
+        'if you started the nodes, give them the variables that "gossip configure" writes for the same settings and seed',
+      ];
+      if (what === 'weights' && plan.algorithm.sha256 !== null)
+        causes.unshift(
+          'a strategy must depend only on its view and parameters, which "gossip strategies check" tests',
+        );
       throw inputError(
-        `the node ${quoted(state.name)} has the ${what} ${show(actual)}, but ${plan.name} needs ${show(planned)}: start the nodes with the variables that "gossip configure" writes for the same settings and seed${purity}`,
+        `the node ${quoted(state.name)} has the ${what} ${show(actual)}, but ${plan.name} needs ${show(planned)}: ${causes.join('; ')}`,
       );
     }
   }

@@ -83,7 +83,7 @@ export function orderByGraph(graph: Graph, connected: readonly ConnectedNode[]):
   const ordered = new Array<ConnectedNode | undefined>(graph.nodeCount);
   for (const node of connected) {
     const { name } = node.state;
-    const index = indexes.get(name) ?? derived.get(name) ?? indexes.get(`${parseNodeNumber(name)}`);
+    const index = derived.get(name) ?? indexes.get(name) ?? indexes.get(`${parseNodeNumber(name)}`);
     if (index === undefined) {
       throw inputError(
         msg`the node at ${node.address} is named ${quoted(name)}, which is not in the graph: set its HOSTNAME to a label of the graph, such as ${quoted(labels[0])}, or remove it from ${setting('hosts')}`,

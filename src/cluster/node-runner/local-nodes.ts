@@ -1,6 +1,7 @@
 import { dirname } from 'node:path';
 import pLimit from 'p-limit';
 import { msg, setting } from '../../base/errors/index.ts';
+import type { MeasuredPlanGraph } from '../../simulation/run/executors/executor.ts';
 import { allOrClose, type ConnectedNode, closeAll } from '../node-service/client.ts';
 import { NODE_VARIABLES } from '../node-service/variables.ts';
 import { type ChildKind, type Children, startChildren } from '../processes/children.ts';
@@ -11,8 +12,12 @@ import { createNodeVariables } from './node-variables.ts';
 
 /** Node services as child processes, which listen on 127.0.0.1 and require a random token. */
 export interface LocalNodes extends NodeProvider {
-  /** Returns the nodes of the last call of `connect`, and their token. */
-  current(): { readonly nodes: readonly ConnectedNode[]; readonly token: string };
+  /** Returns the nodes of the last call of `connect`, their token, and what they run. */
+  current(): {
+    readonly nodes: readonly ConnectedNode[];
+    readonly token: string;
+    readonly origin: MeasuredPlanGraph;
+  };
 }
 
 const HOST = '127.0.0.1';
@@ -26,6 +31,7 @@ export function createLocalNodes(): LocalNodes {
     Object.entries(process.env).filter(([name]) => !Object.hasOwn(NODE_VARIABLES.shape, name)),
   );
   let started: Children | undefined;
+  let latest: MeasuredPlanGraph;
   let nodes: readonly ConnectedNode[] = [];
 
   async function close(): Promise<void> {
@@ -36,6 +42,7 @@ export function createLocalNodes(): LocalNodes {
   return {
     async connect(origin, signal) {
       await close();
+      latest = origin;
       const { nodeCount } = origin.graph.source.graph;
       const ports = await findFreePorts(2 * nodeCount);
       const addresses = ports
@@ -58,6 +65,6 @@ export function createLocalNodes(): LocalNodes {
       return nodes;
     },
     close,
-    current: () => ({ nodes, token: started!.token }),
+    current: () => ({ nodes, token: started!.token, origin: latest }),
   };
 }

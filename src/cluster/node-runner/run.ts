@@ -1,4 +1,5 @@
-import { inputError, msg, setting } from '../../base/errors/index.ts';
+import { inputError, msg, quoted, setting } from '../../base/errors/index.ts';
+import type { NodeState } from '../../base/gen/gossip/v1/node_pb.ts';
 import { adjacencyText, components, type Graph, numberOf } from '../../graph/index.ts';
 import {
   createDrawer,
@@ -21,7 +22,7 @@ import {
 import { closeAll } from '../node-service/client.ts';
 import type { RetrySettings } from '../processes/retry.ts';
 import { waitForConnected } from './connect.ts';
-import { createNodeDriver } from './driver.ts';
+import { createNodeDriver, isOlder } from './driver.ts';
 import type { NodeSimulation, SimulationNode } from './simulation.ts';
 
 /** Options for running a simulation on node services. */
@@ -44,10 +45,11 @@ const DEFAULT_MAX_ROUNDS = 10_000;
  * Runs a simulation on its nodes, with every parameter combination and repetition. Writes the same result objects as
  * the original Python implementation, and returns the rows of runs.csv. The nodes keep running.
  *
- * A failed run is retried, unless there is a node of the original Python implementation, which cannot repeat a run.
+ * A failed run is retried only if all nodes can show that they still have the same settings, which older ones cannot.
  *
  * @param nodes in the order in which they take turns
- * @throws GossipError `input` if the graph is disconnected and there is no `maxRounds`
+ * @throws GossipError `input` if the graph is disconnected and there is no `maxRounds`, or if a node has other
+ * parameters
  * @throws GossipError `failed` if a call or an exchange fails. The message names the node and the round.
  * @throws the signal's reason if the signal aborts
  */
@@ -65,12 +67,13 @@ export async function runOnNodes(
       msg`the graph ${source.name} has ${count} connected components, so no value can reach all nodes; connect the components, or pass ${setting('maxRounds')} to run the simulation anyway`,
     );
   }
+  for (const { state } of nodes) if (state !== null) rejectOtherParameters(state, executions);
   // Calls in flight would delay the end.
   signal.addEventListener('abort', () => closeAll(nodes));
   await recordNodes(storage, folder, source);
   const drive = createNodeDriver({
     ...options,
-    retries: nodes.every(({ state }) => state !== null) ? options.retries : 0,
+    retries: nodes.some(isOlder) ? 0 : options.retries,
     connect: () => waitForConnected(nodes, signal),
   });
   const settings = {
@@ -108,6 +111,20 @@ export async function runOnNodes(
   const others = simulation.isSeries ? await readOtherGraphRows(simulation, storage) : [];
   await storage.put(runsCsvKey(folder), runsCsv([...others, ...rows]), { contentType: 'text/csv' });
   return rows;
+}
+
+/** Results are stored under the runner's parameters, so a node must not use other values for them. */
+function rejectOtherParameters(state: NodeState, executions: NodeSimulation['executions']): void {
+  for (const [index, parameters] of executions.entries()) {
+    const used = JSON.parse(state.executions[index] ?? state.executions.at(-1));
+    const name = Object.keys(parameters).find(
+      (key) => key in used && used[key] !== parameters[key],
+    );
+    if (name === undefined) continue;
+    throw inputError(
+      `the node ${quoted(state.name)} would use ${name}=${used[name]} in runs that are stored as ${name}=${parameters[name]}: give the runner and all nodes the same FACTOR, PRIOR_PARTNER_FACTOR and WEIGHTING_PARAM_A`,
+    );
+  }
 }
 
 async function createNodeDrawer(

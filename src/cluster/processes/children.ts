@@ -143,9 +143,10 @@ function monitorChild(child: ChildProcess, { command, advice }: ChildKind, deadl
   if (child.stdout) {
     createInterface({ input: child.stdout }).on('line', (line) => {
       // A node service runs its strategy before it listens, and a custom one may print.
-      if (command === 'node' && !line.startsWith('{"port":')) return;
+      const start = command === 'node' ? line.lastIndexOf('{"port":') : 0;
+      if (start === -1) return;
       try {
-        resolve(JSON.parse(line));
+        resolve(JSON.parse(line.slice(start)));
       } catch {
         fail(`printed ${JSON.stringify(line.slice(0, 200))} instead of its ports`);
       }

@@ -88,7 +88,7 @@ export const MESSAGE = { alone: 4e-4, among: 2.8e-5 } as const;
  * - `start`: seconds that each process adds until the first run begins, on 2 cores
  * - `call`: seconds per call of the runner, with the exchange that it may cause
  * - `processBytes`: the memory of a process that runs from the source
- * - `podBytes`: the memory of a pod, which runs the bundle under a memory limit
+ * - `podBytes`: the request of a pod, between its private memory after 1,200 runs (49 MB) and its peak RSS (123 MB)
  */
 export const NODE_SERVICE = {
   start: 0.3,

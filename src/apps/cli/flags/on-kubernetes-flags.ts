@@ -74,8 +74,7 @@ export function deploymentOptions(command: Command): Command {
 }
 
 function parseKeepFlag(text: string): string {
-  const { data } = deploymentSpec.shape.keep.safeParse(text);
-  if (data !== undefined) return data;
+  if (deploymentSpec.shape.keep.safeParse(text).success) return text;
   throw new InvalidArgumentError('It must be a duration from 1s to 24h, such as 10min.');
 }
 
@@ -129,7 +128,8 @@ export function checkKubernetesFlags(
 /** Throws GossipError `input` for --keep without node services, and for a flag of hosts or workers with them. */
 export function rejectMismatchedFlags(deployment: DeploymentSpec, flags: KubernetesFlags): void {
   if (!hasNodeServices(deployment)) {
-    if (flags.keep !== undefined) throw inputError('--keep requires --deployment node-services');
+    if (flags.keep !== undefined)
+      throw inputError('--keep requires --deployment node-services: add that, or remove --keep');
     return;
   }
   const wrong = ['nodesPerHost', 'processes', 'runsAtOnce', 'parallelism'].find((flag) =>

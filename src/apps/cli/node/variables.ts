@@ -9,6 +9,8 @@ import { TOKEN_HEADER } from '../../../cluster/transport/token.ts';
 import { spellFlag } from '../../../simulation/requests/to-flags.ts';
 import { guardToken, type TlsFlags } from '../flags/tls-flags.ts';
 
+/** An assignment, a comment, both or neither. `parseEnv` would silently skip any other line, or cut its value short. */
+const LINE = /^(#.*|(export )?\w+ *= *('[^']*'|"[^"]*"|[^#'"]*)(\s+#.*)?)?$/;
 const POLL_INTERVAL_MS = 1000;
 const REQUEST_DEADLINE_MS = 10_000;
 
@@ -42,7 +44,16 @@ async function readText(file: string): Promise<string> {
     );
   });
   // Windows PowerShell writes UTF-16. The decoder drops the byte order mark.
-  return new TextDecoder(bytes[0] === 0xff ? 'utf-16le' : 'utf-8').decode(bytes);
+  const lines = new TextDecoder(bytes[0] === 0xff ? 'utf-16le' : 'utf-8')
+    .decode(bytes)
+    .split(/\r\n?|\n/)
+    .map((line) => line.trim());
+  const wrong = lines.findIndex((line) => !LINE.test(line));
+  if (wrong === -1) return lines.join('\n');
+  // The line is not shown, because it may hold the token.
+  throw inputError(
+    `--variables ${file}, line ${wrong + 1}: write NAME=value, and put a value that contains "#" in quotes`,
+  );
 }
 
 async function download(url: URL, token: string, signal: AbortSignal): Promise<string> {

@@ -17,7 +17,11 @@ const FILES = {
   'path.txt': 'a b\nb c\n',
   'split.txt': 'a b\nc d\n',
   'values.csv': 'node,value\na,1\nb,2.5\nc,3\n',
-  'nodes.yaml': `${graphYaml('pair', ['0 1', '1'])}---\n${simulationYaml('nodes', 'deployment: node-services', 'keep: 1s', 'seed: 1')}`,
+  'nodes.yaml': `${graphYaml('pair', ['0 1', '1'])}---\n${simulationYaml('nodes', 'deployment: node-services', 'keep: 1s', 'seed: 1', 'algorithm: noisy')}`,
+  'code/noisy.js': `if (process.env.NODE_INDEX) process.stdout.write('a line\\nand no line');
+    export default { summary: 'prints', parameters: {}, measures: [], weigh: (_, __, out) => void out.fill(1) };`,
+  'other.yaml': simulationYaml('other', 'deployment: node-services'),
+  'pair.yaml': graphYaml('pair', ['0 1', '1']),
   'plain.yaml': simulationYaml('plain'),
 };
 const NODES = '--deployment node-services';
@@ -41,7 +45,7 @@ for (const [line, message] of [
   [`path.txt ${NODES} --on memory`, 'cannot be combined with --on memory'],
   [`path.txt ${NODES} --keep 10`, 'a duration from 1s to 24h'],
   ['path.txt --keep 1s', '--keep requires --deployment node-services'],
-  ['nodes.yaml plain.yaml', 'only some of the Simulations'],
+  ['pair.yaml other.yaml plain.yaml', 'only some of the Simulations'],
 ]) {
   test(`refuses ${line} before it writes anything`, () =>
     inFolder(FILES, async (folder) => {
@@ -59,7 +63,11 @@ for (const [line, message] of [
 
 timedTest('the fields of a Simulation start and keep processes, unless a flag overrides them', () =>
   inFolder(FILES, async (folder) => {
-    const shell = { RANDOM_INITIALIZATION: 'True', PARAMETERS: 'x' };
+    const shell = {
+      RANDOM_INITIALIZATION: 'True',
+      PARAMETERS: 'x',
+      STRATEGY_DIR: join(folder, 'code'),
+    };
     const run = (results, ...flags) =>
       gossipWith(
         shell,
@@ -70,7 +78,7 @@ timedTest('the fields of a Simulation start and keep processes, unless a flag ov
         ...flags,
       );
     const onNodes = await run('a');
-    assert.match(onNodes.stderr, 'the 2 node services stay up for 1s');
+    assert.match(onNodes.stderr, 'the 2 node services of nodes on pair stay up for 1s');
     assert.is(onNodes.code, 0);
     assert.equal(childrenOf(process.pid), []);
     for (const flag of ['--on', '--deployment']) {

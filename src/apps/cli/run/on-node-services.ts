@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import {
   formatCount,
+  GossipError,
   inputError,
   shellWord,
   usesWindowsShell,
@@ -86,13 +87,22 @@ async function keepNodes(
   duration: string,
   signal: AbortSignal,
 ): Promise<number> {
-  const { nodes, token } = provider.current();
-  const folder = await mkdtemp(join(tmpdir(), 'gossip-'));
+  const { nodes, token, origin } = provider.current();
+  const folder = await mkdtemp(join(tmpdir(), 'gossip-')).catch((cause) => {
+    throw new GossipError(
+      'failed',
+      `--keep cannot store the token: ${cause.message}; set TMPDIR to a folder that you may write to`,
+      { cause },
+    );
+  });
+  // Closing the terminal should also remove the token.
+  const hangUp = (): boolean => process.emit('SIGTERM', 'SIGTERM');
+  process.on('SIGHUP', hangUp);
   try {
     const file = join(folder, 'token');
     await writeFile(file, token, { mode: 0o600 });
     notice(
-      `the ${formatCount(nodes.length, 'node service')} stay up for ${duration}, or until you press Ctrl-C. To look at them, run in another terminal:`,
+      `the ${formatCount(nodes.length, 'node service')} of ${origin.plan.name} on ${origin.graph.source.name} stay up for ${duration}, or until you press Ctrl-C. To look at them, run in another terminal:`,
     );
     const addresses = nodes.map(({ address }) => address);
     for (const command of listAccessCommands(
@@ -104,6 +114,7 @@ async function keepNodes(
     await sleep(microseconds(duration) / 1000, undefined, { signal });
     return 0;
   } finally {
+    process.off('SIGHUP', hangUp);
     await rm(folder, { recursive: true, force: true });
   }
 }

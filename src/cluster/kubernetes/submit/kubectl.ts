@@ -18,7 +18,7 @@ export function deleteCommand(
 }
 
 /** The local port that leads to the first node. */
-const FIRST_FORWARDED_PORT = 8101;
+const FIRST_FORWARDED_PORT = 18101;
 /** Each forwarded pod needs a process of kubectl. */
 const MAX_FORWARDED_PODS = 100;
 
@@ -39,6 +39,7 @@ export function listPodAccessCommands(
   );
   return [
     ...(count < nodes ? [`# These commands reach the first ${count} of the ${nodes} nodes.`] : []),
+    '# The port-forwards run in the background. To end all jobs of this shell: kill $(jobs -p)',
     `for i in $(seq 0 ${count - 1}); do`,
     `  pod=$(${kubectl} get pod -o name --field-selector status.phase=Running -l ${JOB_NAME}=${hosts},${JOB_INDEX}=$i)`,
     `  ${kubectl} port-forward $pod $((${FIRST_FORWARDED_PORT} + i)):${HOST_PORT} >/dev/null &`,
