@@ -57,7 +57,7 @@ suite_deno() {
     $(unit_tests_with '\bDeno\b|node:(child_process|worker_threads)|startGossip|commandLine\(|childrenOf\(process')
 }
 
-suite processes all 5 'deno page' 'hosts, node services and commands as processes on Node and Deno: same results, signals, lost hosts'
+suite processes all 9 'deno page' 'hosts, node services and commands as processes on Node and Deno: same results, signals, lost hosts'
 suite_processes() {
   on_node_and_deno 'tests with processes' e2e/commands/ e2e/runs/
   lines 'a process for each node service: same results, lost nodes, signals, --keep' node e2e/runs/node-services.ts
@@ -180,13 +180,13 @@ suite_package() {
   alone lines 'the installed package' e2e/package/check
 }
 
-suite compose all 3 'containers chromium go' 'compose.yaml on real containers: the answer, MinIO, the web UI and the ports'
+suite compose all 6 'containers chromium go' 'compose.yaml and generated files on real containers: the answer, MinIO, the web UI and the ports'
 suite_compose() {
   # With Docker, it takes fixed ports.
   alone lines 'compose.yaml' e2e/compose/run
 }
 
-suite kubernetes all 16 'cluster chromium go page' 'the image, the operator and Simulations on a real cluster'
+suite kubernetes all 22 'cluster chromium go page' 'the image, the operator and Simulations on a real cluster'
 suite_kubernetes() {
   # Its pods use all cores.
   alone lines 'Simulations on a cluster' e2e/kubernetes/run

@@ -1,4 +1,4 @@
-# MinIO, built from its Go module, because its vendor no longer publishes images. The context is this folder.
+# MinIO, built from its Go module, because its vendor's images may be unavailable. The context is this folder.
 ARG BASE=docker.io/library/golang:1.26-bookworm
 
 # Go compiles for other platforms, so none has to be emulated.

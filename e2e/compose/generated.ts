@@ -1,0 +1,70 @@
+/** Checks files of `gossip configure` on real containers, outside the checkout. The arguments are the command of Compose. */
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { filesBelow, gossip } from '../../src/apps/cli/command.fixture.ts';
+import { launchChromium } from '../../testing/chromium.ts';
+import { check, exitCode } from '../../testing/report.ts';
+import { temporaryFolder } from '../../testing/temporary-folder.ts';
+import { openTab } from '../page/tab.ts';
+
+const DEADLINE = 600_000;
+const [program, ...leading] = process.argv.slice(2);
+const env = {
+  ...process.env,
+  COMPOSE_FILE: 'compose.yaml',
+  GOSSIP_IMAGE: 'localhost/gossip:compose',
+};
+
+/** Returns runs.csv and the table of labels, by their paths, which have the simulation's id. */
+const readTables = (results) =>
+  Object.entries(filesBelow(results)).filter(([path]) => path.endsWith('.csv'));
+
+async function checkGenerated(algorithm, more) {
+  const [cwd, inMemory] = [temporaryFolder(), temporaryFolder()];
+  const flags =
+    `testing/configured/labels.csv --algorithm ${algorithm} ${more} --repetitions 5 --seed 1`.split(
+      ' ',
+    );
+  const compose = (...args) =>
+    execFileSync(program, [...leading, ...args], {
+      cwd,
+      env,
+      encoding: 'utf8',
+      stdio: 'pipe',
+      timeout: DEADLINE,
+    });
+  const inspect = (service) => JSON.parse(compose('ps', '--all', '--format', 'json', service));
+  assert.equal(
+    (await gossip('configure', ...flags, '--output', join(cwd, 'compose.yaml'))).code,
+    0,
+  );
+  assert.equal((await gossip('run', ...flags, '--results', inMemory)).code, 0);
+  const browser = await launchChromium();
+  try {
+    compose('up', '--detach');
+    for (const end = Date.now() + DEADLINE; inspect('runner').State !== 'exited'; await sleep(500))
+      assert(Date.now() < end, 'the runner does not end');
+    assert.equal(inspect('runner').ExitCode, 0, compose('logs', 'runner'));
+    assert.match(inspect('node-2').Labels, /io\.gossip\.label=\$HOME \$\{x\}/);
+    compose('cp', 'web:/home/node/results', '.');
+    assert.deepEqual(readTables(join(cwd, 'results')), readTables(inMemory));
+    const { page, complaints } = await openTab(browser, 'http://localhost:8080/');
+    await page.getByRole('row', { name: algorithm }).first().waitFor();
+    await page.getByRole('link', { name: 'Hosts' }).click();
+    await page.getByRole('row', { name: `Jean-Valjean-n0 ${algorithm}` }).waitFor();
+    return complaints;
+  } finally {
+    await browser.close();
+    compose('down', '--volumes');
+  }
+}
+
+await check('a generated file with a community algorithm stores the runs of memory', () =>
+  checkGenerated('weighted_factor_memory', '--favor outside --factor 1,4'),
+);
+await check('the same with a custom strategy', () =>
+  checkGenerated('low_degree', '--strategies examples/strategies --parameter power=3'),
+);
+process.exitCode = exitCode();
