@@ -1,6 +1,7 @@
 /** Checks files of `gossip configure` on real containers, outside the checkout. The arguments are the command of Compose. */
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { filesBelow, gossip } from '../../src/apps/cli/command.fixture.ts';
@@ -51,7 +52,7 @@ async function checkGenerated(algorithm, more) {
     compose('cp', 'web:/home/node/results', '.');
     assert.deepEqual(readTables(join(cwd, 'results')), readTables(inMemory));
     const { page, complaints } = await openTab(browser, 'http://localhost:8080/');
-    await page.getByRole('row', { name: algorithm }).first().waitFor();
+    await page.getByRole('row', { name: readdirSync(inMemory)[0] }).waitFor();
     await page.getByRole('link', { name: 'Hosts' }).click();
     await page.getByRole('row', { name: `Jean-Valjean-n0 ${algorithm}` }).waitFor();
     return complaints;
