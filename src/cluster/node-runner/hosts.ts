@@ -15,7 +15,7 @@ interface NodeHosts extends Pick<Host, 'reset' | 'play' | 'values' | 'participat
 const CHECKED_ROUNDS = 20;
 
 /**
- * Combines the nodes of a graph into one `Host` for one run. The nodes must be given in the order in which they take turns.
+ * Combines the nodes of a graph into one `Host` for one run. They must be in the order of their turns.
  *
  * These nodes always keep the smaller of two values. They must be at the start of the run, so `reset` only reads their
  * values.

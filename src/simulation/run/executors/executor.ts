@@ -25,7 +25,8 @@ export interface RunSetup {
   readonly run: RunSettings;
   /** What the setup was made from, for nodes that compute their own weights. Worker threads do not get it. */
   readonly origin?: MeasuredPlanGraph & {
-    /** From 1. */ readonly execution: number;
+    /** From 1. */
+    readonly execution: number;
   };
 }
 

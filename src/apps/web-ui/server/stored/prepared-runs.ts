@@ -45,7 +45,16 @@ export function createPrepareRuns(strategies: Strategies, analyzer: GraphAnalyze
     const plan = await planFromManifest(manifest!, place, [source], strategies);
     const measurer = analyzer.measurer(findBetweennessSample(manifest!));
     const options = { measurer, notice: () => {} };
-    return createInterruptibleSetup(plan, manifest!, 0, execution - 1, options, false);
+    // The cache does not count the memory of the setup's origin.
+    const { host, run } = await createInterruptibleSetup(
+      plan,
+      manifest!,
+      0,
+      execution - 1,
+      options,
+      false,
+    );
+    return { host, run };
   }
 
   return (simulation, graph, execution) => {
