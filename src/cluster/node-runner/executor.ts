@@ -1,3 +1,4 @@
+/** Node services as a deployment of the ordinary plan. */
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { excerpt, inputError, quoted } from '../../base/errors/index.ts';
 import type { NodeState } from '../../base/gen/gossip/v1/node_pb.ts';

@@ -1,3 +1,4 @@
+/** `gossip node --variables`. */
 import { readFile } from 'node:fs/promises';
 import { get, type IncomingMessage } from 'node:http';
 import { text } from 'node:stream/consumers';

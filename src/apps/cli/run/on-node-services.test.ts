@@ -77,10 +77,15 @@ timedTest('the fields of a Simulation start and keep processes, unless a flag ov
         join(folder, results),
         ...flags,
       );
+    // Earlier test files in this process may have children of their own.
+    const before = childrenOf(process.pid);
     const onNodes = await run('a');
     assert.match(onNodes.stderr, 'the 2 node services of nodes on pair stay up for 1s');
     assert.is(onNodes.code, 0);
-    assert.equal(childrenOf(process.pid), []);
+    assert.equal(
+      childrenOf(process.pid).filter((pid) => !before.includes(pid)),
+      [],
+    );
     for (const flag of ['--on', '--deployment']) {
       const { stdout, stderr } = await run(flag, flag, 'memory');
       assert.not.match(stderr, 'node services');

@@ -1,18 +1,6 @@
 /** `--deployment node-services` on this machine. */
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
-import {
-  formatCount,
-  GossipError,
-  inputError,
-  shellWord,
-  usesWindowsShell,
-} from '../../../base/errors/index.ts';
+import { inputError } from '../../../base/errors/index.ts';
 import { getMemoryLimits } from '../../../base/runtime/memory.ts';
-import { microseconds } from '../../../base/schema/units.ts';
-import { listAccessCommands } from '../../../cluster/node-runner/access.ts';
 import type { LocalNodes } from '../../../cluster/node-runner/local-nodes.ts';
 import type { RetrySettings } from '../../../cluster/processes/retry.ts';
 import { NODE_SERVICE } from '../../../simulation/estimate/costs.ts';
@@ -27,7 +15,6 @@ import {
   rejectMismatchedFlags,
 } from '../flags/on-kubernetes-flags.ts';
 import { withInterruption } from '../terminal/interruption.ts';
-import { notice } from '../terminal/print.ts';
 import type { SimulationRequest } from './resume.ts';
 import type { CommandExecutors } from './run-planned.ts';
 
@@ -75,46 +62,11 @@ export function onLocalNodeServices(
       provider = createLocalNodes();
       return createNodeExecutor(provider, retry);
     },
-    finish: async () =>
-      keep === undefined ? 0 : withInterruption((signal) => keepNodes(provider!, keep, signal)),
+    async finish() {
+      if (keep === undefined) return 0;
+      const { keepNodes } = await import('./keep-nodes.ts');
+      return withInterruption((signal) => keepNodes(provider!, keep, signal));
+    },
     close: async () => provider?.close(),
   };
-}
-
-/** Says how to reach the nodes, and waits for a duration. Returns the exit code. */
-async function keepNodes(
-  provider: LocalNodes,
-  duration: string,
-  signal: AbortSignal,
-): Promise<number> {
-  const { nodes, token, origin } = provider.current();
-  const folder = await mkdtemp(join(tmpdir(), 'gossip-')).catch((cause) => {
-    throw new GossipError(
-      'failed',
-      `--keep cannot store the token: ${cause.message}; set TMPDIR to a folder that you may write to`,
-      { cause },
-    );
-  });
-  // Closing the terminal should also remove the token.
-  const hangUp = (): boolean => process.emit('SIGTERM', 'SIGTERM');
-  process.on('SIGHUP', hangUp);
-  try {
-    const file = join(folder, 'token');
-    await writeFile(file, token, { mode: 0o600 });
-    notice(
-      `the ${formatCount(nodes.length, 'node service')} of ${origin.plan.name} on ${origin.graph.source.name} stay up for ${duration}, or until you press Ctrl-C. To look at them, run in another terminal:`,
-    );
-    const addresses = nodes.map(({ address }) => address);
-    for (const command of listAccessCommands(
-      addresses,
-      `cat ${shellWord(file)}`,
-      usesWindowsShell(),
-    ))
-      console.error(`  ${command}`);
-    await sleep(microseconds(duration) / 1000, undefined, { signal });
-    return 0;
-  } finally {
-    process.off('SIGHUP', hangUp);
-    await rm(folder, { recursive: true, force: true });
-  }
 }
