@@ -43,7 +43,10 @@ function start(line, more = [], results = temporaryFolder()) {
       const inMemory = temporaryFolder();
       assert.equal(stdout, (await gossip(...args, inMemory)).stdout);
       assert.deepEqual(timeless(filesBelow(results)), timeless(filesBelow(inMemory)));
-      assert.equal((await gossip('verify', results)).code, 0);
+      assert.equal(
+        (await gossip('verify', results, '--strategies', 'examples/strategies')).code,
+        0,
+      );
       return stderr;
     },
   };
