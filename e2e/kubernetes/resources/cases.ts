@@ -11,7 +11,7 @@ const selects = (matchLabels: unknown) => ({ graphSelector: { matchLabels } });
 const MODULE = { protocol: 'mine', moduleSha256: 'a'.repeat(64) };
 const limits = (cpu: unknown) => ({ pod: { resources: { limits: { cpu } } } });
 
-/** Two values for every field of a Simulation's spec for hosts, except for parallelism. */
+/** Two values for every field of a Simulation's spec for hosts, except for parallelism and keep. */
 export const VALUES: Record<string, readonly [unknown, unknown]> = {
   graphSelector: [
     { matchLabels: { name: 'nothing' } },
@@ -45,6 +45,7 @@ export const VALUES: Record<string, readonly [unknown, unknown]> = {
   deployment: ['hosts', 'memory'],
   nodesPerHost: [2, 3],
   parallelism: [2, 3],
+  keep: ['10min', '1h'],
   tls: [true, false],
   suspend: [true, false],
   startDeadlineSeconds: [60, 61],
@@ -255,6 +256,12 @@ export const badSimulations: readonly Bad[] = [
     'unencrypted hosts with memory',
     { deployment: 'memory', tls: false },
     /spec\.tls: .*it is valid only with "deployment: hosts"/,
+  ],
+  ['keep with hosts', { keep: '10min' }, /spec\.keep: .*only with "deployment: node-services"/],
+  [
+    'TLS for node services',
+    { deployment: 'node-services', tls: true },
+    /spec\.tls: .*only with "deployment: hosts"/,
   ],
   ['too many workers', { deployment: 'memory', parallelism: 1001 }, /spec\.parallelism: /],
   ['half a suspension', { suspend: 'yes' }, /spec\.suspend: .*type boolean/],

@@ -13,16 +13,18 @@ export function changes(): void {
   report('every field has test values here', without);
 
   const firsts = Object.entries(VALUES).map(([field, [first]]) => [field, first]);
-  const { parallelism, nodes, moduleSha256, ...hosts } = Object.fromEntries(firsts);
+  const { parallelism, nodes, moduleSha256, keep, ...hosts } = Object.fromEntries(firsts);
   const { nodesPerHost, tls, ...memory } = { ...hosts, parallelism, deployment: 'memory' };
   const generated = { nodes, graphSelector: undefined, suspend: true };
   const module = { protocol: 'mine', moduleSha256 };
-  for (const [name, spec] of Object.entries({ bare: {}, hosts, memory, generated, module })) {
+  const kept = { deployment: 'node-services', keep, suspend: true };
+  for (const [name, spec] of Object.entries({ bare: {}, hosts, memory, generated, module, kept })) {
     attempt(['create', '-f', '-'], simulation(spec, name));
   }
   for (const [field, [first, second]] of Object.entries(immutable)) {
     const full =
-      { parallelism: 'memory', nodes: 'generated', moduleSha256: 'module' }[field] ?? 'hosts';
+      { parallelism: 'memory', nodes: 'generated', moduleSha256: 'module', keep: 'kept' }[field] ??
+      'hosts';
     const tries = [patch(full, field, { op: 'replace', value: second })];
     if (field !== 'graphSelector') {
       tries.push(patch(full, field, { op: 'remove' }));
