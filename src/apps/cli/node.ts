@@ -166,12 +166,12 @@ async function nodeService(flags: NodeFlags, signal: AbortSignal): Promise<Serve
     );
   }
   const { readNodeOptions, serveNode } = await import('../../cluster/node-service/index.ts');
-  const { readVariables } = await import('./node/variables.ts');
-  const options = readNodeOptions(
-    flags.variables === undefined
-      ? process.env
-      : await readVariables(flags.variables, flags, signal),
-  );
+  let variables = process.env;
+  if (flags.variables !== undefined) {
+    const { readVariables } = await import('./node/variables.ts');
+    variables = await readVariables(flags.variables, flags, signal);
+  }
+  const options = readNodeOptions(variables);
   return serveNode(
     {
       ...options,
