@@ -77,14 +77,20 @@ export function createNodeDriver(settings: DriverSettings): NodeDriver {
     );
   }
 
+  /** Returns the states of the nodes. Throws unless all are in this run of this runner. */
+  async function inspectRun(setup: NodeSetup, run: number): Promise<NodeState[]> {
+    const states = await inspect(nodes);
+    rejectOtherRunner(states);
+    rejectOtherRun(states, setup, run);
+    return states;
+  }
+
   async function configure(setup: NodeSetup, run: number): Promise<void> {
     const before = await inspect(nodes);
     knownIds ??= new Set([runnerId, '', undefined, ...before.map((state) => state.runnerId)]);
     rejectOtherRunner(before);
     await Promise.all(nodes.map((node, index) => configureNode(node, index, setup, run, runnerId)));
-    const states = await inspect(nodes);
-    rejectOtherRunner(states);
-    rejectOtherRun(states, setup, run);
+    const states = await inspectRun(setup, run);
     // An exchange would have changed the values and weights that are compared next.
     if (states.some(({ participations }) => participations > 0))
       throw new GossipError('failed', 'another runner or client is calling the nodes');
@@ -94,9 +100,7 @@ export function createNodeDriver(settings: DriverSettings): NodeDriver {
   }
 
   async function check(setup: NodeSetup, run: number): Promise<void> {
-    const states = await inspect(nodes);
-    rejectOtherRunner(states);
-    rejectOtherRun(states, setup, run);
+    const states = await inspectRun(setup, run);
     const problem = states.find(({ problem }) => problem !== '')?.problem;
     if (problem !== undefined) throw new GossipError('failed', problem);
   }
