@@ -8,11 +8,6 @@ import { globSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { type FileResult, startTestProcess, type TestProcess } from './test-process.ts';
 
-/**
- * Deno 2.9 may crash when an HTTP/2 connection closes (github.com/denoland/deno/issues/36788). Such a file runs once
- * more.
- */
-const CRASHED = 'Deno' in globalThis ? /SIGSEGV|SIGABRT/ : null;
 const MAX_TIMEOUT_SECONDS = 86_400;
 
 const timeoutSeconds = Number(process.env.GOSSIP_TEST_TIMEOUT || 600);
@@ -60,23 +55,17 @@ process.exitCode = failed.length === 0 ? 0 : 1;
  */
 async function runFilesFrom(first: string): Promise<void> {
   let child: TestProcess | undefined;
-  async function run(file: string): Promise<FileResult> {
+  while (files.length > 0) {
+    // If none is left from `first` on, the index -1 selects the last file.
+    const next = files.findIndex((file) => file >= first);
+    const [file] = files.splice(next, 1);
+    const began = performance.now();
     child ??= startTestProcess();
     const result = await child.run(file, timeoutSeconds);
     if (result.failure !== undefined) {
       await child.close();
       child = undefined;
     }
-    return result;
-  }
-
-  while (files.length > 0) {
-    // If none is left from `first` on, the index -1 selects the last file.
-    const next = files.findIndex((file) => file >= first);
-    const [file] = files.splice(next, 1);
-    const began = performance.now();
-    let result = await run(file);
-    if (CRASHED?.test(result.failure ?? '')) result = await run(file);
     report(file, result, began);
   }
   await child?.close();

@@ -1,28 +1,19 @@
 import { createServer } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { Code, ConnectError, createClient } from '@connectrpc/connect';
-import { createConnectTransport } from '@connectrpc/connect-node';
+import { Code, ConnectError } from '@connectrpc/connect';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { gossipWith } from '../../src/apps/cli/command.fixture.ts';
-import { Gossip } from '../../src/base/gen/gossip/gossip_pb.ts';
 import { listenOn } from '../../src/cluster/http/listen.ts';
 import {
   NODE,
+  runnerOf,
   startNode,
   testInTime,
   withPeer,
 } from '../../src/cluster/node-service/served-node.fixture.ts';
 
 const HERE = ['--host', '127.0.0.1', '--port', '0', '--peer-port', '0'];
-
-/**
- * Calls over HTTP/1.1, because Deno crashes if a server closes HTTP/2 when it stops
- * (github.com/denoland/deno/issues/36788).
- */
-function runnerOf(baseUrl: string) {
-  return createClient(Gossip, createConnectTransport({ baseUrl, httpVersion: '1.1' }));
-}
 
 for (const [signal, code] of [
   ['SIGTERM', 143],

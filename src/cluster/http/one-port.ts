@@ -4,6 +4,7 @@ import type { Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Message } from '../../base/errors/index.ts';
 import type { Credentials } from '../tls/credentials.ts';
+import { patchDenoHttp2 } from './deno-http2.ts';
 import { catchingErrors, type HttpHandler } from './handler.ts';
 import { type Listening, listenOn } from './listen.ts';
 import { silentConnections } from './silent-connections.ts';
@@ -100,6 +101,7 @@ export async function serveOnePort(
   function createHttp2(answer: HttpHandler): Http2Server {
     // Load node:http2 lazily, because loading it is slow and the kubelet's HTTPS probes do not need it.
     const { createServer } = process.getBuiltinModule('node:http2');
+    patchDenoHttp2();
     const server = createServer({
       settings: { maxConcurrentStreams: MAX_STREAMS },
       ...RESET_LIMITS,

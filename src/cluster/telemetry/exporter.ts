@@ -9,6 +9,7 @@ import { BinaryReader } from '@bufbuild/protobuf/wire';
 import { type ExportResult, parseKeyPairsIntoRecord } from '@opentelemetry/core';
 import type { SpanExporter } from '@opentelemetry/sdk-trace';
 import { inputError } from '../../base/errors/index.ts';
+import { patchDenoHttp2 } from '../http/deno-http2.ts';
 import {
   integerFrom,
   listSetVariables,
@@ -59,6 +60,7 @@ export async function createExporter(
     readPemOption(option, notice),
   );
   let httpError: string | null = null;
+  if (isGrpc) patchDenoHttp2();
   const { OTLPTraceExporter } = await EXPORTERS[protocol]();
   const exporter = new OTLPTraceExporter({
     timeoutMillis: readVariable(otlpNames('TIMEOUT'), integerFrom(1), notice) ?? DEFAULT_TIMEOUT_MS,

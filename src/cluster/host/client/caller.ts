@@ -17,6 +17,7 @@ import {
   status,
 } from '@grpc/grpc-js';
 import { GossipError, inputError } from '../../../base/errors/index.ts';
+import { patchDenoHttp2 } from '../../http/deno-http2.ts';
 import { type Credentials, ROLE_NAMES } from '../../tls/credentials.ts';
 import { parseAddress } from '../../transport/address.ts';
 
@@ -71,6 +72,7 @@ export interface CallerSettings {
 
 /** Creates a caller for the services at "host:port". */
 export function createCaller(address: string, settings: CallerSettings): Caller {
+  patchDenoHttp2();
   const client = new Client(address, createChannelCredentials(settings.credentials), {
     'grpc.max_receive_message_length': MAX_MESSAGE_BYTES,
     'grpc.max_send_message_length': MAX_MESSAGE_BYTES,

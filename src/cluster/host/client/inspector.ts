@@ -9,6 +9,7 @@ import {
   type InspectResponse,
   type WatchResponse,
 } from '../../../base/gen/gossip/v1/host_pb.ts';
+import { patchDenoHttp2 } from '../../http/deno-http2.ts';
 import { ROLE_NAMES } from '../../tls/credentials.ts';
 import { findTlsMismatch } from '../../tls/mismatch.ts';
 import { formatAddress, parseAddress } from '../../transport/address.ts';
@@ -50,6 +51,7 @@ export function createInspector(
   const scheme = credentials === undefined ? 'http' : 'https';
   const baseUrl = `${scheme}://${formatAddress(parseAddress(address))}`;
   const tls = credentials && { ...credentials, checkServerIdentity: checkHost };
+  patchDenoHttp2();
   const sessionManager = new Http2SessionManager(baseUrl, {}, tls);
   const client = createClient(HostService, createGrpcTransport({ baseUrl, sessionManager }));
   const headers: Record<string, string> = token === '' ? {} : { [TOKEN_HEADER]: token };
