@@ -16,15 +16,12 @@ import {
 import { type NodeState, NodeStateSchema } from '../../base/gen/gossip/v1/node_pb.ts';
 import type { Identity } from '../../cluster/host/client/index.ts';
 import { createInspector, type Inspector } from '../../cluster/host/client/inspector.ts';
-import {
-  type ConnectedNode,
-  findNodeService,
-  pollNode,
-} from '../../cluster/node-service/client.ts';
+import { type ConnectedNode, pollNode } from '../../cluster/node-service/client.ts';
+import { findNodeServices } from '../../cluster/node-service/find.ts';
 import { pickProbabilities } from '../../cluster/node-service/state.ts';
-import { parseAddress } from '../../cluster/transport/address.ts';
+import { parseEndpoint } from '../../cluster/transport/endpoint.ts';
 import { createChoiceOption } from './flags/flags.ts';
-import { guardToken, loadCredentials, type TlsFlags, tlsOptions } from './flags/tls-flags.ts';
+import { guardToken, loadClientCredentials, type TlsFlags, tlsOptions } from './flags/tls-flags.ts';
 import { DocumentedCommand } from './help/command.ts';
 import { liveLine, liveText, shouldPrint } from './terminal/live-status.ts';
 import { nodeLine, nodeText } from './terminal/node-state.ts';
@@ -48,7 +45,7 @@ export function inspectCommand(done: (code: number) => void): Command {
     .description(
       'show the nodes of a running host, with their values, neighbor weights and last exchanges; during a live run, show the elapsed time, the messages, and how far the host lags behind the clock\n\nFor a node service, show its value, history, neighbors and weights.\n\nIf the host or node requires a token, set GOSSIP_TOKEN.',
     )
-    .argument('<address>', 'address of the host or node service, as host:port')
+    .argument('<address>', 'address of the host or node service, as host:port or as a URL')
     .addOption(
       new Option(
         '--watch',
@@ -65,8 +62,8 @@ export function inspectCommand(done: (code: number) => void): Command {
     .examples('gossip inspect localhost:50051 --watch', 'gossip inspect localhost:50051 --why 5');
   return tlsOptions(command).action(async (address: string, flags: InspectFlags) => {
     const token = process.env.GOSSIP_TOKEN ?? '';
-    const credentials = await loadCredentials(flags);
-    guardToken({ token, addresses: [parseAddress(address)], credentials }, flags, notice);
+    const credentials = await loadClientCredentials(flags);
+    guardToken({ token, addresses: [parseEndpoint(address)], credentials }, flags, notice);
     const inspector = createInspector(address, { token, credentials });
     try {
       const found = await describeServer(inspector, address, { token, credentials });
@@ -81,7 +78,7 @@ export function inspectCommand(done: (code: number) => void): Command {
   });
 }
 
-/** Describes the host at the address, or else connects to the node service there. Throws the host's error. */
+/** Describes the host at the address, or else connects to the node service there. */
 async function describeServer(
   inspector: Inspector,
   address: string,
@@ -89,9 +86,8 @@ async function describeServer(
 ): Promise<DescribeResponse | ConnectedNode> {
   try {
     return await inspector.describe();
-  } catch (error) {
-    const node = await findNodeService(address, identity);
-    if (node === null) throw error;
+  } catch (hostError) {
+    const [node] = await findNodeServices([address], identity, { hostError });
     return node;
   }
 }

@@ -70,7 +70,7 @@ export function nodeCommand(done: (code: number) => void): Command {
     )
     .option(
       '--variables <file>',
-      "read the node's variables from this file instead of the environment, which only adds its token, STRATEGY_DIR and ALLOW_ORIGINS; a pod gives the URL of its runner",
+      "read the node's variables from this file instead of the environment, which only adds its tokens, STRATEGY_DIR and ALLOW_ORIGINS; a pod gives the URL of its runner",
     )
     .examples('gossip node --variables nodes/node-0.env');
   return serverOptions(command).action(async (flags: NodeFlags) => {
@@ -155,10 +155,6 @@ async function serve(
 
 async function nodeService(flags: NodeFlags, signal: AbortSignal): Promise<Server> {
   const cause = `${flags.variables === undefined ? 'ALGORITHM or NEIGHBORS' : '--variables'} is set, so this process is a node service`;
-  if (flags.tlsCert ?? flags.tlsKey ?? flags.tlsCa)
-    throw inputError(
-      `${cause}, which does not support TLS: remove --tls-cert, --tls-key and --tls-ca`,
-    );
   const [flag] = codeArguments(flags);
   if (flag !== undefined) {
     throw inputError(
@@ -166,12 +162,17 @@ async function nodeService(flags: NodeFlags, signal: AbortSignal): Promise<Serve
     );
   }
   const { readNodeOptions, serveNode } = await import('../../cluster/node-service/index.ts');
+  const { readServerCredentials } = await import('../../cluster/tls/read-credentials.ts');
+  const credentials = await readServerCredentials(flags);
   let variables = process.env;
   if (flags.variables !== undefined) {
     const { readVariables } = await import('./node/variables.ts');
-    variables = await readVariables(flags.variables, flags, signal);
+    variables = await readVariables(flags.variables, flags, signal, credentials);
   }
-  const options = readNodeOptions(variables);
+  const options = readNodeOptions({
+    ...variables,
+    ...(flags.insecure && { PEER_INSECURE: 'True' }),
+  });
   return serveNode(
     {
       ...options,
@@ -183,6 +184,7 @@ async function nodeService(flags: NodeFlags, signal: AbortSignal): Promise<Serve
         [options.nameOption!(option), NODE_FLAGS[option] ?? []].flat().join(' or '),
     },
     flags.host,
+    credentials,
   );
 }
 

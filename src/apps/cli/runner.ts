@@ -4,11 +4,11 @@ import { inputError } from '../../base/errors/index.ts';
 import type { Identity } from '../../cluster/host/client/index.ts';
 import { openHosts, stopHosts } from '../../cluster/index.ts';
 import { onProcesses } from '../../cluster/processes/on-processes.ts';
-import { parseAddress } from '../../cluster/transport/address.ts';
+import { parseEndpoint } from '../../cluster/transport/endpoint.ts';
 import type { SimulationPlan } from '../../simulation/plan/index.ts';
 import { createChoiceOption, integerFlag, listFlag } from './flags/flags.ts';
 import { runOptions } from './flags/run-flags.ts';
-import { guardToken, loadCredentials, tlsOptions } from './flags/tls-flags.ts';
+import { guardToken, loadClientCredentials, tlsOptions } from './flags/tls-flags.ts';
 import { DocumentedCommand } from './help/command.ts';
 import { SIMULATION_FLAGS, SIMULATION_SECTIONS } from './help/common-flags.ts';
 import { type ExecutorsResolver, runFromFlags } from './run/run-planned.ts';
@@ -56,7 +56,7 @@ export function runnerCommand(done: (code: number) => void): Command {
     .optionsGroup('Hosts:')
     .option(
       '--hosts <host:port,…>',
-      'addresses of running hosts or node services; if they require a token, set GOSSIP_TOKEN',
+      'addresses or URLs of running hosts or node services; if they require a token, set GOSSIP_TOKEN',
       listFlag,
     )
     .option(
@@ -130,18 +130,15 @@ async function onHosts(paths: readonly string[], flags: RunnerFlags): Promise<nu
       '--port cannot be combined with --hosts: give the port in each address instead, as host:port',
     );
   const token = process.env.GOSSIP_TOKEN ?? '';
-  const identity: Identity = { token, credentials: await loadCredentials(flags) };
-  guardToken({ ...identity, addresses: hosts.map(parseAddress) }, flags, notice);
+  const identity: Identity = { token, credentials: await loadClientCredentials(flags) };
+  guardToken({ ...identity, addresses: hosts.map(parseEndpoint) }, flags, notice);
   if (flags.deployment !== undefined)
     return (await loadOnNodes()).runPlanOnNodeServices(paths, flags, identity);
   // Check that all hosts respond before anything is measured or written.
   try {
     await (await openHosts(hosts, identity)).kill();
-  } catch (error) {
-    const { findNodeServices, runOnNodeServices } = await loadOnNodes();
-    const nodes = await findNodeServices(hosts, identity);
-    if (nodes === null) throw error;
-    return runOnNodeServices(nodes, paths, flags);
+  } catch (hostError) {
+    return (await loadOnNodes()).runOnNodeServices(paths, flags, identity, hostError);
   }
   const resolveExecutors: ExecutorsResolver = (requests, notice) => {
     const plans = requests.map(({ plan }) => plan);

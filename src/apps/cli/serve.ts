@@ -4,8 +4,9 @@ import { openResults } from '../../analysis/results/index.ts';
 import { inputError, shellPath } from '../../base/errors/index.ts';
 import type { Identity } from '../../cluster/host/client/index.ts';
 import { isLocal, jsonLog } from '../../cluster/http/index.ts';
-import type { Credentials } from '../../cluster/tls/credentials.ts';
-import { formatAddress, parseAddress } from '../../cluster/transport/address.ts';
+import { readServerCredentials } from '../../cluster/tls/read-credentials.ts';
+import { formatAddress } from '../../cluster/transport/address.ts';
+import { parseEndpoint } from '../../cluster/transport/endpoint.ts';
 import { pageFolder, serveSimulations } from '../web-ui/server/index.ts';
 import type { JobLimits } from '../web-ui/server/jobs/index.ts';
 import {
@@ -15,7 +16,7 @@ import {
   STRATEGIES_FLAG,
 } from './flags/code-folders.ts';
 import { DEFAULT_RESULTS, integerFlag, listFlag } from './flags/flags.ts';
-import { guardToken, loadCredentials, type TlsFlags, tlsOptions } from './flags/tls-flags.ts';
+import { guardToken, loadClientCredentials, type TlsFlags, tlsOptions } from './flags/tls-flags.ts';
 import { DocumentedCommand } from './help/command.ts';
 import { runInterruptible } from './results/location.ts';
 import { openWithRetries } from './retrying-storage.ts';
@@ -93,20 +94,20 @@ export function serveCommand(done: (code: number) => void): Command {
     .option(...PROTOCOLS_FLAG)
     .option(
       '--hosts <host:port,…>',
-      'show the state of these hosts or node services in the web UI; if they require a token, set GOSSIP_HOSTS_TOKEN',
+      'show the state of the hosts or node services at these addresses or URLs in the web UI; if they require a token, set GOSSIP_HOSTS_TOKEN',
       listFlag,
     )
     .examples('gossip serve', 'gossip serve --results s3://simulations --port 9000');
   return tlsOptions(
     command,
-    'certificate authority that issued the certificates of the hosts in --hosts; if set, this server also authenticates to those hosts with --tls-cert',
+    'certificate authority that issued the certificates of the hosts in --hosts; if set, this server also authenticates to those hosts with --tls-cert, if it has one',
   ).action((flags: ServeFlags) => runInterruptible(done, (signal) => serve(flags, signal)));
 }
 
 async function serve(flags: ServeFlags, signal: AbortSignal): Promise<number> {
   const { results, host, port, publicUrl = [], allowStart, hosts = [] } = flags;
   const token = allowStart ? validateToken(process.env.GOSSIP_TOKEN) : null;
-  const credentials = await pageCredentials(flags);
+  const credentials = await readServerCredentials({ ...flags, tlsCa: undefined });
   guardToken({ token: token ?? '', addresses: [{ host }], credentials }, flags, notice);
   const identity = await hostsIdentity(flags);
   // Retry, because the storage may start after this server, for example when a cluster restarts.
@@ -145,16 +146,6 @@ async function serve(flags: ServeFlags, signal: AbortSignal): Promise<number> {
   return exitCodeOf(signal);
 }
 
-/** Reads the TLS certificate and key of the web UI. Without them, it is served over plain HTTP. */
-async function pageCredentials({ tlsCert, tlsKey }: ServeFlags): Promise<Credentials | undefined> {
-  if (tlsCert === undefined && tlsKey === undefined) return undefined;
-  if (tlsCert === undefined || tlsKey === undefined) {
-    throw inputError('--tls-cert and --tls-key must be given together');
-  }
-  const { readCredentials } = await import('../../cluster/tls/read-credentials.ts');
-  return readCredentials({ tlsCert, tlsKey });
-}
-
 /**
  * Returns the token and TLS credentials for connecting to the hosts in --hosts. The token comes from GOSSIP_HOSTS_TOKEN
  * instead of GOSSIP_TOKEN, so that users who may start simulations cannot also control these hosts.
@@ -167,8 +158,8 @@ async function hostsIdentity(flags: ServeFlags): Promise<Identity> {
     );
   }
   const token = process.env.GOSSIP_HOSTS_TOKEN ?? '';
-  const credentials = tlsCa === undefined ? undefined : await loadCredentials(flags);
-  const addresses = hosts.map(parseAddress);
+  const credentials = tlsCa === undefined ? undefined : await loadClientCredentials(flags);
+  const addresses = hosts.map(parseEndpoint);
   guardToken({ token, variable: 'GOSSIP_HOSTS_TOKEN', addresses, credentials }, flags, notice);
   return { token, credentials };
 }

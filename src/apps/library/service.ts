@@ -13,8 +13,8 @@ export {
 } from '../../cluster/node-service/transport.ts';
 
 /**
- * Creates a node that listens for its neighbors, and returns the fetch handler of its services. In this runtime, the
- * option `transport` is required.
+ * Creates a node that listens for its neighbors, and returns the fetch handler of its services. In this runtime, a
+ * neighbor without a URL requires the option `transport`.
  *
  * @throws GossipError `input` with a line for each option that is missing or invalid
  */

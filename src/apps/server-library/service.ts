@@ -1,5 +1,5 @@
 /** `gossip/service` on Node and Deno. */
-import { NODE_PLATFORM } from '../../cluster/node-service/node-platform.ts';
+import { createNodePlatform } from '../../cluster/node-service/node-platform.ts';
 import { createService } from '../../cluster/node-service/service.ts';
 import type { NodeServiceOptions, RunningNode } from '../library/service.ts';
 
@@ -11,5 +11,5 @@ export * from '../library/service.ts';
  * @throws GossipError `input` with a line for each option that is missing or invalid, or if the port is not available
  */
 export function createNodeService(options: NodeServiceOptions): Promise<RunningNode> {
-  return createService(options, NODE_PLATFORM);
+  return createService(options, createNodePlatform());
 }

@@ -49,3 +49,9 @@ export interface Site {
   readonly routes: (router: ConnectRouter) => void;
   readonly pages: PageSource;
 }
+
+/** Removes a prefix such as `/gossip` from a path that has it. gRPC clients and probes send paths without it. */
+export function removePathPrefix(path: string, prefix = ''): string {
+  const folder = prefix.endsWith('/') ? prefix : `${prefix}/`;
+  return path.startsWith(folder) ? path.slice(folder.length - 1) : path;
+}

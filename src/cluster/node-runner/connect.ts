@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { errorText, GossipError, msg, quoted } from '../../base/errors/index.ts';
-import { resolveAll } from '../host/client/index.ts';
+import { type Identity, resolveAll } from '../host/client/index.ts';
 import {
   allOrClose,
   CALL_DEADLINE,
@@ -10,16 +10,17 @@ import {
   SHORT_DEADLINE,
 } from '../node-service/client.ts';
 import { permanentFailure } from '../processes/retry.ts';
-import { formatAddress } from '../transport/address.ts';
+import { type Endpoint, formatEndpoint } from '../transport/endpoint.ts';
 import type { ListedNode } from './environment.ts';
 import type { DrivenNode, SimulationNode } from './simulation.ts';
 
 /** How to reach the nodes of NODES. */
-export interface ListedNodeSettings extends Partial<Pick<NodeCallSettings, 'deadline' | 'signal'>> {
+export interface ListedNodeSettings
+  extends Partial<Pick<NodeCallSettings, 'deadline' | 'credentials' | 'signal'>> {
   /** The port of a node whose entry has none. */
   readonly port: number;
-  /** Returns the token for a host. It is called only if a node asks for one. */
-  readonly readToken: (host: string) => string;
+  /** Returns the token for a node. It is called only if a node asks for one. */
+  readonly readToken: (endpoint: Endpoint) => string;
 }
 
 /**
@@ -29,18 +30,19 @@ export interface ListedNodeSettings extends Partial<Pick<NodeCallSettings, 'dead
  */
 export async function connectToListed(
   listed: readonly ListedNode[],
-  { port, readToken, deadline = CALL_DEADLINE, signal }: ListedNodeSettings,
+  { port, readToken, credentials, deadline = CALL_DEADLINE, signal }: ListedNodeSettings,
 ): Promise<SimulationNode[]> {
   const addresses = listed.map(({ name, address }) => address ?? { host: name, port });
-  await resolveAll(addresses.map(formatAddress));
+  await resolveAll(addresses.map(formatEndpoint));
   const connections = listed.map(async ({ name, number }, index) => {
-    const address = formatAddress(addresses[index]);
+    const address = formatEndpoint(addresses[index]);
     const peerDescription = `node ${number} (${name} at ${address})`;
     const settings = {
       peerDescription,
       deadline,
+      credentials,
       signal,
-      readToken: () => readToken(addresses[index].host),
+      readToken: () => readToken(addresses[index]),
     };
     return { ...(await connectToNode(address, settings)), number };
   });
@@ -95,7 +97,7 @@ export async function waitForConnected<Node extends DrivenNode>(
 export async function connectToPlanned(
   name: string,
   address: string,
-  token: string,
+  { token, credentials }: Identity,
   signal: AbortSignal,
   connectDeadline = CALL_DEADLINE,
 ): Promise<ConnectedNode> {
@@ -103,6 +105,7 @@ export async function connectToPlanned(
     peerDescription: `the node ${quoted(name)} at ${address}`,
     deadline: CALL_DEADLINE,
     connectDeadline,
+    credentials,
     readToken: () => token,
     signal,
   });

@@ -3,7 +3,8 @@ import * as assert from 'uvu/assert';
 import { filesBelow, inFolder } from '../../apps/cli/command.fixture.ts';
 import { render, spellOption } from '../../base/errors/index.ts';
 import { createDirectoryStorage } from '../../simulation/storage/index.ts';
-import { closeAll, findNodeService } from '../node-service/client.ts';
+import { closeAll } from '../node-service/client.ts';
+import { findNodeServices } from '../node-service/find.ts';
 import { serveTestNode } from '../node-service/served-node.fixture.ts';
 import { createMemoryTransport } from '../node-service/transport.ts';
 import { freePort } from '../transport/free-port.fixture.ts';
@@ -61,7 +62,7 @@ function onPath(what, body) {
     try {
       for (const name of Object.keys(PATH)) {
         await restart(name);
-        nodes.push(await findNodeService(`127.0.0.1:${served[name].port}`, { token: '' }));
+        nodes.push(...(await findNodeServices([`127.0.0.1:${served[name].port}`], { token: '' })));
       }
       await body({ nodes, served, notices, restart, createDriver });
     } finally {

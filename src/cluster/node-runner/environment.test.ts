@@ -143,7 +143,7 @@ const MALFORMED: [string, string, RegExp][] = [
   [
     'NODES',
     'a-n0,b,c-n6,d-n10',
-    /has "b" at position 2: each entry must have the form name, name:port or name=host:port, where the name ends in -n/,
+    /has "b" at position 2: each entry must have the form name, name:port, name=host:port or name=URL, where the name ends in -n/,
   ],
   ['NODES', 'a-n0,b-n2:x,c-n6,d-n10', /has "b-n2:x" at position 2/],
   ['NODES', 'a-n0,b-n2=:5,c-n6,d-n10', /has "b-n2=:5" at position 2/],

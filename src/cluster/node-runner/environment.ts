@@ -12,6 +12,7 @@ import {
 } from '../../simulation/storage/index.ts';
 import { type NamedAddress, parseNamedAddress, parseNodeNumber } from '../node-service/names.ts';
 import { listProblems } from '../node-service/settings.ts';
+import { redactUrl } from '../transport/endpoint.ts';
 import type { NodeSimulation } from './simulation.ts';
 
 /** One entry of the NODES environment variable. */
@@ -85,7 +86,7 @@ export const RUNNER_VARIABLES = z.object({
   )
     .transform(nodeNames)
     .describe(
-      'Required. The nodes in the order of their turns, each as `name`, `name:port` or `name=host:port`. A name ends in `-n` and its number in `ADJ_LIST`: `sim-g0-n5`.',
+      'Required. The nodes in the order of their turns, each as `name`, `name:port`, `name=host:port` or `name=URL`. A name ends in `-n` and its number in `ADJ_LIST`: `sim-g0-n5`.',
     ),
   NODE_COMMUNITIES: z
     .string()
@@ -120,7 +121,7 @@ function nodeNames(text: string, context: z.RefinementCtx): ListedNode[] {
   const wrong = nodes.indexOf(null);
   if (wrong !== -1) {
     context.addIssue(
-      `has ${quoted(text.split(',')[wrong])} at position ${wrong + 1}: each entry must have the form name, name:port or name=host:port, where the name ends in -n and a number, such as sim-g0-n5`,
+      `has ${quoted(redactUrl(text.split(',')[wrong]))} at position ${wrong + 1}: each entry must have the form name, name:port, name=host:port or name=URL, where the name ends in -n and a number, such as sim-g0-n5`,
     );
     return z.NEVER;
   }

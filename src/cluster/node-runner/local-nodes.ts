@@ -59,7 +59,7 @@ export function createLocalNodes(): LocalNodes {
       const limit = pLimit(CONCURRENT_CONNECTIONS);
       nodes = await allOrClose(
         variables.map(({ HOSTNAME }, node) =>
-          limit(connectToPlanned, HOSTNAME, `${HOST}:${ports[node]}`, token, signal),
+          limit(connectToPlanned, HOSTNAME, `${HOST}:${ports[node]}`, { token }, signal),
         ),
       );
       return nodes;

@@ -1,4 +1,3 @@
-import { Agent } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type DescMethodUnary, equals } from '@bufbuild/protobuf';
 import { Code, ConnectError } from '@connectrpc/connect';
@@ -10,10 +9,13 @@ import {
   type Caller,
   type CallerSettings,
   createCaller,
-  type Identity,
+  MAX_MESSAGE_BYTES,
   type Unary,
 } from '../host/client/index.ts';
+import { createAgent } from '../http/agent.ts';
+import { parseEndpoint, toBaseUrl } from '../transport/endpoint.ts';
 import { TOKEN_HEADER } from '../transport/token.ts';
+import { explainStatus } from './http.ts';
 
 type Methods = typeof Gossip.method & typeof NodeService.method;
 
@@ -31,7 +33,8 @@ export interface ConnectedNode<State = NodeState> {
 }
 
 /** How to call a node. */
-export interface NodeCallSettings extends Pick<CallerSettings, 'peerDescription' | 'deadline'> {
+export interface NodeCallSettings
+  extends Pick<CallerSettings, 'peerDescription' | 'deadline' | 'credentials'> {
   /** The deadline of the first call, in milliseconds. Default: `deadline`. */
   readonly connectDeadline?: number;
   /** Returns the token, or an empty string. It is called only if the node asks for one. */
@@ -50,7 +53,8 @@ export const CALL_DEADLINE = 30_000;
 
 /**
  * Connects to the node at "host:port" over gRPC, or over the Connect protocol if it is a fetch handler, which has no
- * gRPC. `state` is null for a gRPC server without NodeService, such as a node of the original Python implementation.
+ * gRPC. A URL is always called with Connect, which passes any HTTP proxy. `state` is null for a gRPC server without
+ * NodeService, such as a node of the original Python implementation.
  *
  * @throws GossipError `input` if the node rejects the token, and `failed` if it does not answer
  */
@@ -58,7 +62,7 @@ export async function connectToNode(
   address: string,
   settings: NodeCallSettings,
 ): Promise<ConnectedNode<NodeState | null>> {
-  const { peerDescription, deadline, variable = 'GOSSIP_TOKEN', signal } = settings;
+  const { peerDescription, variable = 'GOSSIP_TOKEN', signal } = settings;
 
   async function connect(
     create: typeof createConnectCaller,
@@ -66,7 +70,7 @@ export async function connectToNode(
   ): Promise<ConnectedNode<NodeState | null>> {
     signal?.throwIfAborted();
     const metadata = token === '' ? undefined : { [TOKEN_HEADER]: token };
-    const client = createNodeClient(create(address, { peerDescription, deadline, metadata }));
+    const client = createNodeClient(create(address, { ...settings, metadata }));
     signal?.addEventListener('abort', client.close);
     try {
       const { node = null } = await client.inspectNode({}, settings.connectDeadline);
@@ -92,36 +96,7 @@ export async function connectToNode(
     }
   }
 
-  return connect(createCaller);
-}
-
-/**
- * Connects to "host:port" if it is one of Gossip's node services. Returns null if it is another server, or does not
- * answer.
- *
- * @throws GossipError `input` if the node rejects the token
- */
-export async function findNodeService(
-  address: string,
-  { token, credentials }: Identity,
-  settings?: Pick<NodeCallSettings, 'variable' | 'signal'>,
-): Promise<ConnectedNode | null> {
-  // Node services have no TLS, and whoever asks for TLS must not get a connection without it.
-  if (credentials !== undefined) return null;
-  try {
-    const { client, state } = await connectToNode(address, {
-      ...settings,
-      peerDescription: `the node at ${address}`,
-      deadline: CALL_DEADLINE,
-      connectDeadline: SHORT_DEADLINE,
-      readToken: () => token,
-    });
-    if (state !== null) return { address, client, state };
-    client.close();
-  } catch (error) {
-    if (!(error instanceof GossipError && error.code === 'failed')) throw error;
-  }
-  return null;
+  return connect(parseEndpoint(address).url === undefined ? createCaller : createConnectCaller);
 }
 
 /**
@@ -152,7 +127,7 @@ export async function* pollNode(
 }
 
 /** Waits for all connections. If one fails, closes the others, and throws the first error. */
-export async function allOrClose<Node extends { readonly client: NodeClient } | null>(
+export async function allOrClose<Node extends { readonly client: NodeClient }>(
   connections: readonly Promise<Node>[],
 ): Promise<Node[]> {
   const results = await Promise.allSettled(connections);
@@ -164,8 +139,8 @@ export async function allOrClose<Node extends { readonly client: NodeClient } | 
 }
 
 /** Closes the clients of these nodes. */
-export function closeAll(nodes: readonly ({ readonly client: NodeClient } | null)[]): void {
-  for (const node of nodes) node?.client.close();
+export function closeAll(nodes: readonly { readonly client: NodeClient }[]): void {
+  for (const node of nodes) node.client.close();
 }
 
 function createNodeClient({ unary, close }: Pick<Caller, 'unary' | 'close'>): NodeClient {
@@ -177,12 +152,16 @@ function createNodeClient({ unary, close }: Pick<Caller, 'unary' | 'close'>): No
 /** Creates a caller for the Connect protocol over HTTP/1.1, which every server of a fetch handler speaks. */
 function createConnectCaller(
   address: string,
-  { peerDescription, metadata, deadline: defaultDeadline }: CallerSettings,
+  { peerDescription, metadata, credentials, deadline: defaultDeadline }: CallerSettings,
 ): Pick<Caller, 'unary' | 'close'> {
-  const agent = new Agent({ keepAlive: true });
+  const endpoint = parseEndpoint(address);
+  const agent = createAgent(endpoint, credentials);
   const transport = createConnectTransport({
-    baseUrl: `http://${address}`,
+    baseUrl: toBaseUrl(endpoint, credentials),
+    readMaxBytes: MAX_MESSAGE_BYTES,
     httpVersion: '1.1',
+    // An empty message has no bytes in binary, and Deno fails on an empty write over TLS.
+    useBinaryFormat: !('Deno' in globalThis),
     nodeOptions: { agent },
   });
   return {
@@ -200,9 +179,10 @@ function createConnectCaller(
           return (await call).message as never;
         } catch (reason) {
           const cause = ConnectError.from(reason);
+          const fix = explainStatus(Number(/^HTTP (\d+)$/.exec(cause.rawMessage)?.[1]));
           throw new GossipError(
             'failed',
-            `${peerDescription} did not answer ${method.name}: ${cause.rawMessage}`,
+            `${peerDescription} did not answer ${method.name}: ${cause.rawMessage}${fix && `: ${fix}`}`,
             { cause },
           );
         }

@@ -10,7 +10,8 @@ import process from 'node:process';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { GossipError } from '../../base/errors/index.ts';
 import { readNodeOptions } from './environment.ts';
-import { NODE_PLATFORM } from './node-platform.ts';
+import { createNodePlatform } from './node-platform.ts';
+import type { RunningNode } from './options.ts';
 import { createService } from './service.ts';
 
 /** How long the last responses may take before the process exits, in milliseconds. */
@@ -19,18 +20,17 @@ const DRAIN_DEADLINE = 2000;
 /** The responses that Deno has not sent completely. */
 const pending = new Set<Promise<unknown>>();
 
-/** The node's options, and its handler. */
-export const { options, service } = await start().catch((error) => {
+const service = await start().catch((error) => {
   if (!(error instanceof GossipError)) throw error;
   console.error(`gossip: ${error.message}`);
   process.exit(2);
 });
 
-async function start() {
+async function start(): Promise<RunningNode> {
   const options = readNodeOptions(process.env);
-  const service = await createService({ ...options, onStop: stop }, NODE_PLATFORM);
+  const service = await createService({ ...options, onStop: stop }, createNodePlatform());
   process.on('SIGINT', stop).on('SIGTERM', stop);
-  return { options, service };
+  return service;
 }
 
 async function stop(): Promise<never> {

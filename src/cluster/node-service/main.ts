@@ -1,10 +1,13 @@
 /* The program of `deno task serve`: `gossip node` with few permissions. SIGINT and SIGTERM end it with 0. */
 import process from 'node:process';
-import { GossipError } from '../../base/errors/index.ts';
+import { GossipError, inputError } from '../../base/errors/index.ts';
 import { readNodeOptions } from './environment.ts';
 import { serveNode } from './serve-node.ts';
 
 try {
+  // It ignores its arguments, but whoever asks for TLS must not get a server without it.
+  if (process.argv.some((argument) => argument.startsWith('--tls-')))
+    throw inputError('deno task serve has no flags: for TLS, use deno run -A bin/gossip.js node');
   const node = await serveNode(readNodeOptions(process.env));
   const signaled = new Promise((resolve) => process.on('SIGINT', resolve).on('SIGTERM', resolve));
   await Promise.race([node.stopped, signaled]);

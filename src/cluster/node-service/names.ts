@@ -1,21 +1,21 @@
 /** The names of node services, as nodes and runners list them. */
 import { GossipError } from '../../base/errors/index.ts';
 import { isName } from '../../base/schema/index.ts';
-import { type Address, parseAddress } from '../transport/address.ts';
+import { type Endpoint, parseEndpoint } from '../transport/endpoint.ts';
 
-/** A node's name, and its address if one was given. */
+/** A node's name, and its address or URL if one was given. */
 export interface NamedAddress {
   readonly name: string;
-  readonly address: Address | null;
+  readonly address: Endpoint | null;
 }
 
-/** Parses `name`, `name:port` or `name=host:port`. Returns null for any other text. */
+/** Parses `name`, `name:port`, `name=host:port` or `name=URL`. Returns null for any other text. */
 export function parseNamedAddress(text: string): NamedAddress | null {
   const [, name = '', port, elsewhere] = /^([^:=]*)(?::(\d+)|=(.*))?$/.exec(text.trim()) ?? [];
   if (!isName(name)) return null;
   const address = port === undefined ? elsewhere : `${name}:${port}`;
   try {
-    return { name, address: address === undefined ? null : parseAddress(address) };
+    return { name, address: address === undefined ? null : parseEndpoint(address) };
   } catch (error) {
     if (error instanceof GossipError) return null;
     throw error;

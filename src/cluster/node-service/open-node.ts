@@ -1,10 +1,12 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
+import { inputError } from '../../base/errors/index.ts';
 import { registryOfValues } from '../../base/plugins/registry.ts';
 import { createSha256 } from '../../base/runtime/sha256.ts';
 import { createStrategies, STRATEGY } from '../../model/strategies/algorithms.ts';
 import type { Parameters, Strategies } from '../../model/strategies/index.ts';
 import type { metricsText } from '../telemetry/metrics.ts';
 import { createNodeHost, type NodeHost } from './host.ts';
+import { createHttpTransport, type HttpTransport, type PostExchange } from './http.ts';
 import { createNode } from './node.ts';
 import type { NodeSettings } from './settings.ts';
 import type { PeerListener, PeerTransport } from './transport.ts';
@@ -12,8 +14,9 @@ import { loadWeights } from './weights.ts';
 
 /** What a node needs beyond web APIs. */
 export interface Platform {
-  /** Creates the transport of a node whose options name none. */
-  createTransport(settings: NodeSettings): PeerTransport;
+  /** Creates the default transport for neighbors without a URL. Absent if the runtime has no TCP. */
+  createTransport?(settings: NodeSettings): PeerTransport;
+  readonly postExchange: PostExchange;
   /** Returns the built-in strategies, and those in the folder of the settings. */
   openStrategies(settings: NodeSettings): Strategies;
   /** If absent, the node has no /metrics. */
@@ -29,6 +32,7 @@ export interface OpenedNode {
   /** Tells a runner whether the node has the same settings after a restart. See `NodeState`. */
   readonly settingsHash: string;
   readonly host: NodeHost;
+  readonly transport: HttpTransport;
   readonly listener: PeerListener;
 }
 
@@ -44,7 +48,8 @@ export async function openNode(settings: NodeSettings, platform: Platform): Prom
       ? platform.openStrategies(settings)
       : createStrategies(registryOfValues(STRATEGY, 'strategies', Object.entries(strategies))),
   );
-  const transport = settings.transport ?? platform.createTransport(settings);
+  const others = settings.transport ?? createDefaultTransport(settings, platform);
+  const transport = createHttpTransport(settings, platform.postExchange, others);
   const host = createNodeHost(createNode(settings, weights), transport, settings);
   const listener = await transport.listen(name, host.answer);
   const hash = createSha256();
@@ -52,5 +57,25 @@ export async function openNode(settings: NodeSettings, platform: Platform): Prom
     JSON.stringify([weights.codeHash, settings.measures, settings.graphHash, settings.index]),
   );
   const settingsHash = bytesToHex(hash.digest());
-  return { settings, platform, executions: weights.executions, settingsHash, host, listener };
+  return {
+    settings,
+    platform,
+    executions: weights.executions,
+    settingsHash,
+    host,
+    transport,
+    listener,
+  };
+}
+
+/** Anyone can use a peer port, so a node whose neighbors all have URLs opens one only if its settings name it. */
+function createDefaultTransport(settings: NodeSettings, platform: Platform): PeerTransport | null {
+  const { neighbors, peerPort, nameOption } = settings;
+  const name = neighbors.find(({ address }) => address?.url === undefined)?.name;
+  if (name === undefined && peerPort === undefined) return null;
+  if (platform.createTransport !== undefined) return platform.createTransport(settings);
+  if (name === undefined) return null;
+  throw inputError(
+    `transport is missing, and this runtime cannot reach ${name} over TCP: give its URL in ${nameOption('neighbors')}, as in ${name}=https://example.org, or pass a transport`,
+  );
 }

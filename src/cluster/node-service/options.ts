@@ -6,8 +6,8 @@ export interface NodeServiceOptions {
   /** The name by which its neighbors know it: letters, digits, ".", "_" and "-". */
   readonly name: string;
   /**
-   * Its neighbors, each as `name`, `name:port` or `name=host:port`. Over TCP, a name without a host is the host name,
-   * and the default port is this node's `peerPort`.
+   * Its neighbors, each as `name`, `name:port`, `name=host:port` or `name=URL`. Over TCP, a name without a host is the
+   * host name, and the default port is this node's `peerPort`. A neighbor with a URL is called over HTTP.
    */
   readonly neighbors: readonly string[];
   /** The strategy that picks partners, with `_memory` or `_complex_memory` if wanted. Default: `default`. */
@@ -30,19 +30,31 @@ export interface NodeServiceOptions {
   readonly strategies?: Readonly<Record<string, Strategy>>;
   /** A folder with custom strategies, on Node and Deno. */
   readonly strategyDirectory?: string;
-  /** Carries its exchanges. Default, on Node and Deno: TCP. */
+  /** Carries its exchanges with neighbors that have no URL. Default, on Node and Deno: TCP. */
   readonly transport?: PeerTransport;
-  /** The TCP port for its neighbors. Default: 90, or 50052 if all neighbors have a loopback address and a port. */
+  /**
+   * The TCP port for its neighbors. Default: none if all neighbors have a URL, 50052 if all have a loopback address and
+   * a port, and otherwise 90.
+   */
   readonly peerPort?: number;
   /**
    * The address of that port. Default: 127.0.0.1 if all neighbors have a loopback address and a port; otherwise the
    * address of `name`, or all addresses if it has none.
    */
   readonly peerHost?: string;
+  /** A path, such as `/gossip`, under which it also serves all its routes. */
+  readonly pathPrefix?: string;
   /** The origins whose pages may call it, such as `http://localhost:8080`. */
   readonly allowOrigins?: readonly string[];
-  /** If set, calls must send it in the header `gossip-token`. Health checks, metrics and exchanges need no token. */
+  /** If set, calls must send it in the header `gossip-token`. Health checks, metrics and exchanges do not. */
   readonly token?: string;
+  /**
+   * The token that it sends and requires in exchanges over HTTP, and that authorizes nothing else. A node that has only
+   * `token` refuses these exchanges.
+   */
+  readonly peerToken?: string;
+  /** Allows it to send `peerToken` to `http://` URLs beyond loopback. */
+  readonly peerInsecure?: boolean;
   /** Called by `StopApplication`, whose response does not wait for it. Default: closes the service. */
   readonly onStop?: () => unknown;
   /** Receives warnings and failed exchanges. Default: JSON lines on standard error. */

@@ -1,8 +1,17 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { withDefaultSignals } from '../../base/runtime/index.ts';
-import { createGate, type HttpHandler, type OnePort, serveOnePort } from '../http/index.ts';
+import {
+  createGate,
+  type GateRules,
+  type HttpHandler,
+  type OnePort,
+  serveOnePort,
+} from '../http/index.ts';
+import { removePathPrefix } from '../http/pages.ts';
+import type { Credentials } from '../tls/credentials.ts';
 import type { NodeHost } from './host.ts';
-import { NODE_PLATFORM } from './node-platform.ts';
+import { EXCHANGE_PATH } from './http.ts';
+import { createNodePlatform } from './node-platform.ts';
 import { openNode } from './open-node.ts';
 import type { NodeServiceOptions } from './options.ts';
 import { resolveOptions } from './settings.ts';
@@ -20,6 +29,7 @@ const MIN_DRAIN_MS = 200;
 export interface ServedNode {
   readonly host: NodeHost;
   readonly port: number;
+  /** 0 if it has none. */
   readonly peerPort: number;
   /**
    * Finishes the current exchange, rejects new exchanges, and closes all sockets. `deadline` is in milliseconds
@@ -34,16 +44,20 @@ export interface ServedNode {
  * Serves a node on Node's HTTP servers, which add native gRPC to the protocols of the fetch handler.
  *
  * @param host the address of `port`. Default: 127.0.0.1 if the neighbors are all on this machine, else all addresses
+ * @param credentials make `port` serve HTTPS. With `ca`, callers need a runner's certificate, and neighbors a host's
  * @throws GossipError `input` if the options are invalid, or if the node cannot listen on a port or address
  */
 export async function serveNode(
   options: NodeServiceOptions & { readonly port: number },
   host?: string,
+  credentials?: Credentials,
 ): Promise<ServedNode> {
   const settings = resolveOptions(options);
   const { name, log } = settings;
+  const ca = credentials?.ca;
+  const platform = createNodePlatform(ca === undefined ? undefined : { ...credentials, ca });
   // A custom strategy may never return.
-  const opened = await withDefaultSignals(() => openNode(settings, NODE_PLATFORM));
+  const opened = await withDefaultSignals(() => openNode(settings, platform));
   const stopped = Promise.withResolvers<void>();
   let stopping: Promise<void> | null = null;
   let web: OnePort;
@@ -68,13 +82,22 @@ export async function serveNode(
     const { createNodeSite } = await import('./site.ts');
     const { createCors, nodeHandler } = await import('../http/connect/index.ts');
     const site = createNodeSite(opened, () => stop().then(stopped.resolve, stopped.reject));
-    const cors = createCors(site.allowOrigins);
-    return createGate({ cors, judge: () => 'unauthenticated' }, nodeHandler(site));
+    const rules: GateRules = {
+      cors: createCors(site.allowOrigins),
+      certified: ca !== undefined,
+      peerPath: EXCHANGE_PATH,
+      judge: () => 'unauthenticated',
+    };
+    const gate = createGate(rules, nodeHandler(site));
+    return (request, response) => {
+      request.url = removePathPrefix(request.url ?? '', site.pathPrefix);
+      return gate(request, response);
+    };
   }
 
   try {
     const address = { host: host ?? findCallerHost(settings), port: options.port };
-    web = await serveOnePort(load, address, settings.nameOption('port'));
+    web = await serveOnePort(load, address, settings.nameOption('port'), credentials);
   } catch (error) {
     await opened.listener.close();
     throw error;

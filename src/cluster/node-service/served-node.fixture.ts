@@ -10,7 +10,7 @@ import type { Address } from '../transport/address.ts';
 import { within } from '../transport/within.fixture.ts';
 import { readNodeOptions } from './environment.ts';
 import type { GossipNode } from './node.ts';
-import { NODE_PLATFORM } from './node-platform.ts';
+import { createNodePlatform } from './node-platform.ts';
 import { openNode } from './open-node.ts';
 import type { NodeServiceOptions } from './options.ts';
 import { type ServedNode, serveNode } from './serve-node.ts';
@@ -153,5 +153,5 @@ export async function createTestNode(
   variables: Readonly<Record<string, string | undefined>>,
 ): Promise<GossipNode> {
   const options = { ...readNodeOptions(variables), transport: createMemoryTransport(), log() {} };
-  return (await openNode(resolveOptions(options), NODE_PLATFORM)).host.node;
+  return (await openNode(resolveOptions(options), createNodePlatform())).host.node;
 }

@@ -1,6 +1,7 @@
 import { inputError } from '../../base/errors/index.ts';
 import { createStrategies } from '../../model/strategies/algorithms.ts';
 import { fetchHandler } from '../http/connect/fetch.ts';
+import { postWithFetch } from './http.ts';
 import { openNode, type Platform } from './open-node.ts';
 import type { NodeServiceOptions, RunningNode } from './options.ts';
 import { resolveOptions } from './settings.ts';
@@ -34,11 +35,7 @@ export async function createService(
 
 /** The platform of runtimes that have only web APIs. */
 export const WEB_PLATFORM: Platform = {
-  createTransport() {
-    throw inputError(
-      'transport is missing, and this runtime has no TCP sockets: pass a transport, such as createMemoryTransport()',
-    );
-  },
+  postExchange: postWithFetch,
   openStrategies({ strategyDirectory, nameOption }) {
     if (strategyDirectory === undefined) return createStrategies();
     throw inputError(

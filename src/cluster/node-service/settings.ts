@@ -6,7 +6,8 @@ import { isRecord, toRecord } from '../../base/schema/record.ts';
 import { DEFAULT_REPETITIONS } from '../../model/settings.ts';
 import type { Measure } from '../../model/strategies/index.ts';
 import { jsonLog } from '../http/log.ts';
-import { isOrigin } from '../transport/address.ts';
+import { isLoopback, isOrigin } from '../transport/address.ts';
+import { redactUrl, usesTls } from '../transport/endpoint.ts';
 import { type NamedAddress, parseNamedAddress, parseNodeNumber } from './names.ts';
 import type { NodeServiceOptions } from './options.ts';
 import { MAX_VALUE, MIN_VALUE } from './transport.ts';
@@ -65,7 +66,7 @@ function listOf(what: string, isValid: (item: unknown) => boolean): Check {
 export function formatInput(input: unknown): string {
   if (input === undefined) return 'missing';
   if (input === '') return 'empty';
-  if (typeof input === 'string') return quoted(input);
+  if (typeof input === 'string') return quoted(redactUrl(input));
   return typeof input === 'number' || input === null ? `${input}` : `of the type ${typeof input}`;
 }
 
@@ -97,7 +98,7 @@ const CHECKS: Readonly<Record<keyof NodeServiceOptions | 'port', Check>> = {
     (input) => isText(input) && isName(input),
   ),
   neighbors: listOf(
-    'neighbors, each as name, name:port or name=host:port',
+    'neighbors, each as name, name:port, name=host:port or name=URL (http or https, without a user or a query)',
     (item) => isText(item) && parseNamedAddress(item) !== null,
   ),
   algorithm: mustBe('a name that "gossip strategies" lists, such as default', isText),
@@ -117,9 +118,18 @@ const CHECKS: Readonly<Record<keyof NodeServiceOptions | 'port', Check>> = {
   port: integer(0, 65535),
   peerPort: integer(0, 65535),
   peerHost: mustBe('an address or a name of this machine', isText),
+  pathPrefix: mustBe(
+    'a path of letters, digits, ".", "_", "~" and "-", such as /gossip',
+    (input) => isText(input) && /^(\/(?!\.\.?(\/|$))[\w.~-]+)*\/?$/.test(input),
+  ),
   allowOrigins: listOf('origins, such as http://localhost:8080', (item) => isOrigin(`${item}`)),
   // A token must not appear in a message.
   token: (input) => (isText(input) ? null : 'is empty or not a string: it must be the token'),
+  peerToken: (input) =>
+    isText(input) && /^[\x21-\x7e]+$/.test(input)
+      ? null
+      : 'is not a token: it must be one or more ASCII characters, without spaces or line breaks',
+  peerInsecure: mustBe('true or false', (input) => typeof input === 'boolean'),
   onStop: mustBe('a function', isFunction),
   log: mustBe('a function', isFunction),
   nameOption: mustBe('a function', isFunction),
@@ -152,6 +162,20 @@ export function* findProblems(options: NodeServiceOptions): Generator<string> {
     yield `${nameOption('index')} is missing, and ${NAME} (${name}) does not end in -n<number>: ${nameOption('seed')} needs the node's index in the graph, so that nodes draw different numbers`;
   if (options.strategies !== undefined && options.strategyDirectory !== undefined)
     yield `${nameOption('strategies')} cannot be combined with ${nameOption('strategyDirectory')}: remove one of them`;
+  if (options.peerToken !== undefined) yield* findPeerTokenProblems(options, nameOption);
+}
+
+function* findPeerTokenProblems(
+  { neighbors, token, peerToken, peerInsecure }: NodeServiceOptions,
+  nameOption: NodeSettings['nameOption'],
+): Generator<string> {
+  if (peerToken === token)
+    yield `${nameOption('peerToken')} equals ${nameOption('token')}, so every neighbor could control this node: use two different tokens`;
+  const exposed = neighbors
+    .map((text) => parseNamedAddress(text)!.address)
+    .find((address) => address?.url && !usesTls(address) && !isLoopback(address.host));
+  if (exposed && !peerInsecure)
+    yield `${nameOption('peerToken')} would cross the network unencrypted (${exposed.url}): use https:// in ${nameOption('neighbors')}, or set ${nameOption('peerInsecure')} to true`;
 }
 
 function* runChecks(

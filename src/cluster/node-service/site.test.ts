@@ -20,7 +20,7 @@ import {
 import { ServerReflection } from '../../base/gen/grpc/reflection/v1/reflection_pb.ts';
 import { fetchHandler } from '../http/connect/fetch.ts';
 import { readNodeOptions } from './environment.ts';
-import { NODE_PLATFORM } from './node-platform.ts';
+import { createNodePlatform } from './node-platform.ts';
 import { NODE, runnerOf, sendRaw, testInTime, withNode } from './served-node.fixture.ts';
 import { createService } from './service.ts';
 import { createMemoryTransport } from './transport.ts';
@@ -39,7 +39,7 @@ function onBoth(
   );
   testInTime(`fetch handler: ${what}`, async () => {
     const options = { ...readNodeOptions(all), transport: createMemoryTransport() };
-    const { fetch } = await createService(options, NODE_PLATFORM);
+    const { fetch } = await createService(options, createNodePlatform());
     await use((path, init) => fetch(new Request(`http://127.0.0.1${path}`, init)));
   });
 }
@@ -175,7 +175,7 @@ testInTime('a token that is not required is ignored, with a warning', () =>
 
 testInTime('fetch handler: tells a gRPC client at once which protocols it has', async () => {
   const options = { name: 'a', neighbors: ['b'], transport: createMemoryTransport() };
-  const { fetch } = await createService(options, NODE_PLATFORM);
+  const { fetch } = await createService(options, createNodePlatform());
   const headers = { 'Content-Type': 'application/grpc+proto' };
   const asked = { method: 'POST', headers, body: new ReadableStream(), duplex: 'half' };
   const response = await fetch(new Request(`http://127.0.0.1${VALUE}`, asked));
@@ -304,7 +304,7 @@ testInTime('reflection: returns services and files, and reports unknown names', 
       } else answers.push(kind === 'errorResponse' ? `error ${value.errorCode}` : String(kind));
     }
     assert.equal(answers, [
-      'gossip.Gossip,gossip.v1.NodeService,grpc.health.v1.Health,grpc.reflection.v1.ServerReflection',
+      'gossip.Gossip,gossip.v1.NodeService,gossip.v1.NeighborService,grpc.health.v1.Health,grpc.reflection.v1.ServerReflection',
       ...new Array(4).fill('gossip/gossip.proto'),
       'grpc/health/v1/health.proto',
       'gossip/gossip.proto',

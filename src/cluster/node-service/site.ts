@@ -1,15 +1,20 @@
 import { Code, ConnectError, type HandlerContext, type ServiceImpl } from '@connectrpc/connect';
 import { file_gossip_gossip, Gossip } from '../../base/gen/gossip/gossip_pb.ts';
-import { file_gossip_v1_node, NodeService } from '../../base/gen/gossip/v1/node_pb.ts';
+import {
+  file_gossip_v1_node,
+  NeighborService,
+  NodeService,
+} from '../../base/gen/gossip/v1/node_pb.ts';
 import { file_grpc_health_v1_health, Health } from '../../base/gen/grpc/health/v1/health_pb.ts';
 import { file_grpc_reflection_v1_reflection } from '../../base/gen/grpc/reflection/v1/reflection_pb.ts';
+import { isName } from '../../base/schema/index.ts';
 import type { FetchSite } from '../http/connect/fetch.ts';
 import { healthService, reflectionService } from '../http/connect/standard-services.ts';
 import type { Metric } from '../telemetry/metrics.ts';
-import { TOKEN_HEADER, tokensMatch } from '../transport/token.ts';
+import { PEER_TOKEN_HEADER, TOKEN_HEADER, tokensMatch } from '../transport/token.ts';
 import type { NodeHost } from './host.ts';
 import type { OpenedNode } from './open-node.ts';
-import { findProblems } from './settings.ts';
+import { findProblems, type NodeSettings } from './settings.ts';
 
 /** The number of values of its history that a node shows when it is inspected. */
 const MAX_SHOWN_VALUES = 100;
@@ -19,13 +24,13 @@ const MAX_SKIPPED_RUNS = 2 ** 31;
 
 /**
  * Returns the services and endpoints of a node, which all of its entries serve: gossip.Gossip, gossip.v1.NodeService,
- * health, reflection, /healthz and /metrics.
+ * gossip.v1.NeighborService, health, reflection, /healthz and /metrics.
  *
  * @param stop called for StopApplication; the response does not wait for the node to stop
  */
 export function createNodeSite(opened: OpenedNode, stop: () => void): FetchSite {
   const { host, platform, settings } = opened;
-  const { name, token, allowOrigins = [] } = settings;
+  const { name, token, pathPrefix, allowOrigins = [] } = settings;
 
   function requestGate({ requestHeader }: HandlerContext): void {
     if (token === undefined || tokensMatch(token, requestHeader.get(TOKEN_HEADER) ?? '')) return;
@@ -39,9 +44,12 @@ export function createNodeSite(opened: OpenedNode, stop: () => void): FetchSite 
     routes(router) {
       router.service(Gossip, implementGossip(host, stop), { requestGate });
       router.service(NodeService, implementNodeService(opened), { requestGate });
+      router.service(NeighborService, implementNeighborService(opened), {
+        requestGate: (context) => admitNeighbor(settings, context),
+      });
       healthService(
         router,
-        [Gossip.typeName, NodeService.typeName, Health.typeName],
+        [Gossip.typeName, NodeService.typeName, NeighborService.typeName, Health.typeName],
         host.stopping,
       );
       reflectionService(router, [
@@ -56,6 +64,39 @@ export function createNodeSite(opened: OpenedNode, stop: () => void): FetchSite 
       metrics: platform.formatMetrics?.(nodeMetrics(host), { node: name }),
     },
     allowOrigins,
+    pathPrefix,
+  };
+}
+
+function admitNeighbor(
+  { token, peerToken, nameOption }: NodeSettings,
+  { requestHeader }: HandlerContext,
+): void {
+  const option = nameOption('peerToken');
+  if (peerToken === undefined) {
+    if (token === undefined) return;
+    throw new ConnectError(
+      `this node requires a token, but has none for exchanges over HTTP: give it and its neighbors the same ${option}`,
+      Code.PermissionDenied,
+    );
+  }
+  if (tokensMatch(peerToken, requestHeader.get(PEER_TOKEN_HEADER) ?? '')) return;
+  throw new ConnectError(
+    `the header ${PEER_TOKEN_HEADER} is missing or wrong: give this node and its neighbors the same ${option}`,
+    Code.Unauthenticated,
+  );
+}
+
+function implementNeighborService({ transport }: OpenedNode): ServiceImpl<typeof NeighborService> {
+  return {
+    exchange(message) {
+      const reply = transport.receive(isName(message.name) ? message : null);
+      // `unavailable` would be HTTP 503, which leaves open whether the node took part.
+      if (reply === 'closed')
+        throw new ConnectError('the node has stopped', Code.FailedPrecondition);
+      if (reply !== null) return reply;
+      throw new ConnectError("an exchange needs a node's name and a value", Code.InvalidArgument);
+    },
   };
 }
 

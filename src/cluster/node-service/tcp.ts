@@ -4,6 +4,7 @@ import { listenOn, silentConnections, throttleLog } from '../http/index.ts';
 import { type Address, isLoopback } from '../transport/address.ts';
 import type { NodeSettings } from './settings.ts';
 import {
+  EXCHANGE_DEADLINE,
   isPeerMessage,
   type PeerMessage,
   type PeerReply,
@@ -17,8 +18,6 @@ import {
  * protocol, so they cannot be retried safely.
  */
 
-/** How long an exchange may take, and how long a connected peer may be idle, in milliseconds. */
-const EXCHANGE_DEADLINE = 5000;
 /** How long a peer that has connected may take to send its message when the node closes, in milliseconds. */
 const CLOSING_DEADLINE = 500;
 /** The peer port of the original Python implementation, which needs a privilege on most systems. */

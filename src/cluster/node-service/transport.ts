@@ -38,6 +38,9 @@ export interface PeerListener {
   close(): Promise<void>;
 }
 
+/** How long an exchange over TCP or HTTP may take, in milliseconds. */
+export const EXCHANGE_DEADLINE = 5000;
+
 /** Creates a transport within one process. Pass the same transport to all nodes of a graph. */
 export function createMemoryTransport(): PeerTransport {
   const nodes = new Map<string, (message: unknown) => PeerMessage | null>();

@@ -9,6 +9,9 @@ const text = z.string().optional();
 const integer = text.transform((given) =>
   /^\s*[+-]?\d+\s*$/.test(given ?? '') ? Number(given) : given,
 );
+const boolean = text.transform((given) =>
+  /^(true|false)$/i.test(given ?? '') ? /^true$/i.test(given!) : given,
+);
 const splitList = (given: string): string[] => given.split(',').map((item) => item.trim());
 const list = text.transform((given) => (given ? splitList(given) : undefined));
 const numbers = list.transform((items) =>
@@ -26,7 +29,7 @@ export const NODE_VARIABLES = z.object({
   NEIGHBORS: sets(
     'neighbors',
     text.transform((given) => given && splitList(given)),
-    'Required. Its neighbors, each as `name`, `name:port` or `name=host:port`. A name alone is a host name, whose port is `PEER_PORT`.',
+    'Required. Its neighbors, each as `name`, `name:port` or `name=host:port` for TCP, or as `name=URL` for HTTP. A name alone is a host name, whose port is `PEER_PORT`.',
   ),
   NODE_VALUE: sets(
     'value',
@@ -44,12 +47,17 @@ export const NODE_VARIABLES = z.object({
   PEER_PORT: sets(
     'peerPort',
     integer,
-    'The TCP port for its neighbors. Default: 90, or 50052 if all neighbors have a loopback address and a port.',
+    'The TCP port for its neighbors. Default: none if all neighbors have a URL, 50052 if all have a loopback address and a port, and otherwise 90.',
   ),
   PEER_HOST: sets(
     'peerHost',
     text,
     'The address of that port. Default: 127.0.0.1 if all neighbors have a loopback address and a port; otherwise the address of `HOSTNAME`, or all addresses if it has none.',
+  ),
+  GOSSIP_PATH_PREFIX: sets(
+    'pathPrefix',
+    text.transform((given) => given || undefined),
+    'A path, such as `/gossip`, under which the node also serves all its routes.',
   ),
   ALLOW_ORIGINS: sets(
     'allowOrigins',
@@ -63,6 +71,16 @@ export const NODE_VARIABLES = z.object({
     'token',
     text,
     'The token. Without `REQUIRE_TOKEN`, the node ignores it and warns.',
+  ),
+  PEER_TOKEN: sets(
+    'peerToken',
+    text,
+    'The token that the node sends and requires in exchanges over HTTP. It must differ from `GOSSIP_TOKEN`. With `REQUIRE_TOKEN` but no `PEER_TOKEN`, the node refuses these exchanges.',
+  ),
+  PEER_INSECURE: sets(
+    'peerInsecure',
+    boolean,
+    '`True` lets the node send `PEER_TOKEN` to `http://` URLs beyond loopback. Default: `False`.',
   ),
   ALGORITHM: sets(
     'algorithm',

@@ -3,7 +3,8 @@ import type { DescribeResponse } from '../../base/gen/gossip/v1/host_pb.ts';
 import { VERSION } from '../../base/runtime/index.ts';
 import { toRecord } from '../../base/schema/record.ts';
 import type { HostClient, Identity } from '../host/client/index.ts';
-import { formatAddress, parseAddress } from '../transport/address.ts';
+import { formatAddress } from '../transport/address.ts';
+import { parseEndpoint } from '../transport/endpoint.ts';
 import type { Processes } from './processes.ts';
 import type { RemoteProcess } from './remote-process.ts';
 
@@ -15,7 +16,7 @@ const SHORT_DEADLINE = 10_000;
 const UNIMPLEMENTED = 12;
 
 /**
- * Connects to hosts that are already running at the given "host:port" addresses. The hosts use the same host names to
+ * Connects to hosts that are already running at the given addresses or URLs. The hosts use the same host names to
  * reach each other. The returned `kill` only closes the connections; the hosts keep running.
  *
  * @throws GossipError `input` if an address is invalid or does not resolve
@@ -117,6 +118,6 @@ export function toRemoteProcess(
       `the host at ${client.address} runs gossip ${version || 'before 0.1.0'}, but this runner is version ${VERSION.gossip}: use the same version for both`,
     );
   }
-  const { host } = parseAddress(client.address);
+  const { host } = parseEndpoint(client.address);
   return { client, peerAddress: formatAddress({ host, port: peerPort }), epoch: Number(epoch) };
 }

@@ -10,7 +10,10 @@ export interface Credentials {
   readonly ca?: string;
 }
 
-/** The role that a certificate grants: a runner controls hosts, and a host exchanges values with other hosts. */
+/** The certificate authorities that a client trusts, and its certificate if it has one. */
+export type ClientCredentials = Partial<Credentials> & { readonly ca: string };
+
+/** The role that a certificate grants: a runner controls hosts and node services, which both have the role host. */
 export type Role = 'runner' | 'host';
 
 /** The credentials for the runner of a simulation, and for its hosts. */

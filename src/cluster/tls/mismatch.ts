@@ -1,10 +1,12 @@
 import { X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
 import { get } from 'node:http';
-import { checkServerIdentity, connect } from 'node:tls';
+import { isIP } from 'node:net';
+import { connect } from 'node:tls';
 import { type Message, msg, setting } from '../../base/errors/index.ts';
-import { parseAddress } from '../transport/address.ts';
-import { type Credentials, ROLE_NAMES } from './credentials.ts';
+import { parseEndpoint, usesTls } from '../transport/endpoint.ts';
+import { createClientTlsOptions } from './client-options.ts';
+import { type ClientCredentials, ROLE_NAMES } from './credentials.ts';
 
 /** Time limit for diagnosing a failure, in milliseconds. */
 const DEADLINE = 5000;
@@ -12,7 +14,7 @@ const [CERT, KEY, CA] = ['tlsCert', 'tlsKey', 'tlsCa'].map(setting);
 const FLAGS = msg`${CERT}, ${KEY} and ${CA}`;
 
 /**
- * Checks whether a call to the host at "host:port" failed because the TLS settings of the two sides do not match. gRPC
+ * Checks whether a call to an address or a URL failed because the TLS settings of the two sides do not match. gRPC
  * client errors do not reveal this, so the function opens a new connection to find out. It sends neither a token nor a
  * certificate on that connection.
  *
@@ -21,33 +23,41 @@ const FLAGS = msg`${CERT}, ${KEY} and ${CA}`;
  */
 export async function findTlsMismatch(
   address: string,
-  credentials?: Required<Credentials>,
+  credentials?: ClientCredentials,
   canceled?: AbortSignal,
 ): Promise<Message | null> {
-  const { host, port } = parseAddress(address);
+  const endpoint = parseEndpoint(address);
+  const { host, port, url } = endpoint;
+  const isTls = usesTls(endpoint, credentials);
+  const { ca, checkServerIdentity } = createClientTlsOptions(endpoint, credentials);
   const signal = AbortSignal.any([AbortSignal.timeout(DEADLINE), ...(canceled ? [canceled] : [])]);
   const socket = connect({
     host,
     port,
-    ca: credentials?.ca,
+    ca,
+    servername: isIP(host) ? undefined : host,
     // Do not let the handshake fail on an untrusted certificate authority or a wrong server name. Both are checked
     // below, so that each problem gets its own error message.
     rejectUnauthorized: false,
     checkServerIdentity: () => undefined,
   }).on('error', () => {});
-  const describe = (problem: Message) => msg`the host at ${address} ${problem}`;
+  const describe = (problem: Message) => msg`the server at ${address} ${problem}`;
   try {
     await once(socket, 'secureConnect', { signal });
   } catch {
     socket.destroy();
-    if (credentials === undefined || !(await speaksPlainHttp(host, port, signal))) return null;
-    return describe(msg`does not use TLS: remove ${FLAGS}, or start the host with these flags too`);
+    if (!isTls || !(await speaksPlainHttp(host, port, signal))) return null;
+    if (url !== undefined) return describe('does not use TLS: write http:// instead of https://');
+    return describe(
+      msg`does not use TLS: remove ${FLAGS}, start the server with these flags too, or give it as http://${address}`,
+    );
   }
   const { authorized, authorizationError } = socket;
   const certificate = socket.getPeerCertificate();
   socket.destroy();
 
-  if (credentials === undefined) {
+  if (!isTls) {
+    if (url !== undefined) return describe('uses TLS: write https:// instead of http://');
     return describe(
       msg`uses TLS: add ${FLAGS}, and set them to runner.pem, runner-key.pem and ca.pem from the folder that contains the host's certificates`,
     );
@@ -63,26 +73,35 @@ export async function findTlsMismatch(
       `has a certificate that is not valid before ${from.toISOString()}: check the clock of this machine`,
     );
   }
+  if (!authorized && url !== undefined) {
+    return describe(
+      msg`has a certificate that cannot be verified (${String(authorizationError)}): set ${CA} to the certificate of the authority that issued it`,
+    );
+  }
   if (!authorized) {
     return describe(
       msg`has a certificate that cannot be verified with ${CA} (${String(authorizationError)}): use ca.pem, runner.pem and runner-key.pem from the folder that contains the host's certificates`,
     );
   }
-  if (checkServerIdentity(ROLE_NAMES.host, certificate) !== undefined) {
+  if (checkServerIdentity(host, certificate) !== undefined) {
+    if (url !== undefined)
+      return describe(
+        `has a certificate that is not for ${host}: use one of its host names in the URL`,
+      );
     return describe(
-      msg`has a certificate without the name ${ROLE_NAMES.host}: start the host with host.pem as ${CERT} and host-key.pem as ${KEY}`,
+      msg`has a certificate without the name ${ROLE_NAMES.host}: start the host with host.pem as ${CERT} and host-key.pem as ${KEY}, or give it as https://${address}`,
     );
   }
   // Finally, check our own client certificate. If it is invalid, the host may have closed the connection without
   // sending an error response.
-  if (isVerified(credentials)) return null;
+  if (credentials?.cert === undefined || isVerified(credentials.cert, credentials.ca)) return null;
   return describe(
     msg`does not answer; the certificate in ${CERT} must be currently valid, and signed by the certificate authority that the host trusts (its ${CA}): use runner.pem and runner-key.pem from the folder that contains the host's certificates`,
   );
 }
 
 /** Whether the client's own certificate chain is currently valid and is signed by one of its trusted authorities. */
-function isVerified({ cert, ca }: Required<Credentials>): boolean {
+function isVerified(cert: string, ca: string): boolean {
   const parsed = (pem: string) =>
     (pem.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? []).map(
       (block) => new X509Certificate(block),

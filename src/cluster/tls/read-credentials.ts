@@ -28,7 +28,7 @@ export async function readCredentials(files: CredentialFiles): Promise<Credentia
   const [cert, key, ca] = await Promise.all([
     readCredentialFile(setting('tlsCert'), files.tlsCert),
     readCredentialFile(setting('tlsKey'), files.tlsKey),
-    files.tlsCa === undefined ? undefined : readCredentialFile(setting('tlsCa'), files.tlsCa),
+    files.tlsCa === undefined ? undefined : readAuthority(files.tlsCa),
   ]);
   const certificate = parseCertificate(setting('tlsCert'), files.tlsCert, cert);
   if (!certificate.checkPrivateKey(parsePrivateKey(files.tlsKey, key))) {
@@ -36,9 +36,28 @@ export async function readCredentials(files: CredentialFiles): Promise<Credentia
       msg`${setting('tlsKey')} ${files.tlsKey} is not the key of ${files.tlsCert}: pass a certificate and its matching key`,
     );
   }
-  if (ca === undefined) return { cert, key };
-  parseCertificate(setting('tlsCa'), files.tlsCa!, ca);
-  return { cert, key, ca };
+  return ca === undefined ? { cert, key } : { cert, key, ca };
+}
+
+/** Reads the credentials of a server for which TLS and `tlsCa` are optional. Throws as `readCredentials` does. */
+export async function readServerCredentials({
+  tlsCert,
+  tlsKey,
+  tlsCa,
+}: Partial<CredentialFiles>): Promise<Credentials | undefined> {
+  if ((tlsCert ?? tlsKey ?? tlsCa) === undefined) return undefined;
+  if (tlsCert !== undefined && tlsKey !== undefined)
+    return readCredentials({ tlsCert, tlsKey, tlsCa });
+  throw inputError(
+    msg`${setting('tlsCert')} and ${setting('tlsKey')} must be given together to serve HTTPS`,
+  );
+}
+
+/** Reads the certificates of trusted authorities from a PEM file. Throws as `readCredentials` does. */
+export async function readAuthority(file: string): Promise<string> {
+  const ca = await readCredentialFile(setting('tlsCa'), file);
+  parseCertificate(setting('tlsCa'), file, ca);
+  return ca;
 }
 
 async function readCredentialFile(flag: Message, file: string): Promise<string> {

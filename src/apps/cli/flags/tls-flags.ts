@@ -1,7 +1,8 @@
 import type { Command } from 'commander';
 import { inputError, type Message } from '../../../base/errors/index.ts';
-import type { Credentials } from '../../../cluster/tls/credentials.ts';
+import type { ClientCredentials, Credentials } from '../../../cluster/tls/credentials.ts';
 import { isLoopback } from '../../../cluster/transport/address.ts';
+import { type Endpoint, usesTls } from '../../../cluster/transport/endpoint.ts';
 
 /** The TLS flags of a command, as commander parses them. */
 export interface TlsFlags {
@@ -18,7 +19,7 @@ export interface TlsFlags {
  */
 export function tlsOptions(
   command: Command,
-  ca = 'certificate authority (CA) to trust; the other end of a connection must present a certificate issued by this CA',
+  ca = 'certificate authority (CA) to trust; the other end of a connection must present a certificate issued by this CA, or at an https:// URL by a public one',
 ): Command {
   return command
     .optionsGroup('Encryption:')
@@ -50,13 +51,23 @@ export async function loadCredentials(flags: TlsFlags): Promise<Required<Credent
   return readCredentials({ tlsCert, tlsKey, tlsCa });
 }
 
+/** Reads the credentials of a caller, which needs only --tls-ca if its servers ask for no certificate. */
+export async function loadClientCredentials(
+  flags: TlsFlags,
+): Promise<ClientCredentials | undefined> {
+  const { tlsCert, tlsKey, tlsCa } = flags;
+  if (tlsCa === undefined || (tlsCert ?? tlsKey) !== undefined) return loadCredentials(flags);
+  const { readAuthority } = await import('../../../cluster/tls/read-credentials.ts');
+  return { ca: await readAuthority(tlsCa) };
+}
+
 /** An authentication token, and the network addresses that it is sent to or received on. */
 interface TokenPath {
   readonly token: string;
   /** The environment variable with the token, for messages. */
   readonly variable?: string;
-  readonly addresses: readonly { readonly host: string }[];
-  readonly credentials?: Credentials;
+  readonly addresses: readonly Omit<Endpoint, 'port'>[];
+  readonly credentials?: Partial<Credentials>;
 }
 
 /**
@@ -69,11 +80,17 @@ export function guardToken(
   { insecure = false }: TlsFlags,
   warn: (text: Message) => void,
 ): void {
-  const remote = addresses.find(({ host }) => !isLoopback(host));
-  if (token === '' || credentials !== undefined || remote === undefined) return;
+  const remote = addresses.find(
+    (address) => !isLoopback(address.host) && !usesTls(address, credentials),
+  );
+  if (token === '' || remote === undefined) return;
   if (!insecure) {
+    const fix =
+      remote.url === undefined
+        ? '--tls-cert, --tls-key and --tls-ca (to create the files for these flags, run "gossip certificates")'
+        : 'https://';
     throw inputError(
-      `${variable} would cross the network unencrypted (${remote.host}): use --tls-cert, --tls-key and --tls-ca (to create the files for these flags, run "gossip certificates"), or allow unencrypted traffic with --insecure`,
+      `${variable} would cross the network unencrypted (${remote.host}): use ${fix}, or allow unencrypted traffic with --insecure`,
     );
   }
   warn(

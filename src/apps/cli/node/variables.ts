@@ -1,17 +1,28 @@
 /** `gossip node --variables`. */
 import { readFile } from 'node:fs/promises';
-import { get, type IncomingMessage } from 'node:http';
+import http, { type IncomingMessage } from 'node:http';
+import https, { type RequestOptions } from 'node:https';
 import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseEnv } from 'node:util';
 import { inputError, render } from '../../../base/errors/index.ts';
 import { jsonLog } from '../../../cluster/http/index.ts';
+import { type Credentials, ROLE_NAMES } from '../../../cluster/tls/credentials.ts';
 import { TOKEN_HEADER } from '../../../cluster/transport/token.ts';
 import { spellFlag } from '../../../simulation/requests/to-flags.ts';
 import { guardToken, type TlsFlags } from '../flags/tls-flags.ts';
 
 /** An assignment, a comment, both or neither. `parseEnv` would silently skip any other line, or cut its value short. */
 const LINE = /^(#.*|(export )?\w+ *= *('[^']*'|"[^"]*"|[^#'"]*)(\s+#.*)?)?$/;
+/** The variables that are also read from the environment. */
+const OWN_VARIABLES = [
+  'GOSSIP_TOKEN',
+  'REQUIRE_TOKEN',
+  'PEER_TOKEN',
+  'PEER_INSECURE',
+  'STRATEGY_DIR',
+  'ALLOW_ORIGINS',
+];
 const POLL_INTERVAL_MS = 1000;
 const REQUEST_DEADLINE_MS = 10_000;
 
@@ -24,17 +35,23 @@ export async function readVariables(
   source: string,
   flags: TlsFlags,
   signal: AbortSignal,
+  credentials?: Credentials,
 ): Promise<NodeJS.ProcessEnv> {
-  const { GOSSIP_TOKEN, REQUIRE_TOKEN, STRATEGY_DIR, ALLOW_ORIGINS } = process.env;
-  const own = { GOSSIP_TOKEN, REQUIRE_TOKEN, STRATEGY_DIR, ALLOW_ORIGINS };
+  const own = Object.fromEntries(OWN_VARIABLES.map((name) => [name, process.env[name]]));
   const url = URL.parse(source);
-  if (url?.protocol !== 'http:') return { ...own, ...parseEnv(await readText(source)) };
-  const token = GOSSIP_TOKEN ?? '';
-  guardToken({ token, addresses: [{ host: url.hostname }] }, flags, (warning) =>
+  if (url?.protocol !== 'http:' && url?.protocol !== 'https:')
+    return { ...own, ...parseEnv(await readText(source)) };
+  const token = own.GOSSIP_TOKEN ?? '';
+  guardToken({ token, addresses: [{ host: url.hostname, url: url.href }] }, flags, (warning) =>
     jsonLog(render(warning, spellFlag)),
   );
+  const options: RequestOptions = {
+    headers: { [TOKEN_HEADER]: token },
+    // The nodes' certificate has the same host names as the runner's, so only the role identifies the runner.
+    ...(credentials?.ca && { ca: credentials.ca, servername: ROLE_NAMES.runner }),
+  };
   // Nothing from the network decides which code is loaded, or who may call the node.
-  return { ...parseEnv(await download(url, token, signal)), ...own };
+  return { ...parseEnv(await download(url, options, signal)), ...own };
 }
 
 async function readText(file: string): Promise<string> {
@@ -57,9 +74,9 @@ async function readText(file: string): Promise<string> {
   );
 }
 
-async function download(url: URL, token: string, signal: AbortSignal): Promise<string> {
+async function download(url: URL, options: RequestOptions, signal: AbortSignal): Promise<string> {
   for (let logged = ''; ; await sleep(POLL_INTERVAL_MS, undefined, { signal })) {
-    const { status, body } = await request(url, token, signal).catch((error: Error) => ({
+    const { status, body } = await request(url, options, signal).catch((error: Error) => ({
       status: 503,
       body: error.message,
     }));
@@ -76,11 +93,11 @@ async function download(url: URL, token: string, signal: AbortSignal): Promise<s
 /** Does not use `fetch`, which would cost each pod megabytes, and would take the token along a redirect. */
 async function request(
   url: URL,
-  token: string,
+  options: RequestOptions,
   signal: AbortSignal,
 ): Promise<{ status?: number; body: string }> {
-  const sent = get(url, {
-    headers: { [TOKEN_HEADER]: token },
+  const sent = (url.protocol === 'https:' ? https : http).get(url, {
+    ...options,
     agent: false,
     signal: AbortSignal.any([signal, AbortSignal.timeout(REQUEST_DEADLINE_MS)]),
   });

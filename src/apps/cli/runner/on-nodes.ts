@@ -12,13 +12,10 @@ import { describeNodeSimulation, orderByGraph } from '../../../cluster/node-runn
 import { stopNodes } from '../../../cluster/node-runner/hosts.ts';
 import { runOnNodes } from '../../../cluster/node-runner/run.ts';
 import type { NodeSimulation, SimulationNode } from '../../../cluster/node-runner/simulation.ts';
-import {
-  allOrClose,
-  type ConnectedNode,
-  closeAll,
-  findNodeService,
-} from '../../../cluster/node-service/client.ts';
+import { closeAll } from '../../../cluster/node-service/client.ts';
+import { findNodeServices } from '../../../cluster/node-service/find.ts';
 import { DEFAULT_PORT } from '../../../cluster/node-service/variables.ts';
+import type { Endpoint } from '../../../cluster/transport/endpoint.ts';
 import { pickReading, READING_FIELDS } from '../../../graph/formats/index.ts';
 import type { GraphSource } from '../../../graph/index.ts';
 import { DEFAULT_REPETITIONS } from '../../../model/settings.ts';
@@ -37,7 +34,7 @@ import {
 import { DEFAULT_RESULTS } from '../flags/flags.ts';
 import { rejectMismatchedFlags } from '../flags/on-kubernetes-flags.ts';
 import { simulationFlags } from '../flags/run-flags.ts';
-import { guardToken } from '../flags/tls-flags.ts';
+import { guardToken, loadClientCredentials } from '../flags/tls-flags.ts';
 import { runFromFlags } from '../run/run-planned.ts';
 import { DEFAULT_RETRIES } from '../run.ts';
 import { forReader, notice, printRead } from '../terminal/print.ts';
@@ -59,29 +56,7 @@ const HOSTS_ONLY = [
   'exact',
   'baseline',
   'withMeasures',
-  'tlsCert',
-  'tlsKey',
-  'tlsCa',
 ] as const;
-
-/**
- * Connects to the addresses if they are node services. Returns null if none is.
- *
- * @throws GossipError `input` if only some are, or if a node rejects the token
- */
-export async function findNodeServices(
-  addresses: readonly string[],
-  identity: Identity,
-): Promise<ConnectedNode[] | null> {
-  const found = await allOrClose(addresses.map((address) => findNodeService(address, identity)));
-  const nodes = found.filter((node) => node !== null);
-  if (nodes.length === 0) return null;
-  if (nodes.length === addresses.length) return nodes;
-  closeAll(nodes);
-  throw inputError(
-    `--hosts: no node service answers at ${addresses[found.indexOf(null)]}, although one does at ${nodes[0].address}: start that node, and give its GRPC_PORT; hosts and node services cannot be mixed`,
-  );
-}
 
 /** Runs a planned simulation on the node services at --hosts, and returns the exit code. */
 export async function runPlanOnNodeServices(
@@ -91,13 +66,7 @@ export async function runPlanOnNodeServices(
 ): Promise<number> {
   const { hosts = [], deployment, retries = DEFAULT_RETRIES } = flags;
   rejectMismatchedFlags({ deployment }, flags);
-  if (identity.credentials !== undefined)
-    throw inputError('node services do not support TLS: remove --tls-cert, --tls-key and --tls-ca');
   const nodes = await findNodeServices(hosts, identity);
-  if (nodes === null)
-    throw inputError(
-      `--hosts: no node service answers at ${hosts[0]}: start the nodes with gossip node, and give the GRPC_PORT of each`,
-    );
   const provider: NodeProvider = {
     connect: ({ graph }, signal) =>
       waitForConnected(orderByGraph(graph.source.graph, nodes), signal),
@@ -115,12 +84,18 @@ export async function runPlanOnNodeServices(
   }
 }
 
-/** Simulates a graph file on node services, closes their clients, and returns the exit code. */
+/**
+ * Simulates a graph file on the node services at --hosts, and returns the exit code.
+ *
+ * @param hostError the error from calling them as hosts
+ */
 export async function runOnNodeServices(
-  connected: readonly ConnectedNode[],
   paths: readonly string[],
   flags: RunnerFlags,
+  identity: Identity,
+  hostError: unknown,
 ): Promise<number> {
+  const connected = await findNodeServices(flags.hosts!, identity, { hostError });
   try {
     const { repetitions, seed, maxRounds, name, ...others } = flags;
     const [wrong] = findHostFlags(others);
@@ -148,7 +123,10 @@ export async function runOnNodeServices(
 }
 
 /** Runs the simulation that the environment variables define, stops its nodes, and returns the exit code. */
-export function runFromEnvironment(paths: readonly string[], flags: RunnerFlags): Promise<number> {
+export async function runFromEnvironment(
+  paths: readonly string[],
+  flags: RunnerFlags,
+): Promise<number> {
   const { SIMULATION, NODES, MINIO_ENDPOINT, GOSSIP_TOKEN: token = '' } = process.env;
   if (SIMULATION === undefined && NODES === undefined) {
     throw inputError(
@@ -166,9 +144,10 @@ export function runFromEnvironment(paths: readonly string[], flags: RunnerFlags)
   }
   const maxRounds = readSingle(flags, 'maxRounds');
   const { simulation, listed } = readRunnerEnvironment(process.env);
+  const credentials = await loadClientCredentials(flags);
   let hasWarned = false;
-  function readToken(host: string): string {
-    guardToken({ token, addresses: [{ host }] }, flags, (text) => {
+  function readToken(endpoint: Endpoint): string {
+    guardToken({ token, addresses: [endpoint], credentials }, flags, (text) => {
       if (!hasWarned) notice(text);
       hasWarned = true;
     });
@@ -176,7 +155,8 @@ export function runFromEnvironment(paths: readonly string[], flags: RunnerFlags)
   }
   const { port = DEFAULT_PORT, results = MINIO_ENDPOINT ? ORIGINAL_RESULTS : DEFAULT_RESULTS } =
     flags;
-  const connect = (signal: AbortSignal) => connectToListed(listed, { port, readToken, signal });
+  const connect = (signal: AbortSignal) =>
+    connectToListed(listed, { port, readToken, credentials, signal });
   return runAndPrint(simulation, connect, { ...flags, results, maxRounds, stop: true });
 }
 

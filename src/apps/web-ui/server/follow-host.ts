@@ -8,7 +8,8 @@ import type {
 import type { NodeState } from '../../../base/gen/gossip/v1/node_pb.ts';
 import type { Identity } from '../../../cluster/host/client/index.ts';
 import { createInspector } from '../../../cluster/host/client/inspector.ts';
-import { findNodeService, pollNode } from '../../../cluster/node-service/client.ts';
+import { pollNode } from '../../../cluster/node-service/client.ts';
+import { findNodeServices } from '../../../cluster/node-service/find.ts';
 import { spellFlag } from '../../../simulation/requests/to-flags.ts';
 
 /** The nodes of a host. */
@@ -53,7 +54,7 @@ const INITIAL_BACKOFF_MS = 250;
 const MAX_BACKOFF_MS = 5000;
 
 /**
- * Watches the host or node service at `address` ("host:port") and reports its events until the signal aborts. It uses a single
+ * Watches the host or node service at an address or a URL and reports its events until the signal aborts. It uses a single
  * connection, and reconnects when that connection fails.
  */
 export async function followHost(
@@ -68,10 +69,10 @@ export async function followHost(
     events.onProblem(null);
   };
 
-  /** Follows the node service at the address, where no host answers. Throws the host's error if there is none either. */
+  /** Follows the node service at the address, where no host answers. */
   async function followNode(hostError: unknown): Promise<void> {
-    const node = await findNodeService(address, identity, { variable: TOKEN_VARIABLE, signal });
-    if (node === null) throw hostError;
+    const settings = { hostError, variable: TOKEN_VARIABLE, signal };
+    const [node] = await findNodeServices([address], identity, settings);
     answered();
     for await (const state of pollNode(node, signal)) events.onNode(state);
   }

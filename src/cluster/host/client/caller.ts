@@ -1,4 +1,5 @@
 import { lookup } from 'node:dns/promises';
+import { isIP } from 'node:net';
 import {
   create,
   type DescMessage,
@@ -18,13 +19,15 @@ import {
 } from '@grpc/grpc-js';
 import { GossipError, inputError } from '../../../base/errors/index.ts';
 import { patchDenoHttp2 } from '../../http/deno-http2.ts';
-import { type Credentials, ROLE_NAMES } from '../../tls/credentials.ts';
-import { parseAddress } from '../../transport/address.ts';
+import { createClientTlsOptions } from '../../tls/client-options.ts';
+import { type ClientCredentials, ROLE_NAMES } from '../../tls/credentials.ts';
+import { formatAddress } from '../../transport/address.ts';
+import { type Endpoint, parseEndpoint, usesTls } from '../../transport/endpoint.ts';
 
 /** Error fields for a stream that the server closed without an error. */
 const ENDED = { code: status.UNAVAILABLE, details: '', metadata: new Metadata() };
 /** Maximum message size in bytes: large enough for a graph with a million edges. */
-const MAX_MESSAGE_BYTES = 256 * 2 ** 20;
+export const MAX_MESSAGE_BYTES = 256 * 2 ** 20;
 
 /**
  * Calls a unary method of a service. The request is a message or its encoded bytes. `deadline` is a timeout in
@@ -66,14 +69,21 @@ export interface CallerSettings {
   readonly metadata?: Readonly<Record<string, string>>;
   /** The default timeout of a call, in milliseconds. */
   readonly deadline: number;
-  /** If present, calls use TLS, and the server must present a certificate with the host role. */
-  readonly credentials?: Required<Credentials>;
+  /** If present, calls to an address use TLS. See `createClientTlsOptions`. */
+  readonly credentials?: ClientCredentials;
 }
 
-/** Creates a caller for the services at "host:port". */
+/** Creates a caller for the services at "host:port" or at a URL. */
 export function createCaller(address: string, settings: CallerSettings): Caller {
   patchDenoHttp2();
-  const client = new Client(address, createChannelCredentials(settings.credentials), {
+  const endpoint = parseEndpoint(address);
+  const { url, host } = endpoint;
+  const pathPrefix = url?.slice(new URL(url).origin.length) ?? '';
+  // TLS cannot send an IP address as the server name.
+  const namesRole =
+    usesTls(endpoint, settings.credentials) && (url === undefined || isIP(host) > 0);
+  const channel = createChannelCredentials(endpoint, settings.credentials);
+  const client = new Client(formatAddress(endpoint), channel, {
     'grpc.max_receive_message_length': MAX_MESSAGE_BYTES,
     'grpc.max_send_message_length': MAX_MESSAGE_BYTES,
     // Ignore proxy environment variables: they are meant for remote servers, not for simulation hosts.
@@ -81,7 +91,7 @@ export function createCaller(address: string, settings: CallerSettings): Caller 
     // Give each client its own subchannel pool. With the shared pool, a new client would inherit the reconnect backoff
     // of an earlier client whose connection was refused.
     'grpc.use_local_subchannel_pool': 1,
-    ...(settings.credentials && { 'grpc.ssl_target_name_override': ROLE_NAMES.host }),
+    ...(namesRole && { 'grpc.ssl_target_name_override': ROLE_NAMES.host }),
   });
   const metadata = new Metadata();
   for (const [key, value] of Object.entries(settings.metadata ?? {})) metadata.set(key, value);
@@ -90,7 +100,7 @@ export function createCaller(address: string, settings: CallerSettings): Caller 
   function createMethodDefinition<M extends DescMethod>(method: M) {
     const input: DescMessage = method.input;
     return {
-      path: `/${method.parent.typeName}/${method.name}`,
+      path: `${pathPrefix}/${method.parent.typeName}/${method.name}`,
       input,
       serialize: (message: MessageShape<DescMessage> | Uint8Array) => {
         const bytes = message instanceof Uint8Array ? message : toBinary(input, message);
@@ -152,10 +162,11 @@ export function createCaller(address: string, settings: CallerSettings): Caller 
   };
 }
 
-function createChannelCredentials(tls?: Required<Credentials>): ChannelCredentials {
-  if (tls === undefined) return credentials.createInsecure();
-  const { ca, key, cert } = tls;
-  return credentials.createSsl(Buffer.from(ca), Buffer.from(key), Buffer.from(cert));
+function createChannelCredentials(endpoint: Endpoint, own?: ClientCredentials): ChannelCredentials {
+  if (!usesTls(endpoint, own)) return credentials.createInsecure();
+  const tls = createClientTlsOptions(endpoint, own);
+  const [ca, key, cert] = [tls.ca, tls.key, tls.cert].map((pem) => (pem ? Buffer.from(pem) : null));
+  return credentials.createSsl(ca, key, cert, { checkServerIdentity: tls.checkServerIdentity });
 }
 
 function createCallError(whom: string, call: string, error: ServiceError): GossipError {
@@ -173,14 +184,14 @@ export function decodeErrorMessage(message: string): string {
 }
 
 /**
- * Checks that the host name of each "host:port" address resolves.
+ * Checks that the host name of each address or URL resolves.
  *
  * @throws GossipError `input`, naming the first address that is invalid or does not resolve
  */
 export async function resolveAll(addresses: readonly string[]): Promise<void> {
   await Promise.all(
     addresses.map(async (address) => {
-      const { host } = parseAddress(address);
+      const { host } = parseEndpoint(address);
       try {
         await lookup(host);
       } catch (cause) {

@@ -2,6 +2,7 @@ export {
   type Caller,
   type CallerSettings,
   createCaller,
+  MAX_MESSAGE_BYTES,
   resolveAll,
   type Unary,
 } from './caller.ts';

@@ -1,4 +1,3 @@
-import { checkServerIdentity, type PeerCertificate } from 'node:tls';
 import { Code, ConnectError, createClient } from '@connectrpc/connect';
 import { createGrpcTransport, Http2SessionManager } from '@connectrpc/connect-node';
 import { GossipError, inputError, type Message } from '../../../base/errors/index.ts';
@@ -10,9 +9,9 @@ import {
   type WatchResponse,
 } from '../../../base/gen/gossip/v1/host_pb.ts';
 import { patchDenoHttp2 } from '../../http/deno-http2.ts';
-import { ROLE_NAMES } from '../../tls/credentials.ts';
+import { createClientTlsOptions } from '../../tls/client-options.ts';
 import { findTlsMismatch } from '../../tls/mismatch.ts';
-import { formatAddress, parseAddress } from '../../transport/address.ts';
+import { parseEndpoint, toBaseUrl } from '../../transport/endpoint.ts';
 import { TOKEN_HEADER } from '../../transport/token.ts';
 import type { Identity } from './host-client.ts';
 
@@ -35,7 +34,7 @@ export interface Inspector {
 const TIMEOUT_MS = 20_000;
 
 /**
- * Creates an inspector for the host at "host:port".
+ * Creates an inspector for the host at "host:port" or at a URL.
  *
  * The inspector uses the connect-node library, because that library delivers all messages of a stream on both Node and
  * Deno. It has more overhead per call than the gRPC client that the runner uses, but this does not matter for
@@ -48,9 +47,9 @@ export function createInspector(
   { token, credentials }: Identity,
   variable = 'GOSSIP_TOKEN',
 ): Inspector {
-  const scheme = credentials === undefined ? 'http' : 'https';
-  const baseUrl = `${scheme}://${formatAddress(parseAddress(address))}`;
-  const tls = credentials && { ...credentials, checkServerIdentity: checkHost };
+  const endpoint = parseEndpoint(address);
+  const baseUrl = toBaseUrl(endpoint, credentials);
+  const tls = createClientTlsOptions(endpoint, credentials);
   patchDenoHttp2();
   const sessionManager = new Http2SessionManager(baseUrl, {}, tls);
   const client = createClient(HostService, createGrpcTransport({ baseUrl, sessionManager }));
@@ -94,15 +93,6 @@ export function createInspector(
   };
 }
 
-/**
- * Checks that the server's certificate was issued for `ROLE_NAMES.host`, the name that all host certificates carry.
- * Setting the TLS option `servername` would perform the same check, but HTTP/2 would then also use that name in its
- * requests.
- */
-function checkHost(_: string, certificate: PeerCertificate): Error | undefined {
-  return checkServerIdentity(ROLE_NAMES.host, certificate);
-}
-
 /** The error codes of a failed DNS lookup. */
 const UNRESOLVED = ['ENOTFOUND', 'EAI_AGAIN'];
 
@@ -121,7 +111,7 @@ function toInputError(address: string, variable: string, error: ConnectError): G
       );
     case Code.PermissionDenied:
     case Code.InvalidArgument:
-      return inputError(`the host at ${address} rejected the request: ${message}`, cause);
+      return inputError(`the server at ${address} rejected the request: ${message}`, cause);
     case Code.Unimplemented:
       return inputError(
         `${address} is not a host or a node service of Gossip: use the port that gossip host --port or GRPC_PORT sets`,

@@ -1,5 +1,5 @@
 import { cors } from '@connectrpc/connect';
-import { TOKEN_HEADER } from '../../transport/token.ts';
+import { PEER_TOKEN_HEADER, TOKEN_HEADER } from '../../transport/token.ts';
 import type { Cors } from '../gate/gate.ts';
 
 /** How long a browser may cache the response to a preflight request, in seconds. */
@@ -8,9 +8,12 @@ const MAX_AGE_SECONDS = 7200;
 const TRACE_HEADERS = ['traceparent', 'tracestate', 'baggage'];
 const PREFLIGHT_HEADERS = {
   'Access-Control-Allow-Methods': cors.allowedMethods.join(', '),
-  'Access-Control-Allow-Headers': [...cors.allowedHeaders, TOKEN_HEADER, ...TRACE_HEADERS].join(
-    ', ',
-  ),
+  'Access-Control-Allow-Headers': [
+    ...cors.allowedHeaders,
+    TOKEN_HEADER,
+    PEER_TOKEN_HEADER,
+    ...TRACE_HEADERS,
+  ].join(', '),
   'Access-Control-Max-Age': String(MAX_AGE_SECONDS),
 };
 

@@ -3,7 +3,7 @@ import { createFetchHandler } from '@connectrpc/connect/protocol';
 import { GATE_LIMITS } from '../gate/limits.ts';
 import { MAX_SMALL_MESSAGE_BYTES } from '../gate/message.ts';
 import { handleRequestError } from '../handler.ts';
-import { NOT_FOUND, page, type Site } from '../pages.ts';
+import { NOT_FOUND, page, removePathPrefix, type Site } from '../pages.ts';
 import { createRpcHandlers } from './calls.ts';
 import { createCors } from './cors.ts';
 
@@ -14,6 +14,8 @@ import { createCors } from './cors.ts';
 export interface FetchSite extends Site {
   /** The origins that may call the services from a browser (CORS). */
   readonly allowOrigins: readonly string[];
+  /** A path under which the site is also served. */
+  readonly pathPrefix?: string;
 }
 
 const UNAVAILABLE_MESSAGE = 'the message took too long to arrive, or too many calls are waiting\n';
@@ -37,7 +39,7 @@ const NO_GRPC = {
  * @param timeoutMs how long a message may take to arrive, in milliseconds
  */
 export function fetchHandler(
-  { routes, pages, allowOrigins }: FetchSite,
+  { routes, pages, allowOrigins, pathPrefix }: FetchSite,
   timeoutMs = GATE_LIMITS.patience,
 ) {
   const calls = createRpcHandlers(routes, { grpc: false });
@@ -72,7 +74,7 @@ export function fetchHandler(
     page(path, pages).catch((error) => handleRequestError(path, error));
 
   async function answer(request: Request): Promise<Response> {
-    const { pathname } = new URL(request.url);
+    const pathname = removePathPrefix(new URL(request.url).pathname, pathPrefix);
     const call = calls.get(pathname);
     if (call !== undefined && NATIVE_GRPC.test(request.headers.get('content-type') ?? ''))
       return new Response(null, { headers: NO_GRPC });

@@ -1,5 +1,5 @@
 import type { TLSSocket } from 'node:tls';
-import { hasPeerRole } from '../../tls/credentials.ts';
+import { hasPeerRole, type Role } from '../../tls/credentials.ts';
 import { TOKEN_HEADER, tokensMatch } from '../../transport/token.ts';
 import type { HttpHandler, HttpRequest } from '../handler.ts';
 import { GATE_LIMITS } from './limits.ts';
@@ -36,6 +36,8 @@ export type Cors = (
 export interface GateRules {
   /** Whether callers must present a runner certificate. /healthz is exempt. */
   readonly certified?: boolean;
+  /** The path that needs a host's certificate instead of a runner's. */
+  readonly peerPath?: string;
   /** Allows web pages from other origins to call the server and read its responses, including rejections. */
   readonly cors?: Cors;
   /** Classifies a caller as authenticated or unauthenticated, or rejects it. */
@@ -81,9 +83,10 @@ export function createGate(
   const readLarge = createLargeMessageReader(largest, patience);
 
   function judge(request: HttpRequest, path: string): ReturnType<GateRules['judge']> {
-    const isKnown = !certified || hasPeerRole(request.socket as TLSSocket, 'runner');
+    const role = path === rules.peerPath ? 'host' : 'runner';
+    const isKnown = !certified || hasPeerRole(request.socket as TLSSocket, role);
     if (!isKnown && path !== '/healthz')
-      return createCertificateRejection(request.socket as TLSSocket);
+      return createCertificateRejection(request.socket as TLSSocket, role);
     const verdict = rules.judge(request, path);
     return !isKnown && verdict === 'authenticated' ? 'unauthenticated' : verdict;
   }
@@ -133,14 +136,14 @@ export function createGate(
   };
 }
 
-/** Returns the rejection for a caller that has no valid runner certificate. */
-function createCertificateRejection({ authorized }: TLSSocket): Rejection {
+/** Returns the rejection for a caller that has no valid certificate for the role. */
+function createCertificateRejection({ authorized }: TLSSocket, role: Role): Rejection {
   const problem = authorized
-    ? 'the presented certificate was issued for another role; use runner.pem and runner-key.pem'
-    : 'the certificate must be currently valid, and issued by the authority that the server trusts (see gossip host --tls-ca)';
+    ? `the presented certificate was issued for another role; use ${role}.pem and ${role}-key.pem`
+    : 'the certificate must be currently valid, and issued by the authority that the server trusts (its --tls-ca)';
   return {
     code: 'permission_denied',
-    message: `this server requires the certificate of a runner (see gossip run --tls-cert and --tls-key): ${problem}`,
+    message: `this server requires the certificate of a ${role} (see --tls-cert, --tls-key and --tls-ca): ${problem}`,
   };
 }
 

@@ -66,7 +66,7 @@ export function openNodePods(
         const connected = await connectToPlanned(
           variables[node].HOSTNAME,
           address,
-          identity.token,
+          identity,
           signal,
           SHORT_DEADLINE,
         );

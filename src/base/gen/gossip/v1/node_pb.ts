@@ -12,7 +12,59 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file gossip/v1/node.proto.
  */
 export const file_gossip_v1_node: GenFile = /*@__PURE__*/
-  fileDesc("ChRnb3NzaXAvdjEvbm9kZS5wcm90bxIJZ29zc2lwLnYxIhQKEkluc3BlY3ROb2RlUmVxdWVzdCI5ChNJbnNwZWN0Tm9kZVJlc3BvbnNlEiIKBG5vZGUYASABKAsyFC5nb3NzaXAudjEuTm9kZVN0YXRlIrUCCglOb2RlU3RhdGUSDAoEbmFtZRgBIAEoCRIRCglhbGdvcml0aG0YAiABKAkSEgoKZXhlY3V0aW9ucxgDIAMoCRIRCglleGVjdXRpb24YBCABKA0SEgoKcmVwZXRpdGlvbhgFIAEoDRINCgV2YWx1ZRgGIAEoBRIWCg5wYXJ0aWNpcGF0aW9ucxgHIAEoDRIPCgdoaXN0b3J5GAggAygFEioKCW5laWdoYm9ycxgJIAMoCzIXLmdvc3NpcC52MS5Ob2RlTmVpZ2hib3ISDwoHcHJvYmxlbRgKIAEoCRIRCgRzZWVkGAsgASgESACIAQESFgoJcnVubmVyX2lkGAwgASgJSAGIAQESFQoNc2V0dGluZ3NfaGFzaBgNIAEoCUIHCgVfc2VlZEIMCgpfcnVubmVyX2lkIiwKDE5vZGVOZWlnaGJvchIMCgRuYW1lGAEgASgJEg4KBndlaWdodBgCIAEoASLzAQoUQ29uZmlndXJlTm9kZVJlcXVlc3QSGAoLcmVwZXRpdGlvbnMYASABKA1IAIgBARIRCgRzZWVkGAIgASgESAGIAQESFwoKZ3JhcGhfaGFzaBgDIAEoCUgCiAEBEhIKBWluZGV4GAQgASgNSAOIAQESEQoJcnVubmVyX2lkGAUgASgJEhQKDHNraXBwZWRfcnVucxgGIAEoDRIXCgppc191bmlmb3JtGAcgASgISASIAQFCDgoMX3JlcGV0aXRpb25zQgcKBV9zZWVkQg0KC19ncmFwaF9oYXNoQggKBl9pbmRleEINCgtfaXNfdW5pZm9ybSIXChVDb25maWd1cmVOb2RlUmVzcG9uc2UyrwEKC05vZGVTZXJ2aWNlEkwKC0luc3BlY3ROb2RlEh0uZ29zc2lwLnYxLkluc3BlY3ROb2RlUmVxdWVzdBoeLmdvc3NpcC52MS5JbnNwZWN0Tm9kZVJlc3BvbnNlElIKDUNvbmZpZ3VyZU5vZGUSHy5nb3NzaXAudjEuQ29uZmlndXJlTm9kZVJlcXVlc3QaIC5nb3NzaXAudjEuQ29uZmlndXJlTm9kZVJlc3BvbnNlYgZwcm90bzM");
+  fileDesc("ChRnb3NzaXAvdjEvbm9kZS5wcm90bxIJZ29zc2lwLnYxIj0KD0V4Y2hhbmdlUmVxdWVzdBIMCgRuYW1lGAEgASgJEhIKBXZhbHVlGAIgASgFSACIAQFCCAoGX3ZhbHVlIj4KEEV4Y2hhbmdlUmVzcG9uc2USDAoEbmFtZRgBIAEoCRISCgV2YWx1ZRgCIAEoBUgAiAEBQggKBl92YWx1ZSIUChJJbnNwZWN0Tm9kZVJlcXVlc3QiOQoTSW5zcGVjdE5vZGVSZXNwb25zZRIiCgRub2RlGAEgASgLMhQuZ29zc2lwLnYxLk5vZGVTdGF0ZSK1AgoJTm9kZVN0YXRlEgwKBG5hbWUYASABKAkSEQoJYWxnb3JpdGhtGAIgASgJEhIKCmV4ZWN1dGlvbnMYAyADKAkSEQoJZXhlY3V0aW9uGAQgASgNEhIKCnJlcGV0aXRpb24YBSABKA0SDQoFdmFsdWUYBiABKAUSFgoOcGFydGljaXBhdGlvbnMYByABKA0SDwoHaGlzdG9yeRgIIAMoBRIqCgluZWlnaGJvcnMYCSADKAsyFy5nb3NzaXAudjEuTm9kZU5laWdoYm9yEg8KB3Byb2JsZW0YCiABKAkSEQoEc2VlZBgLIAEoBEgAiAEBEhYKCXJ1bm5lcl9pZBgMIAEoCUgBiAEBEhUKDXNldHRpbmdzX2hhc2gYDSABKAlCBwoFX3NlZWRCDAoKX3J1bm5lcl9pZCIsCgxOb2RlTmVpZ2hib3ISDAoEbmFtZRgBIAEoCRIOCgZ3ZWlnaHQYAiABKAEi8wEKFENvbmZpZ3VyZU5vZGVSZXF1ZXN0EhgKC3JlcGV0aXRpb25zGAEgASgNSACIAQESEQoEc2VlZBgCIAEoBEgBiAEBEhcKCmdyYXBoX2hhc2gYAyABKAlIAogBARISCgVpbmRleBgEIAEoDUgDiAEBEhEKCXJ1bm5lcl9pZBgFIAEoCRIUCgxza2lwcGVkX3J1bnMYBiABKA0SFwoKaXNfdW5pZm9ybRgHIAEoCEgEiAEBQg4KDF9yZXBldGl0aW9uc0IHCgVfc2VlZEINCgtfZ3JhcGhfaGFzaEIICgZfaW5kZXhCDQoLX2lzX3VuaWZvcm0iFwoVQ29uZmlndXJlTm9kZVJlc3BvbnNlMq8BCgtOb2RlU2VydmljZRJMCgtJbnNwZWN0Tm9kZRIdLmdvc3NpcC52MS5JbnNwZWN0Tm9kZVJlcXVlc3QaHi5nb3NzaXAudjEuSW5zcGVjdE5vZGVSZXNwb25zZRJSCg1Db25maWd1cmVOb2RlEh8uZ29zc2lwLnYxLkNvbmZpZ3VyZU5vZGVSZXF1ZXN0GiAuZ29zc2lwLnYxLkNvbmZpZ3VyZU5vZGVSZXNwb25zZTJWCg9OZWlnaGJvclNlcnZpY2USQwoIRXhjaGFuZ2USGi5nb3NzaXAudjEuRXhjaGFuZ2VSZXF1ZXN0GhsuZ29zc2lwLnYxLkV4Y2hhbmdlUmVzcG9uc2ViBnByb3RvMw");
+
+/**
+ * @generated from message gossip.v1.ExchangeRequest
+ */
+export type ExchangeRequest = Message<"gossip.v1.ExchangeRequest"> & {
+  /**
+   * The name of the initiator. Required.
+   *
+   * @generated from field: string name = 1;
+   */
+  name: string;
+
+  /**
+   * Required. It has explicit presence, so that an empty message cannot pass for the value 0.
+   *
+   * @generated from field: optional int32 value = 2;
+   */
+  value?: number | undefined;
+};
+
+/**
+ * Describes the message gossip.v1.ExchangeRequest.
+ * Use `create(ExchangeRequestSchema)` to create a new message.
+ */
+export const ExchangeRequestSchema: GenMessage<ExchangeRequest> = /*@__PURE__*/
+  messageDesc(file_gossip_v1_node, 0);
+
+/**
+ * @generated from message gossip.v1.ExchangeResponse
+ */
+export type ExchangeResponse = Message<"gossip.v1.ExchangeResponse"> & {
+  /**
+   * The name of this node.
+   *
+   * @generated from field: string name = 1;
+   */
+  name: string;
+
+  /**
+   * Its value after the exchange. Always present.
+   *
+   * @generated from field: optional int32 value = 2;
+   */
+  value?: number | undefined;
+};
+
+/**
+ * Describes the message gossip.v1.ExchangeResponse.
+ * Use `create(ExchangeResponseSchema)` to create a new message.
+ */
+export const ExchangeResponseSchema: GenMessage<ExchangeResponse> = /*@__PURE__*/
+  messageDesc(file_gossip_v1_node, 1);
 
 /**
  * @generated from message gossip.v1.InspectNodeRequest
@@ -25,7 +77,7 @@ export type InspectNodeRequest = Message<"gossip.v1.InspectNodeRequest"> & {
  * Use `create(InspectNodeRequestSchema)` to create a new message.
  */
 export const InspectNodeRequestSchema: GenMessage<InspectNodeRequest> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_node, 0);
+  messageDesc(file_gossip_v1_node, 2);
 
 /**
  * @generated from message gossip.v1.InspectNodeResponse
@@ -42,7 +94,7 @@ export type InspectNodeResponse = Message<"gossip.v1.InspectNodeResponse"> & {
  * Use `create(InspectNodeResponseSchema)` to create a new message.
  */
 export const InspectNodeResponseSchema: GenMessage<InspectNodeResponse> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_node, 1);
+  messageDesc(file_gossip_v1_node, 3);
 
 /**
  * The state of a node service.
@@ -141,7 +193,7 @@ export type NodeState = Message<"gossip.v1.NodeState"> & {
  * Use `create(NodeStateSchema)` to create a new message.
  */
 export const NodeStateSchema: GenMessage<NodeState> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_node, 2);
+  messageDesc(file_gossip_v1_node, 4);
 
 /**
  * @generated from message gossip.v1.NodeNeighbor
@@ -166,7 +218,7 @@ export type NodeNeighbor = Message<"gossip.v1.NodeNeighbor"> & {
  * Use `create(NodeNeighborSchema)` to create a new message.
  */
 export const NodeNeighborSchema: GenMessage<NodeNeighbor> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_node, 3);
+  messageDesc(file_gossip_v1_node, 5);
 
 /**
  * @generated from message gossip.v1.ConfigureNodeRequest
@@ -229,7 +281,7 @@ export type ConfigureNodeRequest = Message<"gossip.v1.ConfigureNodeRequest"> & {
  * Use `create(ConfigureNodeRequestSchema)` to create a new message.
  */
 export const ConfigureNodeRequestSchema: GenMessage<ConfigureNodeRequest> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_node, 4);
+  messageDesc(file_gossip_v1_node, 6);
 
 /**
  * @generated from message gossip.v1.ConfigureNodeResponse
@@ -242,7 +294,7 @@ export type ConfigureNodeResponse = Message<"gossip.v1.ConfigureNodeResponse"> &
  * Use `create(ConfigureNodeResponseSchema)` to create a new message.
  */
 export const ConfigureNodeResponseSchema: GenMessage<ConfigureNodeResponse> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_node, 5);
+  messageDesc(file_gossip_v1_node, 7);
 
 /**
  * Inspects and prepares a single node. If the node requires a token, calls must send it as the metadata "gossip-token".
@@ -273,4 +325,25 @@ export const NodeService: GenService<{
   },
 }> = /*@__PURE__*/
   serviceDesc(file_gossip_v1_node, 0);
+
+/**
+ * Carries the exchanges of neighbors that know this node by a URL. If the node has a peer token, calls must send it as
+ * the metadata "gossip-peer-token".
+ *
+ * @generated from service gossip.v1.NeighborService
+ */
+export const NeighborService: GenService<{
+  /**
+   * Takes part in an exchange: the node keeps the smaller of the two values, and replies with it. An exchange has no id,
+   * so it must never be retried.
+   *
+   * @generated from rpc gossip.v1.NeighborService.Exchange
+   */
+  exchange: {
+    methodKind: "unary";
+    input: typeof ExchangeRequestSchema;
+    output: typeof ExchangeResponseSchema;
+  },
+}> = /*@__PURE__*/
+  serviceDesc(file_gossip_v1_node, 1);
 
