@@ -26,7 +26,7 @@ import { differences } from '../../testing/objects.ts';
 import { check, exitCode } from '../../testing/report.ts';
 import { temporaryFolder } from '../../testing/temporary-folder.ts';
 import { lookAt } from '../page/look.ts';
-import { openTab } from '../page/tab.ts';
+import { inContext, WIDE } from '../page/tab.ts';
 
 const EXAMPLE = 'examples/kubernetes/node-services/kite.yaml';
 const SERIES = 'series-low-degree';
@@ -80,12 +80,12 @@ async function checkPolicies() {
   assert.deepEqual(describe(spec.ingress), ['kite runner: 50051', 'kite host: 50052']);
   assert.deepEqual(describe(spec.egress), [
     'kite host: 50052',
-    'kite runner: 8080',
+    'kite runner: 8443',
     'any: 53,5353,8053,53',
   ]);
   assert.match(
     describe(read('get', 'networkpolicy', 'gossip-runner').spec.ingress)[1],
-    /kite host.*: 8080/,
+    /kite host.*: 8080,8443/,
   );
   return [];
 }
@@ -96,6 +96,7 @@ async function checkAccess() {
     ${simulation('kite').status.kept.commands}`;
   const browser = await launchChromium();
   const shell = spawn('bash', ['-ec', script], {
+    env: { ...process.env, TMPDIR: temporaryFolder() },
     detached: true,
     stdio: ['ignore', 'pipe', 'inherit'],
   });
@@ -110,10 +111,11 @@ async function checkAccess() {
     const [history, url] = printed.trim().split('Gossip is at ');
     assert(JSON.parse(history).valueEntries.length > 1);
     assert.match(
-      `${spawnSync(grpcurl, ['-plaintext', '127.0.0.1:18101', 'gossip.Gossip/History']).stderr}`,
-      /Unauthenticated/,
+      `${spawnSync(grpcurl, ['-insecure', '127.0.0.1:18101', 'gossip.Gossip/History']).stderr}`,
+      /PermissionDenied/,
     );
-    const tab = await openTab(browser, `${url}#/hosts`);
+    const context = await browser.newContext({ viewport: WIDE, ignoreHTTPSErrors: true });
+    const tab = await inContext(context, `${url}#/hosts`);
     for (let node = 0; node < 10; node++)
       await tab.page
         .getByRole('row', { name: new RegExp(`^${node} betweenness_weighted factor=4.* 50 `) })
@@ -167,7 +169,7 @@ try {
     checkPolicies,
   );
   await check(
-    'the printed commands show the kept pods in grpcurl and Chromium, only with the token',
+    'the printed commands show the kept pods in grpcurl and Chromium, only with a certificate',
     checkAccess,
   );
   await check('deleting the Simulation leaves nothing', async () => {

@@ -79,8 +79,8 @@ spec:
                 - rule: "!has(self.nodesPerHost) || !has(self.deployment) || self.deployment == 'hosts'"
                   message: 'it is valid only with "deployment: hosts"'
                   fieldPath: .nodesPerHost
-                - rule: "!has(self.tls) || !has(self.deployment) || self.deployment == 'hosts'"
-                  message: 'it is valid only with "deployment: hosts"'
+                - rule: "!has(self.tls) || !has(self.deployment) || self.deployment != 'memory'"
+                  message: 'it is valid only with "deployment: hosts" or "deployment: node-services"'
                   fieldPath: .tls
                 - rule: "!has(self.keep) || (has(self.deployment) && self.deployment == 'node-services')"
                   message: 'it is valid only with "deployment: node-services"'
@@ -1789,7 +1789,7 @@ spec:
                   minimum: 1
                   maximum: 1000
                 tls:
-                  description: "with deployment: hosts, encrypt all traffic between the pods (default: true)"
+                  description: "encrypt the traffic between the pods, except the exchanges of node services (default: true, or false with keep)"
                   type: boolean
                 suspend:
                   description: "set to true to suspend the simulation, which removes its pods but keeps the finished runs; set to false to resume (default: false)"

@@ -24,7 +24,7 @@ spec:
       ports:
         - protocol: TCP
           port: 8080
-    # Node services get their variables. Their own policy lets them connect to no other runner.
+    # Node services get their variables, with TLS on 8443. Their own policy lets them connect to no other runner.
     - from:
         - podSelector:
             matchLabels:
@@ -33,6 +33,8 @@ spec:
       ports:
         - protocol: TCP
           port: 8080
+        - protocol: TCP
+          port: 8443
 ---
 # Allowed connections from all pods except hosts: to DNS servers (port 5353 with OpenShift, 8053 with Gardener), the API
 # server, the storage, and the collector of traces. Their addresses differ between clusters, so only the ports are

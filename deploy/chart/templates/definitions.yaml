@@ -2119,7 +2119,7 @@ spec:
                   description: "set to true to suspend the simulation, which removes its pods but keeps the finished runs; set to false to resume (default: false)"
                   type: boolean
                 tls:
-                  description: "with deployment: hosts, encrypt all traffic between the pods (default: true)"
+                  description: "encrypt the traffic between the pods, except the exchanges of node services (default: true, or false with keep)"
                   type: boolean
                 tolerance:
                   description: "with aggregate: mean, a run has converged when the spread of the values (max - min) has fallen to this fraction of the initial spread (default: 0.001)"
@@ -2207,8 +2207,8 @@ spec:
                   message: 'it is valid only with "deployment: hosts"'
                   rule: "!has(self.nodesPerHost) || !has(self.deployment) || self.deployment == 'hosts'"
                 - fieldPath: .tls
-                  message: 'it is valid only with "deployment: hosts"'
-                  rule: "!has(self.tls) || !has(self.deployment) || self.deployment == 'hosts'"
+                  message: 'it is valid only with "deployment: hosts" or "deployment: node-services"'
+                  rule: "!has(self.tls) || !has(self.deployment) || self.deployment != 'memory'"
                 - fieldPath: .keep
                   message: 'it is valid only with "deployment: node-services"'
                   rule: "!has(self.keep) || (has(self.deployment) && self.deployment == 'node-services')"

@@ -331,6 +331,8 @@ spec:
       ports:
         - port: 8080
           protocol: TCP
+        - port: 8443
+          protocol: TCP
   podSelector:
     matchExpressions:
       - key: app.kubernetes.io/component

@@ -258,11 +258,6 @@ export const badSimulations: readonly Bad[] = [
     /spec\.tls: .*it is valid only with "deployment: hosts"/,
   ],
   ['keep with hosts', { keep: '10min' }, /spec\.keep: .*only with "deployment: node-services"/],
-  [
-    'TLS for node services',
-    { deployment: 'node-services', tls: true },
-    /spec\.tls: .*only with "deployment: hosts"/,
-  ],
   ['too many workers', { deployment: 'memory', parallelism: 1001 }, /spec\.parallelism: /],
   ['half a suspension', { suspend: 'yes' }, /spec\.suspend: .*type boolean/],
   ['a deadline without end', { startDeadlineSeconds: 86_401 }, /spec\.startDeadlineSeconds: /],

@@ -1,5 +1,6 @@
 import { createServer, type IncomingMessage } from 'node:http';
 import { setting } from '../../base/errors/index.ts';
+import type { Credentials } from '../tls/credentials.ts';
 import { catchingErrors } from './handler.ts';
 import { type Listening, listenOn } from './listen.ts';
 import { type Page, textPage } from './pages.ts';
@@ -13,11 +14,13 @@ export interface ServedPages {
 /**
  * Starts an HTTP server that answers GET and HEAD requests for a fixed set of paths.
  *
+ * @param credentials make it serve HTTPS
  * @throws GossipError `input` if the server cannot listen on the address
  */
 export async function servePages(
   pages: Readonly<Record<string, (request: IncomingMessage) => Page | Promise<Page>>>,
   address: Listening,
+  credentials?: Credentials,
 ): Promise<ServedPages> {
   const notFoundText = `not found; available paths: ${Object.keys(pages).join(', ')}\n`;
   const renderPage = (request: IncomingMessage) => {
@@ -27,7 +30,11 @@ export async function servePages(
       return textPage('only GET and HEAD are allowed\n', 405);
     return Object.hasOwn(pages, path) ? pages[path](request) : textPage(notFoundText, 404);
   };
-  const server = createServer(
+  const server = credentials
+    ? (await import('node:https')).createServer(credentials)
+    : createServer();
+  server.on(
+    'request',
     catchingErrors(async (request, response) => {
       const { status, type, body } = await renderPage(request as IncomingMessage);
       response.writeHead(status, { 'Content-Type': type });

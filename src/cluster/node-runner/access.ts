@@ -1,3 +1,4 @@
+import { ROLE_NAMES } from '../tls/credentials.ts';
 import { TOKEN_HEADER } from '../transport/token.ts';
 
 /**
@@ -5,15 +6,22 @@ import { TOKEN_HEADER } from '../transport/token.ts';
  * token appears in no output and in no list of processes.
  *
  * @param readToken a command that prints the token
+ * @param keys if the nodes have TLS, a shell word for the folder with the runner's cert.pem, key.pem and ca.pem
  */
 export function listAccessCommands(
   addresses: readonly string[],
   readToken: string,
-  isPowerShell = false,
+  { isPowerShell, keys }: { readonly isPowerShell?: boolean; readonly keys?: string },
 ): string[] {
+  const grpcurlFlags = keys
+    ? `-cert ${keys}/cert.pem -key ${keys}/key.pem -cacert ${keys}/ca.pem -authority ${ROLE_NAMES.host}`
+    : '-plaintext';
+  const serveFlags = keys
+    ? ` --tls-cert ${keys}/cert.pem --tls-key ${keys}/key.pem --tls-ca ${keys}/ca.pem`
+    : '';
   return [
     `${isPowerShell ? '$env:' : 'export '}GOSSIP_HOSTS_TOKEN="$(${readToken})"`,
-    `grpcurl -plaintext -expand-headers -H '${TOKEN_HEADER}: \${GOSSIP_HOSTS_TOKEN}' ${addresses[0]} gossip.Gossip/History`,
-    `gossip serve --hosts '${addresses.join()}'`,
+    `grpcurl ${grpcurlFlags} -expand-headers -H '${TOKEN_HEADER}: \${GOSSIP_HOSTS_TOKEN}' ${addresses[0]} gossip.Gossip/History`,
+    `gossip serve --hosts '${addresses.join()}'${serveFlags}`,
   ];
 }

@@ -169,7 +169,9 @@ export const deploymentSpec = z.strictObject({
   tls: z
     .preprocess((value) => (value === 'off' ? false : value === 'on' ? true : value), z.boolean())
     .optional()
-    .describe('with deployment: hosts, encrypt all traffic between the pods (default: true)'),
+    .describe(
+      'encrypt the traffic between the pods, except the exchanges of node services (default: true, or false with keep)',
+    ),
   suspend: z
     .boolean()
     .optional()
@@ -279,9 +281,9 @@ export const deploymentRules: readonly Rule<
   },
   {
     field: 'tls',
-    message: 'it is valid only with "deployment: hosts"',
-    holds: ({ tls, deployment = 'hosts' }) => tls === undefined || deployment === 'hosts',
-    cel: "!has(self.tls) || !has(self.deployment) || self.deployment == 'hosts'",
+    message: 'it is valid only with "deployment: hosts" or "deployment: node-services"',
+    holds: ({ tls, deployment }) => tls === undefined || deployment !== 'memory',
+    cel: "!has(self.tls) || !has(self.deployment) || self.deployment != 'memory'",
   },
   {
     field: 'keep',

@@ -1,7 +1,8 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { servePages } from '../../../cluster/http/index.ts';
+import { servePages, textPage } from '../../../cluster/http/index.ts';
 import { variablesPage } from '../../../cluster/kubernetes/runner/variables-page.ts';
+import { makeCertificates } from '../../../cluster/tls/make-certificates.ts';
 import { timedTest } from '../../../cluster/transport/within.fixture.ts';
 import { readVariables } from './variables.ts';
 
@@ -39,5 +40,17 @@ timedTest(
     }
   },
 );
+
+timedTest('with TLS, a pod asks only a server that has the certificate of the runner', async () => {
+  const certificates = await makeCertificates(new Date(Date.now() + 3_600_000), ['127.0.0.1']);
+  const pages = { '/': () => textPage('HOSTNAME=a') };
+  async function readFrom(role, signal) {
+    const address = { host: '127.0.0.1', port: 0 };
+    const { port, close } = await servePages(pages, address, certificates[role]);
+    return readVariables(`https://127.0.0.1:${port}`, {}, signal, certificates.host).finally(close);
+  }
+  assert.is((await readFrom('runner', new AbortController().signal)).HOSTNAME, 'a');
+  assert.match(await readFrom('host', AbortSignal.timeout(500)).catch(String), 'AbortError');
+});
 
 test.run();

@@ -37,11 +37,9 @@ export async function keepNodes(
       `the ${formatCount(nodes.length, 'node service')} of ${origin.plan.name} on ${origin.graph.source.name} stay up for ${duration}, or until you press Ctrl-C. To look at them, run in another terminal:`,
     );
     const addresses = nodes.map(({ address }) => address);
-    for (const command of listAccessCommands(
-      addresses,
-      `cat ${shellWord(file)}`,
-      usesWindowsShell(),
-    ))
+    for (const command of listAccessCommands(addresses, `cat ${shellWord(file)}`, {
+      isPowerShell: usesWindowsShell(),
+    }))
       console.error(`  ${command}`);
     await sleep(microseconds(duration) / 1000, undefined, { signal });
     return 0;

@@ -145,7 +145,14 @@ function printKept(
   console.error(
     `gossip: the node services of ${name} stay up until ${kept.until}, or until you delete the Simulation. To look at them, run:`,
   );
-  for (const command of listPodAccessCommands({ name, namespace, uid }, accepted, context))
+  // The operator's commands lack the context, but show whether the pods have TLS.
+  const isEncrypted = kept.commands.includes('--tls-ca');
+  for (const command of listPodAccessCommands(
+    { name, namespace, uid },
+    accepted,
+    isEncrypted,
+    context,
+  ))
     console.error(`  ${command}`);
 }
 

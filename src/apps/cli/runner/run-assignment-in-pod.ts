@@ -29,11 +29,13 @@ import {
   HOST_PORT,
   PROGRESS_PORT,
   VARIABLES_PATH,
+  VARIABLES_TLS_PORT,
 } from '../../../cluster/kubernetes/operator/names.ts';
 import { variablesPage } from '../../../cluster/kubernetes/runner/variables-page.ts';
 import type { Variables } from '../../../cluster/node-service/variables.ts';
 import { metricsText } from '../../../cluster/telemetry/metrics.ts';
 import { openTracing } from '../../../cluster/telemetry/tracing.ts';
+import type { Credentials } from '../../../cluster/tls/credentials.ts';
 import type { Strategies } from '../../../model/strategies/index.ts';
 import { type Assignment, parseAssignment } from '../../../simulation/manifests/index.ts';
 import { MODULE_FOLDER } from '../../../simulation/requests/deployment.ts';
@@ -114,13 +116,23 @@ async function openAndRun(
     onTrouble: (problem) => progress.update({ trouble: problem }),
     signal,
   });
+  const identity = await loadIdentity(assignment, flags, notice);
+  const { play } = assignment;
+  if (play.on === 'hosts' && play.nodeServices && identity.credentials) {
+    const secure = await servePages(
+      { [VARIABLES_PATH]: (request) => variablesPage(request, identity.token, variables) },
+      { port: VARIABLES_TLS_PORT },
+      identity.credentials,
+    );
+    open.push(() => secure.close());
+  }
   return executeAssignment(assignment, {
     readGraph: (namespace, name) => graphs.read(namespace, name, signal),
     storage: trace?.storage(storage) ?? storage,
     strategies,
     worker: parseWorkerIndex(process.env.JOB_COMPLETION_INDEX),
     jobs: flags.jobs,
-    identity: await loadIdentity(assignment, flags, notice),
+    identity,
     domain: await readClusterDomain(),
     hostPort: HOST_PORT,
     lookup: createLookup(),
@@ -165,7 +177,7 @@ async function loadIdentity(
   { play }: Assignment,
   flags: AssignmentFlags,
   notice: (text: Message) => void,
-): Promise<Identity> {
+): Promise<Identity & { readonly credentials?: Credentials }> {
   const identity = {
     token: process.env.GOSSIP_TOKEN ?? '',
     credentials: await loadCredentials(flags),

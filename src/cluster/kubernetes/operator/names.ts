@@ -97,6 +97,8 @@ export const PEER_PORT = 50052;
 export const RUNNER_HOSTNAME = 'runner';
 /** The path at which that runner serves the variables of the node whose index is in the query: `?node=3`. */
 export const VARIABLES_PATH = '/variables';
+/** The port of that path with TLS. Without TLS, it is on `PROGRESS_PORT`. */
+export const VARIABLES_TLS_PORT = 8443;
 
 /** The port where a runner or worker reports its progress. */
 export const PROGRESS_PORT = 8080;

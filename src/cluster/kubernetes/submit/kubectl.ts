@@ -26,6 +26,7 @@ const MAX_FORWARDED_PODS = 100;
 export function listPodAccessCommands(
   simulation: { readonly name: string; readonly namespace: string; readonly uid: string },
   graphs: readonly { readonly nodes: number }[],
+  isEncrypted: boolean,
   context?: string,
 ): string[] {
   const { hosts, secret } = createObjectNames(simulation, graphs.length - 1);
@@ -37,6 +38,15 @@ export function listPodAccessCommands(
     { length: count },
     (_, node) => `127.0.0.1:${FIRST_FORWARDED_PORT + node}`,
   );
+  const readSecret = (key: string): string =>
+    `${kubectl} get secret ${secret} -o go-template='{{index .data "${key}" | base64decode}}'`;
+  const saveKeys = [
+    `# The web UI uses the certificate of the runner, so your browser will warn. Delete the keys afterward: rm -r "$keys"`,
+    'keys=$(mktemp -d)',
+    ...['cert', 'key', 'ca'].map(
+      (part) => `${readSecret(`runner-${part}.pem`)} >"$keys"/${part}.pem`,
+    ),
+  ];
   return [
     ...(count < nodes ? [`# These commands reach the first ${count} of the ${nodes} nodes.`] : []),
     '# The port-forwards run in the background. To end all jobs of this shell: kill $(jobs -p)',
@@ -44,10 +54,8 @@ export function listPodAccessCommands(
     `  pod=$(${kubectl} get pod -o name --field-selector status.phase=Running -l ${JOB_NAME}=${hosts},${JOB_INDEX}=$i)`,
     `  ${kubectl} port-forward $pod $((${FIRST_FORWARDED_PORT} + i)):${HOST_PORT} >/dev/null &`,
     'done',
-    `curl -fs --retry 30 --retry-delay 1 --retry-connrefused -o /dev/null http://${addresses[0]}/healthz`,
-    ...listAccessCommands(
-      addresses,
-      `${kubectl} get secret ${secret} -o go-template='{{.data.token | base64decode}}'`,
-    ),
+    `curl -fs --retry 30 --retry-delay 1 --retry-connrefused -o /dev/null ${isEncrypted ? '--insecure https' : 'http'}://${addresses[0]}/healthz`,
+    ...(isEncrypted ? saveKeys : []),
+    ...listAccessCommands(addresses, readSecret('token'), isEncrypted ? { keys: '"$keys"' } : {}),
   ];
 }

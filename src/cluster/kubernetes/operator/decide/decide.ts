@@ -1,6 +1,7 @@
 import { isQuotaExceeded } from '../diagnose/obstacle.ts';
 import { hasLostAllPods, isDeleting, lacksPods, readyPodCount, startTimeOf } from '../jobs.ts';
 import { resolveDeployment, startDeadlineOf } from '../objects/blueprint.ts';
+import { isEncrypted } from '../objects/secret.ts';
 import type { Decision, Observation } from '../observation.ts';
 import { holdsPods, isAccepted, type SimulationStatus } from '../status.ts';
 import { decideAcceptance } from './accepting.ts';
@@ -187,7 +188,10 @@ function describeStarting({
 }: DecisionContext): string {
   const what = `starting ${pods} ${pods === 1 ? noun.slice(0, -1) : noun}`;
   const which = onHosts && status.graphs.total > 1 ? ` of graph ${graph + 1}` : '';
-  const how = deployment.tls === false ? '; traffic between them is not encrypted (tls: off)' : '';
+  const how =
+    onHosts && !isEncrypted({ deployment })
+      ? '; traffic between them is not encrypted (tls: off)'
+      : '';
   return `${what}${which}${how}`;
 }
 

@@ -12,6 +12,7 @@ import {
 } from '../jobs.ts';
 import { createObjectNames } from '../names.ts';
 import { onHosts } from '../objects/blueprint.ts';
+import { isEncrypted } from '../objects/secret.ts';
 import type { Decision, Observation } from '../observation.ts';
 import { LATE_FIX, type RunnerProblem } from '../runner-messages.ts';
 import { isLive } from '../simulation.ts';
@@ -108,7 +109,7 @@ function decideGraphDone(context: DecisionContext): Decision {
       ? undefined
       : {
           until: new Date(observed.now.getTime() + microseconds(keep) / 1000).toISOString(),
-          commands: `${listPodAccessCommands(observed.simulation, status.accepted).join('\n')}\n`,
+          commands: `${listPodAccessCommands(observed.simulation, status.accepted, isEncrypted(context)).join('\n')}\n`,
         };
   const over = buildStatus(observed, 'Complete', why, {
     ...changes,

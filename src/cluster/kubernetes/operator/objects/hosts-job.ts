@@ -1,7 +1,14 @@
 import { hasNodeServices } from '../../../../simulation/requests/deployment.ts';
 import type { Job } from '../../api/index.ts';
 import { DEFAULT_DOMAIN } from '../../runner/dns.ts';
-import { HOST_PORT, PEER_PORT, PROGRESS_PORT, RUNNER_HOSTNAME, VARIABLES_PATH } from '../names.ts';
+import {
+  HOST_PORT,
+  PEER_PORT,
+  PROGRESS_PORT,
+  RUNNER_HOSTNAME,
+  VARIABLES_PATH,
+  VARIABLES_TLS_PORT,
+} from '../names.ts';
 import { type Blueprint, countPods, namesFor, startDeadlineOf } from './blueprint.ts';
 import {
   buildJob,
@@ -37,9 +44,11 @@ const HOST_COMMAND: Command = {
 function nodeServiceCommand(blueprint: Blueprint, domain: string): Command {
   // With a relative name, a search domain could lead the token to another server until the runner's name resolves.
   const service = `${namesFor(blueprint).hosts}.${blueprint.simulation.namespace}.svc.${domain}.`;
-  const runner = `${RUNNER_HOSTNAME}.${service}:${PROGRESS_PORT}`;
+  const runner = isEncrypted(blueprint)
+    ? `https://${RUNNER_HOSTNAME}.${service}:${VARIABLES_TLS_PORT}`
+    : `http://${RUNNER_HOSTNAME}.${service}:${PROGRESS_PORT}`;
   return {
-    args: ['node', '--variables', `http://${runner}${VARIABLES_PATH}?node=$(JOB_COMPLETION_INDEX)`],
+    args: ['node', '--variables', `${runner}${VARIABLES_PATH}?node=$(JOB_COMPLETION_INDEX)`],
     env: [
       { name: 'REQUIRE_TOKEN', value: 'True' },
       ...(blueprint.deployment.strategies

@@ -1,6 +1,6 @@
 import { hasNodeServices } from '../../../../simulation/requests/deployment.ts';
 import type { NetworkPolicy, Service } from '../../api/index.ts';
-import { HOST_PORT, PEER_PORT, PROGRESS_PORT } from '../names.ts';
+import { HOST_PORT, PEER_PORT, PROGRESS_PORT, VARIABLES_TLS_PORT } from '../names.ts';
 import {
   type Blueprint,
   createLabels,
@@ -9,6 +9,7 @@ import {
   ownedMetadata,
   podLabels,
 } from './blueprint.ts';
+import { isEncrypted } from './secret.ts';
 
 /** The ports of DNS servers, which are 5353 with OpenShift and 8053 with Gardener. */
 const DNS_PORTS = [
@@ -55,10 +56,11 @@ export function networkPolicy(blueprint: Blueprint): NetworkPolicy {
   const port = (number: number) => [{ protocol: 'TCP', port: number }];
   const hosts = onHosts(blueprint.deployment);
   const nodes = hasNodeServices(blueprint.deployment);
+  const variablesPort = isEncrypted(blueprint) ? VARIABLES_TLS_PORT : PROGRESS_PORT;
   const egress = [
     { to: pods('host'), ports: port(PEER_PORT) },
     // Hosts get IP addresses from the runner, so they need no DNS.
-    ...(nodes ? [{ to: pods('runner'), ports: port(PROGRESS_PORT) }, { ports: DNS_PORTS }] : []),
+    ...(nodes ? [{ to: pods('runner'), ports: port(variablesPort) }, { ports: DNS_PORTS }] : []),
   ];
   return {
     apiVersion: 'networking.k8s.io/v1',

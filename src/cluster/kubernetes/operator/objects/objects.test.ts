@@ -163,6 +163,21 @@ test('with tls: off, pods have no certificates and run with --insecure', () => {
   assert.equal(podOf(hostsJob(of)).containers[0].startupProbe?.grpc, { port: 50051 });
 });
 
+test('node pods have TLS by default, and kept ones on request', () => {
+  for (const [spec, isEncrypted] of [
+    [{}, true],
+    [{ tls: false }, false],
+    [{ keep: '1min' }, false],
+    [{ keep: '1min', tls: true }, true],
+  ]) {
+    const of = blueprint({ deployment: 'node-services', ...spec });
+    const [, , url, ...flags] = podOf(hostsJob(of)).containers[0].args;
+    assert.equal(flags, isEncrypted ? TLS : ['--insecure']);
+    assert.is(url.startsWith('https:'), isEncrypted);
+    assert.is(`${networkPolicy(of).spec.egress[1].ports[0].port}`, new URL(url).port);
+  }
+});
+
 test('hosts are an Indexed Job with one pod per nodesPerHost nodes', () => {
   const { metadata, spec } = hostsJob(blueprint({ nodesPerHost: 4, startDeadlineSeconds: 33 }));
   assert.equal([spec?.completions, spec?.parallelism, spec?.completionMode], [11, 11, 'Indexed']);

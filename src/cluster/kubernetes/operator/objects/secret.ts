@@ -90,9 +90,12 @@ function formatManifestTimestamp(time: string): string {
 
 const PARTS = ['cert', 'key', 'ca'] as const;
 
-/** Whether hosts and their runner use TLS. Node services have none. */
+/**
+ * Whether hosts or node services, and their runner, use TLS. Kept node services do so only on request, because released
+ * programs call them without it.
+ */
 export function isEncrypted({ deployment }: Pick<Blueprint, 'deployment'>): boolean {
-  return onHosts(deployment) && !hasNodeServices(deployment) && deployment.tls !== false;
+  return onHosts(deployment) && (deployment.tls ?? deployment.keep === undefined);
 }
 
 /** Returns the credentials as entries of a Secret, such as `host-key.pem`. */
