@@ -27,6 +27,8 @@ export const COMMAND_LINES = [
   'src/cluster/kubernetes/operator/objects/secret.ts',
   'src/cluster/kubernetes/submit/fetch.ts',
   'src/cluster/kubernetes/submit/kubectl.ts',
+  'src/cluster/node-runner/access.ts',
+  'src/cluster/node-service/main.ts',
   'src/cluster/processes/children.ts',
   'src/cluster/processes/processes.ts',
   // It stores "--nodes N" as the origin of a generated graph.

@@ -140,10 +140,10 @@ export function createGate(
 function createCertificateRejection({ authorized }: TLSSocket, role: Role): Rejection {
   const problem = authorized
     ? `the presented certificate was issued for another role; use ${role}.pem and ${role}-key.pem`
-    : 'the certificate must be currently valid, and issued by the authority that the server trusts (its --tls-ca)';
+    : 'the certificate must be currently valid, and issued by the authority that the server trusts (see gossip host --tls-ca)';
   return {
     code: 'permission_denied',
-    message: `this server requires the certificate of a ${role} (see --tls-cert, --tls-key and --tls-ca): ${problem}`,
+    message: `this server requires the certificate of a ${role} (see gossip certificates): ${problem}`,
   };
 }
 
