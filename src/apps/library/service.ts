@@ -3,7 +3,11 @@ import type { NodeServiceOptions, RunningNode } from '../../cluster/node-service
 import { createService, WEB_PLATFORM } from '../../cluster/node-service/service.ts';
 
 export { readNodeOptions } from '../../cluster/node-service/environment.ts';
-export type { NodeServiceOptions, RunningNode } from '../../cluster/node-service/options.ts';
+export type {
+  NodeServiceOptions,
+  NodeStorage,
+  RunningNode,
+} from '../../cluster/node-service/options.ts';
 export {
   createMemoryTransport,
   type PeerListener,

@@ -3,6 +3,7 @@ import { quoted } from '../../base/errors/index.ts';
 import { throttleLog } from '../http/log.ts';
 import type { GossipNode, SimulationSettings } from './node.ts';
 import type { NodeSettings } from './settings.ts';
+import type { OpenedStorage } from './storage.ts';
 import {
   isPeerMessage,
   type PeerMessage,
@@ -47,6 +48,8 @@ export interface NodeHost {
   reset(): Promise<void>;
   /** Begins a simulation. Throws `unavailable` if the host is stopping. */
   configure(settings: SimulationSettings): Promise<void>;
+  /** Saves the current state, if the node has a storage. Resolves to false if that fails. */
+  save(): Promise<boolean>;
   /** Rejects further calls, and resolves when the current call has finished. */
   stop(): Promise<void>;
 }
@@ -66,13 +69,18 @@ export function createNodeHost(
   node: GossipNode,
   transport: PeerTransport,
   { log, nameOption }: NodeSettings,
+  storage: OpenedStorage | null,
 ): NodeHost {
   const stopping = new AbortController();
   const counters: Counters = { initiated: 0, answered: 0, unreachable: 0, lost: 0, refused: 0 };
   const logThrottled = throttleLog(log);
-  let problem = '';
+  let problem = storage?.restored?.problem ?? '';
   let calls = 0;
   let last: Promise<void> = Promise.resolve();
+
+  async function save(): Promise<boolean> {
+    return storage?.save({ node: node.snapshot(), problem }) ?? true;
+  }
 
   function throwIfStopping(): void {
     if (stopping.signal.aborted) throw new ConnectError('the node is stopping', Code.Unavailable);
@@ -142,6 +150,7 @@ export function createNodeHost(
   return {
     node,
     counters,
+    save,
     stopping: stopping.signal,
     problem: () => problem,
     answer(message) {
@@ -154,7 +163,10 @@ export function createNodeHost(
           partner: message.name,
         });
       counters.answered++;
-      return { name: node.name, value: node.meet(message.name, message.value) };
+      const value = node.meet(message.name, message.value);
+      // Transports expect the reply at once. Only a response over HTTP waits for the storage.
+      void save();
+      return { name: node.name, value };
     },
     gossip: async () => enqueue(exchange),
     reset: () => beginRun(() => node.reset()),

@@ -1,10 +1,11 @@
 /**
  * The node service: one node of a graph as a server. A runner calls it through gossip.Gossip, and it exchanges values
- * with its neighbors through a transport. Both wires are those of the original Python implementation.
+ * with its neighbors through a transport. gossip.Gossip and tcp.ts are the wires of the original Python implementation.
  *
  * options.ts and environment.ts say what configures a node, and settings.ts validates that. open-node.ts assembles a
- * node from node.ts (its state), weights.ts, host.ts and a transport. site.ts has its routes, which two entries serve:
- * service.ts as a fetch handler, and serve-node.ts with native gRPC. main.ts and deno-serve.ts are Deno's programs.
+ * node from node.ts (its state), weights.ts, storage.ts, host.ts and the transports. site.ts has its routes, which two
+ * entries serve: service.ts as a fetch handler, and serve-node.ts with native gRPC. main.ts and deno-serve.ts are Deno's
+ * programs. Callers of nodes use find.ts and client.ts.
  */
 export { readNodeOptions } from './environment.ts';
 export { type ServedNode, serveNode } from './serve-node.ts';

@@ -26,6 +26,22 @@ export interface SimulationSettings
   readonly isUniform?: boolean;
 }
 
+/** A value, and the number of exchanges in the run after which the node first had it. */
+type Change = readonly [participations: number, value: number];
+
+/** All of a node's state that its settings do not determine. */
+export interface NodeSnapshot extends RunPosition {
+  readonly seed: number;
+  readonly simulation: SimulationSettings;
+  /** The number of its turns in this run. */
+  readonly round: number;
+  readonly participations: number;
+  /** The start value and each later change. Most exchanges change nothing, so this stays short. */
+  readonly changes: readonly Change[];
+  /** The current weights; null unless its algorithm has memory. */
+  readonly weights: readonly number[] | null;
+}
+
 /** The state of a node service. It picks partners and keeps the smaller of two values. It does no I/O. */
 export interface GossipNode {
   readonly name: string;
@@ -39,8 +55,10 @@ export interface GossipNode {
   weights(): Float64Array;
   /** Returns the current value, an int32. */
   value(): number;
-  /** Returns the start value, and the value after each exchange since the last reset. */
-  history(): readonly number[];
+  /** Returns the number of its exchanges since the last reset. */
+  participations(): number;
+  /** Returns the start value and the value after each of these exchanges, or only the last `limit` values. */
+  history(limit?: number): number[];
   /** Whether a neighbor has this name. */
   isNeighbor(name: string): boolean;
   /** Takes the next turn of the run, and returns the name of the picked neighbor. */
@@ -57,6 +75,8 @@ export interface GossipNode {
   reset(): void;
   /** Goes to the first run that is not skipped. Without a seed, the node uses `seed`. */
   configure(settings: SimulationSettings): void;
+  /** Returns the state from which `createNode` can continue. */
+  snapshot(): NodeSnapshot;
 }
 
 /**
@@ -73,10 +93,13 @@ export interface GossipNode {
  *
  * If all nodes of a graph have uniform weights, an in-memory simulation uses fewer random bits per draw. A node knows
  * only its own weights, so unless its runner sets `isUniform`, a pick can differ with the probability degree / 2^32.
+ *
+ * @param restored the snapshot of a node that had the same settings
  */
 export function createNode(
   settings: NodeSettings,
   { memory, executions, weigh }: NodeWeights,
+  restored?: NodeSnapshot,
 ): GossipNode {
   const { name, log } = settings;
   const neighbors = settings.neighbors.map((neighbor) => neighbor.name);
@@ -90,7 +113,7 @@ export function createNode(
     labels: null,
   };
   const slots = new Map(neighbors.map((neighbor, slot) => [neighbor, slot]));
-  const seed = settings.seed ?? drawSeed();
+  const seed = settings.seed ?? restored?.seed ?? drawSeed();
 
   let current: SimulationSettings;
   let simulation: { seed: number; graphWords: number[] };
@@ -101,7 +124,9 @@ export function createNode(
   let repetition: number;
   let runKey: Key;
   let round: number;
-  let history: number[];
+  let participations: number;
+  let changes: Change[];
+  const currentValue = (): number => changes[changes.length - 1][1];
 
   function configure(given: SimulationSettings): void {
     current = given;
@@ -132,11 +157,22 @@ export function createNode(
     repetition = next;
     runKey = deriveStreamKey(simulation, Purpose.choice, repetition);
     round = 0;
-    history = [first];
+    participations = 0;
+    changes = [[0, first]];
     resetChoice(choice);
   }
 
-  configure(settings);
+  function restore(snapshot: NodeSnapshot): void {
+    beginExecution(snapshot.execution - 1, snapshot.repetition);
+    round = snapshot.round;
+    participations = snapshot.participations;
+    changes = [...snapshot.changes];
+    choice.memory?.weights.set(snapshot.weights ?? []);
+  }
+
+  const { repetitions, graphHash, index } = settings;
+  configure(restored?.simulation ?? { repetitions, graphHash, index });
+  if (restored !== undefined) restore(restored);
   return {
     name,
     seed,
@@ -144,18 +180,39 @@ export function createNode(
     runnerId: () => current.runnerId ?? '',
     position: () => ({ execution: execution + 1, repetition }),
     weights: () => choice.memory?.weights ?? startWeights ?? new Float64Array(degree).fill(1),
-    value: () => history[history.length - 1],
-    history: () => history,
+    value: currentValue,
+    participations: () => participations,
     isNeighbor: (name) => slots.has(name),
+
+    history(limit = Infinity) {
+      const skipped = Math.max(participations + 1 - limit, 0);
+      let change = 0;
+      return Array.from({ length: participations + 1 - skipped }, (_, offset) => {
+        while (change + 1 < changes.length && changes[change + 1][0] <= skipped + offset) change++;
+        return changes[change][1];
+      });
+    },
+
+    snapshot: () => ({
+      seed,
+      simulation: current,
+      execution: execution + 1,
+      repetition,
+      round,
+      participations,
+      changes: [...changes],
+      weights: choice.memory && [...choice.memory.weights],
+    }),
 
     pick() {
       return neighbors[pickOne(choice, 0, current.index, deriveKey([++round], runKey))];
     },
 
     meet(partner, value) {
-      const before = history[history.length - 1];
+      const before = currentValue();
       const [result] = exchange('minimum', before, value);
-      history.push(result);
+      participations++;
+      if (result !== before) changes.push([participations, result]);
       if (choice.memory !== null) {
         const slot = slots.get(partner);
         const met = slot === undefined ? [] : [slot];

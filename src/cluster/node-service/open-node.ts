@@ -9,6 +9,7 @@ import { createNodeHost, type NodeHost } from './host.ts';
 import { createHttpTransport, type HttpTransport, type PostExchange } from './http.ts';
 import { createNode } from './node.ts';
 import type { NodeSettings } from './settings.ts';
+import { openStorage } from './storage.ts';
 import type { PeerListener, PeerTransport } from './transport.ts';
 import { loadWeights } from './weights.ts';
 
@@ -39,7 +40,7 @@ export interface OpenedNode {
 /**
  * Creates a node, and connects it to its transport.
  *
- * @throws GossipError `input` if the algorithm does not match the settings, or the transport cannot listen
+ * @throws GossipError `input` if the algorithm or the saved state does not match the settings, or the transport cannot listen
  */
 export async function openNode(settings: NodeSettings, platform: Platform): Promise<OpenedNode> {
   const { name, strategies } = settings;
@@ -50,7 +51,9 @@ export async function openNode(settings: NodeSettings, platform: Platform): Prom
   );
   const others = settings.transport ?? createDefaultTransport(settings, platform);
   const transport = createHttpTransport(settings, platform.postExchange, others);
-  const host = createNodeHost(createNode(settings, weights), transport, settings);
+  const storage = await openStorage(settings, weights);
+  const node = createNode(settings, weights, storage?.restored?.node);
+  const host = createNodeHost(node, transport, settings, storage);
   const listener = await transport.listen(name, host.answer);
   const hash = createSha256();
   hash.update(

@@ -55,12 +55,22 @@ export interface NodeServiceOptions {
   readonly peerToken?: string;
   /** Allows it to send `peerToken` to `http://` URLs beyond loopback. */
   readonly peerInsecure?: boolean;
+  /** Where it keeps its state, from which a node with the same options continues. Default: only in memory. */
+  readonly storage?: NodeStorage;
   /** Called by `StopApplication`, whose response does not wait for it. Default: closes the service. */
   readonly onStop?: () => unknown;
   /** Receives warnings and failed exchanges. Default: JSON lines on standard error. */
   readonly log?: (message: string, fields?: Readonly<Record<string, unknown>>) => void;
   /** Returns the name by which messages call an option, such as `measures.degree`. `readNodeOptions` sets it. */
   readonly nameOption?: (option: string) => string;
+}
+
+/** Keeps one text for one node. Only one instance of the node may use it at a time. */
+export interface NodeStorage {
+  /** Returns the text that was saved last, or null or undefined if there is none. It is called once, at the start. */
+  load(): string | null | undefined | Promise<string | null | undefined>;
+  /** Replaces the text. If it returns a promise, the node's response and the next call of `save` wait for it. */
+  save(state: string): unknown;
 }
 
 /** A running node. */

@@ -1,4 +1,4 @@
-import { inputError } from '../../base/errors/index.ts';
+import { GossipError, inputError } from '../../base/errors/index.ts';
 import { createStrategies } from '../../model/strategies/algorithms.ts';
 import { fetchHandler } from '../http/connect/fetch.ts';
 import { postWithFetch } from './http.ts';
@@ -17,8 +17,15 @@ export async function createService(
   let closing: Promise<void> | undefined;
 
   function close(): Promise<void> {
-    closing ??= host.stop().then(() => listener.close());
+    closing ??= shutDown();
     return closing;
+  }
+
+  async function shutDown(): Promise<void> {
+    await host.stop();
+    await listener.close();
+    if (!(await host.save()))
+      throw new GossipError('failed', 'the node could not save its state: see its log');
   }
 
   async function stop(): Promise<void> {

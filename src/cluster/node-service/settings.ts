@@ -114,6 +114,9 @@ const CHECKS: Readonly<Record<keyof NodeServiceOptions | 'port', Check>> = {
   transport: mustBe('an object with the methods listen and exchange', (input) =>
     [toRecord(input).listen, toRecord(input).exchange].every(isFunction),
   ),
+  storage: mustBe('an object with the methods load and save', (input) =>
+    [toRecord(input).load, toRecord(input).save].every(isFunction),
+  ),
   // `readNodeOptions` returns it for whoever serves the handler.
   port: integer(0, 65535),
   peerPort: integer(0, 65535),

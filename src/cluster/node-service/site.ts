@@ -1,4 +1,10 @@
-import { Code, ConnectError, type HandlerContext, type ServiceImpl } from '@connectrpc/connect';
+import {
+  Code,
+  ConnectError,
+  type HandlerContext,
+  type Interceptor,
+  type ServiceImpl,
+} from '@connectrpc/connect';
 import { file_gossip_gossip, Gossip } from '../../base/gen/gossip/gossip_pb.ts';
 import {
   file_gossip_v1_node,
@@ -40,12 +46,21 @@ export function createNodeSite(opened: OpenedNode, stop: () => void): FetchSite 
     );
   }
 
+  // A caller must not see a state that the end of the isolate could undo.
+  const saveBeforeResponse: Interceptor = (next) => (request) =>
+    next(request).finally(async () => {
+      if (await host.save()) return;
+      throw new ConnectError('the node could not save its state: see its log', Code.Unavailable);
+    });
+  const interceptors = settings.storage ? [saveBeforeResponse] : [];
+
   return {
     routes(router) {
-      router.service(Gossip, implementGossip(host, stop), { requestGate });
-      router.service(NodeService, implementNodeService(opened), { requestGate });
+      router.service(Gossip, implementGossip(host, stop), { requestGate, interceptors });
+      router.service(NodeService, implementNodeService(opened), { requestGate, interceptors });
       router.service(NeighborService, implementNeighborService(opened), {
         requestGate: (context) => admitNeighbor(settings, context),
+        interceptors,
       });
       healthService(
         router,
@@ -145,8 +160,8 @@ function implementNodeService({
           executions: executions.map((parameters) => JSON.stringify(parameters)),
           ...node.position(),
           value: node.value(),
-          participations: node.history().length - 1,
-          history: node.history().slice(-MAX_SHOWN_VALUES),
+          participations: node.participations(),
+          history: node.history(MAX_SHOWN_VALUES),
           neighbors: neighbors.map((neighbor, slot) => ({
             name: neighbor.name,
             weight: weights[slot],
@@ -201,7 +216,7 @@ export function nodeMetrics({ node, counters }: NodeHost): Metric[] {
       name: 'gossip_participations',
       type: 'gauge',
       help: 'Number of exchanges that the node has taken part in during the current run.',
-      read: () => node.history().length - 1,
+      read: () => node.participations(),
     },
   ];
 }
