@@ -16,7 +16,7 @@ provide() {
     [ "$need" != page ] || wait
     current=needs run_check by_exit_code "$need" "need_$need"
     case $need in
-      deno | garage | containers) PATH=$PATH:$tools/$need/bin ;;
+      deno | wrangler | garage | containers) PATH=$PATH:$tools/$need/bin ;;
       kubectl) has_kubectl || PATH=$tools/kubectl/bin:$PATH ;;
       python) export PATH=$tools/python/bin:$PATH PYTHON=$tools/python/bin/python ;;
       cluster) [ -n "${KUBECONFIG:-}" ] || PATH=${MINIKLUSTER_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/minikluster}/bin:$PATH ;;
@@ -71,6 +71,11 @@ need_page() { npm run --silent page; }
 
 # need_deno: Deno on the PATH, or else installed from PyPI
 need_deno() { command -v deno || from_pypi deno deno; }
+
+# need_wrangler: Cloudflare's wrangler, which includes workerd, on the PATH, or else installed from npm
+need_wrangler() {
+  command -v wrangler "$tools/wrangler/bin/wrangler" || npm install --global --prefix "$tools/wrangler" wrangler@4.173.1
+}
 
 # need_python: Python 3; networkx, SciPy, pandas and others are installed from PyPI
 need_python() { from_pypi python $PYTHON_PACKAGES; }

@@ -134,13 +134,14 @@ suite_fuzz() {
   check 'servers keep working for their owners' node e2e/fuzz/run.ts --inputs 300 --seconds 0
 }
 
-suite clients all 3 'deno python chromium go kubectl' 'independent clients: grpcurl, Python grpcio, connect-web, kubectl'
+suite clients all 5 'deno python chromium go kubectl wrangler page' 'independent clients and runtimes: grpcurl, Python grpcio, connect-web, kubectl, workerd'
 suite_clients() {
   check 'kubectl and Gossip send the same requests for a kubeconfig' node e2e/clients/kubeconfig.ts
   check 'grpcurl and Python grpcio work with a node' bash e2e/clients/grpc.sh
   check 'connect-web in Chromium reads a host, but only with its token and from allowed origins' node e2e/clients/connect-web/check.ts
   check 'the same with a host on Deno' node e2e/clients/connect-web/check.ts deno run -A bin/gossip.js
   check 'the same with a node service, on each of its entries' node e2e/clients/connect-web/node-service.ts
+  tests 'one graph in workerd, under deno serve, behind HTTPS and over TCP' node e2e/edge/graph.test.ts
 }
 
 suite page all 17 'deno chromium go page' 'the web UI, its export, the playground, reports and the engine in Chromium'

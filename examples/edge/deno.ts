@@ -1,0 +1,17 @@
+// A node service that keeps its state in Deno's localStorage. Environment variables configure it:
+//   deno serve --no-prompt --allow-env --allow-net --allow-sys=ca --host 127.0.0.1 --port 8102 examples/edge/deno.ts
+import process from 'node:process';
+import { createNodeService, readNodeOptions } from 'gossip/service';
+
+const options = readNodeOptions(process.env);
+const node = await createNodeService({
+  ...options,
+  storage: {
+    load: () => localStorage.getItem(options.name),
+    save: (state) => localStorage.setItem(options.name, state),
+  },
+  // `deno serve` owns the process, so the node stays ready for the next runner.
+  onStop() {},
+});
+
+export default { fetch: node.fetch };
