@@ -2,6 +2,10 @@
 import module from 'node:module';
 import { resolve } from 'node:path';
 import { run } from 'uvu/run';
+import { patchDenoHttp2 } from '../src/cluster/http/deno-http2.ts';
+
+// Tests open HTTP/2 servers and clients of their own.
+patchDenoHttp2();
 
 process.on('message', async (file: string) => {
   // uvu keeps the suites of all files in this variable, and would run those of the previous file again.
