@@ -1,12 +1,13 @@
 /** A copy of the checkout, used with nothing but Deno on the PATH. The tests build on each other. Needs the npm registry. */
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, existsSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
-import { join } from 'node:path';
+import { cpSync, existsSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { NODE } from '../../src/cluster/node-service/served-node.fixture.ts';
+import { filesBelow, timeless } from '../../src/apps/cli/command.fixture.ts';
+import { NODE, runnerOf } from '../../src/cluster/node-service/served-node.fixture.ts';
 import { freePort } from '../../src/cluster/transport/free-port.fixture.ts';
 import { temporaryFolder } from '../../testing/temporary-folder.ts';
 
@@ -25,19 +26,19 @@ symlinkSync(output('deno', 'eval', 'console.log(Deno.execPath())'), join(PATH, '
 const env = { ...process.env, PATH, NO_COLOR: '1' };
 
 /** Runs Deno in the copy, checks its exit code, and returns all that it printed. */
-function deno(args, expectedCode = 0) {
+function deno(args) {
   const { status, stdout, stderr } = spawnSync('deno', args, { cwd, env, encoding: 'utf8' });
-  assert.is(status, expectedCode, stdout + stderr);
+  assert.is(status, 0, stdout + stderr);
   return stdout + stderr;
 }
 
-/** Calls a node until it answers or its process has ended. */
-async function fetchValue(port, child) {
-  const url = `http://127.0.0.1:${port}/gossip.Gossip/CurrentValue`;
-  const request = { method: 'POST', headers: { 'content-type': 'application/json' }, body: '{}' };
+/** Waits until a node answers or its process has ended. Returns its metrics, and its value by native gRPC. */
+async function readNode(url, child) {
   for (; child.exitCode === null && child.signalCode === null; await sleep(100)) {
-    const response = await fetch(url, request).catch(() => null);
-    if (response !== null) return response.json();
+    const response = await fetch(`${url}/metrics`).catch(() => null);
+    if (response === null) continue;
+    const { value } = await runnerOf(url).currentValue({});
+    return { value, metrics: await response.text() };
   }
 }
 
@@ -51,16 +52,45 @@ test('deno check covers the source', () => {
   assert.match(said, 'Check src/apps/cli/main.ts');
 });
 
-test('deno task start simulates, and may write only to results/', () => {
+test('deno task start simulates', () => {
   assert.match(deno(['task', 'start']), 'Mean rounds in these runs');
   assert.is(readdirSync(join(cwd, 'results')).length, 3);
-  const outside = join(temporaryFolder(), 'results');
-  const said = deno(['task', 'start', '--results', outside], 2);
-  assert.match(said, `cannot use the folder ${outside}: Requires read access`);
-  assert.match(deno(['task', 'start', '--results', 'src'], 2), 'Requires write access');
 });
 
-test('deno task serve answers with a custom strategy, and ends with 0 on SIGTERM', async () => {
+test('deno task start uses processes, and folders outside the checkout', () => {
+  const results = temporaryFolder();
+  const folders = ['--results', results, '--strategies', resolve('examples/strategies')];
+  deno([
+    'task',
+    'start',
+    ...folders,
+    '--on',
+    'processes',
+    '--processes',
+    '2',
+    '--nodes-per-host',
+    '500',
+    '--repetitions',
+    '1',
+  ]);
+  assert.is(readdirSync(results).length, 3);
+});
+
+test('node services store the same results as memory', () => {
+  const graph = join(temporaryFolder(), 'graph.txt');
+  writeFileSync(graph, 'a b\nb c\nc a\nc d\n');
+  function simulate(...flags) {
+    const results = temporaryFolder();
+    const command = ['run', graph, '--seed', '1', '--repetitions', '5', '--results', results];
+    deno(['run', '-A', 'bin/gossip.js', ...command, ...flags]);
+    return timeless(filesBelow(results));
+  }
+  const expected = simulate();
+  assert.not.equal(expected, {});
+  assert.equal(simulate('--deployment', 'node-services'), expected);
+});
+
+test('deno task serve answers gRPC and /metrics with a custom strategy, and ends with 0 on SIGTERM', async () => {
   const port = await freePort();
   const variables = {
     ...NODE,
@@ -77,10 +107,10 @@ test('deno task serve answers with a custom strategy, and ends with 0 on SIGTERM
   const exited = once(task, 'exit');
   // The task cannot pass SIGKILL on to the node, so it goes to their process group.
   const timer = setTimeout(() => process.kill(-task.pid, 'SIGKILL'), HANG_MS);
-  const value = await fetchValue(port, task);
-  task.kill('SIGTERM');
+  const read = await readNode(`http://127.0.0.1:${port}`, task).finally(() => task.kill('SIGTERM'));
   const ending = await exited.finally(() => clearTimeout(timer));
-  assert.equal(value, { value: 50 });
+  assert.is(read?.value, 50);
+  assert.match(read.metrics, /^gossip_value\{.*\} 50$/m);
   assert.equal(ending, [0, null]);
 });
 
