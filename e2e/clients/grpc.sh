@@ -2,7 +2,7 @@
 # e2e/clients/grpc.sh [COMMAND…]: tests a running `gossip node`, started by COMMAND (default: node bin/gossip.js), with
 # independent clients: grpcurl, which only uses reflection, and Python's grpcio with a stub that grpcio-tools generates
 # from the published proto. grpcurl also plays a round of gossip.v1, which grpcio reads through reflection. Then it tests
-# `deno serve` with the same handlers if Deno is installed.
+# `deno serve` with the same handlers and runs connections.ts, if Deno is installed.
 # It installs the clients into a separate folder, and exits with 1 if anything fails.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
@@ -141,4 +141,5 @@ if command -v deno >/dev/null; then
   same 'deno serve: StopApplication' '{}' post gossip.Gossip/StopApplication
   wait $! || failed "deno serve left with $?: $(cat "$work/serve.log")"
   echo 'ok    deno serve exited with 0'
+  node e2e/clients/connections.ts "$work/venv/bin/python" "$grpcurl"
 fi

@@ -5,15 +5,17 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { freePort } from '../../src/cluster/transport/free-port.fixture.ts';
 
 /** The `deno` on the PATH may be a wrapper, which would not pass signals on. */
-const DENO = execFileSync('deno', ['eval', 'console.log(Deno.execPath())'], { encoding: 'utf8' });
+export const DENO = execFileSync('deno', ['eval', 'console.log(Deno.execPath())'], {
+  encoding: 'utf8',
+}).trim();
 /** How long a node may live, in milliseconds. */
 const HANG_MS = 600_000;
 
 const COMMANDS = {
   'gossip node': () => [process.execPath, 'bin/gossip.js', 'node'],
-  'deno task serve': () => [DENO.trim(), 'task', '--quiet', 'serve'],
+  'deno task serve': () => [DENO, 'task', '--quiet', 'serve'],
   'deno serve': (port: string) => [
-    DENO.trim(),
+    DENO,
     ...`serve --allow-env --allow-net --host 127.0.0.1 --port ${port}`.split(' '),
     'src/cluster/published/node/deno-serve.ts',
   ],
@@ -22,16 +24,24 @@ const COMMANDS = {
 export type Entry = keyof typeof COMMANDS;
 export const ENTRIES = Object.keys(COMMANDS) as Entry[];
 
-/** Starts a node, by default on free ports. Resolves when it says that it listens, or has ended. */
-export async function startEntry(entry: Entry, variables: Record<string, string | undefined>) {
+type Variables = Record<string, string | undefined>;
+
+/** Starts a node, as `startServer` does. */
+export const startEntry = (entry: Entry, variables: Variables) =>
+  startServer(COMMANDS[entry], variables);
+
+/** Starts a server, by default on free ports. Resolves when it says that it listens, or has ended. */
+export async function startServer(command: (port: string) => string[], variables: Variables) {
   const ports = { GRPC_PORT: `${await freePort()}`, PEER_PORT: `${await freePort()}` };
   const env = { ...process.env, NO_COLOR: '1', ...ports, ...variables };
-  const [program, ...args] = COMMANDS[entry](env.GRPC_PORT);
+  const [program, ...args] = command(env.GRPC_PORT);
   const child = spawn(program, args, { env, timeout: HANG_MS });
   let said = '';
+  child.stdout.on('data', (chunk) => (said += chunk));
   child.stderr.on('data', (chunk) => (said += chunk));
   const ended = once(child, 'close').then(([code]) => ({ code, said }));
-  while (!/listening/i.test(said) && (child.exitCode ?? child.signalCode) === null) await sleep(20);
+  while (!/listening|http:\/\//i.test(said) && (child.exitCode ?? child.signalCode) === null)
+    await sleep(20);
   return {
     child,
     ended,
