@@ -49,11 +49,12 @@ suite deno all 3 'deno page' 'on Deno: a checkout without Node, golden and store
 suite_deno() {
   tests 'a checkout with only Deno on the PATH' node e2e/deno/alone.test.ts
   tests 'how the node service ends, on both entries' node e2e/deno/entries.test.ts
+  tests 'gRPC servers and clients survive the end of connections' node e2e/deno/connections.test.ts
   alone tests 'unit tests' deno task test golden cli/earlier- \
     src/base/{plugins,random,runtime}/ src/graph/formats/{index,read-} src/graph/measures/betweenness/ \
     src/simulation/{pictures,programs,run/executors,storage}/ src/analysis/results/archive/ \
     src/cluster/{host,http,kubernetes/api,node-runner,node-service,processes,telemetry,tls,transport}/ \
-    src/apps/{cli/terminal,library,web-ui/server/jobs,server-library}/ src/apps/web-ui/server/server. \
+    src/apps/cli/runner/urls. src/apps/{cli/terminal,library,web-ui/server/jobs,server-library}/ src/apps/web-ui/server/server. \
     $(unit_tests_with '\bDeno\b|node:(child_process|worker_threads)|startGossip|commandLine\(|childrenOf\(process')
 }
 

@@ -63,7 +63,7 @@ start "$net.3" "$net.2" 3 11052
 second=$started
 
 call() { "$grpcurl" -plaintext "$@"; }
-services='gossip.Gossip gossip.v1.NodeService grpc.health.v1.Health grpc.reflection.v1.ServerReflection'
+services='gossip.Gossip gossip.v1.NeighborService gossip.v1.NodeService grpc.health.v1.Health grpc.reflection.v1.ServerReflection'
 same 'grpcurl list' "$services" call "$net.2:11051" list
 same 'grpcurl list gossip.Gossip' \
   'gossip.Gossip.CurrentValue gossip.Gossip.Gossip gossip.Gossip.History gossip.Gossip.Reset gossip.Gossip.StopApplication' \
