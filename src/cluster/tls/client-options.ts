@@ -10,9 +10,9 @@ export interface ClientTlsOptions extends Partial<Credentials> {
 /**
  * Returns the TLS options for calling a host or a node service.
  *
- * The server at an address must have the role `host` from the caller's certificate authority. The server at a URL may
- * instead have a certificate for the URL's host name, also from an authority that the runtime trusts: one graph can have
- * nodes on a public platform and in a lab.
+ * The server at an address must have the role `host` from the caller's certificate authority. The server at a URL needs
+ * a certificate for its host name, or that role if the caller has credentials. The runtime's authorities count there
+ * too, because one graph can have nodes on a public platform and in a lab.
  */
 export function createClientTlsOptions(
   { host, url }: Endpoint,
@@ -22,10 +22,13 @@ export function createClientTlsOptions(
   const checkRole = (_: string, certificate: PeerCertificate): Error | undefined =>
     checkServerIdentity(ROLE_NAMES.host, certificate);
   if (url === undefined) return { ...credentials, checkServerIdentity: checkRole };
+  const checkName = (_: string, certificate: PeerCertificate): Error | undefined =>
+    checkServerIdentity(host, certificate);
+  if (credentials === undefined) return { checkServerIdentity: checkName };
   return {
     ...credentials,
-    ca: credentials && [credentials.ca, ...getCACertificates()].join('\n'),
+    ca: [credentials.ca, ...getCACertificates()].join('\n'),
     checkServerIdentity: (name, certificate) =>
-      checkRole(name, certificate) && checkServerIdentity(host, certificate),
+      checkRole(name, certificate) && checkName(name, certificate),
   };
 }
