@@ -70,7 +70,7 @@ export function nodeCommand(done: (code: number) => void): Command {
     )
     .option(
       '--variables <file>',
-      "read the node's variables from this file instead of the environment, which only adds its tokens, STRATEGY_DIR and ALLOW_ORIGINS; a pod gives the URL of its runner",
+      "read the node's variables from this file instead of the environment, which only adds its tokens, PEER_INSECURE, STRATEGY_DIR, ALLOW_ORIGINS and GOSSIP_PATH_PREFIX; a pod gives the URL of its runner",
     )
     .examples('gossip node --variables nodes/node-0.env');
   return serverOptions(command).action(async (flags: NodeFlags) => {

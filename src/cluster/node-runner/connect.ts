@@ -10,6 +10,7 @@ import {
   SHORT_DEADLINE,
 } from '../node-service/client.ts';
 import { permanentFailure } from '../processes/retry.ts';
+import { findTlsMismatch } from '../tls/mismatch.ts';
 import { type Endpoint, formatEndpoint } from '../transport/endpoint.ts';
 import type { ListedNode } from './environment.ts';
 import type { DrivenNode, SimulationNode } from './simulation.ts';
@@ -44,7 +45,12 @@ export async function connectToListed(
       signal,
       readToken: () => readToken(addresses[index]),
     };
-    return { ...(await connectToNode(address, settings)), number };
+    try {
+      return { ...(await connectToNode(address, settings)), number };
+    } catch (cause) {
+      const mismatch = await findTlsMismatch(address, credentials, signal);
+      throw mismatch === null ? cause : new GossipError('failed', mismatch, { cause });
+    }
   });
   return allOrClose(connections);
 }

@@ -1,4 +1,11 @@
-import { errorText, GossipError, type Message, msg, withPlace } from '../../base/errors/index.ts';
+import {
+  errorText,
+  formatCount,
+  GossipError,
+  type Message,
+  msg,
+  withPlace,
+} from '../../base/errors/index.ts';
 import type { Host } from '../../engine/index.ts';
 import { computeProgress, countHolding, type RunStart } from '../../model/index.ts';
 import { ZERO_COUNTS } from '../../model/node/counters.ts';
@@ -100,11 +107,11 @@ export function createNodeHosts(
       const expected = 2 * round * nodes.length;
       if (sum !== expected) {
         const surplus = connected.every(({ state }) => state !== null)
-          ? 'another runner or client has called the nodes during the run'
+          ? 'another runner or client has called the nodes during the run, or a proxy has repeated a request'
           : 'the nodes were already used for an earlier run, or another runner is using them; restart the nodes';
         throw new GossipError(
           'failed',
-          `after ${round} rounds, the nodes report ${sum} participations in exchanges instead of the expected ${expected}: ${sum < expected ? 'a neighbor was unreachable (see the logs of the nodes)' : surplus}`,
+          `after ${formatCount(round, 'round')}, the nodes report ${sum} participations in exchanges instead of the expected ${expected}: ${sum < expected ? 'a neighbor was unreachable (see the logs of the nodes)' : surplus}`,
         );
       }
       return Uint32Array.from(histories, ({ valueEntries }) => valueEntries.length - 1);

@@ -1,6 +1,6 @@
 /** Finds the node services at the addresses that a user gives to the runner, `gossip inspect` or the web UI. */
 import { Code } from '@connectrpc/connect';
-import { errorText, GossipError, inputError } from '../../base/errors/index.ts';
+import { errorText, GossipError, inputError, msg } from '../../base/errors/index.ts';
 import { toRecord } from '../../base/schema/record.ts';
 import type { Identity } from '../host/client/index.ts';
 import { findTlsMismatch } from '../tls/mismatch.ts';
@@ -49,7 +49,11 @@ export async function findNodeServices(
   // Hosts are called over HTTP/2, which many servers at a URL lack. That error would hide the cause.
   if (mayBeHosts && (!isUrl || ANSWERS_OF_HOSTS.includes(statusOf(hostError)))) throw hostError;
   const mismatch = await findTlsMismatch(address, identity.credentials, signal);
-  const problem = mismatch ?? errorText(error);
+  const aboutHosts =
+    statusOf(error) === Code.Unimplemented
+      ? '; a host there would need a proxy that passes gRPC, and cannot be mixed with node services'
+      : '';
+  const problem = mismatch ?? msg`${errorText(error)}${aboutHosts}`;
   if (mayBeHosts) throw new GossipError('failed', problem, { cause: error });
   if (isUrl || mismatch !== null || statusOf(error) === Code.PermissionDenied)
     throw inputError(problem, { cause: error });

@@ -94,9 +94,11 @@ test('a handler serves under its prefix and no other, until it is closed', async
 
 timedTest('a node whose neighbors all have URLs opens a peer port only on request', async () => {
   for (const peerPort of [undefined, 0]) {
-    await withNode({ NEIGHBORS: 'b=http://127.0.0.1:1' }, { peerPort }, async (node) =>
-      assert.is(node.peerPort > 0, peerPort === 0),
-    );
+    const variables = { NEIGHBORS: 'b=http://127.0.0.1:1', PEER_TOKEN: 'peer' };
+    await withNode(variables, { peerPort }, async (node, _, [{ message }]) => {
+      assert.is(node.peerPort > 0, peerPort === 0);
+      assert.is(message.endsWith('remove PEER_PORT'), peerPort === 0);
+    });
   }
 });
 
@@ -117,6 +119,7 @@ test('refuses variables that would expose a secret, and does not print it', () =
     [{ PEER_TOKEN: 'SECRET\n' }, /^PEER_TOKEN is not a token/],
     [{ PEER_TOKEN: '' }, /^PEER_TOKEN is not a token/],
     [{ NEIGHBORS: 'b=https://me:SECRET@b.test' }, /^NEIGHBORS has/],
+    [{ NEIGHBORS: 'b=https://me:SECRET,1@b.test' }, /^NEIGHBORS has/],
     [{ NEIGHBORS: 'b=https://b.test?key=SECRET' }, /^NEIGHBORS has/],
   ]) {
     assert.throws(

@@ -120,10 +120,12 @@ function toReply(url: string, status: number, json: unknown): PeerReply {
   };
 }
 
-/** Returns the fix for an HTTP status that a wrong URL of a node causes, or else an empty string. */
+/** Returns advice for the HTTP status of a response without a message, or an empty string. */
 export function explainStatus(status: number): string {
   if (status >= 300 && status < 400) return 'redirects are not followed, so give the final URL';
-  return status === 404 ? 'check the path of the URL, and the GOSSIP_PATH_PREFIX of that node' : '';
+  if (status === 404)
+    return 'check the path of the URL, and that a current node service with that GOSSIP_PATH_PREFIX is there';
+  return status === 500 ? "see the server's log" : '';
 }
 
 /** Returns null if the body is too large, or is not JSON. */

@@ -43,8 +43,16 @@ function createPost(credentials?: ClientCredentials): PostExchange {
       call.on('response', (response) => resolve({ status: response.statusCode!, body: response }));
       call.on('error', (error: NodeJS.ErrnoException) => {
         if (isSent) reject(error);
-        // The error has no message if the host has several addresses.
-        else resolve({ unsent: error.message || `${error.code}` });
+        else resolve({ unsent: explainConnectionError(error) });
       });
     });
+}
+
+function explainConnectionError({ message, code = '' }: NodeJS.ErrnoException): string {
+  if (code === 'ERR_SSL_WRONG_VERSION_NUMBER')
+    return 'it does not use TLS: write http:// instead of https://';
+  if (/SELF_SIGNED|UNABLE_TO_(GET_ISSUER|VERIFY)/.test(code))
+    return `its certificate cannot be verified (${code}): set NODE_EXTRA_CA_CERTS to the certificate of its authority`;
+  // The error has no message if the host has several addresses.
+  return message || code;
 }

@@ -76,7 +76,14 @@ function createDefaultTransport(settings: NodeSettings, platform: Platform): Pee
   const { neighbors, peerPort, nameOption } = settings;
   const name = neighbors.find(({ address }) => address?.url === undefined)?.name;
   if (name === undefined && peerPort === undefined) return null;
-  if (platform.createTransport !== undefined) return platform.createTransport(settings);
+  if (platform.createTransport !== undefined) {
+    if (name === undefined && settings.peerToken !== undefined)
+      settings.log(
+        `the TCP port accepts exchanges without ${nameOption('peerToken')}: if no neighbor uses that port, remove ${nameOption('peerPort')}`,
+        { node: settings.name },
+      );
+    return platform.createTransport(settings);
+  }
   if (name === undefined) return null;
   throw inputError(
     `transport is missing, and this runtime cannot reach ${name} over TCP: give its URL in ${nameOption('neighbors')}, as in ${name}=https://example.org, or pass a transport`,

@@ -34,7 +34,13 @@ export function formatEndpoint(endpoint: Endpoint): string {
 
 /** Hides the user, password and query of a URL in a message, because they may be secrets. */
 export function redactUrl(text: string): string {
-  return text.replace(/\/\/.*@/s, '//…@').replace(/(\/.*?\?).+/s, '$1…');
+  return (
+    text
+      .replace(/\/\/.*@/s, '//…@')
+      // A comma in the password cuts off the rest of a list's item.
+      .replace(/(\/\/[^/:[]*:)\d*[^\d/][^/]*$/, '$1…')
+      .replace(/(\/.*?\?).+/s, '$1…')
+  );
 }
 
 /** Whether calls use TLS. A URL says so itself. An address has TLS if the caller has credentials. */

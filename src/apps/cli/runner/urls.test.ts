@@ -73,6 +73,7 @@ timedTest('nodes with mutual TLS exchange, and are found by URL, by address and 
       ADJ_LIST: '0 1,1,',
       NODES: `pair-n0=${toUrl(a)},pair-n1=${toUrl(b)}`,
     };
+    assert.match(await call('runner --results @results', {}, variables), /^1 .*set --tls-ca/);
     assert.match(await call('runner --results @results', runner, variables), done);
   }),
 );
@@ -109,7 +110,7 @@ timedTest('says what is wrong with a URL', () =>
 timedTest('a node does not exchange with a neighbor whose certificate it cannot verify', () =>
   withPair([SERVING, SERVING], async (ports) => {
     const said = await run(ports.map(toUrl), TRUSTING);
-    assert.match(said, /^1 .*pair-n0 got no answer from pair-n1: .*certificate/is);
+    assert.match(said, /^1 .*pair-n0 got no answer from pair-n1: .*NODE_EXTRA_CA_CERTS/s);
   }),
 );
 

@@ -138,12 +138,16 @@ export function createGate(
 
 /** Returns the rejection for a caller that has no valid certificate for the role. */
 function createCertificateRejection({ authorized }: TLSSocket, role: Role): Rejection {
+  const flags =
+    role === 'runner'
+      ? 'gossip runner --tls-cert and --tls-key'
+      : 'gossip node --tls-cert, --tls-key and --tls-ca';
   const problem = authorized
     ? `the presented certificate was issued for another role; use ${role}.pem and ${role}-key.pem`
-    : 'the certificate must be currently valid, and issued by the authority that the server trusts (see gossip host --tls-ca)';
+    : 'the certificate must be present, currently valid, and issued by the authority that the server trusts (see gossip host --tls-ca)';
   return {
     code: 'permission_denied',
-    message: `this server requires the certificate of a ${role} (see gossip certificates): ${problem}`,
+    message: `this server requires the certificate of a ${role} (see ${flags}): ${problem}`,
   };
 }
 
