@@ -40,7 +40,8 @@ export interface OpenedNode {
 /**
  * Creates a node, and connects it to its transport.
  *
- * @throws GossipError `input` if the algorithm or the saved state does not match the settings, or the transport cannot listen
+ * @throws GossipError `input` if the algorithm does not match the settings, or the transport cannot listen, and the
+ * errors of `openStorage`
  */
 export async function openNode(settings: NodeSettings, platform: Platform): Promise<OpenedNode> {
   const { name, strategies } = settings;

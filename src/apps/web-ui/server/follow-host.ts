@@ -54,8 +54,8 @@ const INITIAL_BACKOFF_MS = 250;
 const MAX_BACKOFF_MS = 5000;
 
 /**
- * Watches the host or node service at an address or a URL and reports its events until the signal aborts. It uses a single
- * connection, and reconnects when that connection fails.
+ * Watches the host or node service at an address or a URL and reports its events until the signal aborts. It uses
+ * a single connection, and reconnects when that connection fails.
  */
 export async function followHost(
   address: string,
