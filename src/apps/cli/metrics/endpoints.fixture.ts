@@ -26,7 +26,7 @@ export async function scrapes(): Promise<Record<string, string>> {
   });
   const traffic = { sentBytes: 0, receivedBytes: 0, connections: 0, retries: 0 };
   const live = createLiveHost(createTcp(), () => null);
-  const node = { value: () => 0, history: () => [0] };
+  const node = { value: () => 0, participations: () => 0 };
   const published = nodeMetrics({ node, counters: { initiated: 1 } } as unknown as NodeHost);
   return {
     operator: await operator.text(),
