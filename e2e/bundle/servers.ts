@@ -55,7 +55,7 @@ const SERVERS: Readonly<Record<string, Server>> = {
     paths: ['/metrics', '/healthz', '/', ...pageFiles(program)],
     calls: true,
   },
-  host: { args: ['node', ...here], paths: ['/metrics', '/healthz'], calls: true },
+  host: { args: ['host', ...here], paths: ['/metrics', '/healthz'], calls: true },
   'published node': {
     args: ['node', ...here],
     environment: NODE,
