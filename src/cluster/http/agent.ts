@@ -1,5 +1,6 @@
 import http from 'node:http';
 import https from 'node:https';
+import { createSecureContext } from 'node:tls';
 import { createClientTlsOptions } from '../tls/client-options.ts';
 import type { ClientCredentials } from '../tls/credentials.ts';
 import { type Endpoint, usesTls } from '../transport/endpoint.ts';
@@ -14,5 +15,8 @@ const IDLE_TIMEOUT_MS = 3000;
 export function createAgent(endpoint: Endpoint, credentials?: ClientCredentials): http.Agent {
   const options = { keepAlive: true, timeout: IDLE_TIMEOUT_MS };
   if (!usesTls(endpoint, credentials)) return new http.Agent(options);
-  return new https.Agent({ ...options, ...createClientTlsOptions(endpoint, credentials) });
+  const { checkServerIdentity, ...pem } = createClientTlsOptions(endpoint, credentials);
+  // Without a shared context, each connection would parse all trusted certificates again.
+  const secureContext = credentials && createSecureContext(pem);
+  return new https.Agent({ ...options, checkServerIdentity, secureContext });
 }
