@@ -30,7 +30,7 @@ export function readNodeOptions(
     PARAMETERS = [],
     RANDOM_INITIALIZATION,
     GOSSIP_TOKEN,
-    REQUIRE_TOKEN = 'false',
+    REQUIRE_TOKEN = false,
   } = variables;
 
   const isRandom = RANDOM_INITIALIZATION
@@ -41,8 +41,8 @@ export function readNodeOptions(
       'NODE_VALUE is missing: it must be an integer, since RANDOM_INITIALIZATION is False',
     );
 
-  const requiresToken = /^true$/i.test(REQUIRE_TOKEN);
-  if (!requiresToken && !/^false$/i.test(REQUIRE_TOKEN))
+  const requiresToken = REQUIRE_TOKEN === true;
+  if (typeof REQUIRE_TOKEN === 'string')
     problems.push(`REQUIRE_TOKEN is ${quoted(REQUIRE_TOKEN)}: it must be True or False`);
   if (requiresToken && !GOSSIP_TOKEN)
     problems.push(

@@ -64,7 +64,7 @@ export const NODE_VARIABLES = z.object({
     list,
     'The origins whose pages may call the node, such as `http://localhost:8080`.',
   ),
-  REQUIRE_TOKEN: text.describe(
+  REQUIRE_TOKEN: boolean.describe(
     '`True` makes the node require `GOSSIP_TOKEN` from its callers. Default: `False`.',
   ),
   GOSSIP_TOKEN: sets(
