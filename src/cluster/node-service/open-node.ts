@@ -9,7 +9,7 @@ import { createNodeHost, type NodeHost } from './host.ts';
 import { createHttpTransport, type HttpTransport, type PostExchange } from './http.ts';
 import { createNode } from './node.ts';
 import type { NodeSettings } from './settings.ts';
-import { openStorage } from './storage.ts';
+import { openNodeStorage } from './storage.ts';
 import type { PeerListener, PeerTransport } from './transport.ts';
 import { loadWeights } from './weights.ts';
 
@@ -41,7 +41,7 @@ export interface OpenedNode {
  * Creates a node, and connects it to its transport.
  *
  * @throws GossipError `input` if the algorithm does not match the settings, or the transport cannot listen, and the
- * errors of `openStorage`
+ * errors of `openNodeStorage`
  */
 export async function openNode(settings: NodeSettings, platform: Platform): Promise<OpenedNode> {
   const { name, strategies } = settings;
@@ -52,7 +52,7 @@ export async function openNode(settings: NodeSettings, platform: Platform): Prom
   );
   const others = settings.transport ?? createDefaultTransport(settings, platform);
   const transport = createHttpTransport(settings, platform.postExchange, others);
-  const storage = await openStorage(settings, weights);
+  const storage = await openNodeStorage(settings, weights);
   const node = createNode(settings, weights, storage?.restored?.node);
   const host = createNodeHost(node, transport, settings, storage);
   const listener = await transport.listen(name, host.answer);
@@ -75,18 +75,19 @@ export async function openNode(settings: NodeSettings, platform: Platform): Prom
 /** Anyone can use a peer port, so a node whose neighbors all have URLs opens one only if its settings name it. */
 function createDefaultTransport(settings: NodeSettings, platform: Platform): PeerTransport | null {
   const { neighbors, peerPort, nameOption } = settings;
-  const name = neighbors.find(({ address }) => address?.url === undefined)?.name;
-  if (name === undefined && peerPort === undefined) return null;
-  if (platform.createTransport !== undefined) {
-    if (name === undefined && settings.peerToken !== undefined)
-      settings.log(
-        `the TCP port accepts exchanges without ${nameOption('peerToken')}: if no neighbor uses that port, remove ${nameOption('peerPort')}`,
-        { node: settings.name },
-      );
-    return platform.createTransport(settings);
+  const { createTransport } = platform;
+  const withoutUrl = neighbors.find(({ address }) => address?.url === undefined)?.name;
+  if (withoutUrl !== undefined) {
+    if (createTransport !== undefined) return createTransport(settings);
+    throw inputError(
+      `transport is missing, and this runtime cannot reach ${withoutUrl} over TCP: give its URL in ${nameOption('neighbors')}, as in ${withoutUrl}=https://example.org, or pass a transport`,
+    );
   }
-  if (name === undefined) return null;
-  throw inputError(
-    `transport is missing, and this runtime cannot reach ${name} over TCP: give its URL in ${nameOption('neighbors')}, as in ${name}=https://example.org, or pass a transport`,
-  );
+  if (peerPort === undefined || createTransport === undefined) return null;
+  if (settings.peerToken !== undefined)
+    settings.log(
+      `the TCP port accepts exchanges without ${nameOption('peerToken')}: if no neighbor uses that port, remove ${nameOption('peerPort')}`,
+      { node: settings.name },
+    );
+  return createTransport(settings);
 }

@@ -57,7 +57,7 @@ export interface OpenedStorage {
  *
  * @throws GossipError `failed` if the storage fails, and `input` if it holds anything but this node's state
  */
-export async function openStorage(
+export async function openNodeStorage(
   settings: NodeSettings,
   weights: NodeWeights,
 ): Promise<OpenedStorage | null> {
