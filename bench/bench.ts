@@ -3,6 +3,7 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { cpus, tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
+import { measureNodeServices, NODE_SERVICE_ROWS } from './node-services.ts';
 import { MORE_PROTOCOL_ROWS, measureProtocols, PROTOCOL_ROWS } from './protocols.ts';
 import { MORE_ROWS, measureRounds, ROWS, type Row, type Table } from './rounds.ts';
 
@@ -34,6 +35,10 @@ Timed protocols, as whole commands:
                        and of these:
                        ${Object.keys(MORE_PROTOCOL_ROWS).join(', ')}
 
+Node services and their runner, with MinIO, on Linux:
+  --node-services [a,b,…] [--beside <checkout>]
+                       all, or some of ${Object.keys(NODE_SERVICE_ROWS).join(', ')}
+
 One of the other measurements:
   --time               the event engine up to a million nodes, and with many items
   --spreading          the SI process, beside EoN and NDlib
@@ -55,6 +60,7 @@ try {
       help: flag,
       time: flag,
       protocols: flag,
+      'node-services': flag,
       spreading: flag,
       large: flag,
       graphs: flag,
@@ -66,6 +72,11 @@ try {
     time: async () => (await import('./events.ts')).measureEvents(createFolder()),
     protocols: () =>
       measureProtocols(parseProtocolRows(positionals[0]), createFolder(), table.beside),
+    'node-services': () =>
+      measureNodeServices(
+        parseRows('--node-services', positionals[0] ?? 'all', Object.keys(NODE_SERVICE_ROWS)),
+        table.beside,
+      ),
     spreading: async () => (await import('./spreading.ts')).compareSpreading(),
     large: async () => (await import('./large.ts')).playLarge(),
     graphs: async () => (await import('./graphs.ts')).compareGraphs(),
@@ -76,8 +87,9 @@ try {
         Number(values.share ?? Infinity),
       ),
   };
+  const hasOwnRows = values.protocols || values['node-services'];
   const given = Object.keys(values).filter(
-    (name) => name !== 'share' && !(name === 'beside' && values.protocols),
+    (name) => name !== 'share' && !(name === 'beside' && hasOwnRows),
   );
   const other = given.find((name): name is keyof typeof others => name in others);
   if (values.help) {
@@ -89,7 +101,7 @@ try {
       `--${given.join(' and --')} are of different measurements: run them one by one`,
     );
   }
-  if (other !== 'soak' && other !== 'protocols' && positionals.length > 0) {
+  if (other !== 'soak' && !hasOwnRows && positionals.length > 0) {
     throw new Error(`${positionals[0]} is no flag: --help lists them`);
   }
   const table = tableOf(values);

@@ -27,6 +27,18 @@ export function figuresOf(pid: number): Figures {
   };
 }
 
+/** Returns the CPU time of all threads of a process, in milliseconds, to the nearest 10. Throws as `figuresOf` does. */
+export function readCpuTime(pid: number): number {
+  const [, fields] = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ');
+  const [user, system] = fields.split(' ').slice(11, 13).map(Number);
+  return (user + system) * 10;
+}
+
+/** Returns the largest resident set that a process has had, in bytes. Throws as `figuresOf` does. */
+export function readPeakMemory(pid: number): number {
+  return Number(/^VmHWM:\s+(\d+)/m.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))![1]) * 1024;
+}
+
 /** Null if the descriptor was closed in the meantime. */
 function link(path: string): string | null {
   try {
