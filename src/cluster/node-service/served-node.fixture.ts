@@ -15,7 +15,8 @@ import { openNode } from './open-node.ts';
 import type { NodeServiceOptions } from './options.ts';
 import { type ServedNode, serveNode } from './serve-node.ts';
 import { resolveOptions } from './settings.ts';
-import { createTcpTransport, exchangeWith } from './tcp.ts';
+import { createTcpTransport } from './tcp.ts';
+import { createTcpClient } from './tcp-client.ts';
 import { createMemoryTransport, type PeerTransport } from './transport.ts';
 
 /** For tests: environment variables like those of the published operator. */
@@ -53,9 +54,10 @@ export function serveTestNode(
     peerHost: '127.0.0.1',
     ...more,
   };
+  const client = createTcpClient();
   const transport: PeerTransport | undefined = addressOf && {
     listen: createTcpTransport(resolveOptions(options)).listen,
-    exchange: (name, message) => exchangeWith(addressOf(name), message, 5000),
+    exchange: (name, message) => client.exchange(addressOf(name), message),
   };
   return serveNode({ transport, ...options }, '127.0.0.1');
 }
@@ -91,6 +93,7 @@ export function sendRaw(port: number, ...writes: readonly string[]): Promise<str
         // A node in this process needs turns of the event loop to accept and to read, however long each takes.
         for (let turn = 0; writes.length > 1 && turn < 6; turn++) await sleep(5);
       }
+      socket.end();
     });
     socket.on('data', (bytes) => (answer += bytes.toString('latin1')));
     socket.on('error', (error: NodeJS.ErrnoException) =>

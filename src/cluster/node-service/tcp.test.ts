@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import { connect, createServer } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Code, ConnectError } from '@connectrpc/connect';
@@ -7,26 +8,32 @@ import * as assert from 'uvu/assert';
 import { listenOn } from '../http/listen.ts';
 import { freePort } from '../transport/free-port.fixture.ts';
 import { runnerOf, sendRaw, testInTime, withNode, withPeer } from './served-node.fixture.ts';
-import { encodePeerMessage, exchangeWith, parsePeerMessage } from './tcp.ts';
+import { createTcpClient } from './tcp-client.ts';
+import { formatPeerMessage, parsePeerMessage } from './tcp-messages.ts';
+import { createTcpServer } from './tcp-server.ts';
+
+const encode = (message, framing = 'none') => Buffer.from(formatPeerMessage(message, framing));
+const parse = (bytes) => parsePeerMessage(Buffer.from(bytes)).message ?? null;
+const NAMES = fc.string({ minLength: 1, unit: 'grapheme' }).filter((name) => !name.includes(':'));
 
 test('published message: has the same bytes as in the published system', () => {
   const bytes = Buffer.from('70726f62652d67302d6e353a3530', 'hex');
-  assert.equal(encodePeerMessage({ name: 'probe-g0-n5', value: 50 }), bytes);
-  assert.equal(parsePeerMessage(bytes), { name: 'probe-g0-n5', value: 50 });
-  assert.equal(encodePeerMessage({ name: 'a', value: -7 }).toString(), 'a:-7');
+  assert.equal(encode({ name: 'probe-g0-n5', value: 50 }), bytes);
+  assert.equal(parse(bytes), { name: 'probe-g0-n5', value: 50 });
+  assert.equal(encode({ name: 'a', value: -7 }).toString(), 'a:-7');
 });
 
 test('published message: parses what it has encoded', () => {
   fc.assert(
     fc.property(
-      fc.string({ minLength: 1, unit: 'grapheme' }).filter((name) => !name.includes(':')),
+      NAMES,
       fc.integer(),
-      fc.constantFrom('', ' ', '\n', '\r\n', '\t '),
+      fc.constantFrom('', ' ', '\n', '\r\n', ' \t'),
       (name, value, blanks) => {
-        const text = encodePeerMessage({ name, value }).toString();
+        const text = encode({ name, value }).toString();
         const [, digits] = text.split(':');
         const padded = Buffer.from(`${name}:${blanks}${digits}${blanks}`);
-        assert.equal(parsePeerMessage(padded), { name, value });
+        assert.equal(parse(padded), { name, value });
       },
     ),
     { seed: 1 },
@@ -55,12 +62,12 @@ const NO_MESSAGES = [
 ];
 
 test('published message: refuses invalid messages and random bytes', () => {
-  for (const text of NO_MESSAGES) assert.is(parsePeerMessage(Buffer.from(text)), null, text);
-  assert.is(parsePeerMessage(Uint8Array.of(0xff, 0x3a, 0x35)), null, 'not UTF-8');
-  assert.is.not(parsePeerMessage(Buffer.from(`${'a'.repeat(1022)}:5`)), null, '1024 bytes');
+  for (const text of NO_MESSAGES) assert.is(parse(Buffer.from(text)), null, text);
+  assert.is(parse(Uint8Array.of(0xff, 0x3a, 0x35)), null, 'not UTF-8');
+  assert.is.not(parse(Buffer.from(`${'a'.repeat(1022)}:5`)), null, '1024 bytes');
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 1100 }), (bytes) => {
-      const message = parsePeerMessage(bytes);
+      const message = parse(bytes);
       if (message !== null) assert.ok(Number.isInteger(message.value) && message.name.length > 0);
     }),
     { seed: 1 },
@@ -102,7 +109,6 @@ testInTime('partner: messages that break the published node have no effect', () 
     for (const text of NO_MESSAGES) {
       if (text !== '') assert.is(await sendRaw(peerPort, text), '', text);
     }
-    assert.is(await sendRaw(peerPort, 'sim-g0', '-n2:3'), '', 'in two pieces');
     assert.is(await sendRaw(peerPort, 'x'.repeat(1_000_000)), '');
     await new Promise<void>((resolve) => {
       const empty = connect(peerPort, '127.0.0.1', () => empty.end());
@@ -142,7 +148,7 @@ testInTime('initiator: sends name:value in one write, and takes the smaller valu
         await runnerOf(url).gossip({});
         assert.is(host.node.value(), 20);
         await runnerOf(url).gossip({});
-        assert.equal(received.map(String), ['sim-g0-n5:50', 'sim-g0-n5:20']);
+        assert.equal(received.map(String), ['sim-g0-n5:\t50\n', 'sim-g0-n5:\t20\n']);
         assert.equal(host.node.history(), [50, 20, 20]);
         assert.ok(asked.every((name) => ['sim-g0-n2', 'sim-g0-n7'].includes(name)));
       });
@@ -215,7 +221,7 @@ testInTime(
 testInTime(
   'initiator: without a valid answer the call fails, since the neighbor may have taken part',
   async () => {
-    for (const answer of ['', 'sim-g0-n2', 'sim-g0-n2:x', null]) {
+    for (const answer of ['', 'sim-g0-n2', 'sim-g0-n2:x', 'sim-g0-n2:\t4', null]) {
       await withPeer(
         () => answer,
         (address) =>
@@ -239,7 +245,7 @@ testInTime('initiator: stops waiting at the deadline', () =>
     () => new Promise(() => {}),
     async (address) => {
       const message = { name: 'a', value: 1 };
-      const reply = await exchangeWith(address, message, 100);
+      const reply = await createTcpClient(100).exchange(address, message);
       assert.equal(reply, { kind: 'lost', reason: 'no answer in 100 ms' });
     },
   ),
@@ -281,6 +287,90 @@ testInTime('two nodes that initiate exchanges with each other at once both answe
       assert.is(second.host.node.value(), 1);
     }),
   );
+});
+
+test('framed message: is incomplete until its last byte', () => {
+  fc.assert(
+    fc.property(
+      NAMES,
+      fc.integer(),
+      fc.constantFrom('keep-alive', 'close'),
+      (name, value, framing) => {
+        const bytes = encode({ name, value }, framing);
+        for (let end = 0; end < bytes.length; end++)
+          assert.is(parsePeerMessage(bytes.subarray(0, end)), 'incomplete');
+        assert.equal(parsePeerMessage(bytes), { message: { name, value }, framing });
+      },
+    ),
+    { seed: 1 },
+  );
+});
+
+testInTime('partner: a framed 42 is never taken for 4', () =>
+  withNode({}, {}, async ({ peerPort, host }) => {
+    assert.is(await sendRaw(peerPort, 'b:\t4'), '');
+    assert.is(await sendRaw(peerPort, 'b:\t4', '2\n'), 'sim-g0-n5:\t42\n');
+    assert.equal(host.node.history(), [50, 42]);
+    assert.is(host.counters.refused, 1);
+  }),
+);
+
+/** Starts a server that replies with the message itself, and collects its connections. */
+function onEcho(what, use) {
+  testInTime(what, async () => {
+    const { server, close } = createTcpServer((message) => message);
+    const sockets = [];
+    server.on('connection', (socket) => sockets.push(socket));
+    const host = '127.0.0.1';
+    const address = { host, port: await listenOn(server, { host, port: 0 }, '') };
+    const client = createTcpClient();
+    async function echo(value, to = address) {
+      const message = { name: 'ä', value };
+      assert.equal(await client.exchange(to, message), { kind: 'reply', message });
+    }
+    await use({ address, sockets, client, echo, close }).finally(close);
+  });
+}
+
+onEcho('exchanges survive a link that delivers single bytes', async ({ address, echo }) => {
+  const trickle = (from, to) =>
+    from
+      .on('close', () => to.destroy())
+      .on('data', async (bytes) => {
+        for (const byte of bytes) {
+          to.write(Uint8Array.of(byte));
+          await sleep(3);
+        }
+      });
+  const link = createServer({ noDelay: true }, (caller) => {
+    const partner = connect({ ...address, noDelay: true });
+    trickle(caller, partner);
+    trickle(partner, caller);
+  });
+  const port = await listenOn(link, { ...address, port: 0 }, '');
+  for (const value of [42, -1234]) await echo(value, { ...address, port });
+  link.close();
+});
+
+onEcho(
+  'exchanges share a connection until it closes',
+  async ({ address, sockets, client, echo, close }) => {
+    for (const value of [3, 2, 1]) await echo(value);
+    assert.is(sockets.length, 1);
+    await once(sockets[0].end(), 'close');
+    await echo(0);
+    assert.is(sockets.length, 2);
+    await close();
+    assert.is((await client.exchange(address, { name: 'a', value: 1 })).kind, 'unreachable');
+  },
+);
+
+onEcho('beyond 256 kept connections, a reply ends its own', async ({ address, sockets, echo }) => {
+  for (let i = 0; i < 256; i++) await createTcpClient().exchange(address, { name: 'a', value: i });
+  assert.is(await sendRaw(address.port, 'a:\t1\n'), 'a:\t1\r\n');
+  for (const value of [2, 3]) await echo(value);
+  assert.is(sockets.length, 259);
+  assert.not.ok(sockets.slice(0, 256).some(({ destroyed }) => destroyed));
 });
 
 test.run();

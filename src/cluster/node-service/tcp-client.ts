@@ -1,0 +1,105 @@
+import { connect, type Socket } from 'node:net';
+import { type Address, formatAddress } from '../transport/address.ts';
+import { formatPeerMessage, parsePeerMessage } from './tcp-messages.ts';
+import { EXCHANGE_DEADLINE, type PeerMessage, type PeerReply } from './transport.ts';
+
+/** Initiates exchanges over TCP. It keeps one idle connection to each partner that allows it. */
+export interface TcpClient {
+  /** Returns the outcome of an exchange with the partner at an address. It never throws, and never retries. */
+  exchange(address: Address, message: PeerMessage): Promise<PeerReply>;
+  /** Closes the idle connections. They do not keep the process alive in any case. */
+  close(): void;
+}
+
+/** How long after a request its connection may be used again, in milliseconds. */
+export const REUSE_WINDOW_MS = 5000;
+
+/**
+ * Creates a client.
+ *
+ * @param deadline for a whole exchange, in milliseconds
+ */
+export function createTcpClient(deadline = EXCHANGE_DEADLINE): TcpClient {
+  const idle = new Map<string, { readonly socket: Socket; readonly usedAt: number }>();
+
+  function takeIdle(key: string): Socket | null {
+    const entry = idle.get(key);
+    if (entry === undefined) return null;
+    idle.delete(key);
+    const { socket, usedAt } = entry;
+    if (socket.readyState === 'open' && performance.now() - usedAt < REUSE_WINDOW_MS) return socket;
+    socket.destroy();
+    return null;
+  }
+
+  return {
+    async exchange(address, message) {
+      const key = formatAddress(address);
+      const socket = takeIdle(key) ?? open(address);
+      const usedAt = performance.now();
+      const reply = await exchangeOn(socket, message, deadline);
+      if (socket.destroyed || idle.has(key)) socket.destroy();
+      else idle.set(key, { socket, usedAt });
+      return reply;
+    },
+    close() {
+      for (const { socket } of idle.values()) socket.destroy();
+      idle.clear();
+    },
+  };
+}
+
+function open({ host, port }: Address): Socket {
+  // An error closes the socket, and only an exchange in progress has to report it.
+  return connect({ host, port, family: 4, noDelay: true })
+    .on('error', () => {})
+    .unref();
+}
+
+/** Closes the socket, unless the reply says that it can carry another exchange. */
+function exchangeOn(socket: Socket, message: PeerMessage, deadline: number): Promise<PeerReply> {
+  const { promise, resolve } = Promise.withResolvers<PeerReply>();
+  const timer = setTimeout(fail, deadline, `no answer in ${deadline} ms`);
+  let isSent = false;
+  let bytes = Buffer.alloc(0);
+
+  function send(): void {
+    isSent = true;
+    socket.write(formatPeerMessage(message, 'keep-alive'));
+  }
+
+  function settle(reply: PeerReply, keepsAlive = false): void {
+    clearTimeout(timer);
+    socket.off('data', onData).off('error', onError).off('close', onClose);
+    if (!keepsAlive) socket.destroy();
+    resolve(reply);
+  }
+
+  function fail(reason: string): void {
+    settle({ kind: isSent ? 'lost' : 'unreachable', reason });
+  }
+
+  function onData(piece: Buffer): void {
+    bytes = Buffer.concat([bytes, piece]);
+    const reply = parsePeerMessage(bytes);
+    if (reply === 'incomplete') return;
+    if (reply.message === null) fail('its answer was not name:value');
+    else settle({ kind: 'reply', message: reply.message }, reply.framing === 'keep-alive');
+  }
+
+  function onError({ code, message: reason }: NodeJS.ErrnoException): void {
+    // A partner that closes without reading the message resets the connection.
+    const isUnread = bytes.length === 0 && (code === 'ECONNRESET' || code === 'EPIPE');
+    if (isUnread) settle({ kind: 'unreachable', reason });
+    else fail(reason);
+  }
+
+  function onClose(): void {
+    fail(`it closed without ${bytes.length === 0 ? 'an' : 'a complete'} answer`);
+  }
+
+  socket.on('data', onData).on('error', onError).on('close', onClose);
+  if (socket.connecting) socket.once('connect', send);
+  else send();
+  return promise;
+}

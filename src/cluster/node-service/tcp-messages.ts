@@ -1,0 +1,64 @@
+/**
+ * The messages of an exchange over TCP. The initiator sends `name:value`. The partner keeps the smaller of the two
+ * values and replies with `name:value`.
+ *
+ * In the original Python implementation, each side writes once, reads once, and closes the connection. Nothing marks the
+ * end of a message, so one that arrives in pieces can be misread. It ignores whitespace around the value, however, and
+ * Gossip frames messages with that: a tab before the value announces that a line break follows it. A reply is framed
+ * only if the request was.
+ */
+import { isPeerMessage, type PeerMessage } from './transport.ts';
+
+/** What stands before and after the value. */
+const FRAMINGS = {
+  /** The form of the original. The connection ends with the reply. */
+  none: ['', ''],
+  /** The connection can carry another exchange. */
+  'keep-alive': ['\t', '\n'],
+  /** The connection ends with the reply. */
+  close: ['\t', '\r\n'],
+} as const;
+
+/** How a message marks its end. */
+export type Framing = keyof typeof FRAMINGS;
+
+/** A message as it was received. */
+export interface ReceivedMessage {
+  /** Null if it is invalid. */
+  readonly message: PeerMessage | null;
+  readonly framing: Framing;
+}
+
+/** Maximum message length that nodes of the original Python implementation read, in bytes. */
+const MAX_MESSAGE_BYTES = 1024;
+/** Matches each beginning of a framed message. */
+const INCOMPLETE = /^[^:\n]*(:(\t[^\n]*)?)?$/;
+const INVALID: ReceivedMessage = { message: null, framing: 'none' };
+const utf8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
+
+/** Returns the text of a message, which is sent as UTF-8. */
+export function formatPeerMessage({ name, value }: PeerMessage, framing: Framing): string {
+  const [before, after] = FRAMINGS[framing];
+  return `${name}:${before}${value}${after}`;
+}
+
+/** Parses the bytes that have arrived since the last message. Whitespace around the value is ignored. */
+export function parsePeerMessage(bytes: Buffer): ReceivedMessage | 'incomplete' {
+  if (bytes.length > MAX_MESSAGE_BYTES) return INVALID;
+  // A piece may end within a character, so it cannot be decoded yet.
+  if (INCOMPLETE.test(bytes.toString('latin1'))) return 'incomplete';
+  let text: string;
+  try {
+    text = utf8.decode(bytes);
+  } catch {
+    return INVALID;
+  }
+  const match = /^([^:]+):(\s*)([+-]?\d+)(\s*)$/.exec(text);
+  if (match === null) return INVALID;
+  const [, name, before, digits, after] = match;
+  // Adding 0 converts -0 to 0.
+  const message = { name, value: Number(digits) + 0 };
+  if (!isPeerMessage(message)) return INVALID;
+  if (before !== '\t') return { message, framing: 'none' };
+  return { message, framing: after === '\n' ? 'keep-alive' : 'close' };
+}

@@ -1,0 +1,91 @@
+import { createServer, type Server, type Socket } from 'node:net';
+import { REUSE_WINDOW_MS } from './tcp-client.ts';
+import { formatPeerMessage, parsePeerMessage, type ReceivedMessage } from './tcp-messages.ts';
+import { EXCHANGE_DEADLINE, type PeerMessage } from './transport.ts';
+
+/** Answers exchanges over TCP, once `server` listens. */
+export interface TcpServer {
+  readonly server: Server;
+  /** Answers the exchanges that have begun, and closes all connections. */
+  close(): Promise<void>;
+}
+
+/** The limit on connections that wait for their first message. Beyond it, the oldest is closed. */
+const MAX_NEW_CONNECTIONS = 256;
+/**
+ * The limit on connections that stay open after an exchange. Beyond it, replies announce that their connection ends.
+ * Closing an idle one instead could lose an exchange that is on its way.
+ */
+const MAX_KEPT_CONNECTIONS = 256;
+/** The time for a connection's next message, in milliseconds. No initiator waits for a reply after it. */
+const MESSAGE_TIMEOUT_MS = REUSE_WINDOW_MS + EXCHANGE_DEADLINE;
+/** How long a peer that has connected may take to send its message when the server closes, in milliseconds. */
+const CLOSING_DEADLINE_MS = 500;
+
+/**
+ * Creates a server. A connection that sends an invalid message, or none, is closed without a reply.
+ *
+ * @param answer returns the reply. For an invalid or truncated message, it gets null and returns null
+ */
+export function createTcpServer(
+  answer: (message: PeerMessage | null, from: string | undefined) => PeerMessage | null,
+): TcpServer {
+  const waiting = new Set<Socket>();
+  const kept = new Set<Socket>();
+  const server = createServer({ noDelay: true }, serve);
+
+  function drop(socket: Socket): void {
+    waiting.delete(socket);
+    kept.delete(socket);
+    socket.destroy();
+  }
+
+  function respond(socket: Socket, { message, framing }: ReceivedMessage): void {
+    const reply = answer(message, socket.remoteAddress);
+    const hasRoom = server.listening && (kept.has(socket) || kept.size < MAX_KEPT_CONNECTIONS);
+    waiting.delete(socket);
+    if (reply === null) drop(socket);
+    else if (framing === 'keep-alive' && hasRoom) {
+      kept.add(socket);
+      // Only a peer that does not read its replies can fill the buffer.
+      if (!socket.write(formatPeerMessage(reply, framing))) drop(socket);
+    } else {
+      const text = formatPeerMessage(reply, framing === 'none' ? 'none' : 'close');
+      socket.end(text, () => drop(socket));
+    }
+  }
+
+  function serve(socket: Socket): void {
+    const { remoteAddress } = socket;
+    const timer = setTimeout(drop, MESSAGE_TIMEOUT_MS, socket);
+    let bytes: Buffer | null = null;
+    socket.on('data', (piece: Buffer) => {
+      if (socket.writableEnded) return;
+      bytes = bytes === null ? piece : Buffer.concat([bytes, piece]);
+      const request = parsePeerMessage(bytes);
+      if (request === 'incomplete') return;
+      bytes = null;
+      timer.refresh();
+      respond(socket, request);
+    });
+    socket.on('error', () => drop(socket));
+    socket.on('close', () => {
+      clearTimeout(timer);
+      drop(socket);
+      if (bytes !== null) answer(null, remoteAddress);
+    });
+    waiting.add(socket);
+    if (waiting.size > MAX_NEW_CONNECTIONS) drop(waiting.values().next().value!);
+  }
+
+  return {
+    server,
+    async close() {
+      const timer = setTimeout(() => [...waiting, ...kept].forEach(drop), CLOSING_DEADLINE_MS);
+      // Once the initiators have closed their ends too, their next exchange is refused instead of lost.
+      for (const socket of kept) socket.end();
+      await new Promise((resolve) => server.close(resolve));
+      clearTimeout(timer);
+    },
+  };
+}
