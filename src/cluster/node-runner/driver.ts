@@ -99,10 +99,11 @@ export function createNodeDriver(settings: DriverSettings): NodeDriver {
     setup.verify?.(states);
   }
 
-  async function check(setup: NodeSetup, run: number): Promise<void> {
+  async function check(setup: NodeSetup, run: number): Promise<NodeState[]> {
     const states = await inspectRun(setup, run);
     const problem = states.find(({ problem }) => problem !== '')?.problem;
     if (problem !== undefined) throw new GossipError('failed', problem);
+    return states;
   }
 
   return (setup, { execution, repetition }, onRound) =>

@@ -6,6 +6,7 @@ import {
   msg,
   withPlace,
 } from '../../base/errors/index.ts';
+import type { NodeState } from '../../base/gen/gossip/v1/node_pb.ts';
 import type { Host } from '../../engine/index.ts';
 import { computeProgress, countHolding, type RunStart } from '../../model/index.ts';
 import { ZERO_COUNTS } from '../../model/node/counters.ts';
@@ -30,20 +31,22 @@ const CHECKED_ROUNDS = 20;
  * Each turn is one exchange with two participants, so `participations` throws unless the nodes report exactly two
  * participations per turn. Any other count means that an exchange was lost, or that the nodes have another caller.
  *
- * @param check throws if the nodes have a problem. It is called during long runs, and after the last read of a run.
+ * @param check returns the states of the nodes that have one, and throws if they have a problem. It is called during
+ * long runs, and as the last read of a run.
  */
 export function createNodeHosts(
   connected: readonly DrivenNode[],
-  check: () => Promise<void>,
+  check: () => Promise<readonly NodeState[]>,
 ): NodeHosts {
   const nodes = connected.map(({ client }) => client);
+  const areCheckable = connected.every(({ state }) => state !== null);
   let round = 0;
   let values = new Float64Array(nodes.length);
   let beginning: RunStart = { values, final: 0, allowed: 0 };
   let useful = 0;
 
   /** Calls all nodes concurrently. Errors are prefixed with the current round. */
-  const all = <T>(call: (node: NodeClient) => Promise<T>) =>
+  const all = <T>(call: (node: NodeClient, index: number) => Promise<T>) =>
     inRound(() => Promise.all(nodes.map(call)));
 
   async function inRound<T>(call: () => Promise<T>): Promise<T> {
@@ -57,7 +60,25 @@ export function createNodeHosts(
   }
 
   async function readValues(): Promise<void> {
-    values = Float64Array.from(await all((node) => node.currentValue({})), ({ value }) => value);
+    const minimum = findMinimum(values);
+    const read = await all(async (node, index) => {
+      // A node keeps the minimum unless it restarts or is reset, which `check` detects.
+      const isKnown = round > 0 && areCheckable && values[index] === minimum;
+      return isKnown ? minimum : (await node.currentValue({})).value;
+    });
+    values = Float64Array.from(read);
+  }
+
+  /** Returns each node's start value and its value after each exchange. The state of a node has a short history. */
+  async function readHistories(): Promise<number[][]> {
+    if (areCheckable) {
+      const states = await inRound(check);
+      if (states.every(({ history, participations }) => history.length > participations))
+        return states.map(({ history }) => history);
+    }
+    const responses = await all((node) => node.history({}));
+    await inRound(check);
+    return responses.map(({ valueEntries }) => valueEntries.map(({ value }) => value));
   }
 
   return {
@@ -66,11 +87,7 @@ export function createNodeHosts(
     },
     async reset() {
       await readValues();
-      beginning = {
-        values,
-        final: values.reduce((min, value) => Math.min(min, value)),
-        allowed: 0,
-      };
+      beginning = { values, final: findMinimum(values), allowed: 0 };
       return computeProgress('minimum', values, beginning);
     },
     async play(of) {
@@ -92,21 +109,20 @@ export function createNodeHosts(
       return values;
     },
     async participations() {
-      const histories = await all((node) => node.history({}));
-      await inRound(check);
+      const histories = await readHistories();
       useful = 0;
       let sum = 0;
-      for (const { valueEntries } of histories) {
-        sum += valueEntries.length - 1;
-        for (let i = 1; i < valueEntries.length; i++) {
+      for (const history of histories) {
+        sum += history.length - 1;
+        for (let i = 1; i < history.length; i++) {
           // Count each change in a node's history. No exchange is counted twice, because an exchange changes the value
           // of at most one of its two nodes.
-          if (valueEntries[i].value !== valueEntries[i - 1].value) useful++;
+          if (history[i] !== history[i - 1]) useful++;
         }
       }
       const expected = 2 * round * nodes.length;
       if (sum !== expected) {
-        const surplus = connected.every(({ state }) => state !== null)
+        const surplus = areCheckable
           ? 'another runner or client has called the nodes during the run, or a proxy has repeated a request'
           : 'the nodes were already used for an earlier run, or another runner is using them; restart the nodes';
         throw new GossipError(
@@ -114,9 +130,13 @@ export function createNodeHosts(
           `after ${formatCount(round, 'round')}, the nodes report ${sum} participations in exchanges instead of the expected ${expected}: ${sum < expected ? 'a neighbor was unreachable (see the logs of the nodes)' : surplus}`,
         );
       }
-      return Uint32Array.from(histories, ({ valueEntries }) => valueEntries.length - 1);
+      return Uint32Array.from(histories, (history) => history.length - 1);
     },
   };
+}
+
+function findMinimum(values: Float64Array): number {
+  return values.reduce((minimum, value) => Math.min(minimum, value));
 }
 
 /** Stops all nodes. Returns an error message for each node that did not respond. */

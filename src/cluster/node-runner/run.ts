@@ -10,8 +10,10 @@ import {
   toConfiguredAlgorithm,
 } from '../../simulation/index.ts';
 import { describeSkippedPictures, maxPicturedRounds } from '../../simulation/pictures/limits.ts';
+import { type CompletedRun, recordedBytes } from '../../simulation/record/history.ts';
 import { COMMON_OUTCOMES } from '../../simulation/record/outcomes.ts';
 import { recordNodes } from '../../simulation/record/sources.ts';
+import { createBackground } from '../../simulation/run/background.ts';
 import {
   parseRunObject,
   type RunRow,
@@ -20,6 +22,7 @@ import {
   type Storage,
 } from '../../simulation/storage/index.ts';
 import { closeAll } from '../node-service/client.ts';
+import type { RunPosition } from '../node-service/state.ts';
 import type { RetrySettings } from '../processes/retry.ts';
 import { waitForConnected } from './connect.ts';
 import { createNodeDriver, isOlder } from './driver.ts';
@@ -85,6 +88,19 @@ export async function runOnNodes(
     pictureRounds: visualize ? maxPicturedRounds(graph) : 0,
     numbers: Float64Array.from(nodes, ({ number }) => number),
   } as const;
+
+  async function execute(position: RunPosition): Promise<CompletedRun> {
+    const rounds = createRoundsRecorder(settings);
+    const outcome = await drive(settings, position, rounds.onRound);
+    signal.throwIfAborted();
+    const { history, valuesByRound } = rounds.recorded();
+    return {
+      ...outcome,
+      history,
+      valuesByRound: valuesByRound?.map((values) => toNodeOrder(graph, nodes, values)) ?? null,
+    };
+  }
+
   const drawer = visualize ? await createNodeDrawer(simulation, options) : null;
   const rows: RunRow[] = [];
   for (const index of executions.keys()) {
@@ -93,18 +109,19 @@ export async function runOnNodes(
       describeExecution(simulation, index + 1, options.timestamp),
       drawer,
     );
-    for (let repetition = 1; repetition <= repetitions; repetition++) {
-      const rounds = createRoundsRecorder(settings);
-      const outcome = await drive(settings, { execution: index + 1, repetition }, rounds.onRound);
-      signal.throwIfAborted();
-      const { history, valuesByRound } = rounds.recorded();
-      const [row] = await recorder.record(repetition, {
-        ...outcome,
-        history,
-        valuesByRound: valuesByRound?.map((values) => toNodeOrder(graph, nodes, values)) ?? null,
-      });
-      rows.push(row);
-      options.onRun(row);
+    const writing = createBackground();
+    try {
+      for (let repetition = 1; repetition <= repetitions; repetition++) {
+        const run = await execute({ execution: index + 1, repetition });
+        await writing.start(recordedBytes(run), async () => {
+          const [row] = await recorder.record(repetition, run);
+          rows[index * repetitions + repetition - 1] = row;
+          options.onRun(row);
+        });
+      }
+    } finally {
+      // Finished runs are stored even if a later one fails.
+      await writing.end();
     }
     await recorder.average(rows.slice(-repetitions));
   }

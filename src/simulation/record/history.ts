@@ -70,6 +70,11 @@ export function listRecordedBuffers(run: CompletedRun): (Uint8Array | Float64Arr
   return 'rounds' in run ? [...(run.history ?? []), ...(run.valuesByRound ?? [])] : [];
 }
 
+/** Returns the size of the recorded rounds of a run, in bytes. */
+export function recordedBytes(run: CompletedRun): number {
+  return listRecordedBuffers(run).reduce((sum, { byteLength }) => sum + byteLength, 0);
+}
+
 /** Collects the changes of each round of a run as the text of `<simulation>_changes.jsonl`. */
 interface ChangesWriter {
   /**

@@ -15,11 +15,18 @@ export interface Background {
   readonly failed: Promise<never>;
 }
 
+/** The default limits, for finished runs that are being written: their count, and the bytes of their histories. */
+const MAX_PENDING_WRITES = 16;
+const MAX_PENDING_WRITE_BYTES = 2 ** 26;
+
 /**
  * Creates a background queue that runs at most `maxConcurrent` tasks at a time. Together the tasks hold at most
  * `maxBytes` bytes, unless a single task holds more.
  */
-export function createBackground(maxConcurrent: number, maxBytes: number): Background {
+export function createBackground(
+  maxConcurrent = MAX_PENDING_WRITES,
+  maxBytes = MAX_PENDING_WRITE_BYTES,
+): Background {
   let running = 0;
   let held = 0;
   /** Resolves when the next task ends; null while no caller is waiting. */

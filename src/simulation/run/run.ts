@@ -31,7 +31,7 @@ import {
   type SimulationPlan,
   sizeOfPart,
 } from '../plan/index.ts';
-import { type CompletedRun, listRecordedBuffers } from '../record/history.ts';
+import { type CompletedRun, recordedBytes } from '../record/history.ts';
 import { createLiveFeed } from '../record/live-feed.ts';
 import { createTimings } from '../record/timings.ts';
 import type { RunRow } from '../storage/index.ts';
@@ -59,13 +59,6 @@ export interface FinishedSimulation {
 export interface CompletedSimulation extends FinishedSimulation {
   readonly manifest: Manifest;
 }
-
-/**
- * Limits on the finished runs that are being written in the background: their count, and the total size of their
- * histories in bytes.
- */
-const MAX_PENDING_WRITES = 16;
-const MAX_PENDING_WRITE_BYTES = 2 ** 26;
 
 /**
  * Runs all plans: measures their graphs, writes each manifest, executes the runs that are not finished yet, and writes
@@ -105,7 +98,7 @@ export async function runSimulations(
   options.onMeasured?.();
   const tasks = generateTasks(finished, options, executorCount);
   const timings = createTimings(options.storage);
-  const writing = createBackground(MAX_PENDING_WRITES, MAX_PENDING_WRITE_BYTES);
+  const writing = createBackground();
   const feed = createLiveFeed(options.storage);
   const executors: RecordingExecutor[] = [];
   const close = () => Promise.all(executors.map((executor) => executor.close()));
@@ -225,11 +218,6 @@ async function locateFailure(
 /** Describes an execution on a graph, for the error messages of its runs. */
 function describeExecution({ simulation, graph, execution, executions }: Task['place']): string {
   return `${simulation} on ${graph}${executions > 1 ? `, execution ${execution}` : ''}`;
-}
-
-/** Returns the memory that a run's history and picture values take, in bytes. */
-function recordedBytes(run: CompletedRun): number {
-  return listRecordedBuffers(run).reduce((sum, { byteLength }) => sum + byteLength, 0);
 }
 
 /** Returns the executor repeated once for each run that it can execute concurrently. */
