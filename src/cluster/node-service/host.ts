@@ -25,9 +25,12 @@ interface Counters {
   refused: number;
 }
 
+/** Whether the caller has left, or its deadline has passed. */
+export type IsAbandoned = () => boolean;
+
 /**
  * Connects a node to its transport, and executes its runner's calls one at a time. Methods throw `ConnectError`s, which
- * are sent to the runner.
+ * are sent to the runner. A call that is abandoned while it waits is dropped, and one that has begun is finished.
  */
 export interface NodeHost {
   readonly node: GossipNode;
@@ -43,11 +46,11 @@ export interface NodeHost {
    * nothing changes. Throws `aborted` if the neighbor may have taken part but did not respond, and `unavailable` if the
    * host is stopping.
    */
-  gossip(): Promise<void>;
+  gossip(isAbandoned?: IsAbandoned): Promise<void>;
   /** Starts the next run. Throws `unavailable` if the host is stopping. */
-  reset(): Promise<void>;
+  reset(isAbandoned?: IsAbandoned): Promise<void>;
   /** Begins a simulation. Throws `unavailable` if the host is stopping. */
-  configure(settings: SimulationSettings): Promise<void>;
+  configure(settings: SimulationSettings, isAbandoned?: IsAbandoned): Promise<void>;
   /** Saves the current state, if the node has a storage. Resolves to false if that fails. */
   save(): Promise<boolean>;
   /** Rejects further calls, and resolves when the current call has finished. */
@@ -86,7 +89,7 @@ export function createNodeHost(
     if (stopping.signal.aborted) throw new ConnectError('the node is stopping', Code.Unavailable);
   }
 
-  function enqueue(call: () => Promise<void> | void): Promise<void> {
+  function enqueue(call: () => Promise<void> | void, isAbandoned?: IsAbandoned): Promise<void> {
     throwIfStopping();
     if (calls === MAX_CALLS) {
       throw new ConnectError(`${calls} calls are already waiting`, Code.ResourceExhausted);
@@ -95,6 +98,8 @@ export function createNodeHost(
     const done = last
       .then(() => {
         throwIfStopping();
+        if (isAbandoned?.())
+          throw new ConnectError('the call was dropped before it began', Code.DeadlineExceeded);
         return call();
       })
       .finally(() => calls--);
@@ -140,11 +145,11 @@ export function createNodeHost(
     }
   }
 
-  async function beginRun(begin: () => void): Promise<void> {
+  async function beginRun(begin: () => void, isAbandoned?: IsAbandoned): Promise<void> {
     await enqueue(() => {
       problem = '';
       begin();
-    });
+    }, isAbandoned);
   }
 
   return {
@@ -168,9 +173,9 @@ export function createNodeHost(
       void save();
       return { name: node.name, value };
     },
-    gossip: async () => enqueue(exchange),
-    reset: () => beginRun(() => node.reset()),
-    configure: (settings) => beginRun(() => node.configure(settings)),
+    gossip: async (isAbandoned) => enqueue(exchange, isAbandoned),
+    reset: (isAbandoned) => beginRun(() => node.reset(), isAbandoned),
+    configure: (settings, isAbandoned) => beginRun(() => node.configure(settings), isAbandoned),
     stop() {
       stopping.abort();
       return last;

@@ -79,7 +79,8 @@ export async function serveNode(
 
   /** Loads the handlers when the first request arrives, because hundreds of nodes may start at once. */
   async function load(): Promise<HttpHandler> {
-    const { createNodeSite } = await import('./site.ts');
+    const { createNodeSite, createRunCalls } = await import('./site.ts');
+    const { withDirectCalls } = await import('./direct-calls.ts');
     const { createCors, nodeHandler } = await import('../http/connect/index.ts');
     const site = createNodeSite(opened, () => stop().then(stopped.resolve, stopped.reject));
     const rules: GateRules = {
@@ -88,7 +89,9 @@ export async function serveNode(
       peerPath: EXCHANGE_PATH,
       judge: () => 'unauthenticated',
     };
-    const gate = createGate(rules, nodeHandler(site));
+    // With a storage, each call must pass the interceptor that saves the state.
+    const direct = settings.storage ? [] : createRunCalls(opened);
+    const gate = createGate(rules, withDirectCalls(direct, settings.token, nodeHandler(site)));
     return (request, response) => {
       request.url = removePathPrefix(request.url ?? '', site.pathPrefix);
       return gate(request, response);

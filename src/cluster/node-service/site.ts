@@ -1,13 +1,20 @@
+import type { DescMethodUnary, MessageInitShape } from '@bufbuild/protobuf';
 import {
   Code,
   ConnectError,
   type HandlerContext,
   type Interceptor,
+  type MethodImpl,
   type ServiceImpl,
 } from '@connectrpc/connect';
-import { file_gossip_gossip, Gossip } from '../../base/gen/gossip/gossip_pb.ts';
+import {
+  file_gossip_gossip,
+  Gossip,
+  type HistoryResponseSchema,
+} from '../../base/gen/gossip/gossip_pb.ts';
 import {
   file_gossip_v1_node,
+  type InspectNodeResponseSchema,
   NeighborService,
   NodeService,
 } from '../../base/gen/gossip/v1/node_pb.ts';
@@ -18,7 +25,7 @@ import type { FetchSite } from '../http/connect/fetch.ts';
 import { healthService, reflectionService } from '../http/connect/standard-services.ts';
 import type { Metric } from '../telemetry/metrics.ts';
 import { PEER_TOKEN_HEADER, TOKEN_HEADER, tokensMatch } from '../transport/token.ts';
-import type { NodeHost } from './host.ts';
+import type { IsAbandoned, NodeHost } from './host.ts';
 import type { OpenedNode } from './open-node.ts';
 import { findProblems, type NodeSettings } from './settings.ts';
 
@@ -27,6 +34,13 @@ const MAX_SHOWN_VALUES = 100;
 const MAX_RUNNER_ID_LENGTH = 100;
 /** Keeps the number of a repetition within the uint32 of `NodeState`. */
 const MAX_SKIPPED_RUNS = 2 ** 31;
+
+/** A method with an empty request and a small response, and its handler. */
+export interface RunCall {
+  readonly method: DescMethodUnary;
+  /** Returns the fields of the response, if it has any. */
+  handle(isAbandoned: IsAbandoned): Record<string, unknown> | Promise<void>;
+}
 
 /**
  * Returns the services and endpoints of a node, which all of its entries serve: gossip.Gossip, gossip.v1.NodeService,
@@ -46,6 +60,11 @@ export function createNodeSite(opened: OpenedNode, stop: () => void): FetchSite 
     );
   }
 
+  function stopApplication(): object {
+    stop();
+    return {};
+  }
+
   // A caller must not see a state that the end of the isolate could undo.
   const saveBeforeResponse: Interceptor = (next) => (request) =>
     next(request).finally(async () => {
@@ -56,8 +75,16 @@ export function createNodeSite(opened: OpenedNode, stop: () => void): FetchSite 
 
   return {
     routes(router) {
-      router.service(Gossip, implementGossip(host, stop), { requestGate, interceptors });
-      router.service(NodeService, implementNodeService(opened), { requestGate, interceptors });
+      const options = { requestGate, interceptors };
+      for (const { method, handle } of createRunCalls(opened))
+        router.rpc(
+          method,
+          async (_, { signal }) => (await handle(() => signal.aborted)) ?? {},
+          options,
+        );
+      router.rpc(Gossip.method.history, () => readHistory(host), options);
+      router.rpc(Gossip.method.stopApplication, stopApplication, options);
+      router.rpc(NodeService.method.configureNode, implementConfigureNode(opened), options);
       router.service(NeighborService, implementNeighborService(opened), {
         requestGate: (context) => admitNeighbor(settings, context),
         interceptors,
@@ -115,84 +142,77 @@ function implementNeighborService({ transport }: OpenedNode): ServiceImpl<typeof
   };
 }
 
-function implementGossip(host: NodeHost, stop: () => void): ServiceImpl<typeof Gossip> {
-  const { node } = host;
+/** Returns the handlers of the calls that make up a run. */
+export function createRunCalls(opened: OpenedNode): RunCall[] {
+  const { host } = opened;
+  return [
+    { method: Gossip.method.reset, handle: host.reset },
+    { method: Gossip.method.gossip, handle: host.gossip },
+    { method: Gossip.method.currentValue, handle: () => ({ value: host.node.value() }) },
+    { method: NodeService.method.inspectNode, handle: () => inspectNode(opened) },
+  ];
+}
+
+function readHistory({ node }: NodeHost): MessageInitShape<typeof HistoryResponseSchema> {
   return {
-    async reset() {
-      await host.reset();
-      return {};
-    },
-    async gossip() {
-      await host.gossip();
-      return {};
-    },
-    history() {
-      const valueEntries = node
-        .history()
-        .map((value, participations) => ({ participations, value }));
-      return { valueEntries };
-    },
-    currentValue() {
-      return { value: node.value() };
-    },
-    stopApplication() {
-      stop();
-      return {};
-    },
+    valueEntries: node.history().map((value, participations) => ({ participations, value })),
   };
 }
 
-function implementNodeService({
+function inspectNode({
   host,
   settings,
   executions,
   settingsHash,
-}: OpenedNode): ServiceImpl<typeof NodeService> {
+}: OpenedNode): MessageInitShape<typeof InspectNodeResponseSchema> {
   const { node } = host;
   const { name, algorithm, neighbors } = settings;
+  const weights = node.weights();
   return {
-    inspectNode() {
-      const weights = node.weights();
-      return {
-        node: {
-          name,
-          algorithm,
-          executions: executions.map((parameters) => JSON.stringify(parameters)),
-          ...node.position(),
-          value: node.value(),
-          participations: node.participations(),
-          history: node.history(MAX_SHOWN_VALUES),
-          neighbors: neighbors.map((neighbor, slot) => ({
-            name: neighbor.name,
-            weight: weights[slot],
-          })),
-          problem: host.problem(),
-          seed: settings.seed === undefined ? undefined : BigInt(settings.seed),
-          runnerId: node.runnerId(),
-          settingsHash,
-        },
-      };
+    node: {
+      name,
+      algorithm,
+      executions: executions.map((parameters) => JSON.stringify(parameters)),
+      ...node.position(),
+      value: node.value(),
+      participations: node.participations(),
+      history: node.history(MAX_SHOWN_VALUES),
+      neighbors: neighbors.map((neighbor, slot) => ({
+        name: neighbor.name,
+        weight: weights[slot],
+      })),
+      problem: host.problem(),
+      seed: settings.seed === undefined ? undefined : BigInt(settings.seed),
+      runnerId: node.runnerId(),
+      settingsHash,
     },
-    async configureNode(request) {
-      const simulation = {
-        repetitions: request.repetitions ?? settings.repetitions,
-        seed: request.seed === undefined ? settings.seed : Number(request.seed),
-        graphHash: request.graphHash ?? settings.graphHash,
-        index: request.index ?? settings.index,
-      };
-      const runnerId = request.runnerId || crypto.randomUUID();
-      const { skippedRuns, isUniform } = request;
-      const problems = [...findProblems({ name, neighbors: [neighbors[0].name], ...simulation })];
-      if (runnerId.length > MAX_RUNNER_ID_LENGTH)
-        problems.push(
-          `runnerId is too long: it must have at most ${MAX_RUNNER_ID_LENGTH} characters`,
-        );
-      if (skippedRuns > MAX_SKIPPED_RUNS)
-        problems.push(`skippedRuns is ${skippedRuns}: it must be at most ${MAX_SKIPPED_RUNS}`);
-      if (problems.length > 0) throw new ConnectError(problems[0], Code.InvalidArgument);
-      await host.configure({ ...simulation, runnerId, skippedRuns, isUniform });
-      return {};
-    },
+  };
+}
+
+function implementConfigureNode({
+  host,
+  settings,
+}: OpenedNode): MethodImpl<typeof NodeService.method.configureNode> {
+  const { name, neighbors } = settings;
+  return async (request, { signal }) => {
+    const simulation = {
+      repetitions: request.repetitions ?? settings.repetitions,
+      seed: request.seed === undefined ? settings.seed : Number(request.seed),
+      graphHash: request.graphHash ?? settings.graphHash,
+      index: request.index ?? settings.index,
+    };
+    const runnerId = request.runnerId || crypto.randomUUID();
+    const { skippedRuns, isUniform } = request;
+    const problems = [...findProblems({ name, neighbors: [neighbors[0].name], ...simulation })];
+    if (runnerId.length > MAX_RUNNER_ID_LENGTH)
+      problems.push(
+        `runnerId is too long: it must have at most ${MAX_RUNNER_ID_LENGTH} characters`,
+      );
+    if (skippedRuns > MAX_SKIPPED_RUNS)
+      problems.push(`skippedRuns is ${skippedRuns}: it must be at most ${MAX_SKIPPED_RUNS}`);
+    if (problems.length > 0) throw new ConnectError(problems[0], Code.InvalidArgument);
+    await host.configure({ ...simulation, runnerId, skippedRuns, isUniform }, () => signal.aborted);
+    return {};
   };
 }
 
