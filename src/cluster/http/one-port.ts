@@ -6,6 +6,7 @@ import type { Message } from '../../base/errors/index.ts';
 import type { Credentials } from '../tls/credentials.ts';
 import { patchDenoHttp2 } from './deno-http2.ts';
 import { catchingErrors, type HttpHandler } from './handler.ts';
+import { keepIdleConnections } from './idle-connections.ts';
 import { type Listening, listenOn } from './listen.ts';
 import { silentConnections } from './silent-connections.ts';
 
@@ -59,6 +60,7 @@ export async function serveOnePort(
   const answers = new Set<Promise<void>>();
 
   const http1Server = http.createServer();
+  const idle = keepIdleConnections(http1Server);
   const http1Listeners = http1Server.listeners('connection') as ((socket: Socket) => void)[];
 
   /** Loads the handler, and returns a function that serves a connection whose first bytes have been read. */
@@ -151,6 +153,7 @@ export async function serveOnePort(
       const closed = new Promise((resolve) => http1Server.close(resolve));
       incoming.close();
       silent.close();
+      idle.drain();
       await Promise.race([Promise.all(answers), timedOut]);
       if (sessions.size > 0) await Promise.race([sleep(CLOSE_DELAY_MS), timedOut]);
       for (const session of sessions) session.close();

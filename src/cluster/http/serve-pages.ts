@@ -2,6 +2,7 @@ import { createServer, type IncomingMessage } from 'node:http';
 import { setting } from '../../base/errors/index.ts';
 import type { Credentials } from '../tls/credentials.ts';
 import { catchingErrors } from './handler.ts';
+import { keepIdleConnections } from './idle-connections.ts';
 import { type Listening, listenOn } from './listen.ts';
 import { type Page, textPage } from './pages.ts';
 
@@ -33,6 +34,7 @@ export async function servePages(
   const server = credentials
     ? (await import('node:https')).createServer(credentials)
     : createServer();
+  keepIdleConnections(server);
   server.on(
     'request',
     catchingErrors(async (request, response) => {
