@@ -18,6 +18,7 @@ provide() {
     case $need in
       deno | wrangler | garage | containers) PATH=$PATH:$tools/$need/bin ;;
       kubectl) has_kubectl || PATH=$tools/kubectl/bin:$PATH ;;
+      nginx) PATH=$PATH:/usr/sbin ;;
       python) export PATH=$tools/python/bin:$PATH PYTHON=$tools/python/bin/python ;;
       cluster) [ -n "${KUBECONFIG:-}" ] || PATH=${MINIKLUSTER_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/minikluster}/bin:$PATH ;;
     esac
@@ -82,6 +83,9 @@ need_python() { from_pypi python $PYTHON_PACKAGES; }
 
 # need_chromium: Chromium or Chrome on the PATH, or else installed with apt-get
 need_chromium() { command -v chromium chromium-browser google-chrome chrome || from_debian chromium; }
+
+# need_nginx: nginx on the PATH, or else installed with apt-get
+need_nginx() { command -v nginx /usr/sbin/nginx || from_debian nginx; }
 
 # need_lua: Lua on the PATH, or else installed with apt-get
 need_lua() { command -v lua5.1 lua lua5.4 || from_debian lua5.1; }

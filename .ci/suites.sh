@@ -135,13 +135,14 @@ suite_fuzz() {
   check 'servers keep working for their owners' node e2e/fuzz/run.ts --inputs 300 --seconds 0
 }
 
-suite clients all 5 'deno python chromium go kubectl wrangler page' 'independent clients and runtimes: grpcurl, Python grpcio, connect-web, kubectl, workerd'
+suite clients all 5 'deno python chromium go kubectl nginx wrangler page' 'independent clients and runtimes: grpcurl, Python grpcio, connect-web, kubectl, nginx, workerd'
 suite_clients() {
   check 'kubectl and Gossip send the same requests for a kubeconfig' node e2e/clients/kubeconfig.ts
   check 'grpcurl and Python grpcio work with a node' bash e2e/clients/grpc.sh
   check 'connect-web in Chromium reads a host, but only with its token and from allowed origins' node e2e/clients/connect-web/check.ts
   check 'the same with a host on Deno' node e2e/clients/connect-web/check.ts deno run -A bin/gossip.js
   check 'the same with a node service, on each of its entries' node e2e/clients/connect-web/node-service.ts
+  lines 'the web UI behind nginx, as its guide configures it' node e2e/clients/nginx.ts
   tests 'one graph in workerd, under deno serve, behind HTTPS and over TCP' node e2e/edge/graph.test.ts
 }
 

@@ -120,6 +120,19 @@ test('behind a proxy: accepts the public name and local names', () => {
   }
 });
 
+test('behind a proxy that removes the port: accepts the name, but no other origin', () => {
+  for (const name of ['gossip.example.org', 'localhost', '[2001:db8::1]']) {
+    const settings = { publicUrls: [new URL(`https://${name}:8443`)] };
+    assert.ok(answers(settings, name), name);
+    assert.ok(answers(settings, name, `https://${name}:8443`), name);
+    for (const origin of [`https://${name}`, `http://${name}`, `https://${name}:9443`]) {
+      assert.not(answers(settings, name, origin), origin);
+    }
+    assert.not(answers(settings, `${name}:9443`));
+    assert.not(answers(settings, 'evil.example'));
+  }
+});
+
 /** Returns the decision about starting, canceling and previews with this token. */
 function starting(settings: Partial<AccessSettings>, shown: string | null): string {
   const headers = { host: '127.0.0.1:8080', 'gossip-token': shown ?? undefined };

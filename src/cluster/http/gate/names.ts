@@ -67,6 +67,14 @@ export function createNameCheck(
     return listAllowedHosts(port()).includes(name);
   }
 
+  /**
+   * Whether a proxy has removed the port from a public name, as nginx does with `$host`. Accepting that is safe from
+   * DNS rebinding, which needs a name that the attacker controls.
+   */
+  function hasLostPort(name: string): boolean {
+    return publicUrls.some(({ hostname }) => hostname === name) && !isAllowedHost(name);
+  }
+
   return ({ headers, socket }, path) => {
     if (!local && MONITORING_PATHS.includes(path)) return null;
     const { ':authority': authority, origin } = headers;
@@ -75,7 +83,7 @@ export function createNameCheck(
       name ? `${name}`.toLowerCase() : [],
     );
     if (knowsItsNames) {
-      const unknownHost = requestedHosts.find((name) => !isAllowedHost(name));
+      const unknownHost = requestedHosts.find((name) => !isAllowedHost(name) && !hasLostPort(name));
       if (unknownHost !== undefined || requestedHosts.length === 0) {
         const expectedHost = port === undefined ? host : listAllowedHosts(port())[0];
         // Only the server of the web UI has the flag --public-url.
@@ -87,7 +95,9 @@ export function createNameCheck(
     }
     if (origin === undefined || origins.includes(origin)) return null;
     const schemes = 'encrypted' in socket ? ['https'] : local ? ['http'] : ['http', 'https'];
-    if (requestedHosts.some((name) => schemes.some((scheme) => origin === `${scheme}://${name}`)))
+    // Without its port, a name would match the origin of another site: the one on the default port.
+    const ownHosts = requestedHosts.filter((name) => !hasLostPort(name));
+    if (ownHosts.some((name) => schemes.some((scheme) => origin === `${scheme}://${name}`)))
       return null;
     // Only simulation hosts have the flag --allow-origin. The other kind of server is the web UI's, which accepts calls
     // only from its own pages.
