@@ -8,6 +8,7 @@ import { patchDenoHttp2 } from './deno-http2.ts';
 import { catchingErrors, type HttpHandler } from './handler.ts';
 import { keepIdleConnections } from './idle-connections.ts';
 import { type Listening, listenOn } from './listen.ts';
+import { answerUnlessReset } from './reset-streams.ts';
 import { silentConnections } from './silent-connections.ts';
 
 /** A server for HTTP/1.1 and HTTP/2 on one port. */
@@ -108,10 +109,7 @@ export async function serveOnePort(
       settings: { maxConcurrentStreams: MAX_STREAMS },
       ...RESET_LIMITS,
     });
-    server.on('request', (request, response) => {
-      // Defer the handler, so that calls that are canceled immediately are skipped.
-      setImmediate(() => response.stream?.closed || answer(request, response));
-    });
+    answerUnlessReset(server, answer);
     server.on('session', (session) => {
       sessions.add(session);
       session.on('close', () => sessions.delete(session));
