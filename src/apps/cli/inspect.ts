@@ -14,6 +14,7 @@ import {
   WatchResponseSchema,
 } from '../../base/gen/gossip/v1/host_pb.ts';
 import { type NodeState, NodeStateSchema } from '../../base/gen/gossip/v1/node_pb.ts';
+import { readSecret } from '../../base/schema/secret.ts';
 import type { Identity } from '../../cluster/host/client/index.ts';
 import { createInspector, type Inspector } from '../../cluster/host/client/inspector.ts';
 import { type ConnectedNode, pollNode } from '../../cluster/node-service/client.ts';
@@ -61,7 +62,7 @@ export function inspectCommand(done: (code: number) => void): Command {
     )
     .examples('gossip inspect localhost:50051 --watch', 'gossip inspect localhost:50051 --why 5');
   return tlsOptions(command).action(async (address: string, flags: InspectFlags) => {
-    const token = process.env.GOSSIP_TOKEN ?? '';
+    const token = readSecret('GOSSIP_TOKEN', process.env.GOSSIP_TOKEN);
     const credentials = await loadClientCredentials(flags);
     guardToken({ token, addresses: [parseEndpoint(address)], credentials }, flags, notice);
     const inspector = createInspector(address, { token, credentials });

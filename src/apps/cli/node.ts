@@ -1,6 +1,7 @@
 import { type Command, InvalidArgumentError } from 'commander';
 import { inputError, nearest, render } from '../../base/errors/index.ts';
 import { VERSION } from '../../base/runtime/index.ts';
+import { readSecret } from '../../base/schema/secret.ts';
 import { serveHost } from '../../cluster/host/server/serve-host.ts';
 import { jsonLog } from '../../cluster/http/index.ts';
 import { isLoopback, isOrigin } from '../../cluster/transport/address.ts';
@@ -190,7 +191,7 @@ async function nodeService(flags: NodeFlags, signal: AbortSignal): Promise<Serve
 
 async function host(flags: NodeFlags): Promise<Server> {
   const { port, peerPort, host = '127.0.0.1', allowOrigin = [] } = flags;
-  const token = process.env.GOSSIP_TOKEN ?? '';
+  const token = readSecret('GOSSIP_TOKEN', process.env.GOSSIP_TOKEN);
   const credentials = await loadCredentials(flags);
   if (token === '' && credentials === undefined && !isLoopback(host) && flags.token) {
     throw inputError(

@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Command } from 'commander';
 import { inputError } from '../../base/errors/index.ts';
+import { readSecret } from '../../base/schema/secret.ts';
 import type { Identity } from '../../cluster/host/client/index.ts';
 import { openHosts, stopHosts } from '../../cluster/index.ts';
 import { onProcesses } from '../../cluster/processes/on-processes.ts';
@@ -129,7 +130,7 @@ async function onHosts(paths: readonly string[], flags: RunnerFlags): Promise<nu
     throw inputError(
       '--port cannot be combined with --hosts: give the port in each address instead, as host:port',
     );
-  const token = process.env.GOSSIP_TOKEN ?? '';
+  const token = readSecret('GOSSIP_TOKEN', process.env.GOSSIP_TOKEN);
   const identity: Identity = { token, credentials: await loadClientCredentials(flags) };
   guardToken({ ...identity, addresses: hosts.map(parseEndpoint) }, flags, notice);
   if (flags.deployment !== undefined)

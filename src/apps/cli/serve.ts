@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import { type Command, InvalidArgumentError } from 'commander';
 import { openResults } from '../../analysis/results/index.ts';
 import { inputError, shellPath } from '../../base/errors/index.ts';
+import { readSecret } from '../../base/schema/secret.ts';
 import type { Identity } from '../../cluster/host/client/index.ts';
 import { isLocal, jsonLog } from '../../cluster/http/index.ts';
 import { readServerCredentials } from '../../cluster/tls/read-credentials.ts';
@@ -106,7 +107,7 @@ export function serveCommand(done: (code: number) => void): Command {
 
 async function serve(flags: ServeFlags, signal: AbortSignal): Promise<number> {
   const { results, host, port, publicUrl = [], allowStart, hosts = [] } = flags;
-  const token = allowStart ? validateToken(process.env.GOSSIP_TOKEN) : null;
+  const token = allowStart ? readStartToken() : null;
   const credentials = await readServerCredentials({ ...flags, tlsCa: undefined });
   guardToken({ token: token ?? '', addresses: [{ host }], credentials }, flags, notice);
   const identity = await hostsIdentity(flags);
@@ -157,7 +158,8 @@ async function hostsIdentity(flags: ServeFlags): Promise<Identity> {
       '--tls-ca requires --hosts: the web UI itself does not ask browsers for certificates',
     );
   }
-  const token = process.env.GOSSIP_HOSTS_TOKEN ?? '';
+  if (hosts.length === 0) return { token: '' };
+  const token = readSecret('GOSSIP_HOSTS_TOKEN', process.env.GOSSIP_HOSTS_TOKEN);
   const credentials = tlsCa === undefined ? undefined : await loadClientCredentials(flags);
   const addresses = hosts.map(parseEndpoint);
   guardToken({ token, variable: 'GOSSIP_HOSTS_TOKEN', addresses, credentials }, flags, notice);
@@ -174,7 +176,8 @@ function resolveLimits({ host, publicUrl: publicUrls = [], ...flags }: ServeFlag
   };
 }
 
-function validateToken(token = ''): string {
+function readStartToken(): string {
+  const token = readSecret('GOSSIP_TOKEN', process.env.GOSSIP_TOKEN);
   // The token is sent in an HTTP header, so it must consist of visible ASCII characters.
   if (token.length >= MIN_TOKEN_LENGTH && /^[\x21-\x7e]+$/.test(token)) return token;
   throw inputError(

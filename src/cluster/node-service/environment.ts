@@ -3,7 +3,7 @@ import { toRecord } from '../../base/schema/record.ts';
 import { jsonLog } from '../http/log.ts';
 import { parseNamedAddress } from './names.ts';
 import type { NodeServiceOptions } from './options.ts';
-import { findProblems, listProblems } from './settings.ts';
+import { validateOptions } from './settings.ts';
 import { DEFAULT_PORT, NODE_VARIABLES, OPTION_VARIABLES, parseParameters } from './variables.ts';
 
 /**
@@ -67,7 +67,7 @@ export function readNodeOptions(
       problems.push(`${variable} and PARAMETERS both set ${name}: remove one of them`);
   }
 
-  const options = toOptions(parameters ?? {}, {
+  const given = toOptions(parameters ?? {}, {
     ...variables,
     GRPC_PORT: variables.GRPC_PORT ?? DEFAULT_PORT,
     NODE_VALUE: isRandom ? undefined : NODE_VALUE,
@@ -75,8 +75,7 @@ export function readNodeOptions(
     COMMUNITY_NEIGHBORS:
       COMMUNITY_NEIGHBORS && names.map((name) => Number(COMMUNITY_NEIGHBORS.includes(name!))),
   });
-  problems.unshift(...findProblems(options));
-  if (problems.length > 0) throw listProblems(problems);
+  const options = validateOptions(given, problems);
   if (GOSSIP_TOKEN && !requiresToken) warn(IGNORED_TOKEN, { node: options.name });
   return options;
 }

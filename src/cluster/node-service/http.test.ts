@@ -116,7 +116,9 @@ test('refuses variables that would expose a secret, and does not print it', () =
     [{ ...plain, PEER_INSECURE: 'False' }, /^PEER_TOKEN would cross/],
     [{ PEER_INSECURE: 'no' }, /^PEER_INSECURE is "no"/],
     [{ REQUIRE_TOKEN: 'True', GOSSIP_TOKEN: 'SECRET' }, /^PEER_TOKEN equals GOSSIP_TOKEN/],
-    [{ PEER_TOKEN: 'SECRET\n' }, /^PEER_TOKEN is not a token/],
+    [{ REQUIRE_TOKEN: 'True', GOSSIP_TOKEN: 'SECRET\n' }, /^PEER_TOKEN equals GOSSIP_TOKEN/],
+    [{ REQUIRE_TOKEN: 'True', GOSSIP_TOKEN: '\n' }, /^GOSSIP_TOKEN has only spaces/],
+    [{ PEER_TOKEN: 'SECRET\n1' }, /^PEER_TOKEN has a line break/],
     [{ PEER_TOKEN: '' }, /^PEER_TOKEN is not a token/],
     [{ NEIGHBORS: 'b=https://me:SECRET@b.test' }, /^NEIGHBORS has/],
     [{ NEIGHBORS: 'b=https://me:SECRET,1@b.test' }, /^NEIGHBORS has/],
@@ -128,6 +130,12 @@ test('refuses variables that would expose a secret, and does not print it', () =
       `${expected}`,
     );
   }
+});
+
+test("trims the tokens of the library's options", () => {
+  const tokens = { token: 'made-up-token-0001\n', peerToken: 'peer\r\n' };
+  const { token, peerToken } = resolveOptions({ name: 'a', neighbors: ['b'], ...tokens });
+  assert.equal([token, peerToken], ['made-up-token-0001', 'peer']);
 });
 
 test.run();

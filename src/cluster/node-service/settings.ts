@@ -3,6 +3,7 @@ import { formatCount, type GossipError, inputError, quoted } from '../../base/er
 import { suggestion } from '../../base/plugins/registry.ts';
 import { isName } from '../../base/schema/index.ts';
 import { isRecord, toRecord } from '../../base/schema/record.ts';
+import { readSecret } from '../../base/schema/secret.ts';
 import { DEFAULT_REPETITIONS } from '../../model/settings.ts';
 import type { Measure } from '../../model/strategies/index.ts';
 import { jsonLog } from '../http/log.ts';
@@ -26,9 +27,8 @@ export interface NodeSettings
  *
  * @throws GossipError `input` with a line for each problem
  */
-export function resolveOptions(options: NodeServiceOptions): NodeSettings {
-  const problems = [...findProblems(options ?? {})];
-  if (problems.length > 0) throw listProblems(problems);
+export function resolveOptions(given: NodeServiceOptions): NodeSettings {
+  const options = validateOptions(given ?? {});
   return {
     ...options,
     neighbors: options.neighbors.map((text) => parseNamedAddress(text)!),
@@ -38,6 +38,29 @@ export function resolveOptions(options: NodeServiceOptions): NodeSettings {
     log: options.log ?? jsonLog,
     nameOption: options.nameOption ?? String,
   };
+}
+
+/**
+ * Returns the options with their tokens trimmed.
+ *
+ * @param otherProblems what the caller has found, which is reported in the same error
+ * @throws GossipError `input` with a line for each problem
+ */
+export function validateOptions<Options extends NodeServiceOptions>(
+  given: Options,
+  otherProblems: readonly string[] = [],
+): Options {
+  const nameOption = resolveNameOption(given);
+  const problems: string[] = [];
+  const reject = (problem: string): void => void problems.push(problem);
+  const options: Options & { token?: string; peerToken?: string } = { ...given };
+  for (const key of ['token', 'peerToken'] as const) {
+    if (isText(given[key]))
+      options[key] = readSecret(nameOption(key), given[key], 'expected', reject);
+  }
+  problems.push(...findProblems(options), ...otherProblems);
+  if (problems.length > 0) throw listProblems(problems);
+  return options;
 }
 
 /** Returns one error with a line for each problem, indented to align after "gossip: ". */
@@ -141,7 +164,7 @@ const CHECKS: Readonly<Record<keyof NodeServiceOptions | 'port', Check>> = {
 /** Yields a sentence for each option that is missing, invalid, or in conflict with another. */
 export function* findProblems(options: NodeServiceOptions): Generator<string> {
   const { name, neighbors, measures = {}, seed, index } = options;
-  const nameOption = isFunction(options.nameOption) ? options.nameOption! : String;
+  const nameOption = resolveNameOption(options);
   const invalid = [
     ...runChecks({ ...options, name, neighbors }, CHECKS, nameOption),
     ...runChecks(toRecord(measures), MEASURE_CHECKS, (key) => nameOption(`measures.${key}`)),
@@ -166,6 +189,10 @@ export function* findProblems(options: NodeServiceOptions): Generator<string> {
   if (options.strategies !== undefined && options.strategyDirectory !== undefined)
     yield `${nameOption('strategies')} cannot be combined with ${nameOption('strategyDirectory')}: remove one of them`;
   if (options.peerToken !== undefined) yield* findPeerTokenProblems(options, nameOption);
+}
+
+function resolveNameOption({ nameOption }: NodeServiceOptions): NodeSettings['nameOption'] {
+  return isFunction(nameOption) ? nameOption! : String;
 }
 
 function* findPeerTokenProblems(

@@ -180,4 +180,23 @@ test('any endpoint gives a valid host and port, or an input error', () => {
   );
 });
 
+test('trims credentials, and names any other variable with a stray character', () => {
+  const stray = {
+    MINIO_USER: 'tester\n',
+    MINIO_PASSWORD: 'made-up pass \r\n',
+    MINIO_SESSION_TOKEN: '\n',
+  };
+  const { user, password, token } = minioSettings({ ...RIGHT, ...stray }, '');
+  assert.equal([user, password, token], ['tester', 'made-up pass ', null]);
+  for (const [name, text, problem] of [
+    ['MINIO_USER', 'tes\nter', 'has a line break'],
+    ['MINIO_PASSWORD', '\n', 'has only spaces or line breaks'],
+    ['MINIO_ENDPOINT', 'minio:9000\r', 'has a space or a line break'],
+    ['MINIO_USE_SSL', 'true\r', 'is "true\\r"'],
+    ['MINIO_REGION', 'garage\n', 'is "garage\\n"'],
+    ['MINIO_ADDRESSING_STYLE', 'path ', 'is "path "'],
+  ])
+    assert.match(wrong({ ...RIGHT, [name]: text }), `${name} ${problem}`);
+});
+
 test.run();

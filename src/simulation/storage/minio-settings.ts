@@ -3,6 +3,7 @@ import { isIP, isIPv6 } from 'node:net';
 import * as z from 'zod';
 import { inputError } from '../../base/errors/index.ts';
 import { isName, rejectText, required } from '../../base/schema/index.ts';
+import { readSecret } from '../../base/schema/secret.ts';
 import { codeOf } from './storage.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;
@@ -56,10 +57,10 @@ function optional(pattern: RegExp, what: string) {
 const schema = z.object({
   endpoint: required(
     'the address of an S3 server, such as minio:9000 or https://minio.example.org',
-  ),
+  ).refine((text) => text === text.trim(), 'has a space or a line break around it: remove that'),
   user: required('the name of a user (access key)'),
   password: required('the password of the user (secret key)'),
-  // A token from a file often ends with a line break, which a header cannot contain.
+  // A blank token means that the credentials are permanent.
   token: z.string().trim().optional(),
   useSsl: optional(/^(true|false)$/i, 'true or false'),
   style: optional(/^(auto|path|virtual)$/, 'auto, path or virtual'),
@@ -133,14 +134,17 @@ export function minioSettings(environment: Environment, what: string): MinioSett
       );
     }
   }
+  function reject(problem: string): never {
+    throw settingsError(problem);
+  }
   return {
     host,
     port: address.port ?? (useSsl ? 443 : 80),
     useSsl,
     isVirtual: style === 'virtual' || (style !== 'path' && host === AMAZON),
-    user,
-    password,
-    token: token || null,
+    user: readSecret(variables.user, user, 'sent', reject),
+    password: readSecret(variables.password, password, 'signing', reject),
+    token: readSecret(variables.token, token, 'sent', reject) || null,
     region,
     authorities: authorities ?? bundle(texts.authorities),
     variables,

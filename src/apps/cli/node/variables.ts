@@ -6,6 +6,7 @@ import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseEnv } from 'node:util';
 import { inputError, render } from '../../../base/errors/index.ts';
+import { readSecret } from '../../../base/schema/secret.ts';
 import { jsonLog } from '../../../cluster/http/index.ts';
 import { type Credentials, ROLE_NAMES } from '../../../cluster/tls/credentials.ts';
 import { TOKEN_HEADER } from '../../../cluster/transport/token.ts';
@@ -42,7 +43,7 @@ export async function readVariables(
   const url = URL.parse(source);
   if (url?.protocol !== 'http:' && url?.protocol !== 'https:')
     return { ...own, ...parseEnv(await readText(source)) };
-  const token = own.GOSSIP_TOKEN ?? '';
+  const token = readSecret('GOSSIP_TOKEN', own.GOSSIP_TOKEN);
   guardToken({ token, addresses: [{ host: url.hostname, url: url.href }] }, flags, (warning) =>
     jsonLog(render(warning, spellFlag)),
   );

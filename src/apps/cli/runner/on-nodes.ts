@@ -4,6 +4,7 @@ import { isZeroWidth } from '../../../analysis/answer/format.ts';
 import { parametersText } from '../../../analysis/compare/samples.ts';
 import { summarize } from '../../../analysis/compare/summarize.ts';
 import { formatCount, inputError, visibleLine } from '../../../base/errors/index.ts';
+import { readSecret } from '../../../base/schema/secret.ts';
 import type { Identity } from '../../../cluster/host/client/index.ts';
 import { connectToListed, waitForConnected } from '../../../cluster/node-runner/connect.ts';
 import { readRunnerEnvironment } from '../../../cluster/node-runner/environment.ts';
@@ -127,7 +128,7 @@ export async function runFromEnvironment(
   paths: readonly string[],
   flags: RunnerFlags,
 ): Promise<number> {
-  const { SIMULATION, NODES, MINIO_ENDPOINT, GOSSIP_TOKEN: token = '' } = process.env;
+  const { SIMULATION, NODES, MINIO_ENDPOINT } = process.env;
   if (SIMULATION === undefined && NODES === undefined) {
     throw inputError(
       'there are no hosts to run on: use --hosts host:port,…, or set the environment variables of the original Python runner (SIMULATION, NODES …)',
@@ -147,6 +148,7 @@ export async function runFromEnvironment(
   const credentials = await loadClientCredentials(flags);
   let hasWarned = false;
   function readToken(endpoint: Endpoint): string {
+    const token = readSecret('GOSSIP_TOKEN', process.env.GOSSIP_TOKEN);
     guardToken({ token, addresses: [endpoint], credentials }, flags, (text) => {
       if (!hasWarned) notice(text);
       hasWarned = true;

@@ -8,6 +8,7 @@ import {
   render,
   withoutRepeats,
 } from '../../../base/errors/index.ts';
+import { readSecret } from '../../../base/schema/secret.ts';
 import type { Identity } from '../../../cluster/host/client/index.ts';
 import {
   type Log,
@@ -179,7 +180,7 @@ async function loadIdentity(
   notice: (text: Message) => void,
 ): Promise<Identity & { readonly credentials?: Credentials }> {
   const identity = {
-    token: process.env.GOSSIP_TOKEN ?? '',
+    token: readSecret('GOSSIP_TOKEN', process.env.GOSSIP_TOKEN),
     credentials: await loadCredentials(flags),
   };
   const addresses =
@@ -216,6 +217,7 @@ export function serveRunnerPages(
   readVariables: () => readonly Variables[] | null = () => null,
 ): Promise<ServedPages> {
   const metrics = metricsText(runnerMetrics(progress));
+  const token = readSecret('GOSSIP_TOKEN', process.env.GOSSIP_TOKEN);
   const pages = {
     '/progress': () => ({
       status: 200,
@@ -224,8 +226,7 @@ export function serveRunnerPages(
     }),
     '/metrics': async () => metricsPage(await metrics()),
     '/healthz': () => textPage('serving\n'),
-    [VARIABLES_PATH]: (request: IncomingMessage) =>
-      variablesPage(request, process.env.GOSSIP_TOKEN ?? '', readVariables()),
+    [VARIABLES_PATH]: (request: IncomingMessage) => variablesPage(request, token, readVariables()),
   };
   return servePages(pages, { port });
 }
