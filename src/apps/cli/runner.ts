@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Command } from 'commander';
-import { inputError } from '../../base/errors/index.ts';
+import { inputError, redactUrl } from '../../base/errors/index.ts';
 import { readSecret } from '../../base/schema/secret.ts';
 import type { Identity } from '../../cluster/host/client/index.ts';
 import { openHosts, stopHosts } from '../../cluster/index.ts';
@@ -125,7 +125,7 @@ async function onHosts(paths: readonly string[], flags: RunnerFlags): Promise<nu
   const { hosts = [], nodesPerHost, runsAtOnce = null, retries = DEFAULT_RETRIES } = flags;
   const twice = hosts.find((host, index) => hosts.indexOf(host) < index);
   if (twice !== undefined)
-    throw inputError(`--hosts: ${twice} is given twice: list each host once`);
+    throw inputError(`--hosts: ${redactUrl(twice)} is given twice: list each host once`);
   if (flags.port !== undefined)
     throw inputError(
       '--port cannot be combined with --hosts: give the port in each address instead, as host:port',

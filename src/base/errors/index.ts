@@ -35,6 +35,7 @@ export { nearest } from './nearest.ts';
 export {
   excerpt,
   quoted,
+  redactUrl,
   shellPath,
   shellWord,
   splitCamelCase,

@@ -32,6 +32,19 @@ export function quoted(text: string): string {
   return JSON.stringify(excerpt(text));
 }
 
+/** Hides the user, password and query of a URL in a message, because they may be secrets. */
+export function redactUrl(text: string): string {
+  return (
+    text
+      .replace(/\/\/.*@/s, '//…@')
+      // The scheme may be missing.
+      .replace(/^([^/:]*:)[^/]*@/, '$1…@')
+      // A comma in the password cuts off the rest of a list's item.
+      .replace(/(\/\/[^/:[]*:)\d*[^\d/][^/]*$/, '$1…')
+      .replace(/(\/.*?\?).+/s, '$1…')
+  );
+}
+
 /** Whether the user's shell is PowerShell or cmd.exe. On Windows, a shell such as Git Bash sets SHELL. */
 export function usesWindowsShell(): boolean {
   return (

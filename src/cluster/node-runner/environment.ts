@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import { quoted } from '../../base/errors/index.ts';
+import { quoted, redactUrl } from '../../base/errors/index.ts';
 import { integerText, numberList, rejectText, required } from '../../base/schema/index.ts';
 import { nameProblem, parseGraphResource } from '../../graph/formats/index.ts';
 import { type Graph, type GraphSource, numberOf } from '../../graph/index.ts';
@@ -12,7 +12,6 @@ import {
 } from '../../simulation/storage/index.ts';
 import { type NamedAddress, parseNamedAddress, parseNodeNumber } from '../node-service/names.ts';
 import { listProblems } from '../node-service/settings.ts';
-import { redactUrl } from '../transport/endpoint.ts';
 import type { NodeSimulation } from './simulation.ts';
 
 /** One entry of the NODES environment variable. */

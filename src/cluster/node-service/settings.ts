@@ -1,5 +1,11 @@
 /** Validates the options of a node service, and adds their defaults. */
-import { formatCount, type GossipError, inputError, quoted } from '../../base/errors/index.ts';
+import {
+  formatCount,
+  type GossipError,
+  inputError,
+  quoted,
+  redactUrl,
+} from '../../base/errors/index.ts';
 import { suggestion } from '../../base/plugins/registry.ts';
 import { isName } from '../../base/schema/index.ts';
 import { isRecord, toRecord } from '../../base/schema/record.ts';
@@ -8,7 +14,7 @@ import { DEFAULT_REPETITIONS } from '../../model/settings.ts';
 import type { Measure } from '../../model/strategies/index.ts';
 import { jsonLog } from '../http/log.ts';
 import { isLoopback, isOrigin } from '../transport/address.ts';
-import { redactUrl, usesTls } from '../transport/endpoint.ts';
+import { usesTls } from '../transport/endpoint.ts';
 import { type NamedAddress, parseNamedAddress, parseNodeNumber } from './names.ts';
 import type { NodeServiceOptions } from './options.ts';
 import { MAX_VALUE, MIN_VALUE } from './transport.ts';

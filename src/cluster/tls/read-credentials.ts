@@ -61,6 +61,9 @@ export async function readAuthority(file: string): Promise<string> {
 }
 
 async function readCredentialFile(flag: Message, file: string): Promise<string> {
+  // The error of `readFile` would quote the key.
+  if (file.includes('-----BEGIN'))
+    throw inputError(msg`${flag} is PEM text: save it in a file, and give the path of that file`);
   try {
     return await readFile(file, 'utf8');
   } catch (cause) {

@@ -1,4 +1,4 @@
-import { inputError } from '../../base/errors/index.ts';
+import { inputError, redactUrl } from '../../base/errors/index.ts';
 
 /** The address of a host. */
 export interface Address {
@@ -20,7 +20,7 @@ export function parseAddress(text: string): Address {
   const { v6, ip, host = v6, port } = PATTERN.exec(text)?.groups ?? {};
   if (host === undefined || (ip && !URL.canParse(`http://[${ip}]`)) || Number(port) > 65535) {
     throw inputError(
-      `${JSON.stringify(text.slice(0, 300))} is not an address: use host:port, such as gossip-3:50052, 10.0.0.7:50052 or [::1]:50052`,
+      `${JSON.stringify(redactUrl(text).slice(0, 300))} is not an address: use host:port, such as gossip-3:50052, 10.0.0.7:50052 or [::1]:50052`,
     );
   }
   return { host, port: Number(port) };

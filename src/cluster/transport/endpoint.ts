@@ -1,4 +1,4 @@
-import { inputError, quoted } from '../../base/errors/index.ts';
+import { inputError, quoted, redactUrl } from '../../base/errors/index.ts';
 import { type Address, formatAddress, parseAddress } from './address.ts';
 
 /** Where a server answers calls: an address, or a URL. */
@@ -30,17 +30,6 @@ export function parseEndpoint(text: string): Endpoint {
 /** Formats an endpoint in the syntax that `parseEndpoint` accepts. */
 export function formatEndpoint(endpoint: Endpoint): string {
   return endpoint.url ?? formatAddress(endpoint);
-}
-
-/** Hides the user, password and query of a URL in a message, because they may be secrets. */
-export function redactUrl(text: string): string {
-  return (
-    text
-      .replace(/\/\/.*@/s, '//…@')
-      // A comma in the password cuts off the rest of a list's item.
-      .replace(/(\/\/[^/:[]*:)\d*[^\d/][^/]*$/, '$1…')
-      .replace(/(\/.*?\?).+/s, '$1…')
-  );
 }
 
 /** Whether calls use TLS. A URL says so itself. An address has TLS if the caller has credentials. */

@@ -1,4 +1,4 @@
-import { inputError } from '../../base/errors/index.ts';
+import { inputError, redactUrl } from '../../base/errors/index.ts';
 import { keySegments } from './storage.ts';
 
 /** A location in an S3 storage. */
@@ -14,7 +14,8 @@ const BUCKET = /^[a-z0-9]([a-z0-9-]*[a-z0-9])?(\.[a-z0-9]([a-z0-9-]*[a-z0-9])?)*
 /** Parses `s3://bucket[/prefix]`. Throws GossipError `input` if it is invalid. */
 export function parseS3Address(text: string): S3Address {
   const refuse = (why: string) => {
-    const shown = JSON.stringify(text.length > 100 ? `${text.slice(0, 100)}…` : text);
+    const safe = redactUrl(text);
+    const shown = JSON.stringify(safe.length > 100 ? `${safe.slice(0, 100)}…` : safe);
     return inputError(`${shown} is not a valid results location: ${why}`);
   };
   const [, bucket, rest] = /^s3:\/\/([^/]*)(?:\/(.*))?$/s.exec(text) ?? [];

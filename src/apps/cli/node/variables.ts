@@ -5,7 +5,7 @@ import https, { type RequestOptions } from 'node:https';
 import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseEnv } from 'node:util';
-import { inputError, render } from '../../../base/errors/index.ts';
+import { inputError, redactUrl, render } from '../../../base/errors/index.ts';
 import { readSecret } from '../../../base/schema/secret.ts';
 import { jsonLog } from '../../../cluster/http/index.ts';
 import { type Credentials, ROLE_NAMES } from '../../../cluster/tls/credentials.ts';
@@ -77,6 +77,7 @@ async function readText(file: string): Promise<string> {
 }
 
 async function download(url: URL, options: RequestOptions, signal: AbortSignal): Promise<string> {
+  const shown = redactUrl(url.href);
   for (let logged = ''; ; await sleep(POLL_INTERVAL_MS, undefined, { signal })) {
     const { status, body } = await request(url, options, signal).catch((error: Error) => ({
       status: 503,
@@ -85,9 +86,9 @@ async function download(url: URL, options: RequestOptions, signal: AbortSignal):
     if (status === 200) return body;
     if (status !== 503)
       throw inputError(
-        `--variables ${url}: the server answers ${status}: check the URL and GOSSIP_TOKEN`,
+        `--variables ${shown}: the server answers ${status}: check the URL and GOSSIP_TOKEN`,
       );
-    if (body !== logged) jsonLog('waiting for the variables', { url, reason: body.trim() });
+    if (body !== logged) jsonLog('waiting for the variables', { url: shown, reason: body.trim() });
     logged = body;
   }
 }

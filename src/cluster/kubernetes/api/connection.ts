@@ -1,7 +1,7 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import http, { type Agent, type ClientRequest, type IncomingMessage } from 'node:http';
 import https from 'node:https';
-import { inputError } from '../../../base/errors/index.ts';
+import { inputError, redactUrl } from '../../../base/errors/index.ts';
 import { type ApiCredentials, createCredentialSource } from './credentials.ts';
 import { type Environment, loadKubeConfig } from './kube-config.ts';
 import { KubernetesError } from './kubernetes-error.ts';
@@ -27,7 +27,10 @@ export interface ApiAccess {
 
 /** The address of an API server and the credentials for it. */
 export interface ApiConnection {
+  /** The address of the server, for messages. */
   readonly server: string;
+  /** The URL of the server, which may contain a password. */
+  readonly url: string;
   /** The proxy in front of the server, for messages. */
   readonly proxy?: string;
   /** The namespace from the kubeconfig context or from this pod, or `default` if there is none. */
@@ -82,7 +85,8 @@ export async function connectKubernetes(
   }
 
   return {
-    server,
+    server: redactUrl(server),
+    url: server,
     proxy: proxy?.name,
     namespace: chosen.namespace,
     async withAccess(use, signal) {
@@ -148,7 +152,7 @@ function checkCertificate({ cert, key }: ApiCredentials['tls'], server: string):
     problem = 'must both be in PEM format, without a password';
   }
   throw inputError(
-    `cannot get credentials for ${server}: the client certificate and its key ${problem}; correct the user entry in the kubeconfig`,
+    `cannot get credentials for ${redactUrl(server)}: the client certificate and its key ${problem}; correct the user entry in the kubeconfig`,
   );
 }
 

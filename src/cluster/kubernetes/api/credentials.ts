@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import type { KubeConfig } from '@kubernetes/client-node';
-import { GossipError, inputError, visibleLine } from '../../../base/errors/index.ts';
+import { GossipError, inputError, redactUrl, visibleLine } from '../../../base/errors/index.ts';
 import { type IssuedCredential, runPlugin } from './exec-plugin.ts';
 import type { Environment, KubeContext } from './kube-config.ts';
 
@@ -41,7 +41,7 @@ export function createCredentialSource(
   environment: Environment,
 ): CredentialSource {
   const credentialsError = (why: string) =>
-    inputError(`cannot get credentials for ${cluster.server}: ${visibleLine(why)}`);
+    inputError(`cannot get credentials for ${redactUrl(cluster.server)}: ${visibleLine(why)}`);
   const fileOrData = (file?: string, data?: string) =>
     file ? readFileSync(file) : data ? Buffer.from(data, 'base64') : undefined;
   const authority = () =>

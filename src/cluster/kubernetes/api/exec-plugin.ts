@@ -7,7 +7,7 @@ import type { Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isatty } from 'node:tty';
 import * as z from 'zod';
-import { inputError, visibleLine } from '../../../base/errors/index.ts';
+import { inputError, redactUrl, visibleLine } from '../../../base/errors/index.ts';
 import type { Environment, KubeContext } from './kube-config.ts';
 
 /** A credential issued by an exec plugin or an auth-provider. */
@@ -69,7 +69,7 @@ export async function runPlugin(
   const failed = (what: string, more = '') =>
     inputError(
       visibleLine(
-        `the exec plugin ${command} ${what}, so Gossip cannot get credentials for ${plugin.cluster.server}${more && `: ${more}`}`,
+        `the exec plugin ${command} ${what}, so Gossip cannot get credentials for ${redactUrl(plugin.cluster.server)}${more && `: ${more}`}`,
       ),
     );
   const mode =

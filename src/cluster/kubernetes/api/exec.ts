@@ -61,7 +61,7 @@ export async function execute(
     // WebSocket options from `applyToHTTPSOptions`, so override that method to supply our credentials.
     const kubeConfig = new KubeConfig();
     kubeConfig.loadFromClusterAndUser(
-      { name: 'cluster', server, skipTLSVerify: false },
+      { name: 'cluster', server: connection.url, skipTLSVerify: false },
       { name: 'user' },
     );
     kubeConfig.applyToHTTPSOptions = async (options) => {
