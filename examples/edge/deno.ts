@@ -3,7 +3,8 @@
 import process from 'node:process';
 import { createNodeService, readNodeOptions } from 'gossip/service';
 
-const options = readNodeOptions(process.env);
+// `deno serve --port` sets the port, so GRPC_PORT is ignored.
+const options = readNodeOptions(process.env, undefined, ['GRPC_PORT']);
 const node = await createNodeService({
   ...options,
   storage: {

@@ -11,6 +11,7 @@ export function variablesPage(): string[] {
     'These configure a [node service](../guides/node-service.md) and its runner. Commas separate the items of a list. For MinIO and S3, see [Storage](../operate/storage.md).',
     '## A node',
     'The flags `--port`, `--peer-port`, `--host` and `--allow-origin` of `gossip node` take precedence. `--host` sets the address of both ports. By default, `GRPC_PORT` listens on 127.0.0.1 if all neighbors have a loopback address and a port, and otherwise on all addresses.',
+    'On Kubernetes, a Service named `grpc` or `peer` sets `GRPC_PORT` or `PEER_PORT` to `tcp://…` in the pods of its namespace. Use the flags, set the variables yourself, or give the pod `enableServiceLinks: false`.',
     '`FACTOR`, `PRIOR_PARTNER_FACTOR` and `WEIGHTING_PARAM_A` can each list several values, which is called a sweep. The node then goes through all their combinations, and moves to the next one after every `REPETITIONS` runs.',
     'The variables from `COMMUNITY_NEIGHBORS` to `DEGREES_NEIGHBORS` are measures of the graph, which [`gossip configure`](../guides/node-service.md#write-the-configuration) computes. A node needs only those that its strategy reads, and names any that are missing. List their numbers in the order of `NEIGHBORS`.',
     describeVariables(NODE_VARIABLES),

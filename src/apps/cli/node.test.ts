@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { needs } from '../../base/needs.fixture.ts';
+import { startNode } from '../../cluster/node-service/served-node.fixture.ts';
 import { within } from '../../cluster/transport/within.fixture.ts';
 import { gossip, gossipWith, startGossip } from './command.fixture.ts';
 
@@ -78,6 +79,21 @@ test('gossip node says when it is a host, and names a near miss of NEIGHBORS', a
     'rename the variable NEIGHBOURS to NEIGHBORS',
   );
   assert.match(await start('host', { NEIGHBORS: 'b' }), /^gossip: everyone who can reach/);
+});
+
+test('flags replace the variables of a node, even invalid ones such as service links', async () => {
+  const link = 'tcp://127.0.0.1:23811';
+  const invalid = { GRPC_PORT: link, PEER_PORT: link, PEER_HOST: '', ALLOW_ORIGINS: '*' };
+  const { child, listening, ended } = startNode(
+    { HOSTNAME: 'a', NEIGHBORS: 'b=127.0.0.1:23912', ...invalid },
+    '--port=0',
+    '--peer-port=0',
+    '--host=127.0.0.1',
+    '--allow-origin=http://localhost',
+  );
+  await Promise.race([listening, ended]);
+  child.kill();
+  assert.match((await ended).said, '"listening"');
 });
 
 test.run();

@@ -31,6 +31,13 @@ const NODE_FLAGS: Readonly<Record<string, string>> = {
   peerPort: '--peer-port',
   peerHost: '--host',
 };
+/** The variable that each flag replaces. */
+const FLAG_VARIABLES: Partial<Record<keyof NodeFlags, string>> = {
+  port: 'GRPC_PORT',
+  peerPort: 'PEER_PORT',
+  host: 'PEER_HOST',
+  allowOrigin: 'ALLOW_ORIGINS',
+};
 
 interface NodeFlags extends TlsFlags, CodeFlags {
   readonly withParent?: boolean;
@@ -170,10 +177,11 @@ async function nodeService(flags: NodeFlags, signal: AbortSignal): Promise<Serve
     const { readVariables } = await import('./node/variables.ts');
     variables = await readVariables(flags.variables, flags, signal, credentials);
   }
-  const options = readNodeOptions({
-    ...variables,
-    ...(flags.insecure && { PEER_INSECURE: 'True' }),
-  });
+  if (flags.insecure) variables = { ...variables, PEER_INSECURE: 'True' };
+  const overridden = Object.entries(FLAG_VARIABLES)
+    .filter(([flag]) => flag in flags)
+    .map(([, variable]) => variable);
+  const options = readNodeOptions(variables, jsonLog, overridden);
   return serveNode(
     {
       ...options,

@@ -27,7 +27,8 @@ const service = await start().catch((error) => {
 });
 
 async function start(): Promise<RunningNode> {
-  const options = readNodeOptions(process.env);
+  // `deno serve --port` sets the port.
+  const options = readNodeOptions(process.env, undefined, ['GRPC_PORT']);
   const service = await createService({ ...options, onStop: stop }, createNodePlatform());
   process.on('SIGINT', stop).on('SIGTERM', stop);
   return service;

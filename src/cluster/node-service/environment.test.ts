@@ -126,6 +126,8 @@ const WRONG: readonly (readonly [what: string, variables: Variables, said: RegEx
     /^NODE_INDEX is missing, and HOSTNAME \(a\)/,
   ],
   ['a port of words', { PEER_PORT: 'ninety' }, /^PEER_PORT is "ninety": it must be an integer/],
+  ['a service link', { GRPC_PORT: 'tcp://127.0.0.1:23811' }, /^GRPC_PORT .* enableServiceLinks/],
+  ['one for UDP', { PEER_PORT: 'udp://[::1]:90' }, /^PEER_PORT .* enableServiceLinks/],
   ['a port too large', { GRPC_PORT: '65536' }, /^GRPC_PORT is 65536.* to 65535/],
   ['no such folder', { STRATEGY_DIR: '/no/such' }, /^ALGORITHM: the strategy directory \S+no.such/],
 ];

@@ -11,16 +11,18 @@ import { DEFAULT_PORT, NODE_VARIABLES, OPTION_VARIABLES, parseParameters } from 
  * `GRPC_PORT`, on which the caller may serve the node.
  *
  * @param warn receives the warning about a token that is set but not required
+ * @param ignored the variables to leave unread, because the caller sets their options itself
  * @throws GossipError `input` with a line for each variable that is missing or invalid
  */
 export function readNodeOptions(
   environment: Readonly<Record<string, unknown>>,
   warn: NodeServiceOptions['log'] = jsonLog,
+  ignored: readonly string[] = [],
 ): NodeServiceOptions & { readonly port: number } {
   const problems: string[] = [];
   const texts = Object.keys(NODE_VARIABLES.shape).map((name) => [
     name,
-    environment[name]?.toString(),
+    ignored.includes(name) ? undefined : environment[name]?.toString(),
   ]);
   const variables = NODE_VARIABLES.parse(Object.fromEntries(texts));
   const {

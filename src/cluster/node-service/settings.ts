@@ -13,7 +13,7 @@ import { readSecret } from '../../base/schema/secret.ts';
 import { DEFAULT_REPETITIONS } from '../../model/settings.ts';
 import type { Measure } from '../../model/strategies/index.ts';
 import { jsonLog } from '../http/log.ts';
-import { isLoopback, isOrigin } from '../transport/address.ts';
+import { isLoopback, isOrigin, isServiceLink } from '../transport/address.ts';
 import { usesTls } from '../transport/endpoint.ts';
 import { type NamedAddress, parseNamedAddress, parseNodeNumber } from './names.ts';
 import type { NodeServiceOptions } from './options.ts';
@@ -108,6 +108,11 @@ const isInteger = (minimum: number, maximum: number) => (input: unknown) =>
 const integer = (minimum: number, maximum: number): Check =>
   mustBe(`an integer from ${minimum} to ${maximum}`, isInteger(minimum, maximum));
 
+function checkPort(input: unknown): string | null {
+  if (!isServiceLink(input)) return integer(0, 65535)(input);
+  return `is ${formatInput(input)}, which Kubernetes sets for a Service of that name: set it to a port number, or set enableServiceLinks: false in the pod's spec`;
+}
+
 const MAX_INDEX = 2 ** 32 - 1;
 const CENTRALITIES = listOf('numbers from 0 to 1', isBetween(0, 1));
 
@@ -147,8 +152,8 @@ const CHECKS: Readonly<Record<keyof NodeServiceOptions | 'port', Check>> = {
     [toRecord(input).load, toRecord(input).save].every(isFunction),
   ),
   // `readNodeOptions` returns it for whoever serves the handler.
-  port: integer(0, 65535),
-  peerPort: integer(0, 65535),
+  port: checkPort,
+  peerPort: checkPort,
   peerHost: mustBe('an address or a name of this machine', isText),
   pathPrefix: mustBe(
     'a path of letters, digits, ".", "_", "~" and "-", such as /gossip',

@@ -36,6 +36,11 @@ export function isOrigin(text: string): boolean {
   return URL.canParse(text) && new URL(text).origin === text;
 }
 
+/** Whether a value is what Kubernetes puts in the variable `NAME_PORT` for each Service of a pod's namespace. */
+export function isServiceLink(value: unknown): boolean {
+  return typeof value === 'string' && /^(tcp|udp|sctp):\/\//.test(value);
+}
+
 /** Formats an address in the syntax that `parseAddress` accepts. */
 export function formatAddress({ host, port }: Address): string {
   return host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`;
