@@ -5,7 +5,7 @@ import * as assert from 'uvu/assert';
 import { needs } from '../../base/needs.fixture.ts';
 import { startNode } from '../../cluster/node-service/served-node.fixture.ts';
 import { within } from '../../cluster/transport/within.fixture.ts';
-import { gossip, gossipWith, startGossip } from './command.fixture.ts';
+import { gossip, gossipWith, inFolder, startGossip } from './command.fixture.ts';
 
 /** Starts a host as a child process with open standard input. `stop` calls its method Stop. */
 async function startHost() {
@@ -76,7 +76,7 @@ test('gossip node says when it is a host, and names a near miss of NEIGHBORS', a
   );
   assert.match(
     await start('node', { NEIGHBOURS: 'b' }),
-    'rename the variable NEIGHBOURS to NEIGHBORS',
+    /NEIGHBOURS is ignored: .* rename it to NEIGHBORS/,
   );
   assert.match(await start('host', { NEIGHBORS: 'b' }), /^gossip: everyone who can reach/);
 });
@@ -95,5 +95,15 @@ test('flags replace the variables of a node, even invalid ones such as service l
   child.kill();
   assert.match((await ended).said, '"listening"');
 });
+
+test('--variables: names near misses in the file and in the environment', () =>
+  inFolder({ 'a.env': 'NODE_VAL=7' }, async (folder) => {
+    const { stderr } = await gossipWith(
+      { REQUIRE_TOKN: 'True' },
+      'node',
+      `--variables=${folder}/a.env`,
+    );
+    assert.match(stderr, /REQUIRE_TOKN is ignored.*NODE_VAL is ignored/s);
+  }));
 
 test.run();

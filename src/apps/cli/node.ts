@@ -1,9 +1,10 @@
 import { type Command, InvalidArgumentError } from 'commander';
-import { inputError, nearest, render } from '../../base/errors/index.ts';
+import { inputError, render } from '../../base/errors/index.ts';
 import { VERSION } from '../../base/runtime/index.ts';
 import { readSecret } from '../../base/schema/secret.ts';
 import { serveHost } from '../../cluster/host/server/serve-host.ts';
 import { jsonLog } from '../../cluster/http/index.ts';
+import { findNearMisses } from '../../cluster/node-service/warnings.ts';
 import { isLoopback, isOrigin } from '../../cluster/transport/address.ts';
 import type { NodeCode } from '../../model/setup.ts';
 import { spellFlag } from '../../simulation/requests/to-flags.ts';
@@ -84,20 +85,16 @@ export function nodeCommand(done: (code: number) => void): Command {
   return serverOptions(command).action(async (flags: NodeFlags) => {
     const isNodeService =
       (flags.variables ?? process.env.ALGORITHM ?? process.env.NEIGHBORS) !== undefined;
-    if ((flags.variables ?? process.env.NEIGHBORS) === undefined)
-      explainMissingNeighbors(isNodeService);
+    if (!isNodeService) explainMissingNeighbors();
     done(await serve(isNodeService ? nodeService : host, flags));
   });
 }
 
-function explainMissingNeighbors(isNodeService: boolean): void {
-  const miss = Object.keys(process.env).find((name) => nearest(name.toUpperCase(), ['NEIGHBORS']));
-  const fix = miss === undefined ? 'set NEIGHBORS' : `rename the variable ${miss} to NEIGHBORS`;
-  if (!isNodeService)
-    jsonLog(
-      `NEIGHBORS is not set, so this process is a host, which does not serve gossip.Gossip: for a node service, ${fix}; for a host, run gossip host`,
-    );
-  else if (miss !== undefined) jsonLog(`NEIGHBORS is not set: ${fix}`);
+function explainMissingNeighbors(): void {
+  for (const warning of findNearMisses(process.env, ['NEIGHBORS', 'ALGORITHM'])) jsonLog(warning);
+  jsonLog(
+    'NEIGHBORS is not set, so this process is a host, which does not serve gossip.Gossip: for a node service, set NEIGHBORS; for a host, run gossip host',
+  );
 }
 
 function serverOptions(command: Command): Command {

@@ -12,6 +12,7 @@ import {
 } from '../../simulation/storage/index.ts';
 import { type NamedAddress, parseNamedAddress, parseNodeNumber } from '../node-service/names.ts';
 import { listProblems } from '../node-service/settings.ts';
+import { findNearMisses, findUnclearBoolean } from '../node-service/warnings.ts';
 import type { NodeSimulation } from './simulation.ts';
 
 /** One entry of the NODES environment variable. */
@@ -99,7 +100,9 @@ export const RUNNER_VARIABLES = z.object({
     .string()
     .optional()
     .transform((text) => (text ?? 'false').toLowerCase() !== 'false')
-    .describe('Any text except `False` stores pictures of the runs. Default: `False`.'),
+    .describe(
+      '`True` stores pictures of the runs. So does any other text except `False`, with a warning. Default: `False`.',
+    ),
   SIMULATION_PROPERTIES: properties().describe(
     'A JSON object that summaries hold as `algorithm_metadata`.',
   ),
@@ -217,6 +220,15 @@ export function readRunnerEnvironment(environment: Readonly<Record<string, strin
     },
   };
   return { simulation, listed: variables.NODES };
+}
+
+/** Yields the warnings about misspelled names and unclear booleans among the runner's variables. */
+export function* findRunnerWarnings(
+  environment: Readonly<Record<string, string | undefined>>,
+): Generator<string> {
+  // Without MINIO_ENDPOINT, results silently go to a folder. Missing credentials cause an error that names them.
+  yield* findNearMisses(environment, [...Object.keys(RUNNER_VARIABLES.shape), 'MINIO_ENDPOINT']);
+  yield* findUnclearBoolean('VISUALIZE', environment.VISUALIZE, 'pictures are stored');
 }
 
 interface Issue {

@@ -5,12 +5,13 @@ import { parseNamedAddress } from './names.ts';
 import type { NodeServiceOptions } from './options.ts';
 import { validateOptions } from './settings.ts';
 import { DEFAULT_PORT, NODE_VARIABLES, OPTION_VARIABLES, parseParameters } from './variables.ts';
+import { findNearMisses, findUnclearBoolean } from './warnings.ts';
 
 /**
  * Reads the options of a node from environment variables, such as `process.env` or the bindings of a worker. `port` is
  * `GRPC_PORT`, on which the caller may serve the node.
  *
- * @param warn receives the warning about a token that is set but not required
+ * @param warn receives the warnings about misspelled names, unclear booleans, and a token that is set but not required
  * @param ignored the variables to leave unread, because the caller sets their options itself
  * @throws GossipError `input` with a line for each variable that is missing or invalid
  */
@@ -20,7 +21,8 @@ export function readNodeOptions(
   ignored: readonly string[] = [],
 ): NodeServiceOptions & { readonly port: number } {
   const problems: string[] = [];
-  const texts = Object.keys(NODE_VARIABLES.shape).map((name) => [
+  const known = Object.keys(NODE_VARIABLES.shape);
+  const texts = known.map((name) => [
     name,
     ignored.includes(name) ? undefined : environment[name]?.toString(),
   ]);
@@ -34,6 +36,17 @@ export function readNodeOptions(
     GOSSIP_TOKEN,
     REQUIRE_TOKEN = false,
   } = variables;
+
+  // These come first, because they may explain an error.
+  const warnings = [
+    ...findNearMisses(environment, known),
+    ...findUnclearBoolean(
+      'RANDOM_INITIALIZATION',
+      RANDOM_INITIALIZATION || undefined,
+      'NODE_VALUE is ignored',
+    ),
+  ];
+  for (const warning of warnings) warn(warning, { node: variables.HOSTNAME });
 
   const isRandom = RANDOM_INITIALIZATION
     ? !/^false$/i.test(RANDOM_INITIALIZATION)

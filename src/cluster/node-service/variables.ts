@@ -37,7 +37,7 @@ export const NODE_VARIABLES = z.object({
     'The start value, an int32. Default: a random integer from 0 to 100.',
   ),
   RANDOM_INITIALIZATION: text.describe(
-    '`False` requires `NODE_VALUE`, and any other text ignores it. Default: `False` if `NODE_VALUE` is set.',
+    '`False` requires `NODE_VALUE`, and `True` ignores it. Any other text counts as `True`, with a warning. Default: `False` if `NODE_VALUE` is set.',
   ),
   GRPC_PORT: sets(
     'port',

@@ -8,6 +8,7 @@ import { parseEnv } from 'node:util';
 import { inputError, redactUrl, render } from '../../../base/errors/index.ts';
 import { readSecret } from '../../../base/schema/secret.ts';
 import { jsonLog } from '../../../cluster/http/index.ts';
+import { findNearMisses } from '../../../cluster/node-service/warnings.ts';
 import { type Credentials, ROLE_NAMES } from '../../../cluster/tls/credentials.ts';
 import { TOKEN_HEADER } from '../../../cluster/transport/token.ts';
 import { spellFlag } from '../../../simulation/requests/to-flags.ts';
@@ -39,6 +40,7 @@ export async function readVariables(
   signal: AbortSignal,
   credentials?: Credentials,
 ): Promise<NodeJS.ProcessEnv> {
+  for (const warning of findNearMisses(process.env, OWN_VARIABLES)) jsonLog(warning);
   const own = Object.fromEntries(OWN_VARIABLES.map((name) => [name, process.env[name]]));
   const url = URL.parse(source);
   if (url?.protocol !== 'http:' && url?.protocol !== 'https:')

@@ -352,4 +352,16 @@ timedTest('inspect --watch prints each new state of a node, until it stops', () 
   }),
 );
 
+test('warns about misspelled variables and an unclear VISUALIZE, and refuses other unclear booleans', async () => {
+  const misspelled = { ALGORITM: 'default', MINIO_ENDPONT: 'minio' };
+  for (const text of ["'false'", '0', 'False\r']) {
+    const booleans = { VISUALIZE: text, SERIES_SIMULATION: text };
+    const { stderr } = await gossipWith({ SIMULATION: 'a', ...misspelled, ...booleans }, 'runner');
+    assert.match(stderr, /ALGORITM is ignored: .* ALGORITHM/);
+    assert.match(stderr, /MINIO_ENDPONT is ignored: .* MINIO_ENDPOINT/);
+    assert.match(stderr, /VISUALIZE is .* counts as True/);
+    assert.match(stderr, /SERIES_SIMULATION is .* must be True or False/);
+  }
+});
+
 test.run();

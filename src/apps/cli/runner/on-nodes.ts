@@ -7,7 +7,10 @@ import { formatCount, inputError, visibleLine } from '../../../base/errors/index
 import { readSecret } from '../../../base/schema/secret.ts';
 import type { Identity } from '../../../cluster/host/client/index.ts';
 import { connectToListed, waitForConnected } from '../../../cluster/node-runner/connect.ts';
-import { readRunnerEnvironment } from '../../../cluster/node-runner/environment.ts';
+import {
+  findRunnerWarnings,
+  readRunnerEnvironment,
+} from '../../../cluster/node-runner/environment.ts';
 import { createNodeExecutor, type NodeProvider } from '../../../cluster/node-runner/executor.ts';
 import { describeNodeSimulation, orderByGraph } from '../../../cluster/node-runner/from-graph.ts';
 import { stopNodes } from '../../../cluster/node-runner/hosts.ts';
@@ -128,6 +131,7 @@ export async function runFromEnvironment(
   paths: readonly string[],
   flags: RunnerFlags,
 ): Promise<number> {
+  for (const warning of findRunnerWarnings(process.env)) notice(warning);
   const { SIMULATION, NODES, MINIO_ENDPOINT } = process.env;
   if (SIMULATION === undefined && NODES === undefined) {
     throw inputError(
