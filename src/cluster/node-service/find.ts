@@ -42,13 +42,23 @@ export async function findNodeServices(
   for (const { error } of failures) if (error.code !== 'failed') throw error;
 
   // A working host answers `unimplemented`, so any other failure is more likely the one to fix.
-  const { address, error } =
-    failures.find(({ error }) => statusOf(error) !== Code.Unimplemented) ?? failures[0];
+  const unanswered = failures.find(({ error }) => !ANSWERS_OF_OTHERS.includes(statusOf(error)));
+  const { address, error } = unanswered ?? failures[0];
   const isUrl = parseEndpoint(address).url !== undefined;
   const mayBeHosts = nodes.length === 0 && hostError !== undefined;
+  // A node service also answers that it is no host, so that answer does not explain why the next call failed.
+  const mayBeNode = isNoHost(hostError) && unanswered !== undefined;
   // Hosts are called over HTTP/2, which many servers at a URL lack. That error would hide the cause.
-  if (mayBeHosts && (!isUrl || ANSWERS_OF_HOSTS.includes(statusOf(hostError)))) throw hostError;
+  const isHostErrorUseful = !isUrl || ANSWERS_OF_HOSTS.includes(statusOf(hostError));
+  if (mayBeHosts && !mayBeNode && isHostErrorUseful) throw hostError;
   const mismatch = await findTlsMismatch(address, identity.credentials, signal);
+  if (mismatch === null && statusOf(error) === Code.DeadlineExceeded) {
+    throw new GossipError(
+      'failed',
+      `the server at ${address} did not answer in time: try again when its machine is less busy, or check the address and the network`,
+      { cause: error },
+    );
+  }
   const aboutHosts =
     statusOf(error) === Code.Unimplemented
       ? '; a host there would need a proxy that passes gRPC, and cannot be mixed with node services'
@@ -69,6 +79,14 @@ const ANSWERS_OF_HOSTS: readonly unknown[] = [
   undefined,
 ];
 
+/** The statuses which show that a server is no node service. */
+const ANSWERS_OF_OTHERS: readonly unknown[] = [Code.Unimplemented, undefined];
+
+/** Whether a server has answered that it lacks the methods of a host. */
+function isNoHost(hostError: unknown): boolean {
+  return statusOf(hostError) === Code.Unimplemented;
+}
+
 /** Returns the gRPC status of a failed call. */
 function statusOf(error: unknown): unknown {
   return toRecord(toRecord(error).cause).code;
@@ -84,7 +102,8 @@ async function connect(
     credentials,
     peerDescription: `the node at ${address}`,
     deadline: CALL_DEADLINE,
-    connectDeadline: SHORT_DEADLINE,
+    // A server that has just answered is worth waiting for, because a first call is slow on a busy machine.
+    connectDeadline: isNoHost(settings.hostError) ? CALL_DEADLINE : SHORT_DEADLINE,
     readToken: () => token,
   });
   if (state !== null) return { address, client, state };

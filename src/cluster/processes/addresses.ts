@@ -90,11 +90,13 @@ function loadClient() {
 function explainFailure({ address }: HostClient, { credentials }: Identity, signal?: AbortSignal) {
   return async (cause: unknown): Promise<never> => {
     signal?.throwIfAborted();
-    if (toRecord(toRecord(cause).cause).code === UNIMPLEMENTED) {
+    const status = toRecord(cause).cause;
+    if (toRecord(status).code === UNIMPLEMENTED) {
       throw new GossipError(
         'failed',
         msg`the gRPC server at ${address} is not one of Gossip's: give the port of a host or a node service; for nodes of the original Python implementation, set the runner's variables instead of ${setting('hosts')}`,
-        { cause },
+        // A node service gives the same answer, which `findNodeServices` recognizes by this status.
+        { cause: status },
       );
     }
     const { findTlsMismatch } = await import('../tls/mismatch.ts');
