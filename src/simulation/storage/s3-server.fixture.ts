@@ -19,7 +19,10 @@ export interface S3Server {
 }
 
 /** Starts such a server on the loopback address, with its objects in memory. */
-export async function startS3Server(conditions: Conditions): Promise<S3Server> {
+export async function startS3Server(
+  conditions: Conditions,
+  onRequest?: (request: IncomingMessage) => void,
+): Promise<S3Server> {
   const objects: S3Server['objects'] = new Map();
   const deleteErrors: S3Server['deleteErrors'] = [];
   const closing = new WeakSet<Socket>();
@@ -68,6 +71,7 @@ export async function startS3Server(conditions: Conditions): Promise<S3Server> {
 
   const server = createServer(async (request, response) => {
     if (closing.has(request.socket)) return void request.socket.destroy();
+    onRequest?.(request);
     // A client that is killed leaves no object.
     const bytes = await buffer(request).catch(() => null);
     if (bytes === null) return;
