@@ -319,4 +319,11 @@ testSecrecy('a password in a URL, and a key instead of its path', async () => {
   assert.match(await run(NODE, ['node', ...tls], 2), '--tls-key is PEM text');
 });
 
+testSecrecy('a token with an umlaut works for inspect, and the runner refuses it', async () => {
+  const token = { GOSSIP_TOKEN: `${MARK} ü` };
+  const host = `127.0.0.1:${await start(token, ['host', ...FREE_PORTS], LISTENING)}`;
+  await run(token, ['inspect', host]);
+  assert.match(await run(token, ['runner', KARATE, `--hosts=${host}`], 2), 'gRPC cannot carry');
+});
+
 test.run();

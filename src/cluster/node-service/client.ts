@@ -89,7 +89,8 @@ export async function connectToNode(
       }
       if (create !== createCaller || code === Code.DeadlineExceeded) throw error;
       return await connect(createConnectCaller).catch((other) => {
-        throw other.code === 'input' ? other : error;
+        const hasTimedOut = other.cause?.code === Code.DeadlineExceeded;
+        throw other.code === 'input' || hasTimedOut ? other : error;
       });
     } finally {
       signal?.removeEventListener('abort', client.close);

@@ -75,6 +75,12 @@ export interface CallerSettings {
 
 /** Creates a caller for the services at "host:port" or at a URL. */
 export function createCaller(address: string, settings: CallerSettings): Caller {
+  // HTTP also carries tabs and Latin-1, so `readSecret` allows them. The error of grpc-js would quote the token.
+  if (Object.values(settings.metadata ?? {}).some((value) => /[^ -~]/.test(value))) {
+    throw inputError(
+      `the token for ${settings.peerDescription} has a character that gRPC cannot carry: use only printable ASCII in GOSSIP_TOKEN and GOSSIP_HOSTS_TOKEN`,
+    );
+  }
   patchDenoHttp2();
   const endpoint = parseEndpoint(address);
   const { url, host } = endpoint;
