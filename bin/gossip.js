@@ -11,6 +11,7 @@ if (major < 22 || (major === 22 && minor < 18)) {
 Or run "npm run package" in a checkout and install the resulting tarball, which needs no scripts.`);
   process.exitCode = 2;
 } else {
+  if (isNodeService()) preferLittleMemory();
   const {
     HOME,
     LOCALAPPDATA,
@@ -25,6 +26,22 @@ Or run "npm run package" in a checkout and install the resulting tarball, which 
   }
   if (['node', 'host'].includes(process.argv[2])) import('#host');
   else import('#cli');
+}
+
+/** Without a node's variables, `gossip node` starts a host, which needs V8's full speed. */
+function isNodeService() {
+  if (process.argv[2] !== 'node') return false;
+  return 'NEIGHBORS' in process.env || process.argv.some((word) => word.startsWith('--variables'));
+}
+
+/**
+ * A node service computes little, and a machine runs dozens. It saves a third of its memory without the optimizing
+ * compilers and a growing young generation. Call this before enabling the compile cache, which has a folder for each
+ * set of flags. Deno ignores the flags.
+ */
+function preferLittleMemory() {
+  const v8 = process.getBuiltinModule('node:v8');
+  v8.setFlagsFromString('--semi-space-growth-factor=1 --no-turbofan --no-maglev');
 }
 
 /** Runs this command on the Node that `npm ci` installed in the checkout, or says how to get a newer Node. */

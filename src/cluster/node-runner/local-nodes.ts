@@ -30,6 +30,8 @@ export function createLocalNodes(): LocalNodes {
   const inherited = Object.fromEntries(
     Object.entries(process.env).filter(([name]) => !Object.hasOwn(NODE_VARIABLES.shape, name)),
   );
+  // The nodes have other V8 flags. With this variable, Node would choose their cache before they can set them.
+  delete inherited.NODE_COMPILE_CACHE;
   let started: Children | undefined;
   let latest: MeasuredPlanGraph;
   let nodes: readonly ConnectedNode[] = [];
