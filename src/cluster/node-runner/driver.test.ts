@@ -103,6 +103,14 @@ for (const [what, disturb, notice, wrap = (node) => node] of [
   });
 }
 
+onPath('the stream and unary calls give the same runs', async ({ createDriver, nodes }) => {
+  const unary = nodes.map((node) => ({ ...node, client: { ...node.client, openStream() {} } }));
+  const expected = await runAll(createDriver(unary));
+  assert.is(nodes[0].client.nextPartner(), '');
+  assert.equal(await runAll(createDriver()), expected);
+  assert.is(nodes[0].client.nextPartner(), 'b');
+});
+
 for (const [changes, message] of [
   [{ FACTOR: '0.001,2' }, 'other parameters'],
   [{ NODE_VALUE: '1' }, 'another start value'],
@@ -113,6 +121,16 @@ for (const [changes, message] of [
     assert.match(error, `the node "b" has restarted with ${message}`);
   });
 }
+
+onPath('a history that a state cuts short is read in full', async ({ createDriver, nodes }) => {
+  const expected = await runAll(createDriver());
+  const { inspectNode } = nodes[1].client;
+  nodes[1].client.inspectNode = async () => {
+    const { node } = await inspectNode({});
+    return { node: { ...node, history: node.history.slice(1) } };
+  };
+  assert.equal(await runAll(createDriver()), expected);
+});
 
 onPath('the first runner yields to a second, and says so', async ({ createDriver, notices }) => {
   const error = await runAll(createDriver(), () => createDriver()(SETUP, RUNS[0])).catch(String);
@@ -137,7 +155,7 @@ onPath('ConfigureNode limits the id and the skipped runs', async ({ nodes: [{ cl
 });
 
 /** Runs the path as the runner without a plan does. Returns the error, and the number of stored runs. */
-function runByHand(nodes, FACTOR, onRun) {
+function runByHand(nodes, FACTOR) {
   const { simulation } = readRunnerEnvironment({
     ...SWEEP,
     FACTOR,
@@ -156,7 +174,7 @@ function runByHand(nodes, FACTOR, onRun) {
       signal: new AbortController().signal,
       retries: 1,
       notice() {},
-      onRun,
+      onRun() {},
     };
     const error = await runOnNodes(
       simulation,
@@ -177,9 +195,12 @@ onPath('runs are not stored under parameters that the nodes do not use', async (
 });
 
 onPath('without a plan, older nodes do not repeat a run', async ({ nodes, served }) => {
-  const [error, stored] = await runByHand(nodes.map(asOlder), SWEEP.FACTOR, () =>
-    served.b.host.node.reset(),
-  );
+  const older = nodes.map(asOlder);
+  older[1].client.reset = () => {
+    served.b.host.node.reset();
+    return nodes[1].client.reset({});
+  };
+  const [error, stored] = await runByHand(older, SWEEP.FACTOR);
   assert.match(error, '"b" has restarted, or was reset');
   assert.is(stored, 1);
 });

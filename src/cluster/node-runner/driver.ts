@@ -114,7 +114,7 @@ export function createNodeDriver(settings: DriverSettings): NodeDriver {
       if (next === null) nodes = await connect();
       next = null;
       await (isNext ? reset(nodes) : configure(setup, run));
-      const hosts = createNodeHosts(nodes, () => check(setup, run));
+      const hosts = createNodeHosts(nodes, firstStates, () => check(setup, run));
       const result = await executeRun(hosts, setup, repetition, signal, onRound);
       next = { setup, run: run + 1 };
       return { ...result, counts: { ...result.counts, useful: hosts.useful } };
@@ -141,6 +141,7 @@ async function configureNode(
 ): Promise<void> {
   const { client, state } = node;
   if (state === null) return;
+  if (!isOlder(node)) client.openStream();
   await client.configureNode({
     repetitions,
     skippedRuns,

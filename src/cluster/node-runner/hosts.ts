@@ -12,6 +12,7 @@ import { computeProgress, countHolding, type RunStart } from '../../model/index.
 import { ZERO_COUNTS } from '../../model/node/counters.ts';
 import type { NodeClient } from '../node-service/client.ts';
 import type { DrivenNode } from './simulation.ts';
+import { takeTurns } from './turns.ts';
 
 /** Presents the node services of a graph, each a server of its own, as a single `Host`. */
 interface NodeHosts extends Pick<Host, 'reset' | 'play' | 'values' | 'participations'> {
@@ -25,28 +26,33 @@ const CHECKED_ROUNDS = 20;
 /**
  * Combines the nodes of a graph into one `Host` for one run. They must be in the order of their turns.
  *
- * These nodes always keep the smaller of two values. They must be at the start of the run, so `reset` only reads their
- * values.
+ * These nodes always keep the smaller of two values. They must be at the start of the run, so `reset` changes
+ * nothing.
  *
  * Each turn is one exchange with two participants, so `participations` throws unless the nodes report exactly two
  * participations per turn. Any other count means that an exchange was lost, or that the nodes have another caller.
  *
- * @param check returns the states of the nodes that have one, and throws if they have a problem. It is called during
- * long runs, and as the last read of a run.
+ * @param start the states at the start of a run, of the nodes that have one
+ * @param check returns their current states, and throws if they have a problem. It is called during long runs, and
+ * as the last read of a run.
  */
 export function createNodeHosts(
   connected: readonly DrivenNode[],
+  start: readonly NodeState[],
   check: () => Promise<readonly NodeState[]>,
 ): NodeHosts {
   const nodes = connected.map(({ client }) => client);
-  const areCheckable = connected.every(({ state }) => state !== null);
+  const areCheckable = start.length === nodes.length;
+  const indexByName = new Map(start.map(({ name }, index) => [name, index]));
+  // What nodes say about their partners is of use only if each has a distinct name.
+  if (indexByName.size < nodes.length) indexByName.clear();
   let round = 0;
-  let values = new Float64Array(nodes.length);
+  let values = Float64Array.from(start, ({ value }) => value);
   let beginning: RunStart = { values, final: 0, allowed: 0 };
   let useful = 0;
 
   /** Calls all nodes concurrently. Errors are prefixed with the current round. */
-  const all = <T>(call: (node: NodeClient, index: number) => Promise<T>) =>
+  const all = <T>(call: (node: NodeClient) => Promise<T>) =>
     inRound(() => Promise.all(nodes.map(call)));
 
   async function inRound<T>(call: () => Promise<T>): Promise<T> {
@@ -60,13 +66,24 @@ export function createNodeHosts(
   }
 
   async function readValues(): Promise<void> {
-    const minimum = findMinimum(values);
-    const read = await all(async (node, index) => {
-      // A node keeps the minimum unless it restarts or is reset, which `check` detects.
-      const isKnown = round > 0 && areCheckable && values[index] === minimum;
-      return isKnown ? minimum : (await node.currentValue({})).value;
+    values = Float64Array.from(await all((node) => node.currentValue({})), ({ value }) => value);
+  }
+
+  /** Gives each node its turn. Returns whether all reported their exchanges, so that `values` is up to date. */
+  async function runRound(): Promise<boolean> {
+    let areReported = true;
+    values = values.slice();
+    const partners = nodes.map((node) => indexByName.get(node.nextPartner()));
+    await takeTurns(partners, async (index) => {
+      const { exchange } = await nodes[index].gossip({});
+      const partner = exchange && indexByName.get(exchange.partner);
+      if (exchange === undefined || partner === undefined) areReported = false;
+      else {
+        values[index] = exchange.value;
+        values[partner] = exchange.partnerValue;
+      }
     });
-    values = Float64Array.from(read);
+    return areReported;
   }
 
   /** Returns each node's start value and its value after each exchange. The state of a node has a short history. */
@@ -86,16 +103,20 @@ export function createNodeHosts(
       return useful;
     },
     async reset() {
-      await readValues();
-      beginning = { values, final: findMinimum(values), allowed: 0 };
+      if (!areCheckable) await readValues();
+      beginning = {
+        values,
+        final: values.reduce((min, value) => Math.min(min, value)),
+        allowed: 0,
+      };
       return computeProgress('minimum', values, beginning);
     },
     async play(of) {
       round = of;
-      for (const node of nodes) await inRound(() => node.gossip({}));
+      const areReported = await inRound(runRound);
       // A node that cannot reach its neighbors would otherwise go unnoticed until the last round.
       if (round % CHECKED_ROUNDS === 0) await inRound(check);
-      await readValues();
+      if (!areReported) await readValues();
       return {
         ...ZERO_COUNTS,
         exchanges: nodes.length,
@@ -133,10 +154,6 @@ export function createNodeHosts(
       return Uint32Array.from(histories, (history) => history.length - 1);
     },
   };
-}
-
-function findMinimum(values: Float64Array): number {
-  return values.reduce((minimum, value) => Math.min(minimum, value));
 }
 
 /** Stops all nodes. Returns an error message for each node that did not respond. */

@@ -4,7 +4,12 @@ import { Code, ConnectError } from '@connectrpc/connect';
 import { createConnectTransport } from '@connectrpc/connect-node';
 import { GossipError, inputError } from '../../base/errors/index.ts';
 import { Gossip } from '../../base/gen/gossip/gossip_pb.ts';
-import { NodeService, type NodeState, NodeStateSchema } from '../../base/gen/gossip/v1/node_pb.ts';
+import {
+  NodeService,
+  type NodeState,
+  NodeStateSchema,
+  type TakeStepsResponse,
+} from '../../base/gen/gossip/v1/node_pb.ts';
 import {
   type Caller,
   type CallerSettings,
@@ -16,11 +21,24 @@ import { createAgent } from '../http/agent.ts';
 import { parseEndpoint, toBaseUrl } from '../transport/endpoint.ts';
 import { TOKEN_HEADER } from '../transport/token.ts';
 import { explainStatus } from './http.ts';
+import { STEP_METHODS } from './steps/steps.ts';
+import { openStepStream, type StepStream } from './steps/stream.ts';
 
 type Methods = typeof Gossip.method & typeof NodeService.method;
 
 /** A client of a node service. Calls throw a GossipError `failed` that names the node. */
-export type NodeClient = { readonly [Name in keyof Methods]: Unary<Methods[Name]> } & {
+export type NodeClient = {
+  readonly [Name in Exclude<keyof Methods, 'gossip'>]: Unary<Methods[Name]>;
+} & {
+  /** Only a response on the stream reports the exchange. */
+  gossip(request: object, deadline?: number): Promise<Pick<TakeStepsResponse, 'exchange'>>;
+  /**
+   * Begins to open a stream for the steps of runs, unless that was tried before. Calls are unary until the node has
+   * answered on it, and after it has ended, so a node or proxy without streams needs no special case.
+   */
+  openStream(): void;
+  /** Returns the neighbor that the node has announced on the stream for its next turn, or an empty string. */
+  nextPartner(): string;
   /** Cancels in-flight calls and closes the connection. */
   close(): void;
 };
@@ -70,7 +88,7 @@ export async function connectToNode(
   ): Promise<ConnectedNode<NodeState | null>> {
     signal?.throwIfAborted();
     const metadata = token === '' ? undefined : { [TOKEN_HEADER]: token };
-    const client = createNodeClient(create(address, { ...settings, metadata }));
+    const client = createNodeClient(create(address, { ...settings, metadata }), settings);
     signal?.addEventListener('abort', client.close);
     try {
       const { node = null } = await client.inspectNode({}, settings.connectDeadline);
@@ -144,17 +162,36 @@ export function closeAll(nodes: readonly { readonly client: NodeClient }[]): voi
   for (const node of nodes) node.client.close();
 }
 
-function createNodeClient({ unary, close }: Pick<Caller, 'unary' | 'close'>): NodeClient {
-  const methods = [...Gossip.methods, ...NodeService.methods];
-  const calls = Object.fromEntries(methods.map((method) => [method.localName, unary(method)]));
-  return { ...calls, close } as NodeClient;
+/** A caller that may lack streams. */
+type NodeCaller = Caller | Pick<Caller, 'unary' | 'close'>;
+
+function createNodeClient(caller: NodeCaller, settings: CallerSettings): NodeClient {
+  let steps: StepStream | undefined;
+
+  function createCall(method: DescMethodUnary): Unary<DescMethodUnary> {
+    const unary = caller.unary(method);
+    const step = STEP_METHODS.get(method);
+    if (step === undefined) return unary;
+    return (request, deadline = settings.deadline) =>
+      steps?.isOpen() ? steps.take(step, method, deadline) : unary(request, deadline);
+  }
+
+  const methods = Object.entries({ ...Gossip.method, ...NodeService.method });
+  return {
+    ...Object.fromEntries(methods.map(([name, method]) => [name, createCall(method)])),
+    openStream() {
+      if ('stream' in caller) steps ??= openStepStream(caller, settings);
+    },
+    nextPartner: () => steps?.nextPartner() ?? '',
+    close: caller.close,
+  } as NodeClient;
 }
 
 /** Creates a caller for the Connect protocol over HTTP/1.1, which every server of a fetch handler speaks. */
 function createConnectCaller(
   address: string,
   { peerDescription, metadata, credentials, deadline: defaultDeadline }: CallerSettings,
-): Pick<Caller, 'unary' | 'close'> {
+): NodeCaller {
   const endpoint = parseEndpoint(address);
   const agent = createAgent(endpoint, credentials);
   const transport = createConnectTransport({

@@ -42,11 +42,11 @@ export interface NodeHost {
   /** Takes part in an exchange that another node initiated. Returns the reply, or null if the message is invalid. */
   answer(message: unknown): PeerMessage | null;
   /**
-   * Performs one exchange with a neighbor that the node picks. If the neighbor is unreachable, this is logged and
-   * nothing changes. Throws `aborted` if the neighbor may have taken part but did not respond, and `unavailable` if the
-   * host is stopping.
+   * Performs one exchange with a neighbor that the node picks, and returns its reply. If the neighbor is unreachable,
+   * this is logged, nothing changes, and the result is null. Throws `aborted` if the neighbor may have taken part but
+   * did not respond, and `unavailable` if the host is stopping.
    */
-  gossip(isAbandoned?: IsAbandoned): Promise<void>;
+  gossip(isAbandoned?: IsAbandoned): Promise<PeerMessage | null>;
   /** Starts the next run. Throws `unavailable` if the host is stopping. */
   reset(isAbandoned?: IsAbandoned): Promise<void>;
   /** Begins a simulation. Throws `unavailable` if the host is stopping. */
@@ -79,7 +79,7 @@ export function createNodeHost(
   const logThrottled = throttleLog(log);
   let problem = storage?.restored?.problem ?? '';
   let calls = 0;
-  let last: Promise<void> = Promise.resolve();
+  let last: Promise<unknown> = Promise.resolve();
 
   async function save(): Promise<boolean> {
     return storage?.save({ node: node.snapshot(), problem }) ?? true;
@@ -89,7 +89,7 @@ export function createNodeHost(
     if (stopping.signal.aborted) throw new ConnectError('the node is stopping', Code.Unavailable);
   }
 
-  function enqueue(call: () => Promise<void> | void, isAbandoned?: IsAbandoned): Promise<void> {
+  function enqueue<T>(call: () => Promise<T> | T, isAbandoned?: IsAbandoned): Promise<T> {
     throwIfStopping();
     if (calls === MAX_CALLS) {
       throw new ConnectError(`${calls} calls are already waiting`, Code.ResourceExhausted);
@@ -119,7 +119,7 @@ export function createNodeHost(
     }
   }
 
-  async function exchange(): Promise<void> {
+  async function exchange(): Promise<PeerMessage | null> {
     const partner = node.pick();
     const reply = await send(partner);
     if (reply.kind === 'reply') {
@@ -128,7 +128,7 @@ export function createNodeHost(
       counters.initiated++;
       if (name !== partner)
         problem = `${node.name} called ${partner}, but ${quoted(name)} answered: check the address of ${partner} in ${nameOption('neighbors')}`;
-      return;
+      return reply.message;
     }
     const { kind, reason } = reply;
     counters[kind]++;
@@ -143,6 +143,7 @@ export function createNodeHost(
         Code.Aborted,
       );
     }
+    return null;
   }
 
   async function beginRun(begin: () => void, isAbandoned?: IsAbandoned): Promise<void> {
@@ -176,9 +177,9 @@ export function createNodeHost(
     gossip: async (isAbandoned) => enqueue(exchange, isAbandoned),
     reset: (isAbandoned) => beginRun(() => node.reset(), isAbandoned),
     configure: (settings, isAbandoned) => beginRun(() => node.configure(settings), isAbandoned),
-    stop() {
+    async stop() {
       stopping.abort();
-      return last;
+      await last;
     },
   };
 }

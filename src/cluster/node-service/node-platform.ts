@@ -6,7 +6,7 @@ import type { ClientCredentials } from '../tls/credentials.ts';
 import { type Endpoint, usesTls } from '../transport/endpoint.ts';
 import { EXCHANGE_PATH, type PostExchange } from './http.ts';
 import type { Platform } from './open-node.ts';
-import { createTcpTransport } from './tcp.ts';
+import { createTcpTransport } from './tcp/tcp.ts';
 
 /**
  * Creates the platform of Node and Deno: TCP, folders of strategies, and metrics.

@@ -63,6 +63,8 @@ export interface GossipNode {
   isNeighbor(name: string): boolean;
   /** Takes the next turn of the run, and returns the name of the picked neighbor. */
   pick(): string;
+  /** Returns the neighbor of the next `pick`, or undefined if an exchange before it could change the weights. */
+  nextPartner(): string | undefined;
   /**
    * Applies an exchange with a partner that has the given value, and returns this node's new value. A partner that is
    * not a neighbor can also change the value, but has no selection weight for an algorithm with memory to lower.
@@ -162,6 +164,10 @@ export function createNode(
     resetChoice(choice);
   }
 
+  function partnerIn(turn: number): string {
+    return neighbors[pickOne(choice, 0, current.index, deriveKey([turn], runKey))];
+  }
+
   function restore(snapshot: NodeSnapshot): void {
     beginExecution(snapshot.execution - 1, snapshot.repetition);
     round = snapshot.round;
@@ -204,9 +210,8 @@ export function createNode(
       weights: choice.memory && [...choice.memory.weights],
     }),
 
-    pick() {
-      return neighbors[pickOne(choice, 0, current.index, deriveKey([++round], runKey))];
-    },
+    pick: () => partnerIn(++round),
+    nextPartner: () => (choice.memory === null ? partnerIn(round + 1) : undefined),
 
     meet(partner, value) {
       const before = currentValue();

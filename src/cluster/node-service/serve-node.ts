@@ -1,5 +1,7 @@
+import module from 'node:module';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { withDefaultSignals } from '../../base/runtime/index.ts';
+import { rejectForeignPage } from '../http/gate/names.ts';
 import {
   createGate,
   type GateRules,
@@ -9,13 +11,14 @@ import {
 } from '../http/index.ts';
 import { removePathPrefix } from '../http/pages.ts';
 import type { Credentials } from '../tls/credentials.ts';
+import { isLoopback } from '../transport/address.ts';
 import type { NodeHost } from './host.ts';
 import { EXCHANGE_PATH } from './http.ts';
 import { createNodePlatform } from './node-platform.ts';
 import { openNode } from './open-node.ts';
 import type { NodeServiceOptions } from './options.ts';
 import { resolveOptions } from './settings.ts';
-import { findCallerHost } from './tcp.ts';
+import { findCallerHost } from './tcp/tcp.ts';
 
 /** How long shutdown may take, in milliseconds. This is longer than an exchange may take. */
 const STOP_DEADLINE = 8000;
@@ -58,6 +61,10 @@ export async function serveNode(
   const platform = createNodePlatform(ca === undefined ? undefined : { ...credentials, ca });
   // A custom strategy may never return.
   const opened = await withDefaultSignals(() => openNode(settings, platform));
+  const address = { host: host ?? findCallerHost(settings), port: options.port };
+  // A foreign page knows no token, and a browser rejects a certificate for another name.
+  const trustsLoopback =
+    isLoopback(address.host ?? '') && settings.token === undefined && credentials === undefined;
   const stopped = Promise.withResolvers<void>();
   let stopping: Promise<void> | null = null;
   let web: OnePort;
@@ -79,19 +86,21 @@ export async function serveNode(
 
   /** Loads the handlers when the first request arrives, because hundreds of nodes may start at once. */
   async function load(): Promise<HttpHandler> {
-    const { createNodeSite, createRunCalls } = await import('./site.ts');
-    const { withDirectCalls } = await import('./direct-calls.ts');
+    const { createNodeSite } = await import('./site.ts');
+    const { withDirectCalls } = await import('./steps/direct-calls.ts');
     const { createCors, nodeHandler } = await import('../http/connect/index.ts');
+    // Node writes its cache only at an orderly exit, and nodes are often killed.
+    module.flushCompileCache?.();
     const site = createNodeSite(opened, () => stop().then(stopped.resolve, stopped.reject));
     const rules: GateRules = {
       cors: createCors(site.allowOrigins),
       certified: ca !== undefined,
+      methods: { '/gossip.v1.StepService/TakeSteps': 'stream' },
       peerPath: EXCHANGE_PATH,
-      judge: () => 'unauthenticated',
+      judge: (request) =>
+        (trustsLoopback && rejectForeignPage(request, site.allowOrigins)) || 'unauthenticated',
     };
-    // With a storage, each call must pass the interceptor that saves the state.
-    const direct = settings.storage ? [] : createRunCalls(opened);
-    const gate = createGate(rules, withDirectCalls(direct, settings.token, nodeHandler(site)));
+    const gate = createGate(rules, withDirectCalls(opened, nodeHandler(site)));
     return (request, response) => {
       request.url = removePathPrefix(request.url ?? '', site.pathPrefix);
       return gate(request, response);
@@ -99,7 +108,6 @@ export async function serveNode(
   }
 
   try {
-    const address = { host: host ?? findCallerHost(settings), port: options.port };
     web = await serveOnePort(load, address, settings.nameOption('port'), credentials);
   } catch (error) {
     await opened.listener.close();

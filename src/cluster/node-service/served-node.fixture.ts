@@ -15,8 +15,8 @@ import { openNode } from './open-node.ts';
 import type { NodeServiceOptions } from './options.ts';
 import { type ServedNode, serveNode } from './serve-node.ts';
 import { resolveOptions } from './settings.ts';
-import { createTcpTransport } from './tcp.ts';
-import { createTcpClient } from './tcp-client.ts';
+import { createTcpClient } from './tcp/client.ts';
+import { createTcpTransport } from './tcp/tcp.ts';
 import { createMemoryTransport, type PeerTransport } from './transport.ts';
 
 /** For tests: environment variables like those of the published operator. */
@@ -83,17 +83,17 @@ export function runnerOf(url: string) {
   return createClient(Gossip, createGrpcTransport({ baseUrl: url }));
 }
 
-/** For tests: sends bytes like a peer, in one write each, and returns the whole reply. */
-export function sendRaw(port: number, ...writes: readonly string[]): Promise<string> {
+/** For tests: sends bytes like a peer, in one write each, and returns the whole reply. Null ends the writing. */
+export function sendRaw(port: number, ...writes: readonly (string | null)[]): Promise<string> {
   return new Promise((resolve, reject) => {
     let answer = '';
     const socket = connect({ port, host: '127.0.0.1', noDelay: true }, async () => {
       for (const text of writes) {
+        if (text === null) return void socket.end();
         socket.write(text);
         // A node in this process needs turns of the event loop to accept and to read, however long each takes.
         for (let turn = 0; writes.length > 1 && turn < 6; turn++) await sleep(5);
       }
-      socket.end();
     });
     socket.on('data', (bytes) => (answer += bytes.toString('latin1')));
     socket.on('error', (error: NodeJS.ErrnoException) =>

@@ -304,7 +304,7 @@ testInTime('reflection: returns services and files, and reports unknown names', 
       } else answers.push(kind === 'errorResponse' ? `error ${value.errorCode}` : String(kind));
     }
     assert.equal(answers, [
-      'gossip.Gossip,gossip.v1.NodeService,gossip.v1.NeighborService,grpc.health.v1.Health,grpc.reflection.v1.ServerReflection',
+      'gossip.Gossip,gossip.v1.NodeService,gossip.v1.NeighborService,gossip.v1.StepService,grpc.health.v1.Health,grpc.reflection.v1.ServerReflection',
       ...new Array(4).fill('gossip/gossip.proto'),
       'grpc/health/v1/health.proto',
       'gossip/gossip.proto',
@@ -398,5 +398,34 @@ testInTime(
       await unknown.text();
     }),
 );
+
+const FOREIGN = { host: 'evil.example:8101', origin: 'http://evil.example:8101' };
+for (const [what, headers, status, variables = {}] of [
+  ['a page with a foreign Host', FOREIGN, 403],
+  ['a sandboxed page with a foreign Host', { ...FOREIGN, origin: 'null' }, 403],
+  ['an allowed page behind a proxy', FOREIGN, 200, { ALLOW_ORIGINS: FOREIGN.origin }],
+  [
+    'a page with the token',
+    { ...FOREIGN, 'gossip-token': 't' },
+    200,
+    { REQUIRE_TOKEN: 'True', GOSSIP_TOKEN: 't' },
+  ],
+  ['a page behind a local proxy', { host: 'localhost:5173', origin: 'http://localhost:5173' }, 200],
+  ['a program with a foreign Host', { host: FOREIGN.host }, 200],
+]) {
+  testInTime(`on loopback, a Reset from ${what} gets ${status}`, () =>
+    withNode(variables, {}, async ({ host }, url) => {
+      const options = {
+        method: 'POST',
+        headers: { ...headers, 'content-type': 'application/json' },
+      };
+      const response = await new Promise((resolve) =>
+        request(`${url}/gossip.Gossip/Reset`, options, resolve).end('{}'),
+      );
+      assert.is(response.resume().statusCode, status);
+      assert.is(host.node.position().repetition, status === 200 ? 2 : 1);
+    }),
+  );
+}
 
 test.run();

@@ -1,4 +1,4 @@
-import type { DescMethodUnary, MessageInitShape } from '@bufbuild/protobuf';
+import type { MessageInitShape } from '@bufbuild/protobuf';
 import {
   Code,
   ConnectError,
@@ -14,9 +14,9 @@ import {
 } from '../../base/gen/gossip/gossip_pb.ts';
 import {
   file_gossip_v1_node,
-  type InspectNodeResponseSchema,
   NeighborService,
   NodeService,
+  StepService,
 } from '../../base/gen/gossip/v1/node_pb.ts';
 import { file_grpc_health_v1_health, Health } from '../../base/gen/grpc/health/v1/health_pb.ts';
 import { file_grpc_reflection_v1_reflection } from '../../base/gen/grpc/reflection/v1/reflection_pb.ts';
@@ -25,26 +25,18 @@ import type { FetchSite } from '../http/connect/fetch.ts';
 import { healthService, reflectionService } from '../http/connect/standard-services.ts';
 import type { Metric } from '../telemetry/metrics.ts';
 import { PEER_TOKEN_HEADER, TOKEN_HEADER, tokensMatch } from '../transport/token.ts';
-import type { IsAbandoned, NodeHost } from './host.ts';
+import type { NodeHost } from './host.ts';
 import type { OpenedNode } from './open-node.ts';
 import { findProblems, type NodeSettings } from './settings.ts';
+import { implementStepService, STEP_METHODS, takeStep } from './steps/steps.ts';
 
-/** The number of values of its history that a node shows when it is inspected. */
-const MAX_SHOWN_VALUES = 100;
 const MAX_RUNNER_ID_LENGTH = 100;
 /** Keeps the number of a repetition within the uint32 of `NodeState`. */
 const MAX_SKIPPED_RUNS = 2 ** 31;
 
-/** A method with an empty request and a small response, and its handler. */
-export interface RunCall {
-  readonly method: DescMethodUnary;
-  /** Returns the fields of the response, if it has any. */
-  handle(isAbandoned: IsAbandoned): Record<string, unknown> | Promise<void>;
-}
-
 /**
  * Returns the services and endpoints of a node, which all of its entries serve: gossip.Gossip, gossip.v1.NodeService,
- * gossip.v1.NeighborService, health, reflection, /healthz and /metrics.
+ * gossip.v1.StepService, gossip.v1.NeighborService, health, reflection, /healthz and /metrics.
  *
  * @param stop called for StopApplication; the response does not wait for the node to stop
  */
@@ -76,12 +68,14 @@ export function createNodeSite(opened: OpenedNode, stop: () => void): FetchSite 
   return {
     routes(router) {
       const options = { requestGate, interceptors };
-      for (const { method, handle } of createRunCalls(opened))
+      for (const [method, step] of STEP_METHODS)
         router.rpc(
           method,
-          async (_, { signal }) => (await handle(() => signal.aborted)) ?? {},
+          (_, { signal }) => takeStep(opened, step, () => signal.aborted),
           options,
         );
+      // The interceptor would not save the state between the steps of a stream.
+      if (!settings.storage) router.service(StepService, implementStepService(opened), options);
       router.rpc(Gossip.method.history, () => readHistory(host), options);
       router.rpc(Gossip.method.stopApplication, stopApplication, options);
       router.rpc(NodeService.method.configureNode, implementConfigureNode(opened), options);
@@ -142,50 +136,9 @@ function implementNeighborService({ transport }: OpenedNode): ServiceImpl<typeof
   };
 }
 
-/** Returns the handlers of the calls that make up a run. */
-export function createRunCalls(opened: OpenedNode): RunCall[] {
-  const { host } = opened;
-  return [
-    { method: Gossip.method.reset, handle: host.reset },
-    { method: Gossip.method.gossip, handle: host.gossip },
-    { method: Gossip.method.currentValue, handle: () => ({ value: host.node.value() }) },
-    { method: NodeService.method.inspectNode, handle: () => inspectNode(opened) },
-  ];
-}
-
 function readHistory({ node }: NodeHost): MessageInitShape<typeof HistoryResponseSchema> {
   return {
     valueEntries: node.history().map((value, participations) => ({ participations, value })),
-  };
-}
-
-function inspectNode({
-  host,
-  settings,
-  executions,
-  settingsHash,
-}: OpenedNode): MessageInitShape<typeof InspectNodeResponseSchema> {
-  const { node } = host;
-  const { name, algorithm, neighbors } = settings;
-  const weights = node.weights();
-  return {
-    node: {
-      name,
-      algorithm,
-      executions: executions.map((parameters) => JSON.stringify(parameters)),
-      ...node.position(),
-      value: node.value(),
-      participations: node.participations(),
-      history: node.history(MAX_SHOWN_VALUES),
-      neighbors: neighbors.map((neighbor, slot) => ({
-        name: neighbor.name,
-        weight: weights[slot],
-      })),
-      problem: host.problem(),
-      seed: settings.seed === undefined ? undefined : BigInt(settings.seed),
-      runnerId: node.runnerId(),
-      settingsHash,
-    },
   };
 }
 

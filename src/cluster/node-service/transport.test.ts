@@ -7,7 +7,7 @@ import { createHttpTransport, postWithFetch } from './http.ts';
 import { createNodePlatform } from './node-platform.ts';
 import { withNode } from './served-node.fixture.ts';
 import { resolveOptions } from './settings.ts';
-import { createTcpTransport } from './tcp.ts';
+import { createTcpTransport } from './tcp/tcp.ts';
 import { createMemoryTransport, MAX_VALUE, MIN_VALUE } from './transport.ts';
 
 const settingsFor = (address) => resolveOptions({ name: 'a', neighbors: [`b=${address}`] });

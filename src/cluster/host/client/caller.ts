@@ -175,7 +175,12 @@ function createChannelCredentials(endpoint: Endpoint, own?: ClientCredentials): 
   return credentials.createSsl(ca, key, cert, { checkServerIdentity: tls.checkServerIdentity });
 }
 
-function createCallError(whom: string, call: string, error: ServiceError): GossipError {
+/** Returns the error of a failed call, with gRPC's error as its cause. */
+export function createCallError(
+  whom: string,
+  call: string,
+  error: Error & Partial<ServiceError>,
+): GossipError {
   const details = decodeErrorMessage(error.details || error.message);
   return new GossipError('failed', `${whom} did not answer ${call}: ${details}`, { cause: error });
 }

@@ -1,5 +1,6 @@
 import { isLoopback } from '../../transport/address.ts';
 import type { HttpRequest } from '../handler.ts';
+import type { Rejection } from './message.ts';
 
 /** The host names under which a server may be called, and the origins that may call it. */
 export interface NameSettings {
@@ -63,7 +64,7 @@ export function createNameCheck(
   }
 
   function isAllowedHost(name: string): boolean {
-    if (port === undefined) return isLoopback(name.replace(/:\d+$/, ''));
+    if (port === undefined) return isLoopback(withoutPort(name));
     return listAllowedHosts(port()).includes(name);
   }
 
@@ -77,11 +78,8 @@ export function createNameCheck(
 
   return ({ headers, socket }, path) => {
     if (!local && MONITORING_PATHS.includes(path)) return null;
-    const { ':authority': authority, origin } = headers;
-    // An HTTP/2 request can have both an :authority and a Host header.
-    const requestedHosts = [authority, headers.host].flatMap((name) =>
-      name ? `${name}`.toLowerCase() : [],
-    );
+    const { origin } = headers;
+    const requestedHosts = listRequestedHosts(headers);
     if (knowsItsNames) {
       const unknownHost = requestedHosts.find((name) => !isAllowedHost(name) && !hasLostPort(name));
       if (unknownHost !== undefined || requestedHosts.length === 0) {
@@ -106,6 +104,35 @@ export function createNameCheck(
       : 'the server accepts calls only from its own web UI';
     return `a page from ${quoted(origin)} is not allowed to call this server: ${allowed}`;
   };
+}
+
+/**
+ * Protects a node service on the loopback address from DNS rebinding; CORS already stops direct calls from other
+ * origins. Browsers send Origin with every POST. Other callers may use any name, as they do through tunnels and proxies.
+ */
+export function rejectForeignPage(
+  { headers }: HttpRequest,
+  allowOrigins: readonly string[],
+): Rejection | null {
+  const { origin } = headers;
+  if (origin === undefined || allowOrigins.includes(origin)) return null;
+  const foreign = listRequestedHosts(headers).find((name) => !isLoopback(withoutPort(name)));
+  if (foreign === undefined) return null;
+  return {
+    code: 'permission_denied',
+    message: `a page from ${quoted(origin)} may not call this node as ${quoted(foreign)}: add that origin to ALLOW_ORIGINS`,
+  };
+}
+
+/** An HTTP/2 request can have both an :authority and a Host header. */
+function listRequestedHosts(headers: HttpRequest['headers']): string[] {
+  return [headers[':authority'], headers.host].flatMap((name) =>
+    name ? `${name}`.toLowerCase() : [],
+  );
+}
+
+function withoutPort(name: string): string {
+  return name.replace(/:\d+$/, '');
 }
 
 function quoted(text = ''): string {

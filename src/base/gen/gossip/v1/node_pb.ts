@@ -4,15 +4,107 @@
 // @generated from file gossip/v1/node.proto (package gossip.v1, syntax proto3)
 /* eslint-disable */
 
-import type { GenFile, GenMessage, GenService } from "@bufbuild/protobuf/codegenv2";
-import { fileDesc, messageDesc, serviceDesc } from "@bufbuild/protobuf/codegenv2";
-import type { Message } from "@bufbuild/protobuf";
+import type { GenEnum, GenFile, GenMessage, GenService } from "@bufbuild/protobuf/codegenv2";
+import { enumDesc, fileDesc, messageDesc, serviceDesc } from "@bufbuild/protobuf/codegenv2";
+import type { Message, UnknownEnum } from "@bufbuild/protobuf";
 
 /**
  * Describes the file gossip/v1/node.proto.
  */
 export const file_gossip_v1_node: GenFile = /*@__PURE__*/
-  fileDesc("ChRnb3NzaXAvdjEvbm9kZS5wcm90bxIJZ29zc2lwLnYxIj0KD0V4Y2hhbmdlUmVxdWVzdBIMCgRuYW1lGAEgASgJEhIKBXZhbHVlGAIgASgFSACIAQFCCAoGX3ZhbHVlIj4KEEV4Y2hhbmdlUmVzcG9uc2USDAoEbmFtZRgBIAEoCRISCgV2YWx1ZRgCIAEoBUgAiAEBQggKBl92YWx1ZSIUChJJbnNwZWN0Tm9kZVJlcXVlc3QiOQoTSW5zcGVjdE5vZGVSZXNwb25zZRIiCgRub2RlGAEgASgLMhQuZ29zc2lwLnYxLk5vZGVTdGF0ZSK1AgoJTm9kZVN0YXRlEgwKBG5hbWUYASABKAkSEQoJYWxnb3JpdGhtGAIgASgJEhIKCmV4ZWN1dGlvbnMYAyADKAkSEQoJZXhlY3V0aW9uGAQgASgNEhIKCnJlcGV0aXRpb24YBSABKA0SDQoFdmFsdWUYBiABKAUSFgoOcGFydGljaXBhdGlvbnMYByABKA0SDwoHaGlzdG9yeRgIIAMoBRIqCgluZWlnaGJvcnMYCSADKAsyFy5nb3NzaXAudjEuTm9kZU5laWdoYm9yEg8KB3Byb2JsZW0YCiABKAkSEQoEc2VlZBgLIAEoBEgAiAEBEhYKCXJ1bm5lcl9pZBgMIAEoCUgBiAEBEhUKDXNldHRpbmdzX2hhc2gYDSABKAlCBwoFX3NlZWRCDAoKX3J1bm5lcl9pZCIsCgxOb2RlTmVpZ2hib3ISDAoEbmFtZRgBIAEoCRIOCgZ3ZWlnaHQYAiABKAEi8wEKFENvbmZpZ3VyZU5vZGVSZXF1ZXN0EhgKC3JlcGV0aXRpb25zGAEgASgNSACIAQESEQoEc2VlZBgCIAEoBEgBiAEBEhcKCmdyYXBoX2hhc2gYAyABKAlIAogBARISCgVpbmRleBgEIAEoDUgDiAEBEhEKCXJ1bm5lcl9pZBgFIAEoCRIUCgxza2lwcGVkX3J1bnMYBiABKA0SFwoKaXNfdW5pZm9ybRgHIAEoCEgEiAEBQg4KDF9yZXBldGl0aW9uc0IHCgVfc2VlZEINCgtfZ3JhcGhfaGFzaEIICgZfaW5kZXhCDQoLX2lzX3VuaWZvcm0iFwoVQ29uZmlndXJlTm9kZVJlc3BvbnNlMq8BCgtOb2RlU2VydmljZRJMCgtJbnNwZWN0Tm9kZRIdLmdvc3NpcC52MS5JbnNwZWN0Tm9kZVJlcXVlc3QaHi5nb3NzaXAudjEuSW5zcGVjdE5vZGVSZXNwb25zZRJSCg1Db25maWd1cmVOb2RlEh8uZ29zc2lwLnYxLkNvbmZpZ3VyZU5vZGVSZXF1ZXN0GiAuZ29zc2lwLnYxLkNvbmZpZ3VyZU5vZGVSZXNwb25zZTJWCg9OZWlnaGJvclNlcnZpY2USQwoIRXhjaGFuZ2USGi5nb3NzaXAudjEuRXhjaGFuZ2VSZXF1ZXN0GhsuZ29zc2lwLnYxLkV4Y2hhbmdlUmVzcG9uc2ViBnByb3RvMw");
+  fileDesc("ChRnb3NzaXAvdjEvbm9kZS5wcm90bxIJZ29zc2lwLnYxIjEKEFRha2VTdGVwc1JlcXVlc3QSHQoEc3RlcBgBIAEoDjIPLmdvc3NpcC52MS5TdGVwIowBChFUYWtlU3RlcHNSZXNwb25zZRINCgV2YWx1ZRgBIAEoBRIiCgRub2RlGAIgASgLMhQuZ29zc2lwLnYxLk5vZGVTdGF0ZRIuCghleGNoYW5nZRgDIAEoCzIcLmdvc3NpcC52MS5Db21wbGV0ZWRFeGNoYW5nZRIUCgxuZXh0X3BhcnRuZXIYBCABKAkiSgoRQ29tcGxldGVkRXhjaGFuZ2USDwoHcGFydG5lchgBIAEoCRIVCg1wYXJ0bmVyX3ZhbHVlGAIgASgFEg0KBXZhbHVlGAMgASgFIj0KD0V4Y2hhbmdlUmVxdWVzdBIMCgRuYW1lGAEgASgJEhIKBXZhbHVlGAIgASgFSACIAQFCCAoGX3ZhbHVlIj4KEEV4Y2hhbmdlUmVzcG9uc2USDAoEbmFtZRgBIAEoCRISCgV2YWx1ZRgCIAEoBUgAiAEBQggKBl92YWx1ZSIUChJJbnNwZWN0Tm9kZVJlcXVlc3QiOQoTSW5zcGVjdE5vZGVSZXNwb25zZRIiCgRub2RlGAEgASgLMhQuZ29zc2lwLnYxLk5vZGVTdGF0ZSK1AgoJTm9kZVN0YXRlEgwKBG5hbWUYASABKAkSEQoJYWxnb3JpdGhtGAIgASgJEhIKCmV4ZWN1dGlvbnMYAyADKAkSEQoJZXhlY3V0aW9uGAQgASgNEhIKCnJlcGV0aXRpb24YBSABKA0SDQoFdmFsdWUYBiABKAUSFgoOcGFydGljaXBhdGlvbnMYByABKA0SDwoHaGlzdG9yeRgIIAMoBRIqCgluZWlnaGJvcnMYCSADKAsyFy5nb3NzaXAudjEuTm9kZU5laWdoYm9yEg8KB3Byb2JsZW0YCiABKAkSEQoEc2VlZBgLIAEoBEgAiAEBEhYKCXJ1bm5lcl9pZBgMIAEoCUgBiAEBEhUKDXNldHRpbmdzX2hhc2gYDSABKAlCBwoFX3NlZWRCDAoKX3J1bm5lcl9pZCIsCgxOb2RlTmVpZ2hib3ISDAoEbmFtZRgBIAEoCRIOCgZ3ZWlnaHQYAiABKAEi8wEKFENvbmZpZ3VyZU5vZGVSZXF1ZXN0EhgKC3JlcGV0aXRpb25zGAEgASgNSACIAQESEQoEc2VlZBgCIAEoBEgBiAEBEhcKCmdyYXBoX2hhc2gYAyABKAlIAogBARISCgVpbmRleBgEIAEoDUgDiAEBEhEKCXJ1bm5lcl9pZBgFIAEoCRIUCgxza2lwcGVkX3J1bnMYBiABKA0SFwoKaXNfdW5pZm9ybRgHIAEoCEgEiAEBQg4KDF9yZXBldGl0aW9uc0IHCgVfc2VlZEINCgtfZ3JhcGhfaGFzaEIICgZfaW5kZXhCDQoLX2lzX3VuaWZvcm0iFwoVQ29uZmlndXJlTm9kZVJlc3BvbnNlKmwKBFN0ZXASFAoQU1RFUF9VTlNQRUNJRklFRBAAEg4KClNURVBfUkVTRVQQARIPCgtTVEVQX0dPU1NJUBACEhYKElNURVBfQ1VSUkVOVF9WQUxVRRADEhUKEVNURVBfSU5TUEVDVF9OT0RFEAQyrwEKC05vZGVTZXJ2aWNlEkwKC0luc3BlY3ROb2RlEh0uZ29zc2lwLnYxLkluc3BlY3ROb2RlUmVxdWVzdBoeLmdvc3NpcC52MS5JbnNwZWN0Tm9kZVJlc3BvbnNlElIKDUNvbmZpZ3VyZU5vZGUSHy5nb3NzaXAudjEuQ29uZmlndXJlTm9kZVJlcXVlc3QaIC5nb3NzaXAudjEuQ29uZmlndXJlTm9kZVJlc3BvbnNlMlYKD05laWdoYm9yU2VydmljZRJDCghFeGNoYW5nZRIaLmdvc3NpcC52MS5FeGNoYW5nZVJlcXVlc3QaGy5nb3NzaXAudjEuRXhjaGFuZ2VSZXNwb25zZTJZCgtTdGVwU2VydmljZRJKCglUYWtlU3RlcHMSGy5nb3NzaXAudjEuVGFrZVN0ZXBzUmVxdWVzdBocLmdvc3NpcC52MS5UYWtlU3RlcHNSZXNwb25zZSgBMAFiBnByb3RvMw");
+
+/**
+ * @generated from message gossip.v1.TakeStepsRequest
+ */
+export type TakeStepsRequest = Message<"gossip.v1.TakeStepsRequest"> & {
+  /**
+   * @generated from field: gossip.v1.Step step = 1;
+   */
+  step: Step;
+};
+
+/**
+ * Describes the message gossip.v1.TakeStepsRequest.
+ * Use `create(TakeStepsRequestSchema)` to create a new message.
+ */
+export const TakeStepsRequestSchema: GenMessage<TakeStepsRequest> = /*@__PURE__*/
+  messageDesc(file_gossip_v1_node, 0);
+
+/**
+ * @generated from message gossip.v1.TakeStepsResponse
+ */
+export type TakeStepsResponse = Message<"gossip.v1.TakeStepsResponse"> & {
+  /**
+   * Only for STEP_CURRENT_VALUE.
+   *
+   * @generated from field: int32 value = 1;
+   */
+  value: number;
+
+  /**
+   * Only for STEP_INSPECT_NODE.
+   *
+   * @generated from field: gossip.v1.NodeState node = 2;
+   */
+  node?: NodeState | undefined;
+
+  /**
+   * Only for STEP_GOSSIP. Absent if the partner was unreachable.
+   *
+   * @generated from field: gossip.v1.CompletedExchange exchange = 3;
+   */
+  exchange?: CompletedExchange | undefined;
+
+  /**
+   * The neighbor that the node picks at its next turn. Empty if its algorithm has memory, so that exchanges can change it.
+   *
+   * @generated from field: string next_partner = 4;
+   */
+  nextPartner: string;
+};
+
+/**
+ * Describes the message gossip.v1.TakeStepsResponse.
+ * Use `create(TakeStepsResponseSchema)` to create a new message.
+ */
+export const TakeStepsResponseSchema: GenMessage<TakeStepsResponse> = /*@__PURE__*/
+  messageDesc(file_gossip_v1_node, 1);
+
+/**
+ * Tells a runner the only two values that a turn can change, so that it need not ask for them.
+ *
+ * @generated from message gossip.v1.CompletedExchange
+ */
+export type CompletedExchange = Message<"gossip.v1.CompletedExchange"> & {
+  /**
+   * The name with which the partner replied.
+   *
+   * @generated from field: string partner = 1;
+   */
+  partner: string;
+
+  /**
+   * The value with which it replied.
+   *
+   * @generated from field: int32 partner_value = 2;
+   */
+  partnerValue: number;
+
+  /**
+   * The value of this node afterward.
+   *
+   * @generated from field: int32 value = 3;
+   */
+  value: number;
+};
+
+/**
+ * Describes the message gossip.v1.CompletedExchange.
+ * Use `create(CompletedExchangeSchema)` to create a new message.
+ */
+export const CompletedExchangeSchema: GenMessage<CompletedExchange> = /*@__PURE__*/
+  messageDesc(file_gossip_v1_node, 2);
 
 /**
  * @generated from message gossip.v1.ExchangeRequest
@@ -38,7 +130,7 @@ export type ExchangeRequest = Message<"gossip.v1.ExchangeRequest"> & {
  * Use `create(ExchangeRequestSchema)` to create a new message.
  */
 export const ExchangeRequestSchema: GenMessage<ExchangeRequest> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_node, 0);
+  messageDesc(file_gossip_v1_node, 3);
 
 /**
  * @generated from message gossip.v1.ExchangeResponse
@@ -64,7 +156,7 @@ export type ExchangeResponse = Message<"gossip.v1.ExchangeResponse"> & {
  * Use `create(ExchangeResponseSchema)` to create a new message.
  */
 export const ExchangeResponseSchema: GenMessage<ExchangeResponse> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_node, 1);
+  messageDesc(file_gossip_v1_node, 4);
 
 /**
  * @generated from message gossip.v1.InspectNodeRequest
@@ -77,7 +169,7 @@ export type InspectNodeRequest = Message<"gossip.v1.InspectNodeRequest"> & {
  * Use `create(InspectNodeRequestSchema)` to create a new message.
  */
 export const InspectNodeRequestSchema: GenMessage<InspectNodeRequest> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_node, 2);
+  messageDesc(file_gossip_v1_node, 5);
 
 /**
  * @generated from message gossip.v1.InspectNodeResponse
@@ -94,7 +186,7 @@ export type InspectNodeResponse = Message<"gossip.v1.InspectNodeResponse"> & {
  * Use `create(InspectNodeResponseSchema)` to create a new message.
  */
 export const InspectNodeResponseSchema: GenMessage<InspectNodeResponse> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_node, 3);
+  messageDesc(file_gossip_v1_node, 6);
 
 /**
  * The state of a node service.
@@ -193,7 +285,7 @@ export type NodeState = Message<"gossip.v1.NodeState"> & {
  * Use `create(NodeStateSchema)` to create a new message.
  */
 export const NodeStateSchema: GenMessage<NodeState> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_node, 4);
+  messageDesc(file_gossip_v1_node, 7);
 
 /**
  * @generated from message gossip.v1.NodeNeighbor
@@ -218,7 +310,7 @@ export type NodeNeighbor = Message<"gossip.v1.NodeNeighbor"> & {
  * Use `create(NodeNeighborSchema)` to create a new message.
  */
 export const NodeNeighborSchema: GenMessage<NodeNeighbor> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_node, 5);
+  messageDesc(file_gossip_v1_node, 8);
 
 /**
  * @generated from message gossip.v1.ConfigureNodeRequest
@@ -281,7 +373,7 @@ export type ConfigureNodeRequest = Message<"gossip.v1.ConfigureNodeRequest"> & {
  * Use `create(ConfigureNodeRequestSchema)` to create a new message.
  */
 export const ConfigureNodeRequestSchema: GenMessage<ConfigureNodeRequest> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_node, 6);
+  messageDesc(file_gossip_v1_node, 9);
 
 /**
  * @generated from message gossip.v1.ConfigureNodeResponse
@@ -294,7 +386,54 @@ export type ConfigureNodeResponse = Message<"gossip.v1.ConfigureNodeResponse"> &
  * Use `create(ConfigureNodeResponseSchema)` to create a new message.
  */
 export const ConfigureNodeResponseSchema: GenMessage<ConfigureNodeResponse> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_node, 7);
+  messageDesc(file_gossip_v1_node, 10);
+
+/**
+ * Each step does the same as the unary method of its name.
+ *
+ * @generated from enum gossip.v1.Step
+ */
+export const Step = {
+  /**
+   * Does nothing. Its response shows that the stream works.
+   *
+   * @generated from enum value: STEP_UNSPECIFIED = 0;
+   */
+  UNSPECIFIED: 0,
+
+  /**
+   * @generated from enum value: STEP_RESET = 1;
+   */
+  RESET: 1,
+
+  /**
+   * @generated from enum value: STEP_GOSSIP = 2;
+   */
+  GOSSIP: 2,
+
+  /**
+   * @generated from enum value: STEP_CURRENT_VALUE = 3;
+   */
+  CURRENT_VALUE: 3,
+
+  /**
+   * @generated from enum value: STEP_INSPECT_NODE = 4;
+   */
+  INSPECT_NODE: 4,
+} as const;
+
+/**
+ * Each step does the same as the unary method of its name.
+ *
+ * @generated from enum gossip.v1.Step
+ */
+export type Step = (typeof Step)[keyof typeof Step] | UnknownEnum;
+
+/**
+ * Describes the enum gossip.v1.Step.
+ */
+export const StepSchema: GenEnum<Step> = /*@__PURE__*/
+  enumDesc(file_gossip_v1_node, 0);
 
 /**
  * Inspects and prepares a single node. If the node requires a token, calls must send it as the metadata "gossip-token".
@@ -346,4 +485,23 @@ export const NeighborService: GenService<{
   },
 }> = /*@__PURE__*/
   serviceDesc(file_gossip_v1_node, 1);
+
+/**
+ * Carries the calls of a run on one stream, which costs far less than unary calls. It needs the same token as they do.
+ *
+ * @generated from service gossip.v1.StepService
+ */
+export const StepService: GenService<{
+  /**
+   * Takes each step in order, and responds to it. The stream ends when a step fails, or when the node stops.
+   *
+   * @generated from rpc gossip.v1.StepService.TakeSteps
+   */
+  takeSteps: {
+    methodKind: "bidi_streaming";
+    input: typeof TakeStepsRequestSchema;
+    output: typeof TakeStepsResponseSchema;
+  },
+}> = /*@__PURE__*/
+  serviceDesc(file_gossip_v1_node, 2);
 

@@ -7,7 +7,7 @@
  * Gossip frames messages with that: a tab before the value announces that a line break follows it. A reply is framed
  * only if the request was.
  */
-import { isPeerMessage, type PeerMessage } from './transport.ts';
+import { isPeerMessage, type PeerMessage } from '../transport.ts';
 
 /** What stands before and after the value. */
 const FRAMINGS = {

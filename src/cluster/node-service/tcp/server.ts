@@ -1,7 +1,7 @@
 import { createServer, type Server, type Socket } from 'node:net';
-import { REUSE_WINDOW_MS } from './tcp-client.ts';
-import { formatPeerMessage, parsePeerMessage, type ReceivedMessage } from './tcp-messages.ts';
-import { EXCHANGE_DEADLINE, type PeerMessage } from './transport.ts';
+import { EXCHANGE_DEADLINE, type PeerMessage } from '../transport.ts';
+import { REUSE_WINDOW_MS } from './client.ts';
+import { formatPeerMessage, parsePeerMessage, type ReceivedMessage } from './messages.ts';
 
 /** Answers exchanges over TCP, once `server` listens. */
 export interface TcpServer {

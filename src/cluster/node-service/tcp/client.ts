@@ -1,7 +1,7 @@
 import { connect, type Socket } from 'node:net';
-import { type Address, formatAddress } from '../transport/address.ts';
-import { formatPeerMessage, parsePeerMessage } from './tcp-messages.ts';
-import { EXCHANGE_DEADLINE, type PeerMessage, type PeerReply } from './transport.ts';
+import { type Address, formatAddress } from '../../transport/address.ts';
+import { EXCHANGE_DEADLINE, type PeerMessage, type PeerReply } from '../transport.ts';
+import { formatPeerMessage, parsePeerMessage } from './messages.ts';
 
 /** Initiates exchanges over TCP. It keeps one idle connection to each partner that allows it. */
 export interface TcpClient {

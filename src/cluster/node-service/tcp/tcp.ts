@@ -1,10 +1,10 @@
 import { lookup } from 'node:dns/promises';
-import { listenOn, throttleLog } from '../http/index.ts';
-import { isLoopback } from '../transport/address.ts';
-import type { NodeSettings } from './settings.ts';
-import { createTcpClient } from './tcp-client.ts';
-import { createTcpServer } from './tcp-server.ts';
-import type { PeerTransport } from './transport.ts';
+import { listenOn, throttleLog } from '../../http/index.ts';
+import { isLoopback } from '../../transport/address.ts';
+import type { NodeSettings } from '../settings.ts';
+import type { PeerTransport } from '../transport.ts';
+import { createTcpClient } from './client.ts';
+import { createTcpServer } from './server.ts';
 
 /** The peer port of the original Python implementation, which needs a privilege on most systems. */
 const ORIGINAL_PORT = 90;
@@ -21,7 +21,7 @@ export function findCallerHost(settings: NodeSettings): string | undefined {
   return isLocalNode(settings) ? '127.0.0.1' : undefined;
 }
 
-/** Creates the TCP transport of one node. tcp-messages.ts describes its protocol. */
+/** Creates the TCP transport of one node. messages.ts describes its protocol. */
 export function createTcpTransport(settings: NodeSettings): PeerTransport {
   const { neighbors, nameOption } = settings;
   const logThrottled = throttleLog(settings.log);

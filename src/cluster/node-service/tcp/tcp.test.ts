@@ -5,12 +5,12 @@ import { Code, ConnectError } from '@connectrpc/connect';
 import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { listenOn } from '../http/listen.ts';
-import { freePort } from '../transport/free-port.fixture.ts';
-import { runnerOf, sendRaw, testInTime, withNode, withPeer } from './served-node.fixture.ts';
-import { createTcpClient } from './tcp-client.ts';
-import { formatPeerMessage, parsePeerMessage } from './tcp-messages.ts';
-import { createTcpServer } from './tcp-server.ts';
+import { listenOn } from '../../http/listen.ts';
+import { freePort } from '../../transport/free-port.fixture.ts';
+import { runnerOf, sendRaw, testInTime, withNode, withPeer } from '../served-node.fixture.ts';
+import { createTcpClient } from './client.ts';
+import { formatPeerMessage, parsePeerMessage } from './messages.ts';
+import { createTcpServer } from './server.ts';
 
 const encode = (message, framing = 'none') => Buffer.from(formatPeerMessage(message, framing));
 const parse = (bytes) => parsePeerMessage(Buffer.from(bytes)).message ?? null;
@@ -107,7 +107,7 @@ testInTime(
 testInTime('partner: messages that break the published node have no effect', () =>
   withNode({}, {}, async ({ peerPort, host }) => {
     for (const text of NO_MESSAGES) {
-      if (text !== '') assert.is(await sendRaw(peerPort, text), '', text);
+      if (text !== '') assert.is(await sendRaw(peerPort, text, null), '', text);
     }
     assert.is(await sendRaw(peerPort, 'x'.repeat(1_000_000)), '');
     await new Promise<void>((resolve) => {
@@ -308,8 +308,8 @@ test('framed message: is incomplete until its last byte', () => {
 
 testInTime('partner: a framed 42 is never taken for 4', () =>
   withNode({}, {}, async ({ peerPort, host }) => {
-    assert.is(await sendRaw(peerPort, 'b:\t4'), '');
-    assert.is(await sendRaw(peerPort, 'b:\t4', '2\n'), 'sim-g0-n5:\t42\n');
+    assert.is(await sendRaw(peerPort, 'b:\t4', null), '');
+    assert.is(await sendRaw(peerPort, 'b:\t4', '2\n', null), 'sim-g0-n5:\t42\n');
     assert.equal(host.node.history(), [50, 42]);
     assert.is(host.counters.refused, 1);
   }),
