@@ -15,9 +15,10 @@ suite_bench-memory() {
   measure 'measures of graphs beside graphology-metrics' node bench/graphology-metrics.ts
 }
 
-suite bench-sockets long 45 '' 'exchanges over TCP, silent connections, half an hour of runs'
+suite bench-sockets long 55 'deno minio' 'exchanges over TCP, node services, silent connections, half an hour of runs'
 suite_bench-sockets() {
   measure 'sockets' npm run --silent bench -- --sockets
+  measure 'node services and their runner' npm run --silent bench -- --node-services
   measure 'one exchange' node bench/transport.ts
   measure '10,000 connections that say nothing' node bench/silent-connections.ts
   measure '80,000 calls without a message' node bench/silent-calls.ts
@@ -55,8 +56,9 @@ suite_long-storage() {
   measure 'runners are killed at 50 moments each, and resumed' node e2e/storage/killed-and-resumed.ts 50
 }
 
-suite long-processes long 10 deno 'hosts that lack files or memory or hang, and 200 combinations of settings'
+suite long-processes long 20 deno 'hosts that lack files or memory or hang, the memory of node services, and 200 combinations of settings'
 suite_long-processes() {
+  measure 'the memory of node services in a million exchanges' node e2e/runs/node-memory.ts
   measure 'too few files or too little memory, and hosts that hang from 24 moments on' node e2e/runs/faults.ts
   measure '200 combinations of protocol, schedule, faults and strategy, on processes of Node and Deno and in a second implementation' node e2e/runs/same-behavior.ts 200
 }

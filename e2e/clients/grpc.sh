@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # e2e/clients/grpc.sh [COMMAND…]: tests a running `gossip node`, started by COMMAND (default: node bin/gossip.js), with
 # independent clients: grpcurl, which only uses reflection, and Python's grpcio with a stub that grpcio-tools generates
-# from the published proto. grpcurl also plays a round of gossip.v1, which grpcio reads through reflection. Then it tests
-# `deno serve` with the same handlers and runs connections.ts, if Deno is installed.
+# from the published proto. grpcurl also plays a round of gossip.v1, which grpcio reads through reflection. Then it runs
+# mixed-nodes.ts. It tests `deno serve` with the same handlers and runs connections.ts, if Deno is installed.
 # It installs the clients into a separate folder, and exits with 1 if anything fails.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
@@ -63,7 +63,7 @@ start "$net.3" "$net.2" 3 11052
 second=$started
 
 call() { "$grpcurl" -plaintext "$@"; }
-services='gossip.Gossip gossip.v1.NeighborService gossip.v1.NodeService grpc.health.v1.Health grpc.reflection.v1.ServerReflection'
+services='gossip.Gossip gossip.v1.NeighborService gossip.v1.NodeService gossip.v1.StepService grpc.health.v1.Health grpc.reflection.v1.ServerReflection'
 same 'grpcurl list' "$services" call "$net.2:11051" list
 same 'grpcurl list gossip.Gossip' \
   'gossip.Gossip.CurrentValue gossip.Gossip.Gossip gossip.Gossip.History gossip.Gossip.Reset gossip.Gossip.StopApplication' \
@@ -75,6 +75,8 @@ same 'grpcurl CurrentValue' '{"value": 7}' call "$net.2:11051" gossip.Gossip/Cur
 same 'grpcurl Gossip' '{}' call "$net.2:11051" gossip.Gossip/Gossip
 same 'grpcurl History' '{"valueEntries": [{"value": 7}, {"participations": 1, "value": 3}]}' \
   call "$net.2:11051" gossip.Gossip/History
+same 'grpcurl TakeSteps' "{\"value\": 3, \"nextPartner\": \"$net.3\"}" \
+  call -d '{"step": "STEP_CURRENT_VALUE"}' "$net.2:11051" gossip.v1.StepService/TakeSteps
 same 'grpcurl health' '{"status": "SERVING"}' call "$net.2:11051" grpc.health.v1.Health/Check
 
 "$work/venv/bin/python" -m grpc_tools.protoc -Iproto/gossip --python_out="$work" --grpc_python_out="$work" gossip.proto
@@ -124,6 +126,8 @@ wait "$host" || failed "the host left with $?"
 echo 'ok    the host exited with 0'
 wait "$watcher" || failed "Watch: $(tail -n 5 "$work/watched")"
 same 'grpcurl Watch, to the end of a live run' 1 grep -c '"isOver": true' "$work/watched"
+
+node e2e/clients/mixed-nodes.ts "$work/venv/bin/python" "$work"
 
 if command -v deno >/dev/null; then
   # Starts the program directly, because killing a wrapper would leave it running.

@@ -1,0 +1,59 @@
+// node e2e/clients/mixed-nodes.ts PYTHON STUB_FOLDER: checks that graphs of current, released and original nodes give the
+// same results under the current and the released runner. grpc.sh provides the arguments.
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { symlinkSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { filesBelow, timeless } from '../../src/apps/cli/command.fixture.ts';
+import { graphFromEdges } from '../../src/graph/index.ts';
+import { startNodeGraph } from '../../testing/node-graph.ts';
+import { check, exitCode } from '../../testing/report.ts';
+import { temporaryFolder } from '../../testing/temporary-folder.ts';
+
+/** A release with unary calls and unframed messages. */
+const RELEASE = '753e9477';
+const RUNS = 20;
+/** A ring of six with two chords, on which nodes of the same kind and of different kinds are neighbors. */
+const GRAPH = graphFromEdges(
+  6,
+  Uint32Array.of(0, 1, 2, 3, 4, 5, 0, 0),
+  Uint32Array.of(1, 2, 3, 4, 5, 0, 3, 2),
+);
+
+const [python, PYTHONPATH] = process.argv.slice(2);
+const checkout = temporaryFolder();
+const input = execFileSync('git', ['archive', RELEASE, 'bin', 'src', 'package.json'], {
+  maxBuffer: Infinity,
+});
+execFileSync('tar', ['-x', '-C', checkout], { input });
+symlinkSync(resolve('node_modules'), join(checkout, 'node_modules'));
+
+const current = [process.execPath, 'bin/gossip.js'];
+const released = [process.execPath, join(checkout, 'bin/gossip.js')];
+const original = [python, '-B', 'e2e/clients/original_node.py'];
+
+async function simulate(runner, programs) {
+  const { run, kill } = await startNodeGraph(GRAPH, programs, {
+    PYTHONPATH,
+    REPETITIONS: `${RUNS}`,
+  });
+  const folder = temporaryFolder();
+  const csv = await run(runner, folder).finally(kill);
+  const files = timeless(filesBelow(folder));
+  assert.equal(Object.keys(files).filter((path) => path.endsWith('_history.json')).length, RUNS);
+  return { csv, files };
+}
+
+for (const [what, programs] of [
+  ['current nodes', [current]],
+  ['current and released nodes', [current, released]],
+  ['current, released and original nodes', [current, released, original]],
+]) {
+  await check(`${what} give the results of the release, under both runners`, async () => {
+    const expected = await simulate(released, programs.with(0, released));
+    for (const runner of [current, released])
+      assert.deepEqual(await simulate(runner, programs), expected);
+    return [];
+  });
+}
+process.exitCode = exitCode();
