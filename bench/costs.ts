@@ -1,13 +1,13 @@
 /** Measures the parts of playing over sockets: a call, a message on an open stream, and an exchange over TCP. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { startProcesses } from '../src/cluster/processes/processes.ts';
 import { createRemoteHosts } from '../src/cluster/processes/remote-host.ts';
 import { contentHash, wordsOfHash } from '../src/graph/content-hash.ts';
 import { graphFromEdges } from '../src/graph/csr.ts';
 import type { HostConfiguration } from '../src/model/index.ts';
+import { readCpuTime } from '../testing/process-figures.ts';
 
 const COUNT = 3000;
 /** Numbers of concurrent operations. */
@@ -68,9 +68,7 @@ async function measure(work: (lane: number) => Promise<unknown>, inFlight: numbe
 /** Returns the CPU time of a process in milliseconds, on Linux; NaN elsewhere. */
 function cpuOf(pid: number): number {
   try {
-    const [, fields] = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ');
-    const [user, system] = fields.split(' ').slice(11, 13).map(Number);
-    return (user + system) * 10;
+    return readCpuTime(pid);
   } catch {
     return Number.NaN;
   }

@@ -48,6 +48,7 @@ export const NODE_SERVICE_ROWS: Readonly<Record<string, (checkout: string) => Pr
   '12-nodes-deno': (checkout) => measureJob(SMALL_GRAPH, onDeno(checkout)),
   calls: (checkout) => measureCalls(onNode(checkout)),
   'calls-deno': (checkout) => measureCalls(onDeno(checkout)),
+  'calls-connect': (checkout) => measureCalls(onNode(checkout), 'http://'),
 };
 
 /**
@@ -112,10 +113,16 @@ async function measureJob(graph: Graph, program: Program): Promise<Sample> {
   }
 }
 
-/** Measures the CPU time that unary gRPC calls cost a node, with its partner's time for an exchange. */
-async function measureCalls(program: Program): Promise<Sample> {
+/**
+ * Measures the CPU time that unary calls cost a node, with its partner's time for an exchange.
+ *
+ * @param scheme with one, the calls use Connect instead of gRPC
+ */
+async function measureCalls(program: Program, scheme = ''): Promise<Sample> {
   const { nodes, kill } = await startNodeGraph(complete(2), [program], {});
-  const [{ client }] = await findNodeServices([`127.0.0.1:${nodes[0].port}`], { token: '' });
+  const [{ client }] = await findNodeServices([`${scheme}127.0.0.1:${nodes[0].port}`], {
+    token: '',
+  });
   const readTotal = (): number => readCpuTime(nodes[0].pid) + readCpuTime(nodes[1].pid);
   async function measure(method: 'currentValue' | 'gossip'): Promise<number> {
     const before = readTotal();

@@ -11,6 +11,7 @@ import { buildExample, gossip } from '../e2e/programs/examples.ts';
 import { formatCount } from '../src/base/errors/index.ts';
 import type { Launch } from '../src/simulation/programs/program.ts';
 import { compileProgram } from '../src/simulation/programs/wasm-program.ts';
+import { readCpuTime } from '../testing/process-figures.ts';
 import { exitCode, report } from '../testing/report.ts';
 import { temporaryFolder } from '../testing/temporary-folder.ts';
 
@@ -24,8 +25,6 @@ const STARTS = 300;
 /** The number of items, over all nodes, before the measurement, while V8 optimizes the module, and during it. */
 const [WARM_UP_ITEMS, ITEMS] = [2500, 7500];
 const NEIGHBORS = ['n1', 'n2', 'n3', 'n4'];
-/** Linux counts CPU time in ticks of this many microseconds. */
-const TICK_US = 10_000;
 
 /** A line for the node, and the number of lines that the node writes in response. */
 interface Input {
@@ -109,7 +108,7 @@ async function measureNative(file: string, nodes: number): Promise<number> {
         for (let count = 0; count < responses; count++) await outputs[node].next();
       }
     }
-    return children.reduce((sum, { pid }) => sum + readCpuTime(pid!), 0);
+    return children.reduce((sum, { pid }) => sum + 1000 * readCpuTime(pid!), 0);
   }
   const [warmUp, measured] = createInputs(nodes);
   const before = await feed(warmUp);
@@ -117,12 +116,6 @@ async function measureNative(file: string, nodes: number): Promise<number> {
   for (const { stdin } of children) stdin.end();
   await Promise.all(children.map((child) => once(child, 'exit')));
   return (after - before) / (measured.length * nodes);
-}
-
-/** Returns the CPU time that a process has used, in microseconds. */
-function readCpuTime(pid: number): number {
-  const [user, system] = readFileSync(`/proc/${pid}/stat`, 'utf8').split(' ').slice(13);
-  return (Number(user) + Number(system)) * TICK_US;
 }
 
 /** Measures both builds in turn, and returns the pair with the median ratio. */

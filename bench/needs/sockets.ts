@@ -1,7 +1,3 @@
-/**
- * Measures the CPU time of playing on processes, in seconds: for the runner, and for all hosts together. Linux only.
- */
-import { readFileSync } from 'node:fs';
 import { startProcesses } from '../../src/cluster/processes/processes.ts';
 import { createRemoteHosts } from '../../src/cluster/processes/remote-host.ts';
 import { contentHash, wordsOfHash } from '../../src/graph/content-hash.ts';
@@ -10,6 +6,7 @@ import type { SimulationSizes } from '../../src/simulation/estimate/index.ts';
 import { configureSeconds, runOnHosts, type Work } from '../../src/simulation/estimate/work.ts';
 import { concurrentRunsFor } from '../../src/simulation/plan/sharing.ts';
 import { executeRun } from '../../src/simulation/run/executors/execute-run.ts';
+import { readCpuTime } from '../../testing/process-figures.ts';
 import { benchGraph, DEGREE } from '../workload.ts';
 
 interface Case {
@@ -33,7 +30,6 @@ const CASES: readonly Case[] = [
 /** Runs per lane: the first ones are not counted, because the code is not compiled yet. */
 const WARM_UP = 1;
 const RUNS = 3;
-const CLOCK = 100;
 
 /** Prints both times, beside the estimate of src/simulation/estimate/costs.ts. */
 export async function sockets(program: readonly string[]): Promise<void> {
@@ -130,11 +126,5 @@ function ownSeconds(): number {
 }
 
 function secondsOf(pids: readonly number[]): number {
-  let ticks = 0;
-  for (const pid of pids) {
-    const [, fields] = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ');
-    const [user, system] = fields.split(' ').slice(11, 13).map(Number);
-    ticks += user + system;
-  }
-  return ticks / CLOCK;
+  return pids.reduce((sum, pid) => sum + readCpuTime(pid), 0) / 1000;
 }

@@ -1,8 +1,8 @@
 import { once } from 'node:events';
-import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
 import { processorTime } from '../../src/cluster/processes/remote-process.ts';
+import { readPeakMemory } from '../../testing/process-figures.ts';
 
 /** Maximum resources of a server. */
 export interface Worst {
@@ -53,8 +53,7 @@ async function look({ pid, port }: Watched): Promise<Worst> {
     await sleep(PAUSE);
   } while (!isOver);
   // The system records the maximum, so that no peak is missed.
-  const peak = /^VmHWM:\s+(\d+) kB$/m.exec(readFileSync(`/proc/${pid}/status`, 'utf8'));
-  worst.megabytes = Number(peak![1]) / 1024;
+  worst.megabytes = readPeakMemory(pid) / 2 ** 20;
   return worst;
 }
 
