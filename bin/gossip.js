@@ -35,13 +35,12 @@ function isNodeService() {
 }
 
 /**
- * A node service computes little, and a machine runs dozens. It saves a third of its memory without the optimizing
- * compilers and a growing young generation. Call this before enabling the compile cache, which has a folder for each
- * set of flags. Deno ignores the flags.
+ * A node service computes little, and a machine runs dozens, so keep its heap small and skip V8's largest compiler. Call
+ * this before enabling the compile cache, which has a folder for each set of flags. Deno ignores the flags.
  */
 function preferLittleMemory() {
   const v8 = process.getBuiltinModule('node:v8');
-  v8.setFlagsFromString('--semi-space-growth-factor=1 --no-turbofan --no-maglev');
+  v8.setFlagsFromString('--semi-space-growth-factor=1 --heap-growing-percent=20 --no-turbofan');
 }
 
 /** Runs this command on the Node that `npm ci` installed in the checkout, or says how to get a newer Node. */
