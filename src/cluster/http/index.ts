@@ -8,4 +8,3 @@ export { type OnePort, serveOnePort } from './one-port.ts';
 export type { Site } from './pages.ts';
 export { metricsPage, textPage } from './pages.ts';
 export { type ServedPages, servePages } from './serve-pages.ts';
-export { silentConnections } from './silent-connections.ts';

@@ -132,6 +132,20 @@ onPath('a history that a state cuts short is read in full', async ({ createDrive
   assert.equal(await runAll(createDriver()), expected);
 });
 
+onPath('a run fails if the histories contradict its values', async ({ createDriver, nodes }) => {
+  for (const { client } of nodes) {
+    const { gossip } = client;
+    client.gossip = async () => {
+      await gossip({});
+      return { exchange: { partner: 'b', partnerValue: 0, value: 0 } };
+    };
+  }
+  assert.match(
+    await runAll(createDriver()).catch(String),
+    'the node "a" does not match the values',
+  );
+});
+
 onPath('the first runner yields to a second, and says so', async ({ createDriver, notices }) => {
   const error = await runAll(createDriver(), () => createDriver()(SETUP, RUNS[0])).catch(String);
   assert.match(error, 'another runner has taken over the node "a"');

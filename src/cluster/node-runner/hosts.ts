@@ -4,6 +4,7 @@ import {
   GossipError,
   type Message,
   msg,
+  quoted,
   withPlace,
 } from '../../base/errors/index.ts';
 import type { NodeState } from '../../base/gen/gossip/v1/node_pb.ts';
@@ -149,6 +150,16 @@ export function createNodeHosts(
         throw new GossipError(
           'failed',
           `after ${formatCount(round, 'round')}, the nodes report ${sum} participations in exchanges instead of the expected ${expected}: ${sum < expected ? 'a neighbor was unreachable (see the logs of the nodes)' : surplus}`,
+        );
+      }
+      // Not every value was read from its own node, so confirm both ends of the run.
+      const wrong = histories.findIndex(
+        (history, node) => history[0] !== beginning.values[node] || history.at(-1) !== values[node],
+      );
+      if (areCheckable && wrong !== -1) {
+        throw new GossipError(
+          'failed',
+          `the history of the node ${quoted(start[wrong].name)} does not match the values of the run: it has restarted, or has another caller`,
         );
       }
       return Uint32Array.from(histories, (history) => history.length - 1);
