@@ -1,7 +1,7 @@
 import { connect, type Socket } from 'node:net';
 import { type Address, formatAddress } from '../../transport/address.ts';
 import { EXCHANGE_DEADLINE, type PeerMessage, type PeerReply } from '../transport.ts';
-import { formatPeerMessage, parsePeerMessage } from './messages.ts';
+import { formatPeerMessage, GOODBYE, parsePeerMessage } from './messages.ts';
 
 /** Initiates exchanges over TCP. It keeps one idle connection to each partner that allows it. */
 export interface TcpClient {
@@ -27,7 +27,8 @@ export function createTcpClient(deadline = EXCHANGE_DEADLINE): TcpClient {
     if (entry === undefined) return null;
     idle.delete(key);
     const { socket, usedAt } = entry;
-    if (socket.readyState === 'open' && performance.now() - usedAt < REUSE_WINDOW_MS) return socket;
+    if (socket.readyState === 'open' && performance.now() - usedAt < REUSE_WINDOW_MS)
+      return socket.off('data', closeIdle);
     socket.destroy();
     return null;
   }
@@ -56,10 +57,16 @@ function open({ host, port }: Address): Socket {
     .unref();
 }
 
+/** Data on an idle connection is a goodbye, or would be taken for the next reply. */
+function closeIdle(this: Socket): void {
+  this.destroy();
+}
+
 /** Closes the socket, unless the reply says that it can carry another exchange. */
 function exchangeOn(socket: Socket, message: PeerMessage, deadline: number): Promise<PeerReply> {
   const { promise, resolve } = Promise.withResolvers<PeerReply>();
   const timer = setTimeout(fail, deadline, `no answer in ${deadline} ms`);
+  const isReused = !socket.connecting;
   let isSent = false;
   let bytes = Buffer.alloc(0);
 
@@ -71,7 +78,8 @@ function exchangeOn(socket: Socket, message: PeerMessage, deadline: number): Pro
   function settle(reply: PeerReply, keepsAlive = false): void {
     clearTimeout(timer);
     socket.off('data', onData).off('error', onError).off('close', onClose);
-    if (!keepsAlive) socket.destroy();
+    if (keepsAlive) socket.on('data', closeIdle);
+    else socket.destroy();
     resolve(reply);
   }
 
@@ -83,8 +91,11 @@ function exchangeOn(socket: Socket, message: PeerMessage, deadline: number): Pro
     bytes = Buffer.concat([bytes, piece]);
     const reply = parsePeerMessage(bytes);
     if (reply === 'incomplete') return;
-    if (reply.message === null) fail('its answer was not name:value');
-    else settle({ kind: 'reply', message: reply.message }, reply.framing === 'keep-alive');
+    if (reply.message !== null)
+      settle({ kind: 'reply', message: reply.message }, reply.framing === 'keep-alive');
+    else if (isReused && bytes.toString() === GOODBYE)
+      settle({ kind: 'unreachable', reason: 'it has stopped' });
+    else fail('its answer was not name:value');
   }
 
   function onError({ code, message: reason }: NodeJS.ErrnoException): void {
@@ -99,7 +110,7 @@ function exchangeOn(socket: Socket, message: PeerMessage, deadline: number): Pro
   }
 
   socket.on('data', onData).on('error', onError).on('close', onClose);
-  if (socket.connecting) socket.once('connect', send);
-  else send();
+  if (isReused) send();
+  else socket.once('connect', send);
   return promise;
 }

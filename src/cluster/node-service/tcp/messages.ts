@@ -19,6 +19,9 @@ const FRAMINGS = {
   close: ['\t', '\r\n'],
 } as const;
 
+/** A node that stops sends this on a connection that it kept, and ignores any request that it has not answered yet. */
+export const GOODBYE = '\n';
+
 /** How a message marks its end. */
 export type Framing = keyof typeof FRAMINGS;
 

@@ -1,7 +1,7 @@
 import { createServer, type Server, type Socket } from 'node:net';
 import { EXCHANGE_DEADLINE, type PeerMessage } from '../transport.ts';
 import { REUSE_WINDOW_MS } from './client.ts';
-import { formatPeerMessage, parsePeerMessage, type ReceivedMessage } from './messages.ts';
+import { formatPeerMessage, GOODBYE, parsePeerMessage, type ReceivedMessage } from './messages.ts';
 
 /** Answers exchanges over TCP, once `server` listens. */
 export interface TcpServer {
@@ -82,8 +82,7 @@ export function createTcpServer(
     server,
     async close() {
       const timer = setTimeout(() => [...waiting, ...kept].forEach(drop), CLOSING_DEADLINE_MS);
-      // Once the initiators have closed their ends too, their next exchange is refused instead of lost.
-      for (const socket of kept) socket.end();
+      for (const socket of kept) if (!socket.writableEnded) socket.end(GOODBYE);
       await new Promise((resolve) => server.close(resolve));
       clearTimeout(timer);
     },

@@ -365,6 +365,15 @@ onEcho(
   },
 );
 
+onEcho(
+  'a request that crosses the goodbye is not lost',
+  async ({ address, client, echo, close }) => {
+    await echo(1);
+    const [reply] = await Promise.all([client.exchange(address, { name: 'a', value: 1 }), close()]);
+    assert.equal(reply, { kind: 'unreachable', reason: 'it has stopped' });
+  },
+);
+
 onEcho('beyond 256 kept connections, a reply ends its own', async ({ address, sockets, echo }) => {
   for (let i = 0; i < 256; i++) await createTcpClient().exchange(address, { name: 'a', value: i });
   assert.is(await sendRaw(address.port, 'a:\t1\n'), 'a:\t1\r\n');
