@@ -6,8 +6,10 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { Gossip } from '../../../base/gen/gossip/gossip_pb.ts';
 import { NodeService, Step, StepService } from '../../../base/gen/gossip/v1/node_pb.ts';
+import { createCaller } from '../../host/client/caller.ts';
 import { findNodeServices } from '../find.ts';
 import { runnerOf, testInTime, withNode } from '../served-node.fixture.ts';
+import { openStepStream } from './stream.ts';
 
 const replyOf = (name) => ({ kind: 'reply', message: { name, value: 20 } });
 
@@ -76,6 +78,18 @@ onNode(
   },
   { REQUIRE_TOKEN: 'True', GOSSIP_TOKEN: 't' },
 );
+
+onNode('an old stream is replaced between steps, and loses none', async ({ node }) => {
+  const caller = createCaller(`127.0.0.1:${node.port}`, {});
+  let streams = 0;
+  const counting = { stream: (...args) => ++streams && caller.stream(...args) };
+  const steps = openStepStream(counting, {}, 0);
+  const take = () => steps.take(Step.GOSSIP, Gossip.method.gossip, 60_000);
+  while (!steps.isOpen()) await sleep(5);
+  for (let pair = 0; pair < 40; pair++) await Promise.all([take(), take()]);
+  caller.close();
+  assert.equal([streams, node.host.counters.initiated], [41, 80]);
+});
 
 onNode('an unknown step is an invalid argument', async ({ url }) => {
   assert.is(await takeSteps(url, [99]).catch(({ code }) => code), Code.InvalidArgument);

@@ -1,7 +1,12 @@
 import type { DescMethod } from '@bufbuild/protobuf';
 import { Code } from '@connectrpc/connect';
 import { Step, StepService, type TakeStepsResponse } from '../../../base/gen/gossip/v1/node_pb.ts';
-import { type Caller, type CallerSettings, createCallError } from '../../host/client/caller.ts';
+import {
+  type Caller,
+  type CallerSettings,
+  createCallError,
+  type StreamEvents,
+} from '../../host/client/caller.ts';
 
 /** A client's end of StepService. */
 export interface StepStream {
@@ -17,12 +22,19 @@ export interface StepStream {
   take(step: Step, method: DescMethod, deadline: number): Promise<TakeStepsResponse>;
 }
 
+/** Proxies limit the duration and the size of a request, so a stream is replaced after this many milliseconds. */
+const MAX_AGE_MS = 10_000;
+
 /** Begins to open a stream. It closes with its caller. */
-export function openStepStream(caller: Caller, { peerDescription }: CallerSettings): StepStream {
+export function openStepStream(
+  caller: Caller,
+  { peerDescription }: CallerSettings,
+  maxAge = MAX_AGE_MS,
+): StepStream {
   const pending: PromiseWithResolvers<TakeStepsResponse>[] = [];
   let state: 'opening' | 'open' | 'ended' = 'opening';
   let nextPartner = '';
-  const stream = caller.stream(StepService.method.takeSteps, {
+  const events: StreamEvents<typeof StepService.method.takeSteps> = {
     onAnswer(response) {
       if (state === 'opening') state = 'open';
       else if (state === 'open') {
@@ -31,7 +43,15 @@ export function openStepStream(caller: Caller, { peerDescription }: CallerSettin
       }
     },
     onEnd: ({ cause }) => end(cause),
-  });
+  };
+  let stream = caller.stream(StepService.method.takeSteps, events);
+  let openedAt = performance.now();
+
+  function replace(): void {
+    stream.cancel();
+    stream = caller.stream(StepService.method.takeSteps, events);
+    openedAt = performance.now();
+  }
 
   function end(cause: unknown): void {
     state = 'ended';
@@ -50,6 +70,7 @@ export function openStepStream(caller: Caller, { peerDescription }: CallerSettin
     isOpen: () => state === 'open',
     nextPartner: () => nextPartner,
     async take(step, method, deadline) {
+      if (pending.length === 0 && performance.now() - openedAt >= maxAge) replace();
       const response = Promise.withResolvers<TakeStepsResponse>();
       const timer = setTimeout(expire, deadline, deadline);
       pending.push(response);
