@@ -156,6 +156,21 @@ onRing('equal values at the start are played for a round', [2, 2, 2, 2], async (
   assert.equal([rows[0].num_rounds, rows[0].useful, rows[0].t50], [1, 0, 0]);
 });
 
+onRing('runs go on while one is stored, and keep their order', [3, 2, 1, 0], async (ring) => {
+  const secondStored = Promise.withResolvers();
+  const storage = { put: async (key) => key.includes('run-1/') && secondStored.promise };
+  const stored = [];
+  const onRun = ({ run }) => secondStored.resolve(stored.push(run));
+  const { rows } = await played({ NODES: ring.names.join(), REPETITIONS: '2' }, { storage, onRun });
+  assert.equal(
+    [stored, rows.map(({ run }) => run)],
+    [
+      [2, 1],
+      [1, 2],
+    ],
+  );
+});
+
 const CALLS = ['currentValue', 'gossip', 'history', 'reset'];
 for (const call of CALLS) {
   onRing(`a node that fails at ${call} ends the run`, [3, 2, 1, 0], async (ring) => {

@@ -1,0 +1,29 @@
+import { setImmediate } from 'node:timers/promises';
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { createNodeHosts } from './hosts.ts';
+
+test('nodes that report their exchanges overlap their turns, and get no other call', async () => {
+  const values = { a: 4, b: 3, c: 2, d: 1 };
+  const start = Object.entries(values).map(([name, value]) => ({ name, value }));
+  const begun = [];
+  const nodes = ['ab', 'ba', 'cd', 'db'].map(([name, partner]) => ({
+    client: {
+      nextPartner: () => partner,
+      async gossip() {
+        begun.push(name);
+        await setImmediate();
+        const value = Math.min(values[name], values[partner]);
+        Object.assign(values, { [name]: value, [partner]: value });
+        return { exchange: { partner, value, partnerValue: value } };
+      },
+    },
+  }));
+  const hosts = createNodeHosts(nodes, start, assert.unreachable);
+  await hosts.reset(1);
+  await hosts.play(1);
+  assert.equal(begun, ['a', 'c', 'b', 'd']);
+  assert.equal([...(await hosts.values())], [3, 1, 1, 1]);
+});
+
+test.run();
