@@ -310,6 +310,7 @@ testSecrecy('a password in a URL, and a key instead of its path', async () => {
   const commands = [
     ['node', `--variables=http://${server}/?key=${MARK}`],
     ['inspect', server],
+    ['inspect', server.replace('@', '/more@')],
     ['results', `s3://${server}/sims`],
     ['logs', 'villages'],
   ];

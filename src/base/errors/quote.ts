@@ -38,9 +38,9 @@ export function redactUrl(text: string): string {
     text
       .replace(/\/\/.*@/s, '//…@')
       // The scheme may be missing.
-      .replace(/^([^/:]*:)[^/]*@/, '$1…@')
+      .replace(/^([^/:]*:)(?!\/\/).*@/s, '$1…@')
       // A comma in the password cuts off the rest of a list's item.
-      .replace(/(\/\/[^/:[]*:)\d*[^\d/][^/]*$/, '$1…')
+      .replace(/(\/\/[^/:[]*:)\d*[^\d/].*/s, '$1…')
       .replace(/(\/.*?\?).+/s, '$1…')
   );
 }

@@ -20,6 +20,7 @@ test('names a near miss, without its value', () => {
     NODE_VAL: 'NODE_VALUE',
     NODEVALUE: 'NODE_VALUE',
     GPRC_PORT: 'GRPC_PORT',
+    FATCOR: 'FACTOR',
     FAVOUR: 'FAVOR',
     ALLOWED_ORIGINS: 'ALLOW_ORIGINS',
     RANDOM_INITIALISATION: 'RANDOM_INITIALIZATION',

@@ -45,7 +45,8 @@ function listNames(environment: Environment): string[] {
 
 function isTypo(name: string, meant: string): boolean {
   if (UNRELATED.includes(name)) return false;
-  if (splitWords(name).join('') === splitWords(meant).join('')) return true;
+  // Swapped letters would count as two edits.
+  if (sortLetters(name) === sortLetters(meant)) return true;
   const maxEdits = meant.length < MIN_LENGTH_FOR_TWO_EDITS ? 1 : 2;
   // Another initial makes another word: GRPC_HOST is no typo of GRPC_PORT.
   return initialsOf(name) === initialsOf(meant) && distance(name, meant) <= maxEdits;
@@ -53,6 +54,10 @@ function isTypo(name: string, meant: string): boolean {
 
 function splitWords(name: string): string[] {
   return name.split(/[\W_]/);
+}
+
+function sortLetters(name: string): string {
+  return [...splitWords(name).join('')].sort().join('');
 }
 
 function initialsOf(name: string): string {
