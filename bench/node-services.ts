@@ -58,6 +58,8 @@ export const NODE_SERVICE_ROWS: Readonly<Record<string, (checkout: string) => Pr
  */
 export async function measureNodeServices(rows: readonly string[], beside?: string): Promise<void> {
   const checkouts = beside === undefined ? [ROOT] : [ROOT, beside];
+  // Each MinIO server listens for this process's end.
+  process.setMaxListeners(0);
   // Fill the compile cache, which would otherwise count for the first sample alone.
   for (const checkout of checkouts) await measureJob(complete(2), onNode(checkout));
   for (const row of rows) {

@@ -87,13 +87,13 @@ export const MESSAGE = { alone: 4e-4, among: 2.8e-5 } as const;
  * The costs of a node service.
  * - `start`: seconds that each process adds until the first run begins, on 2 cores
  * - `call`: seconds per call of the runner, with the exchange that it may cause
- * - `processBytes`: the memory of a process that runs from the source
- * - `podBytes`: the request of a pod, between its private memory after 1,200 runs (49 MB) and its peak RSS (123 MB)
+ * - `processBytes`: the memory of a process that runs from the source on Deno, which needs more than Node
+ * - `podBytes`: the request of a pod, between a node's private memory (about 50 MB) and its peak RSS
  */
 export const NODE_SERVICE = {
   start: 0.3,
-  call: 1e-3,
-  processBytes: 135e6,
+  call: 5e-4,
+  processBytes: 115e6,
   podBytes: 80e6,
 } as const;
 

@@ -127,8 +127,8 @@ export function runOnHosts(
   { processes, nodesPerHost, runsAtOnce, areNodeServices }: HostSizes,
 ): Work {
   const { nodes, edges } = graph;
-  // Each node gets two calls per round and four per run. The runner waits for them, so more cores hardly help.
-  if (areNodeServices) return { runner: nodes * (2 * rounds + 4) * NODE_SERVICE.call, hosts: 0 };
+  // Each node gets one call per round and two per run. The runner waits for them, so more cores hardly help.
+  if (areNodeServices) return { runner: nodes * (rounds + 2) * NODE_SERVICE.call, hosts: 0 };
   const executedRounds = rounds * OVERSHOOT_FACTOR;
   const calls = processes * CALLS_PER_RUN;
   const concurrentNodes = Math.max(1, (nodes / processes) * runsAtOnce);
