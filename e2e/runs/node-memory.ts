@@ -32,8 +32,8 @@ for (let sample = 1; sample <= SAMPLES; sample++) {
     `${(sample * EXCHANGES) / SAMPLES} exchanges: ${samples.at(-1).toFixed(1)} MB of private memory`,
   );
 }
-// Garbage comes and goes, so compare the lowest samples.
-assert.ok(Math.min(...samples.slice(-3)) - Math.min(...samples.slice(0, 3)) < MAX_GROWTH);
+// Garbage comes and goes, so compare the lowest samples. During the first, the heap is still warming up.
+assert.ok(Math.min(...samples.slice(-3)) - Math.min(...samples.slice(1, 3)) < MAX_GROWTH);
 const { valueEntries } = await clients[0].history({});
 assert.equal(valueEntries.length, EXCHANGES + 1);
 assert.deepEqual([valueEntries[0].value, valueEntries.at(-1).value], [100, 99]);
