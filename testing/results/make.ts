@@ -1,8 +1,8 @@
 // node testing/results/make.ts CHECKOUT FOLDER [GROUP]: creates small results folders of each kind with the code of a
 // checkout. GROUP is rounds (the default), time, membership, live, imports, rules-1, rules-2, no-window, window, study,
 // unconverted, networks, described, programs, means, sweeps, bypass, overlay-study, phases, resets, path-names,
-// schedules, late-resets, timely-resets, exact-reads, sparse-reads or forgotten. README.md says what the results prove, and
-// when to add some.
+// schedules, late-resets, timely-resets, exact-reads, sparse-reads, forgotten, former-sweeps, returns or survivors.
+// README.md says what the results prove, and when to add some.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -11,8 +11,10 @@ import {
   CORRECTED,
   CORRECTED_STREAMS,
   FORMER_STREAMS,
+  FORMER_SWEEPS,
   LATE_RESETS,
   RANDOM_PHASES,
+  RETURNS,
   SCHEDULE,
   SCHEDULED_RESETS,
   UNEQUAL_SWEEPS,
@@ -47,7 +49,10 @@ try {
   else if (process.argv[4] === 'programs') await makePrograms();
   else if (process.argv[4]?.endsWith('-reads')) await makeModule(process.argv[4], 101);
   else if (process.argv[4] === 'means') makeCorrected('means', WITHOUT_HISTOGRAMS);
-  else if (process.argv[4] === 'sweeps') makeSweeps();
+  else if (process.argv[4] === 'sweeps') makeSweeps(UNEQUAL_SWEEPS);
+  else if (process.argv[4] === 'former-sweeps') makeSweeps(FORMER_SWEEPS);
+  else if (['returns', 'survivors'].includes(process.argv[4]))
+    makeCorrected(process.argv[4], RETURNS);
   else if (process.argv[4] === 'bypass') makeCorrected('bypass', FORMER_STREAMS);
   else if (process.argv[4] === 'phases') makeCorrected('phases', RANDOM_PHASES);
   else if (process.argv[4] === 'resets') makeCorrected('resets', LATE_RESETS);
@@ -209,8 +214,8 @@ async function makeModule(name: string, items: number, faults = ''): Promise<voi
   rmSync(join(folder, name, simulation, '_gossip/_protocols'), { recursive: true });
 }
 
-function makeSweeps(): void {
-  for (const [name, flags] of Object.entries(UNEQUAL_SWEEPS)) play(name, ...flags.split(' '));
+function makeSweeps(commands: typeof CORRECTED): void {
+  for (const [name, flags] of Object.entries(commands)) play(name, ...flags.split(' '));
 }
 
 function makeStudy(file: string): void {

@@ -55,6 +55,17 @@ export const UNEQUAL_SWEEPS: Readonly<Record<string, string>> = {
   protocols: `${COMMON} --protocol push-pull,flood`,
 };
 
+/** The same for commit 753e9477, which ignored faults after 2,000 items, and shared the item size without items. */
+export const FORMER_SWEEPS: Readonly<Record<string, string>> = {
+  late: '--nodes 3 --repetitions 2 --protocol flood --crash 1@100s --restart 1@2h-121min,1@3h-181min',
+  sizes: `${COMMON} --protocol swim,hyparview --items 0 --crash 1@1s --duration 20s`,
+};
+
+/** The flags of simulations whose nodes return. Commit 753e9477 did not record `delivered_to_survivors` for them. */
+export const RETURNS: Readonly<Record<string, string>> = {
+  restart: `${COMMON} --protocol gossipsub --source 0 --items 10 --duration 2min --restart name=3@1s-60s`,
+};
+
 /** The flags of the stored results with a schedule of faults and a deadline. */
 export const SCHEDULE =
   '--nodes 12 --protocol flood --latency regions --items 3 --deadline 150ms --crash 1@1s --crash 2@2s-4s --loss 0.3@3s-5s --partition 0.5@5s-7s'.split(

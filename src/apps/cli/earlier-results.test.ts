@@ -10,6 +10,7 @@ import {
   FORMER_STREAMS,
   LATE_RESETS,
   RANDOM_PHASES,
+  RETURNS,
   SCHEDULE,
   SCHEDULED_RESETS,
   WITHOUT_HISTOGRAMS,
@@ -188,6 +189,7 @@ const OUTDATED = Object.entries({
   bypass: FORMER_STREAMS,
   phases: RANDOM_PHASES,
   resets: LATE_RESETS,
+  returns: RETURNS,
   'timely-resets': SCHEDULED_RESETS,
 }).flatMap(([group, commands]) =>
   Object.entries(commands).map(([name, flags]) => [`${group}-${name}`, flags]),

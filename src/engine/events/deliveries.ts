@@ -2,6 +2,7 @@ import type { TimedFaults } from '../../model/time/faults.ts';
 import type { TimeSettings } from '../../model/time/settings.ts';
 import { createDeliveryTimes } from './delivery-times.ts';
 import { curveTime, type Spread, type Updates } from './measurements.ts';
+import { listOwed, listRecipients, type Publication } from './owed.ts';
 
 /** Tracks which nodes have which items, and when they received them. Times are microseconds since the nodes started. */
 export interface Deliveries {
@@ -83,6 +84,7 @@ export function createDeliveries(
   const items: (Unfinished | null)[] = [];
   const unfinished = new Set<number>();
   const origins: Origin[] = [];
+  const publications: Publication[] = [];
   let present = nodeCount;
   /**
    * Whether hop counts are meaningful. False once a node has received an item from a relay that does not have the item
@@ -157,8 +159,10 @@ export function createDeliveries(
       counts.pairs += pairs;
       origins.push({ source: sources[0], pairs });
       const missing = present - sources.filter((source) => goneAt[source] > published).length;
-      if (sources.some((source) => !hasOutages || !faults.isAbsent(source, published)))
+      if (sources.some((source) => !hasOutages || !faults.isAbsent(source, published))) {
         deliveryTimes.publish(items.length, sources[0], pairs, published);
+        if (hasOutages) publications.push({ item: items.length, source: sources[0] });
+      }
       unfinished.add(items.length);
       const since = published;
       items.push({ published, since, hops, times: [], totalHops: 0, maxHops: 0, missing });
@@ -192,6 +196,9 @@ export function createDeliveries(
     },
     end(time) {
       const updates = supersedes && countUpdates(origins, items, nodeCount, isCounted);
+      const owed =
+        hasOutages &&
+        countOwed(publications, items, listRecipients(faults, settings), nodeCount, supersedes);
       for (const item of unfinished) finish(item);
       const curve = [...steps];
       for (let entry = 1; entry < curve.length; entry++) curve[entry] += curve[entry - 1];
@@ -203,6 +210,7 @@ export function createDeliveries(
         hops: hasPaths ? hops : null,
         curve,
         ...deliveryTimes.end(time),
+        ...(owed && { owed }),
         ...(updates && { updates }),
       };
     },
@@ -247,6 +255,26 @@ function addToCurve(steps: number[], times: readonly number[]): void {
     }
     steps[entry]++;
   }
+}
+
+function countOwed(
+  publications: readonly Publication[],
+  items: readonly (Unfinished | null)[],
+  recipients: readonly number[],
+  nodeCount: number,
+  supersedes: boolean,
+): Spread['owed'] {
+  const everywhere = new Uint32Array(nodeCount).fill(1);
+  const readCopies = (item: number) => items[item]?.hops ?? everywhere;
+  const owed = { pairs: 0, delivered: 0 };
+  for (const [{ source }, copies] of listOwed(publications, supersedes, readCopies)) {
+    for (const node of recipients) {
+      if (node === source) continue;
+      owed.pairs++;
+      if (copies[node] > 0) owed.delivered++;
+    }
+  }
+  return owed;
 }
 
 /**

@@ -197,7 +197,8 @@ export function goldenTraces() {
     delete measured.traffic.backlogBytes;
     delete measured.traffic.load;
     delete measured.membership?.deathsAmongHealthy;
-    for (const field of ['updates', 'published', 'delays', 'inTime']) delete measured.spread[field];
+    for (const field of ['updates', 'published', 'delays', 'inTime', 'owed'])
+      delete measured.spread[field];
     return [name, { messages: trace.length, trace: hash(trace), measurements: hash(measured) }];
   });
   return Object.fromEntries(played);

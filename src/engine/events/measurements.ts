@@ -112,6 +112,8 @@ export interface Spread {
   readonly inTime: number;
   /** The items that surviving nodes of a polled protocol had, but no longer list at the end. Absent if there are none. */
   readonly forgotten?: number;
+  /** Like `pairs` and `delivered`, for the deliveries that owed.ts defines. Present only if faults stop nodes. */
+  readonly owed?: Pick<Spread, 'pairs' | 'delivered'>;
   /** Present only if an item supersedes earlier items from the same source. */
   readonly updates?: Updates;
 }

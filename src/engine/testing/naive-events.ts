@@ -312,7 +312,13 @@ export function naiveBroadcast(configuration: HostConfiguration, repetition: num
     const copies = nodes.map(({ id }) => (id === source ? [{ time: 0, hops: 0 }] : []));
     const isPublished = source !== undefined && !faults.isAbsent(source, clock.now);
     const watched = isPublished ? clock.end - clock.now : null;
-    items.push({ published: clock.now, watched, copies, others: up.filter((id) => id !== source) });
+    items.push({
+      published: clock.now,
+      source,
+      watched,
+      copies,
+      others: up.filter((id) => id !== source),
+    });
     if (isPublished) call(nodes[source], 'publish', item);
   }
 
@@ -327,5 +333,13 @@ export function naiveBroadcast(configuration: HostConfiguration, repetition: num
       duplicates: live.flatMap((id) => copies[id].slice(1)).length,
     })),
   );
+  const upAtEnd = live.filter((id) => !faults.isAbsent(id, clock.end - 1));
+  const owed = items
+    .filter(({ watched }) => watched !== null)
+    .flatMap(({ source, copies }) =>
+      upAtEnd.filter((id) => id !== source).map((id) => copies[id].length),
+    );
+  if (configuration.faults?.outages.length || configuration.faults?.join?.length)
+    spread.owed = { pairs: owed.length, delivered: owed.filter(Boolean).length };
   return { ...played, spread, value: null, meanError: null };
 }

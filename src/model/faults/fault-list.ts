@@ -71,6 +71,13 @@ export function isAmnesia({ kind, fault }: ListedFault): boolean {
     : kind === 'restart' || kind === 'rollingRestart';
 }
 
+/** Whether the nodes of a fault join late, or stop and come back. */
+export function isReturning(listed: ListedFault): boolean {
+  const { kind, fault } = listed;
+  if (kind === 'crash') return (fault.until ?? fault.recover) !== undefined;
+  return kind === 'join' || kind === 'churn' || isAmnesia(listed);
+}
+
 /** Returns the result of `make` for a fault. If the fault is an entry of a schedule, an error names that entry. */
 export function checkFault<T>(listed: ListedFault, make: () => T): T {
   return listed.isScheduled ? checkEntry(listed.fault, make) : make();

@@ -18,6 +18,7 @@ import {
   withStoredParameters,
 } from '../plan/rules.ts';
 import { simulationId } from '../plan/simulation-id.ts';
+import { withAddedOutcomes } from '../record/outcomes.ts';
 import { isYaml } from '../requests/read-file.ts';
 import { simulationFolder } from '../storage/layout.ts';
 import { type Manifest, rulesOf, timedKindOf } from './manifest.ts';
@@ -87,8 +88,9 @@ export function planWithRules(plan: SimulationPlan, latestRules: number): Simula
   const rules = currentRules(plan, latestRules);
   const executions = withoutLaterParameters(plan, latestRules);
   if (rules >= plan.rules && executions === plan.executions) return plan;
-  const { addedOutcomes: _, ...withoutTails } = plan.timedKind!;
-  const timedKind = rules < CORRECTIONS.tails.revision ? withoutTails : plan.timedKind;
+  const { addedOutcomes: _, hasReturns, ...rest } = plan.timedKind!;
+  const kind = rules < CORRECTIONS.survivors.revision ? rest : { ...rest, hasReturns };
+  const timedKind = rules < CORRECTIONS.tails.revision ? kind : withAddedOutcomes(kind);
   const id = simulationId(plan.spec, executions, { ...plan, rules }, plan.graphs);
   return { ...plan, rules, executions, timedKind, id, folder: simulationFolder(plan.name, id) };
 }

@@ -110,6 +110,7 @@ const timedKind: z.ZodType<TimedKind> = z.strictObject({
   hasDeadline: z.literal(true).optional(),
   hasLeaves: z.literal(true).optional(),
   hasForgetting: z.literal(true).optional(),
+  hasReturns: z.literal(true).optional(),
   kinds: z.array(column).max(1000),
   counters: createMapSchema(200, z.string(), 1000),
   description: storedDescriptionSchema.optional(),

@@ -1,6 +1,7 @@
 import { formatCount, type Message, msg, setting, withEntry } from '../../base/errors/index.ts';
 import { microseconds, parseAmount } from '../../base/schema/units.ts';
 import type { GraphSource } from '../../graph/index.ts';
+import { isLeave, listFaults } from '../../model/faults/fault-list.ts';
 import type { Start } from '../../model/index.ts';
 import type { LoadedProtocol } from '../../model/protocols/index.ts';
 import { isMembership, isTimedProtocol } from '../../model/protocols/timed-protocol.ts';
@@ -152,6 +153,15 @@ function ineffectiveFields({ spec, given, graphs, protocol }: Planned): Message[
   if (join?.contact !== undefined && !isMembership(protocol.protocol)) {
     notices.push(
       msg`${setting('faults.join.contact')} has no effect, since ${protocol.name} is not a membership protocol: joining nodes use their neighbors in the graph`,
+    );
+  }
+  if (
+    isMembership(protocol.protocol) &&
+    !protocol.protocol.leave &&
+    listFaults(faults).some(isLeave)
+  ) {
+    notices.push(
+      `${protocol.name} has no "leave" handler, so its leaves are crashes that begin after the grace period: to announce a leave, add that handler`,
     );
   }
   if (until?.among === 'all' && crash !== undefined && crash.recover === undefined) {

@@ -10,6 +10,7 @@
  */
 import { microseconds } from '../../base/schema/units.ts';
 import { mayCoincideWithReset } from '../../model/faults/coinciding.ts';
+import { isReturning, listFaults } from '../../model/faults/fault-list.ts';
 import type { HostConfiguration } from '../../model/index.ts';
 import type { SimulationSpec } from '../../model/settings.ts';
 import type { Parameters } from '../../model/strategies/index.ts';
@@ -90,6 +91,12 @@ export const CORRECTIONS = {
       simulation.timedKind !== undefined &&
       !haveSameEnd(simulation) &&
       mayCoincideWithReset(simulation.spec.faults, simulation.spec.nodes),
+  },
+  survivors: {
+    revision: 8,
+    problem: 'its runs lack the outcome delivered_to_survivors',
+    onlyAdds: true,
+    affects: ({ spec }) => spec.items! > 0 && listFaults(spec.faults).some(isReturning),
   },
 } as const satisfies Record<string, Correction>;
 

@@ -36,6 +36,8 @@ export interface TimedKind {
   readonly hasLeaves?: true;
   /** Set if nodes may lose their state, and list their items at the end. */
   readonly hasForgetting?: true;
+  /** Set if nodes come back or join, and runs record whether they get the items that they missed. */
+  readonly hasReturns?: true;
   /** The names of the outcomes that are marked `isAdded` in their declaration and that these runs record. */
   readonly addedOutcomes?: readonly string[];
   /** The kinds of messages and the counters that a timed protocol declares. */
@@ -268,6 +270,12 @@ const leaveShare = (name: 'known' | 'mistaken') =>
     of: ({ membership }: TimedMeasurements) =>
       membership!.leaves ? membership!.leaves[name] / membership!.leaves.count : null,
   }) as const;
+
+const WITH_RETURNS = {
+  exists: ({ hasReturns }: TimedKind) => hasReturns === true,
+  existsWith: msg`${WITH_BROADCASTS.existsWith}, and nodes that come back or join`,
+  isAdded: true,
+} as const;
 
 const COPIES = { ...AMOUNT, unit: 'copies per node and item', summary: interval(2) } as const;
 const HOPS = {
@@ -771,6 +779,34 @@ export const TIMED_OUTCOMES = {
     isAdded: true,
     of: ({ spread, liveNodes }) => share(spread.forgotten ?? 0, spread.published * liveNodes),
     summary: interval(1),
+  },
+  delivered_to_survivors: {
+    ...SHARE,
+    ...WITH_RETURNS,
+    heading: 'to survivors',
+    label: 'share delivered to survivors',
+    subject: 'delivery share',
+    priority: 1,
+    unit: 'share of pairs',
+    definition:
+      'share of the owed deliveries that happened; each published item is owed to each node, except its source, that is up when the run ends, even if the node was down or had not yet joined when the item was published. A superseded item counts as delivered when a newer one arrives',
+    lessIsBetter: false,
+    existsWith: msg`${WITH_BROADCASTS.existsWith}; it is stored only if nodes come back or join`,
+    isNullable: true,
+    of: ({ spread: { owed } }) => (owed!.pairs === 0 ? null : owed!.delivered / owed!.pairs),
+    summary: interval(1),
+  },
+  owed_deliveries: {
+    type: 'integer',
+    dimension: 'number',
+    min: 0,
+    lessIsBetter: null,
+    isDetail: true,
+    ...WITH_RETURNS,
+    heading: 'owed',
+    unit: 'pairs',
+    definition: 'number of the deliveries that delivered_to_survivors is a share of',
+    of: ({ spread }) => spread.owed!.pairs,
   },
 } as const satisfies Record<string, TimedOutcomeDeclaration>;
 

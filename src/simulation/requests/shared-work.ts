@@ -41,7 +41,7 @@ export function findOwnWork(spec: SimulationSpec, loaded: LoadedProtocol): OwnWo
  * Returns a function that gives a row of a sweep the settings to add to its spec: the largest default size, and the
  * most items that any row needs. Beside an exchange protocol, which spreads one item, the count is 1. Rows with another
  * duration or interval keep their own count, and explicit values are never replaced. A setting is omitted if the row
- * would get that value anyway.
+ * would get that value anyway. A row without items keeps its size, which `swim` also uses for its members' metadata.
  */
 export function shareWork(rows: readonly OwnWork[]): (row: OwnWork) => SharedWork {
   const timing = ({ spec }: OwnWork) => `${spec.duration} ${spec.itemInterval}`;
@@ -56,9 +56,11 @@ export function shareWork(rows: readonly OwnWork[]): (row: OwnWork) => SharedWor
   return (row) => {
     const items = isSingle ? 1 : counts.get(timing(row));
     const { spec } = row;
+    const hasItems = row.isExchange || (spec.items ?? items) !== 0;
     return {
       ...(!row.isExchange && spec.items === undefined && items !== row.items && { items }),
-      ...(spec.itemSize === undefined &&
+      ...(hasItems &&
+        spec.itemSize === undefined &&
         itemBytes !== row.itemBytes && { itemSize: amountText(itemBytes, 'size') }),
     };
   };

@@ -216,6 +216,9 @@ export function findFollowing(
     if (!following.includes(parameter)) ofProtocol.push(parameter);
   }
   for (const variable of named(/^(warm_up|stream_timeout)_ms$/)) follow(variable, ofProtocol);
+  // Without items, their size is no part of the work, so each protocol may keep its own.
+  if (samples.every(({ timedKind }) => timedKind!.isWithoutItems))
+    for (const variable of named(/^item_bytes$/)) follow(variable, ofProtocol);
   for (const variable of named(/^redraw$/)) follow(variable, named(/^start$/));
   // A small network has fewer peers.
   for (const variable of named(/^peers$/))

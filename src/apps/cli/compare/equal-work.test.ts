@@ -7,7 +7,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { compare } from '../../library/index.ts';
 import { filesBelow, gossip, inFolder } from '../command.fixture.ts';
-import { UNEQUAL_SWEEPS } from '../corrected.fixture.ts';
+import { FORMER_SWEEPS, UNEQUAL_SWEEPS } from '../corrected.fixture.ts';
 
 const SWEEPS = fileURLToPath(new URL('../../../../testing/results/sweeps', import.meta.url));
 
@@ -91,7 +91,7 @@ const runsIn = (folder) =>
     ([path]) => /\.(csv|jsonl)$/.test(path) && !path.endsWith('timings.csv'),
   );
 
-for (const [name, flags] of Object.entries(UNEQUAL_SWEEPS)) {
+for (const [name, flags] of Object.entries({ ...UNEQUAL_SWEEPS, ...FORMER_SWEEPS })) {
   const stored = join(SWEEPS, name);
 
   test(`${name}: --resume continues an earlier sweep with the items that it began with`, () =>
@@ -100,9 +100,11 @@ for (const [name, flags] of Object.entries(UNEQUAL_SWEEPS)) {
       for (const path of Object.keys(filesBelow(folder)))
         if (/runs(\.csv|-2-2\.jsonl)$/.test(path)) rmSync(join(folder, path));
       const { stderr } = await say(folder, `run ${flags} --resume --results ./`);
-      assert.match(stderr, 'each row keeps its own default items');
+      assert.match(stderr, 'each row keeps the default items of that version');
       assert.equal(runsIn(folder), runsIn(stored));
     }));
+
+  if (name in FORMER_SWEEPS) continue;
 
   test(`${name}: the unequal rows of an earlier sweep get no ranks, ratios or common choice`, async () => {
     const { graphs, trend } = await json(stored, 'compare ./ --outcome mean_ms');

@@ -16,7 +16,10 @@ import {
   withMeasurement,
   withSeed,
 } from '../../../simulation/plan/index.ts';
-import { withoutSharedWork } from '../../../simulation/plan/model/unshared-work.ts';
+import {
+  withFormerSharedWork,
+  withoutSharedWork,
+} from '../../../simulation/plan/model/former-work.ts';
 import {
   ADDED_PARAMETERS,
   CORRECTIONS,
@@ -67,7 +70,7 @@ export async function resumePlans(
   const { requests, stored } = await findSweep(current, storage);
   if (requests !== current) {
     notice(
-      '--resume: an earlier version of Gossip started this sweep, so each row keeps its own default items, and rows with different items are not ranked. Without --resume, this command gives all rows the same work',
+      '--resume: an earlier version of Gossip started this command, so each row keeps the default items of that version, and rows with different items are not ranked. Without --resume, this command uses the current defaults',
     );
   }
   // Look for the latest measurement id only in the results of the first live simulation. Simulations start in order, so
@@ -149,14 +152,18 @@ async function findSweep(current: readonly SimulationRequest[], storage: Storage
       requests.map((request) => findStarts(request, storage, hasMembership)),
     ),
   });
-  const unshared = withoutSharedWork(current);
-  const changed = [...current.keys()].filter((at) => unshared[at] !== current[at]);
-  const sweep = await find(current);
-  const hasStarted = ({ stored }: typeof sweep) =>
-    changed.some((at) => stored[at].starts.length > 0);
-  if (changed.length === 0 || hasStarted(sweep)) return sweep;
-  const earlier = await find(unshared);
-  return hasStarted(earlier) ? earlier : sweep;
+  let sweep = await find(current);
+  for (const former of [withFormerSharedWork(current), withoutSharedWork(current)]) {
+    const changed = [...current.keys()].filter(
+      (at) => former[at].plan.id !== sweep.requests[at].plan.id,
+    );
+    const hasStarted = ({ stored }: typeof sweep) =>
+      changed.some((at) => stored[at].starts.length > 0);
+    if (changed.length === 0 || hasStarted(sweep)) continue;
+    const earlier = await find(former);
+    if (hasStarted(earlier)) sweep = earlier;
+  }
+  return sweep;
 }
 
 function describeEarlier(earlier: SimulationPlan, current: SimulationPlan): string {

@@ -3,7 +3,10 @@ import {
   planWithPathNames,
   planWithRules,
 } from '../../../simulation/manifests/earlier-plan.ts';
-import { withoutSharedWork } from '../../../simulation/plan/model/unshared-work.ts';
+import {
+  withFormerSharedWork,
+  withoutSharedWork,
+} from '../../../simulation/plan/model/former-work.ts';
 import { LATEST_RULES } from '../../../simulation/plan/rules.ts';
 import type { Storage } from '../../../simulation/storage/index.ts';
 import { runsCsvKey } from '../../../simulation/storage/layout.ts';
@@ -39,10 +42,10 @@ export async function findEarlierStudy(
 
 /** Yields the simulations as each revision of the rules planned them, from the latest to the first. */
 function* listVersions(current: Simulations): Iterable<Simulations> {
-  const unshared = withoutSharedWork(current);
+  const [shared, unshared] = [withFormerSharedWork(current), withoutSharedWork(current)];
   yield current;
   for (let rules = LATEST_RULES - 1; rules >= 1; rules--) {
-    yield current.map((planned) => ({ ...planned, plan: planWithRules(planned.plan, rules) }));
+    yield shared.map((planned) => ({ ...planned, plan: planWithRules(planned.plan, rules) }));
     yield unshared.map((planned) => ({ ...planned, plan: planWithRules(planned.plan, rules) }));
     yield unshared.map((planned) => ({
       ...planned,

@@ -37,6 +37,7 @@ import { withAddedOutcomes } from '../../record/outcomes.ts';
 import type { TimedKind } from '../../record/timed-outcomes.ts';
 import {
   ADDED_PARAMETERS,
+  CORRECTIONS,
   hasFormerWindows,
   hasLateResets,
   hasRandomPhases,
@@ -341,6 +342,7 @@ export function inferTimedKind(
       !spec.live &&
       spec.items! > 0 &&
       listFaults(spec.faults).some(isAmnesia) && { hasForgetting: true }),
+    ...(CORRECTIONS.survivors.affects({ spec }) && { hasReturns: true }),
     kinds,
     counters,
     ...(description && { description }),

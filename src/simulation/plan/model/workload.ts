@@ -36,10 +36,10 @@ const DEFAULTS: Required<Pick<TimedDefaults, 'items' | 'itemBytes' | 'streamTime
 /** After this multiple of the mean recovery time, 95% of the crashed nodes have recovered. */
 const RECOVERIES = 3;
 /**
- * By default, the number of items is raised so that publishing continues after a fault. The number is not raised if
- * more than this many items would be published before the fault.
+ * By default, publishing continues after a fault, unless that takes more items than the longest run has at the default
+ * interval. Such a fault counts as missed, so that nothing passes.
  */
-const MAX_ITEMS_BEFORE_FAULT = 2000;
+const MAX_ITEMS_BEFORE_FAULT = MAX_TIME_MICROS / microseconds(SETTINGS.itemInterval.assumed);
 
 /** Creates an error about a field of the spec. The field name is not prepended, so `message` must mention it. */
 export function specError(field: string, message: Message): GossipError {
@@ -199,7 +199,11 @@ export function resolveWorkload(
  * If a fault would begin or end after the last item, the default is raised so that the protocol's count is published
  * after the fault.
  */
-export function resolveItemCount(spec: SimulationSpec, defaults: TimedDefaults): number {
+export function resolveItemCount(
+  spec: SimulationSpec,
+  defaults: TimedDefaults,
+  maxBeforeFault = MAX_ITEMS_BEFORE_FAULT,
+): number {
   if (spec.items !== undefined) return spec.items;
   const areWanted = (spec.source ?? spec.itemInterval) !== undefined;
   const count = (defaults.items ?? DEFAULTS.items) || (areWanted ? DEFAULTS.items : 0);
@@ -212,7 +216,7 @@ export function resolveItemCount(spec: SimulationSpec, defaults: TimedDefaults):
     ...faultChanges(spec)
       .filter((time) => time < horizon)
       .map((time) => Math.ceil(time / interval))
-      .filter((items) => items <= MAX_ITEMS_BEFORE_FAULT),
+      .filter((items) => items <= maxBeforeFault),
   );
   if (count === 0 || before < fitting) return fitting;
   const drained = Math.floor((horizon - DEFAULT_TAIL_MS * 1000) / interval);
