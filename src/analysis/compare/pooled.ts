@@ -13,13 +13,13 @@ import {
   poolDelays,
   surroundingEdges,
 } from '../../base/statistics/index.ts';
+import { readFaults } from '../../simulation/evidence/faults.ts';
+import { readWorkload } from '../../simulation/evidence/timeline.ts';
 import { hasOutcome } from '../../simulation/record/outcomes.ts';
 import { settingAmount } from '../answer/format.ts';
-import { readFaults } from '../results/faults.ts';
 import type { ComparedRun, Sample } from './samples.ts';
 import type { Statistic } from './statistic.ts';
 import type { Experiment } from './support/claim.ts';
-import { readWorkload } from './support/timeline.ts';
 
 /** The deliveries of a run in which at least one was expected. */
 export interface RunDeliveries {

@@ -6,10 +6,10 @@ import { parseAmount } from '../../base/schema/units.ts';
 import { NODE_FAULTS } from '../../model/faults/fault-list.ts';
 import type { Caveat, ConditionalText } from '../../model/protocols/description.ts';
 import type { StoredDescription } from '../../model/protocols/stored-description.ts';
+import { readFaults } from '../../simulation/evidence/faults.ts';
 import { type OutcomeName, preferredOutcome } from '../../simulation/record/outcomes.ts';
 import type { TimedKind } from '../../simulation/record/timed-outcomes.ts';
 import { listText } from '../answer/format.ts';
-import { readFaults } from '../results/faults.ts';
 
 /** The row fields that determine which statements in a protocol's description apply. */
 export interface DescribedRow {

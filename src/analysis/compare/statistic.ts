@@ -14,6 +14,7 @@ import {
   splitCamelCase,
   visibleLine,
 } from '../../base/errors/index.ts';
+import { EXAMPLE_FAULTS, hasEndingFault, hasFault } from '../../simulation/evidence/faults.ts';
 import type {
   MissingValues,
   OutcomeDeclaration,
@@ -33,7 +34,6 @@ import {
   UNRESERVED,
 } from '../../simulation/record/outcomes.ts';
 import { outcomesOfProtocol } from '../../simulation/record/timed-outcomes.ts';
-import { EXAMPLE_FAULTS, hasEndingFault, hasFault } from '../results/faults.ts';
 import { type DescribedRow, explainInapplicable, outcomeCaveats } from './protocol-descriptions.ts';
 import type { ComparedRun, Sample } from './samples.ts';
 import type { Experiment, StatisticKind } from './support/claim.ts';

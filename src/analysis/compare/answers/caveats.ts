@@ -5,9 +5,9 @@
 import { formatCount, type Message, msg, setting } from '../../../base/errors/index.ts';
 import { SEGMENT_BYTES } from '../../../model/time/congestion.ts';
 import { hasWindow } from '../../../model/time/settings.ts';
+import { hasFault, STOPS } from '../../../simulation/evidence/faults.ts';
 import { hasOutcome, type OutcomeName } from '../../../simulation/record/outcomes.ts';
 import { capitalized, listText, percentText, settingAmount } from '../../answer/format.ts';
-import { hasFault, STOPS } from '../../results/faults.ts';
 import { ranWithFormerWindows } from '../kinds/timed-levels.ts';
 import { readResolution } from '../pooled.ts';
 import type { Sample } from '../samples.ts';

@@ -3,6 +3,7 @@
  * declarations.
  */
 import type { Interval } from '../../../base/statistics/index.ts';
+import { hasFaultOnAllNodes } from '../../../simulation/evidence/faults.ts';
 import { SUBJECTS } from '../../../simulation/record/outcome-declaration.ts';
 import {
   isPooled,
@@ -18,7 +19,6 @@ import {
   warnings,
 } from '../../answer/answer.ts';
 import { EMPTY_CELL, listText, rangeCell } from '../../answer/format.ts';
-import { hasFaultOnAllNodes } from '../../results/faults.ts';
 import { type Estimate, estimateCell, measuredPart } from '../estimate.ts';
 import { poolsRuns } from '../pooled.ts';
 import { isMeaningful } from '../protocol-descriptions.ts';

@@ -7,6 +7,17 @@ import {
   splitCamelCase,
 } from '../../../base/errors/index.ts';
 import {
+  endOf,
+  endsAtRandom,
+  hasEndingFault,
+  hasFault,
+  hasLastingFault,
+  hasRecoveries,
+  isSteady,
+  listUnhealthyStates,
+  readFaults,
+} from '../../../simulation/evidence/faults.ts';
+import {
   OUTCOME,
   type OutcomeName,
   preferredOutcome,
@@ -19,17 +30,6 @@ import {
   percentText,
   rateDigits,
 } from '../../answer/format.ts';
-import {
-  endOf,
-  endsAtRandom,
-  hasEndingFault,
-  hasFault,
-  hasLastingFault,
-  hasRecoveries,
-  isSteady,
-  listUnhealthyStates,
-  readFaults,
-} from '../../results/faults.ts';
 import type { Estimate } from '../estimate.ts';
 import { absenceCaveats, isMeaningful } from '../protocol-descriptions.ts';
 import { knownMean } from '../summarize.ts';

@@ -1,14 +1,14 @@
 /** Notes that say what the timed columns of a table count, where a heading alone could be misread. */
 import { formatCount, type Message, msg, setting } from '../../../base/errors/index.ts';
 import { MIN_VALUES_FOR_INTERVAL, minRunsForQuantile } from '../../../base/statistics/index.ts';
+import { hasFault } from '../../../simulation/evidence/faults.ts';
+import { readWorkload, timeText } from '../../../simulation/evidence/timeline.ts';
 import type { OutcomeName } from '../../../simulation/record/outcomes.ts';
 import { context, type DraftNote, warnings } from '../../answer/answer.ts';
 import { capitalized, listText, NOT_REACHED } from '../../answer/format.ts';
-import { hasFault } from '../../results/faults.ts';
 import { outlierShare, poolsRuns, readResolution } from '../pooled.ts';
 import type { Statistic } from '../statistic.ts';
 import { estimateIn } from '../summarize.ts';
-import { readWorkload, timeText } from '../support/timeline.ts';
 import type { OutcomeRow } from './columns.ts';
 
 type Rows = readonly OutcomeRow[];

@@ -1,5 +1,6 @@
 /** The table columns and sentences for timed runs. */
 import { joinMessages, msg, setting } from '../../../base/errors/index.ts';
+import { EXAMPLE_FAULTS, hasAnyFault, isSteady } from '../../../simulation/evidence/faults.ts';
 import {
   OUTCOME,
   type OutcomeName,
@@ -17,7 +18,6 @@ import {
   settingAmount,
   textCell,
 } from '../../answer/format.ts';
-import { EXAMPLE_FAULTS, hasAnyFault, isSteady } from '../../results/faults.ts';
 import type { ComparedGraph, ComparedRow } from '../compared-graph.ts';
 import type { Names } from '../distinguish/names.ts';
 import { estimateText } from '../estimate.ts';

@@ -10,10 +10,10 @@ import {
   surroundingEdges,
 } from '../../../base/statistics/index.ts';
 import { MAX_TIME_MICROS } from '../../../model/time/settings.ts';
+import { isSteady, readFaults } from '../../../simulation/evidence/faults.ts';
 import type { OutcomeDimension } from '../../../simulation/record/outcome-declaration.ts';
 import { hasOutcome, OUTCOME, type OutcomeName } from '../../../simulation/record/outcomes.ts';
 import { settingAmount } from '../../answer/format.ts';
-import { isSteady, readFaults } from '../../results/faults.ts';
 import { estimate, estimateText, eventsIn } from '../estimate.ts';
 import { poolsRuns, readResolution, withDeadline } from '../pooled.ts';
 import type { Sample } from '../samples.ts';

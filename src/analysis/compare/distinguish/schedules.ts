@@ -1,5 +1,5 @@
 import { describeEntries } from '../../../model/settings.ts';
-import { parseSchedule } from '../../results/faults.ts';
+import { parseSchedule } from '../../../simulation/evidence/faults.ts';
 import type { Level } from './variables.ts';
 
 /**

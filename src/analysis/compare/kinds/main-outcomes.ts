@@ -1,6 +1,7 @@
 /** Selects the outcomes that are relevant to a set of timed runs. Tables, trends and reports all use this selection. */
+
+import { hasEndingFault } from '../../../simulation/evidence/faults.ts';
 import type { OutcomeName } from '../../../simulation/record/outcomes.ts';
-import { hasEndingFault } from '../../results/faults.ts';
 import { isMeaningful } from '../protocol-descriptions.ts';
 import type { Sample } from '../samples.ts';
 

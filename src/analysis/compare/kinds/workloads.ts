@@ -1,6 +1,12 @@
 /** Describes the workloads of timed runs in sentences. */
+
+import {
+  hasAnyFault,
+  isRecovering,
+  isSteady,
+  readFaults,
+} from '../../../simulation/evidence/faults.ts';
 import { joinWithOr, listText, settingAmount } from '../../answer/format.ts';
-import { hasAnyFault, isRecovering, isSteady, readFaults } from '../../results/faults.ts';
 import type { Design } from '../distinguish/variables.ts';
 import { generalCaveats } from '../protocol-descriptions.ts';
 import type { Sample } from '../samples.ts';

@@ -4,14 +4,12 @@
  */
 
 import type { Message } from '../../../base/errors/index.ts';
+import type { Scenario } from '../../../simulation/evidence/timeline.ts';
 import type { OutcomeDimension, Subject } from '../../../simulation/record/outcome-declaration.ts';
-import type { TimedKind } from '../../../simulation/record/timed-outcomes.ts';
-import type { ComparedRun, Sample } from '../samples.ts';
+import type { ComparedRun } from '../samples.ts';
 
 /** The fields of a sample that determine which claims it supports. */
-export interface Experiment extends Pick<Sample, 'settings'> {
-  readonly timedKind?: Partial<TimedKind>;
-  readonly conditions: Pick<Sample['conditions'], 'nodes'>;
+export interface Experiment extends Scenario {
   readonly runs: readonly ComparedRun[];
 }
 

@@ -6,8 +6,6 @@
 import { type Message, msg, setting } from '../../../base/errors/index.ts';
 import { mean } from '../../../base/statistics/index.ts';
 import { DEFAULT_TAIL_MS, hasWindow } from '../../../model/time/settings.ts';
-import type { OutcomeName } from '../../../simulation/record/outcomes.ts';
-import { formatValue, percentText } from '../../answer/format.ts';
 import {
   EXAMPLE_FAULTS,
   endsAtRandom,
@@ -15,7 +13,16 @@ import {
   hasLoss,
   hasRecoveries,
   isRecovering,
-} from '../../results/faults.ts';
+} from '../../../simulation/evidence/faults.ts';
+import {
+  faultName,
+  faultWindows,
+  minutesText,
+  readWorkload,
+  timeText,
+} from '../../../simulation/evidence/timeline.ts';
+import type { OutcomeName } from '../../../simulation/record/outcomes.ts';
+import { formatValue, percentText } from '../../answer/format.ts';
 import {
   countMissedDeadline,
   type LateDeliveries,
@@ -31,7 +38,6 @@ import {
   type Objection,
   type Problem,
 } from './claim.ts';
-import { faultName, faultWindows, minutesText, readWorkload, timeText } from './timeline.ts';
 
 /**
  * The load counts only what nodes send while items are published. It is too low if a typical delivery takes more than

@@ -3,10 +3,7 @@
 import { joinMessages, msg, setting } from '../../../base/errors/index.ts';
 import { mean } from '../../../base/statistics/index.ts';
 import { DEFAULT_TAIL_MS } from '../../../model/time/settings.ts';
-import type { OutcomeName } from '../../../simulation/record/outcomes.ts';
-import { isRecovering } from '../../results/faults.ts';
-import { poolsRuns } from '../pooled.ts';
-import type { Claim, Experiment, Objection } from './claim.ts';
+import { isRecovering } from '../../../simulation/evidence/faults.ts';
 import {
   type FaultWindow,
   faultName,
@@ -14,7 +11,10 @@ import {
   readWorkload,
   startEarlyText,
   timeText,
-} from './timeline.ts';
+} from '../../../simulation/evidence/timeline.ts';
+import type { OutcomeName } from '../../../simulation/record/outcomes.ts';
+import { poolsRuns } from '../pooled.ts';
+import type { Claim, Experiment, Objection } from './claim.ts';
 
 /**
  * A run that publishes items for less than this share of its duration has a long idle tail. The default workload

@@ -1,9 +1,9 @@
 /** Detects round-based runs that look fast and cheap only because they end as soon as the running nodes agree. */
 import { msg, setting } from '../../../base/errors/index.ts';
-import { hasFault } from '../../results/faults.ts';
+import { hasFault } from '../../../simulation/evidence/faults.ts';
+import { faultWindows } from '../../../simulation/evidence/timeline.ts';
 import type { ComparedRun } from '../samples.ts';
 import type { Claim, Experiment, Objection } from './claim.ts';
-import { faultWindows } from './timeline.ts';
 
 /** The fix for runs that do not have to reach all nodes. */
 export const LIMIT_REACH = msg`specify how many nodes are enough by using ${setting('require')} with the outcome "reached"`;

@@ -1,14 +1,7 @@
 /** Detects runs that never encountered the faults configured in their simulation. */
 import { msg, setting } from '../../../base/errors/index.ts';
 import { DEFAULT_TAIL_MS } from '../../../model/time/settings.ts';
-import { SCHEDULE } from '../../results/faults.ts';
-import {
-  type Claim,
-  type Experiment,
-  ITEM_SUBJECTS,
-  type Objection,
-  type Problem,
-} from './claim.ts';
+import { SCHEDULE } from '../../../simulation/evidence/faults.ts';
 import {
   type FaultWindow,
   faultName,
@@ -17,7 +10,14 @@ import {
   readWorkload,
   startEarlyText,
   timeText,
-} from './timeline.ts';
+} from '../../../simulation/evidence/timeline.ts';
+import {
+  type Claim,
+  type Experiment,
+  ITEM_SUBJECTS,
+  type Objection,
+  type Problem,
+} from './claim.ts';
 
 /** A random fault that is expected this many times in total occurs at least once with a probability of 95 %. */
 const MIN_EXPECTED_STRIKES = 3;

@@ -1,9 +1,9 @@
 /** Provisos: caveats for a claim that the runs do support, but that readers might generalize too far. */
 import { type Message, msg, setting } from '../../../base/errors/index.ts';
 import { mean } from '../../../base/statistics/index.ts';
+import { faultName, faultWindows, readWorkload } from '../../../simulation/evidence/timeline.ts';
 import type { Claim, Experiment } from './claim.ts';
 import { uplinkRate } from './cut-short.ts';
-import { faultName, faultWindows, readWorkload } from './timeline.ts';
 
 /**
  * Returns the caveats for a limit that is met. Each is a clause that names a property of the workload on which meeting

@@ -3,6 +3,7 @@
  * with one row per parameter combination.
  */
 
+import { hasEndingFault, isSteady } from '../../../simulation/evidence/faults.ts';
 import {
   OUTCOME,
   type OutcomeName,
@@ -17,7 +18,6 @@ import { UNSTEADY_RATE_CAVEAT } from '../../compare/kinds/workloads.ts';
 import { isMeaningful, outcomeCaveats } from '../../compare/protocol-descriptions.ts';
 import { defaultStatistic, isDetection } from '../../compare/statistic.ts';
 import { estimateIn, knownMean } from '../../compare/summarize.ts';
-import { hasEndingFault, isSteady } from '../../results/faults.ts';
 import { logSentences, outcomeAxis, withUnit } from './axes.ts';
 import type { Canvas } from './canvas.ts';
 import { drawGrid, type GridPanel, labels } from './grid.ts';

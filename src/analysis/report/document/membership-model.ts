@@ -1,6 +1,6 @@
+import { hasEndingFault } from '../../../simulation/evidence/faults.ts';
 import type { ComparedRow, DescribedSample } from '../../compare/index.ts';
 import { isMeaningful } from '../../compare/protocol-descriptions.ts';
-import { hasEndingFault } from '../../results/faults.ts';
 import { detectedShare } from '../charts/membership.ts';
 
 /** The row fields needed to describe the simulation model. */

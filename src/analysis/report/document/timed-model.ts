@@ -2,10 +2,6 @@ import { DEFAULT_GRACE } from '../../../model/faults/settings.ts';
 import { citeProtocol } from '../../../model/protocols/join-declarations.ts';
 import { REGIONS_CREDIT } from '../../../model/time/regions.ts';
 import { hasWindow } from '../../../model/time/settings.ts';
-import { CORRECTIONS } from '../../../simulation/plan/rules.ts';
-import { hasOutcome } from '../../../simulation/record/outcomes.ts';
-import { ranWithFormerWindows } from '../../compare/kinds/timed-levels.ts';
-import { methodSentences } from '../../compare/protocol-descriptions.ts';
 import {
   type Fault,
   hasFault,
@@ -13,7 +9,11 @@ import {
   isRecovering,
   readFaults,
   STOPS,
-} from '../../results/faults.ts';
+} from '../../../simulation/evidence/faults.ts';
+import { CORRECTIONS } from '../../../simulation/plan/rules.ts';
+import { hasOutcome } from '../../../simulation/record/outcomes.ts';
+import { ranWithFormerWindows } from '../../compare/kinds/timed-levels.ts';
+import { methodSentences } from '../../compare/protocol-descriptions.ts';
 import { describeMembershipModel, type ModeledRow } from './membership-model.ts';
 
 /** Sentences that explain each form of the latency setting. A constant latency needs no explanation. */

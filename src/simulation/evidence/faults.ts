@@ -9,7 +9,7 @@ import {
 import type { ScheduleEntry } from '../../model/faults/fault-spec.ts';
 import { timeRollout } from '../../model/faults/rollout.ts';
 import { faultValues } from '../../model/setting-values.ts';
-import type { TimedKind } from '../../simulation/record/timed-outcomes.ts';
+import type { TimedKind } from '../record/timed-outcomes.ts';
 
 interface WithSettings {
   readonly settings: Readonly<Record<string, unknown>>;

@@ -1,12 +1,20 @@
 /**
- * The timeline of an experiment's items and faults. In timed runs, times are milliseconds since the end of the warm-up.
+ * The timeline of a scenario's items and faults. In timed runs, times are milliseconds since the end of the warm-up.
  * In round-based runs, they are 1-based round numbers.
  */
 
-import { type Message, msg, setting } from '../../../base/errors/index.ts';
-import { settingAmount } from '../../answer/format.ts';
-import { countSelected, endOf, type Fault, readFaults, SCHEDULE } from '../../results/faults.ts';
-import type { Experiment } from './claim.ts';
+import { type Message, msg, setting } from '../../base/errors/index.ts';
+import { durationText } from '../../base/schema/units.ts';
+import type { SettingValues } from '../../model/setting-values.ts';
+import type { TimedKind } from '../record/timed-outcomes.ts';
+import { countSelected, endOf, type Fault, readFaults, SCHEDULE } from './faults.ts';
+
+/** What all runs of an execution have in common. Both a plan and stored results provide it. */
+export interface Scenario {
+  readonly settings: SettingValues;
+  readonly timedKind?: Partial<TimedKind>;
+  readonly conditions: { readonly nodes: number | null };
+}
 
 /** The items of a timed run. An exchange protocol has a single item, at time 0. */
 export interface Workload {
@@ -28,18 +36,18 @@ export interface FaultWindow extends Fault {
   readonly meanWait?: number;
 }
 
-/** Returns the workload of a timed experiment. */
-export function readWorkload({ settings }: Pick<Experiment, 'settings'>): Workload {
+/** Returns the workload of a timed scenario. */
+export function readWorkload({ settings }: Pick<Scenario, 'settings'>): Workload {
   const items = Number(settings.items ?? 1);
   const interval = Number(settings.item_interval_ms ?? 0);
   const duration = Number(settings.max_duration_ms);
   return { items, interval, lastItem: (items - 1) * interval, duration };
 }
 
-/** Returns the faults of an experiment. */
-export function faultWindows(experiment: Experiment): FaultWindow[] {
-  const { timedKind, conditions } = experiment;
-  return readFaults(experiment).map((fault) => {
+/** Returns the faults of a scenario. */
+export function faultWindows(scenario: Scenario): FaultWindow[] {
+  const { timedKind, conditions } = scenario;
+  return readFaults(scenario).map((fault) => {
     const { values } = fault;
     const field = (name: string): number | undefined => {
       const value = values[name] ?? values[`${name}_ms`];
@@ -60,7 +68,7 @@ export function faultWindows(experiment: Experiment): FaultWindow[] {
 
 /** Formats milliseconds as the value of a setting: "57s". */
 export function timeText(ms: number): string {
-  return settingAmount(ms, 'ms');
+  return durationText(1000 * ms);
 }
 
 /** Rounds milliseconds up to whole minutes, as the value of a setting: "2min". */
@@ -76,7 +84,7 @@ export function faultName({ kind, isRolling }: FaultWindow): string {
 
 /** Returns advice on how to move a fault to the start of the runs. */
 export function startEarlyText(
-  { timedKind }: Experiment,
+  { timedKind }: Scenario,
   { path, isRolling, from, until }: FaultWindow,
 ): Message {
   const moments = (until < Infinity && !isRolling ? [0, until - from] : [0]).map((time) =>
