@@ -11,6 +11,7 @@
  *   hosts that the caller provides.
  * - record/ turns each finished run into stored objects and a result row, and writes them to storage/ (a folder or S3).
  * - pictures/ draws the rounds of a run.
+ * - evidence/ decides whether runs have tested enough for a pass.
  * - checks/ judges the final state of a timed run, and fuzz/ searches for faults that make it fail.
  */
 

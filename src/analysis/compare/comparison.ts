@@ -1,5 +1,6 @@
 import { GossipError, inputError, type Message, msg, withPlace } from '../../base/errors/index.ts';
-import { type Choice, type ChoiceRequest, computeChoice } from './choice/choice.ts';
+import type { Verdict } from '../../simulation/evidence/verdict.ts';
+import { type Choice, type ChoiceRequest, computeChoice, judgeChoice } from './choice/choice.ts';
 import { PLAIN_TEXTS } from './combination.ts';
 import { type ComparedGraph, compareOnGraph } from './compared-graph.ts';
 import { type ComparedSeries, compareOverGraphs, groupIntoSeries } from './compared-series.ts';
@@ -214,4 +215,15 @@ function checkComparisonSize(group: readonly Sample[]): void {
   throw inputError(
     `${group[0].conditions.graph}: too many results to compare: ${group.length} combinations of algorithm and parameters, with up to ${runs} runs each. Compare fewer at a time; gossip compare selects stored results with --algorithm or --simulation`,
   );
+}
+
+/** Returns the verdict on the requirements as a whole. If both kinds of runs were judged, they must agree. */
+export function judgeComparison(comparison: Comparison | null): Verdict {
+  const parts = splitByKind(comparison);
+  const [verdict, ...others] = new Set(
+    parts.flatMap(({ choice }) => (choice ? judgeChoice(choice) : [])),
+  );
+  // A combination whose live runs were all late has not failed.
+  const isOpen = verdict === 'fails' && parts.some(({ excluded }) => excluded?.length);
+  return verdict === undefined || others.length > 0 || isOpen ? 'undecided' : verdict;
 }

@@ -4,6 +4,7 @@
  */
 import {
   type Interval,
+  lateShareInterval,
   MIN_VALUES_FOR_INTERVAL,
   mean,
   meanInterval,
@@ -23,7 +24,15 @@ import {
   shareRangeText,
   textCell,
 } from '../answer/format.ts';
-import { arrivedShare, pooledInterval, pooledValue, poolsRuns, readDeliveries } from './pooled.ts';
+import {
+  arrivedShare,
+  isDeliveredShare,
+  outlierShare,
+  pooledInterval,
+  pooledValue,
+  poolsRuns,
+  readDeliveries,
+} from './pooled.ts';
 import { isDetection, measuredIn, outcomeBounds, type Statistic, valuesIn } from './statistic.ts';
 import type { Experiment } from './support/claim.ts';
 import { isLowerBound } from './support/cut-short.ts';
@@ -93,6 +102,7 @@ export function estimate(
   const delivered = statistic.outcome === 'delivered' ? 1 : (share ?? 1);
   return {
     ...(whole ?? { value: null, interval: null, runs: values.length, isAlike: false }),
+    ...(whole && boundLossless(experiments, statistic, whole, level)),
     unfinished:
       whole && poolsRuns(statistic) ? 0 : values.filter((value) => value === Infinity).length,
     ...(measured && { partial: { ...measured, allRuns } }),
@@ -102,6 +112,23 @@ export function estimate(
     ...(known < 1 && { known }),
     ...(whole && statistic.kind === 'rate' && estimateRate(experiments, statistic, level)),
   };
+}
+
+/** Runs without any loss do not rule one out, so a delivered share of 1 gets the interval of `delivered_in_time`. */
+function boundLossless(
+  experiments: readonly Experiment[],
+  statistic: Statistic,
+  { value, runs }: Mean,
+  level: number,
+): Pick<Mean, 'interval'> | null {
+  if (statistic.kind !== 'mean' || !isDeliveredShare(statistic)) return null;
+  if (value < 1 || runs < MIN_VALUES_FOR_INTERVAL) return null;
+  const { high } = lateShareInterval(
+    Array(runs).fill({ late: 0, total: 1 }),
+    outlierShare(experiments),
+    level,
+  );
+  return { interval: { low: 1 - high, high: 1 } };
 }
 
 /** Returns null if the result is unknown or infinite. */

@@ -47,6 +47,17 @@ export function poolsRuns({ kind }: Partial<Pick<Statistic, 'kind'>>): boolean {
   return kind === 'pooled' || kind === 'maximum';
 }
 
+/** Checks whether an outcome is a run's share of deliveries that happened at all. */
+export function isDeliveredShare({
+  outcome,
+  subject,
+}: Pick<Statistic, 'outcome' | 'subject'>): boolean {
+  return (
+    subject === 'delivery share' &&
+    (outcome === 'delivered' || outcome === 'delivered_to_survivors')
+  );
+}
+
 /** Returns the runs in which a delivery was expected. The list is empty unless all runs record the outcome. */
 export function readDeliveries(
   experiments: readonly Experiment[],
@@ -94,6 +105,13 @@ export function countLate(
 export function countMissedDeadline(deliveries: RunDeliveries): LateDeliveries {
   const { total, pending } = countLate(deliveries, deliveries.deadline);
   return { total, pending, late: total - Math.round(total * deliveries.run.delivered_in_time!) };
+}
+
+/** Counts a run's expected deliveries, and as `late` those that never happened. Undefined without a histogram. */
+export function countExpected(experiment: Experiment, run: ComparedRun): LateCount | undefined {
+  if (!hasOutcome(experiment, 'delivery_max_ms')) return undefined;
+  if (!run.delivery_histogram) return { total: 0, late: 0 };
+  return countLate({ run, delays: delaysOf(run), deadline: Infinity }, Infinity);
 }
 
 /** Returns the share of all these deliveries that were not late. */

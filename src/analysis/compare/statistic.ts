@@ -14,7 +14,12 @@ import {
   splitCamelCase,
   visibleLine,
 } from '../../base/errors/index.ts';
-import { EXAMPLE_FAULTS, hasEndingFault, hasFault } from '../../simulation/evidence/faults.ts';
+import {
+  EXAMPLE_FAULTS,
+  hasEndingFault,
+  hasFault,
+  hasReturns,
+} from '../../simulation/evidence/faults.ts';
 import type {
   MissingValues,
   OutcomeDeclaration,
@@ -34,6 +39,7 @@ import {
   UNRESERVED,
 } from '../../simulation/record/outcomes.ts';
 import { outcomesOfProtocol } from '../../simulation/record/timed-outcomes.ts';
+import { countExpected, isDeliveredShare } from './pooled.ts';
 import { type DescribedRow, explainInapplicable, outcomeCaveats } from './protocol-descriptions.ts';
 import type { ComparedRun, Sample } from './samples.ts';
 import type { Experiment, StatisticKind } from './support/claim.ts';
@@ -78,12 +84,20 @@ function createSource(outcome: RunOutcome): Source {
   return {
     ...outcome,
     read(run, experiment) {
-      if (subject !== 'counter' && !hasOutcome(experiment, name)) return undefined;
+      if (subject !== 'counter' && !hasOutcome(experiment, name))
+        return name === 'delivered_to_survivors' ? deriveOwedShare(experiment, run) : undefined;
       return run[name] === undefined && !isTimedRow(run)
         ? (implied?.(run) ?? undefined)
         : run[name];
     },
   };
+}
+
+/** If no node comes back or joins, the owed deliveries are the expected ones, so runs do not store their share. */
+function deriveOwedShare(experiment: Experiment, run: ComparedRun): number | null | undefined {
+  if (!experiment.timedKind?.isBroadcast || hasReturns(experiment)) return undefined;
+  const count = countExpected(experiment, run);
+  return count && (count.total === 0 ? null : 1 - count.late / count.total);
 }
 
 /** Returns the name that statistics use for an outcome. */
@@ -360,6 +374,8 @@ export function valuesIn(experiments: readonly Experiment[], statistic: Statisti
   const skipsMoot =
     statistic.subject === 'detection' ||
     statistic.subject === 'leaves' ||
+    (isDeliveredShare(statistic) &&
+      experiments.every((runs) => hasOutcome(runs, statistic.outcome) || !hasReturns(runs))) ||
     (isPooled(source) && experiments.every((runs) => hasOutcome(runs, statistic.outcome)));
   const known = skipsMoot ? values.filter((value) => !Number.isNaN(value)) : values;
   return known.length > 0 ? known : values;
@@ -407,6 +423,11 @@ export function checkOutcome(
   field: string,
 ): void {
   if (!valuesIn(samples, statistic).every(Number.isNaN)) return;
+  // A limit on runs that were owed nothing is undecided, and no mistake.
+  const { read } = findSource(statistic);
+  const isRecorded = (sample: Sample) => sample.runs.some((run) => read(run, sample) === null);
+  if (field === 'require' && statistic.subject.startsWith('delivery') && samples.some(isRecorded))
+    return;
   const inapplicable = samples
     .map((sample) => explainInapplicable(sample, statistic.outcome))
     .find(Boolean);
@@ -442,11 +463,16 @@ export function explainMissingOutcome(statistic: Statistic, kinds: Kinds): Messa
       : `these runs are timed, but this outcome exists only in round-based runs: use an outcome such as ${hasItems ? '"mean_ms", "delivered" or "bytes_per_item"' : '"false_deaths" or "bytes_per_s"'}`;
   }
   const { exists, isAdded } = TIMED_OUTCOME_LIST.find(({ name }) => name === outcome) ?? {};
-  const applicable = kinds.filter(({ timedKind }) => timedKind && (exists?.(timedKind) ?? isAdded));
+  const isOwedShare = outcome === 'delivered_to_survivors';
+  const applicable = kinds.filter(
+    ({ timedKind }) =>
+      timedKind &&
+      (isOwedShare ? timedKind.isBroadcast && hasItems : (exists?.(timedKind) ?? isAdded)),
+  );
   if (applicable.length > 0) {
     if (!applicable.some((kind) => hasOutcome(kind, outcome)))
       return msg`these runs were stored before Gossip recorded this outcome: ${RUN_AGAIN}`;
-    if (isPooled(OUTCOME[outcome as OutcomeName]))
+    if (isOwedShare || isPooled(OUTCOME[outcome as OutcomeName]))
       return msg`no item was published in these runs, because its source was down: choose another ${setting('source')}`;
     if (outcome === 'load_bytes_per_s')
       return msg`these runs publish all their items at once, or end at once: raise ${setting('itemInterval')}, or use bytes_per_item`;

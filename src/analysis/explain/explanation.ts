@@ -12,6 +12,7 @@ import type {
 import type { CheckedRun } from '../../simulation/checks/check-run.ts';
 import type { Violation } from '../../simulation/checks/properties.ts';
 import { executeTimedRun } from '../../simulation/run/executors/execute-run.ts';
+import { HANDLER_LIMIT_MS } from '../../simulation/run/executors/watchdog.ts';
 import { describeContent } from './content.ts';
 
 /** A message that stands for all that have the same sender, receiver, content and fate. */
@@ -49,7 +50,7 @@ const MAX_KEPT = 20_000;
  * @throws the signal's reason if it aborts
  */
 export async function explain(
-  run: Omit<CheckedRun, 'property'>,
+  run: Omit<CheckedRun, 'property' | 'scenario'>,
   violations: readonly Violation[],
   signal?: AbortSignal,
 ): Promise<Explanation[]> {
@@ -59,14 +60,18 @@ export async function explain(
   const onEvent = (event: TraceEvent) => {
     for (const { add } of collectors) add(event);
   };
-  await executeTimedRun(run.host, run.repetition, { signal, onEvent }).catch((error) => {
+  await executeTimedRun(run.host, run.repetition, {
+    signal,
+    onEvent,
+    handlerLimit: HANDLER_LIMIT_MS,
+  }).catch((error) => {
     if (!(error instanceof GossipError) || violations[0].kind !== 'error') throw error;
   });
   return violations.map((violation, at) => chooseEvents(run, violation, collectors[at].trace));
 }
 
 function chooseEvents(
-  { host, nameOf }: Omit<CheckedRun, 'property'>,
+  { host, nameOf }: Omit<CheckedRun, 'property' | 'scenario'>,
   violation: Violation,
   trace: Collected,
 ): Explanation {

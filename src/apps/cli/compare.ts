@@ -20,9 +20,11 @@ import { COMPARISON_FORMATS, type ComparisonFormat, printComparison } from './co
 import {
   answerQuestion,
   checkAnswerable,
+  checkExitCode,
   QUESTION_FLAGS,
   type QuestionFlags,
   questionOptions,
+  toExitCode,
 } from './compare/question.ts';
 import { readSamples, tryOpenResults } from './compare/stored.ts';
 import { DEFAULT_RESULTS, listFlag } from './flags/flags.ts';
@@ -57,6 +59,7 @@ const STORED_RESULTS_FLAGS = [
   'saveLatency',
   'explain',
   'deadline',
+  'exitCode',
   ...QUESTION_FLAGS,
   ...OUTPUT_FILE_FLAGS,
 ];
@@ -92,6 +95,7 @@ export function compareCommand(done: (code: number) => void): Command {
     (where: string[], flags: CompareFlags) =>
       runStoppable(done, async (signal) => {
         checkOutputFiles(flags);
+        checkExitCode(flags);
         const given = command.options
           .map((option) => option.attributeName())
           .filter((flag) => command.getOptionValueSource(flag) === 'cli');
@@ -124,7 +128,7 @@ export function compareCommand(done: (code: number) => void): Command {
         printComparison(comparison, flags, spellFlag, live);
         await writeOutputFiles(comparison, flags, storages, spellFlag, [], live);
         await writeLatency(flags.saveLatency, liveSamples);
-        return failed === 0 ? 0 : 1;
+        return failed === 0 ? toExitCode(comparison, flags) : 1;
       }),
   );
 }
@@ -177,6 +181,7 @@ function runAndCompare(
         spellFlag,
         seedArguments(simulations, flags),
       );
+      return toExitCode(comparison, flags);
     },
     (plans) => checkAnswerable(plans, flags),
   );

@@ -2,13 +2,15 @@ import { type Command, InvalidArgumentError } from 'commander';
 import { FUZZ_DEFAULTS, findViolation } from '../../analysis/explain/finding.ts';
 import { formatCount, shellWord } from '../../base/errors/index.ts';
 import { parseAmount } from '../../base/schema/units.ts';
+import { describeEvidence } from '../../simulation/evidence/verdict.ts';
 import { FAULT_KINDS, type FuzzedFault } from '../../simulation/fuzz/case.ts';
 import { FUZZ_SETTINGS, type FuzzResult } from '../../simulation/fuzz/public.ts';
 import { runSeries } from '../../simulation/fuzz/search.ts';
 import { resolveTarget } from '../../simulation/fuzz/target.ts';
 import { drawSeed } from '../../simulation/plan/draw-seed.ts';
 import { parseRequest, readTables } from '../../simulation/requests/index.ts';
-import { type CheckFlags, checkOptions } from './flags/check-flags.ts';
+import { spellFlag } from '../../simulation/requests/to-flags.ts';
+import { type CheckFlags, checkOptions, EXIT_CODES } from './flags/check-flags.ts';
 import { type CodeFlags, codeArguments, PROTOCOLS_FLAG } from './flags/code-folders.ts';
 import { createChoiceOption, integerFlag, listFlag } from './flags/flags.ts';
 import { createJobsOption } from './flags/jobs-flag.ts';
@@ -90,7 +92,7 @@ export function fuzzCommand(done: (code: number) => void): Command {
     )
     .option(
       '--budget <duration>',
-      'time limit of the search; shrinking gets the same time again (default: 5min)',
+      'time limit of the search; runs in progress may finish, and shrinking gets the same time again (default: 5min)',
       durationFlag,
     )
     .option(
@@ -153,6 +155,7 @@ async function fuzz(flags: FuzzFlags): Promise<number> {
     seed,
     runs,
     budget,
+    spell: spellFlag,
     createWorkers: (limit) =>
       jobs === 1
         ? [(series) => runSeries(target, series, limit)]
@@ -174,9 +177,8 @@ async function fuzz(flags: FuzzFlags): Promise<number> {
       ? JSON.stringify(shown, null, 2)
       : describeResult(shown, `${settings.protocol}`).join('\n'),
   );
-  if (diagram === null) return 0;
-  writeDiagram(diagram, flags.diagram);
-  return 1;
+  if (diagram !== null) writeDiagram(diagram, flags.diagram);
+  return EXIT_CODES[result.verdict];
 }
 
 function describeResult(result: Omit<FuzzResult, 'diagram'>, protocol: string): string[] {
@@ -191,12 +193,24 @@ function describeResult(result: Omit<FuzzResult, 'diagram'>, protocol: string): 
       `  gossip run ${args.map(shellWord).join(' ')}`,
     ];
   }
+  const { evidence, objection } = result;
+  if (objection !== null)
+    return [
+      `"${check}" is undecided for ${protocol} after ${formatCount(runs, 'run')} with --seed ${seed}: ${objection.problem}; to fix this, ${objection.fix}.`,
+    ];
+  const untested = faults.filter(
+    (kind) => !evidence.faults.some((applied) => applied.kind === kind),
+  );
   const sizes = (['node', 'item', 'fault'] as const)
     .filter((noun) => most[`${noun}s`] > 0)
     .map((noun) => formatCount(most[`${noun}s`], noun));
   return [
     `No violation of "${check}" in ${formatCount(runs, 'run')} of ${protocol} with --seed ${seed}.${isOutOfTime ? ' The time budget ended the search; to go further, raise --budget.' : ''}`,
-    `The runs had up to ${new Intl.ListFormat('en').format(sizes)}, of the kinds ${faults.join(', ')}.`,
+    `${formatCount(evidence.runs, 'run')} had evidence: ${describeEvidence(evidence)}.`,
+    ...(untested.length > 0
+      ? [`No run with evidence applied these faults: ${untested.join(', ')}.`]
+      : []),
+    `The runs had up to ${new Intl.ListFormat('en').format(sizes)}.`,
     ...(slowRuns > 0
       ? [
           `In ${formatCount(slowRuns, 'run')}, the protocol needed more than the quiet period to recover.`,

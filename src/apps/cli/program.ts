@@ -8,7 +8,7 @@ import { describeUsageError, UsageError } from './help/usage-error.ts';
 import { notice } from './terminal/print.ts';
 import { makeOutputVisible } from './terminal/visible-output.ts';
 
-/** Exit codes: 0 success, 1 a run or a write failed, 2 invalid input, 130 interrupted. */
+/** Exit codes: 0 success, 1 a run or a write failed, 2 invalid input, 3 undecided, 130 interrupted. */
 const FAILED = 1;
 const BAD_INPUT = 2;
 

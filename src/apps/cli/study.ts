@@ -104,7 +104,7 @@ export function studyCommand(done: (code: number) => void): Command {
 /** Rejects flags that cannot be used with --dry-run, because they need the results of finished runs. */
 function checkDryRunFlags(flags: StudyFlags): void {
   const { format } = flags;
-  const written = [...QUESTION_FLAGS, ...OUTPUT_FILE_FLAGS].find(
+  const written = [...QUESTION_FLAGS, ...OUTPUT_FILE_FLAGS, 'exitCode' as const].find(
     (flag) => flags[flag] !== undefined,
   );
   if (written !== undefined)

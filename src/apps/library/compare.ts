@@ -2,11 +2,12 @@ import * as z from 'zod';
 import type { Answer } from '../../analysis/answer/answer.ts';
 import { createComparisonAnswer } from '../../analysis/compare/answers/comparison.ts';
 import { parseCriteria } from '../../analysis/compare/choice/choice.ts';
-import { compare as compareSamples } from '../../analysis/compare/comparison.ts';
+import { compare as compareSamples, judgeComparison } from '../../analysis/compare/comparison.ts';
 import { resolveBaseline } from '../../analysis/compare/groups.ts';
 import { buildCompletedSamples } from '../../analysis/compare/samples.ts';
 import { parseStatistic } from '../../analysis/compare/statistic.ts';
 import { spellOption } from '../../base/errors/index.ts';
+import type { Verdict } from '../../simulation/evidence/verdict.ts';
 import type { Sweep, SweepOptions } from './options.ts';
 import type { GraphInput } from './read-graph.ts';
 import { runPlans } from './run-plans.ts';
@@ -51,6 +52,8 @@ export interface CompareOptions extends SweepOptions {
 export interface ComparisonResult extends Answer, Pick<Simulation, 'warnings'> {
   /** One row per run, as `simulate` returns them. */
   readonly rows: readonly (Row | TimedRow)[];
+  /** Only with `require`: `meets` if some combination meets the limits under all conditions, and `fails` if all fail. */
+  readonly verdict?: Verdict;
 }
 
 const name = z.string('it must be a string').optional();
@@ -102,5 +105,6 @@ export async function compare(
   const { played, simulation } = await runPlans(planned, options);
   const { rows, warnings } = simulation;
   const comparison = compareSamples(played.flatMap(buildCompletedSamples), question);
-  return { ...createComparisonAnswer(comparison, spellOption), rows, warnings };
+  const judged = question.require.length > 0 && { verdict: judgeComparison(comparison) };
+  return { ...createComparisonAnswer(comparison, spellOption), rows, warnings, ...judged };
 }

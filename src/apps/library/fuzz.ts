@@ -1,6 +1,6 @@
 import * as z from 'zod';
 import { FUZZ_DEFAULTS, findViolation } from '../../analysis/explain/finding.ts';
-import { inputError } from '../../base/errors/index.ts';
+import { inputError, spellOption } from '../../base/errors/index.ts';
 import { amountIn } from '../../base/schema/amount.ts';
 import { microseconds } from '../../base/schema/units.ts';
 import { PROPERTIES, type Property } from '../../simulation/checks/properties.ts';
@@ -55,8 +55,8 @@ const OPTIONS = {
  * number of runs, it finds the same case as the command.
  *
  * @example
- * const { violations, explanation } = await fuzz({ protocols: { mine }, protocol: 'mine', runs: 1000, seed: 1 });
- * assert.deepEqual(violations, [], explanation?.join('\n'));
+ * const { verdict, explanation } = await fuzz({ protocols: { mine }, protocol: 'mine', runs: 1000, seed: 1 });
+ * assert.equal(verdict, 'meets', explanation?.join('\n'));
  *
  * @throws GossipError that names the invalid option. If the signal aborts, throws its reason.
  */
@@ -89,11 +89,15 @@ export async function fuzz(options: FuzzOptions): Promise<FuzzResult> {
     quiet: ms(quiet),
   };
   const target = await resolveTarget(request, strategiesWith({ protocols }));
-  return findViolation(target, {
+  const result = await findViolation(target, {
     seed,
     runs,
     budget: ms(budget) ?? FUZZ_DEFAULTS.budget,
     signal,
+    spell: spellOption,
     createWorkers: (limit) => [(series) => runSeries(target, series, limit)],
   });
+  // Callers that read only `violations` rely on this error.
+  if (result.runs === 0) throw inputError(`${result.objection!.problem}: ${result.objection!.fix}`);
+  return result;
 }

@@ -65,6 +65,8 @@ export interface Driver {
   end(): Pick<TimedMeasurements, 'liveNodes' | 'duration' | 'traffic' | 'counters' | 'events'>;
   /** See `TimedRun.checkLate`. */
   checkLate(): void;
+  /** See `TimedRun.fail`. */
+  fail(error: Error): never;
   /** Disposes of the nodes' states. `end` and every error do this too. Never throws. */
   close(): void;
 }
@@ -172,6 +174,10 @@ export function createDriver(
     receive: (when, id, from, message) => schedule(scheduler, when, RECEIVE, id, from, message),
     isStopped: () => isStopped,
     checkLate: late.check,
+    fail: (error) =>
+      withErrorLocation(() => {
+        throw error;
+      }),
     close() {
       late.close();
       close();

@@ -288,6 +288,8 @@ export interface TimedRun {
    * `advance` checks this too, but such code runs only once the caller yields, which may be after the end.
    */
   checkLate(): void;
+  /** Ends a run that was interrupted inside a handler, and throws as if that handler had thrown `error`. */
+  fail(error: Error): never;
   /** Frees the nodes' states. Call this if the run is abandoned; a run that ends or throws frees them itself. */
   close(): void;
   /** Returns the fraction of the run's duration, including the warm-up, that has been simulated. */

@@ -52,6 +52,7 @@ export function createTimedRun(
   return {
     advance: (events) => (driver.advance(events) ? null : { ...driver.end(), ...end() }),
     checkLate: driver.checkLate,
+    fail: driver.fail,
     close: driver.close,
     progress: () => driver.now() / (time.warmUp + time.duration),
     viewOf: (node) => (views?.isUp(node) ? views.neighbors(node) : null),

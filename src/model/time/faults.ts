@@ -83,6 +83,8 @@ export interface DrawnFault
   readonly kind: FaultKind;
   /** The selected nodes in ascending order. A burst of loss has none. */
   readonly nodes: readonly number[];
+  /** The index among the run's outages, which its joins follow. Only for those. */
+  readonly outage?: number;
   /** The other side of a partition, unless that is all other nodes. It may overlap `nodes`. */
   readonly peers?: readonly number[];
   /** Whether nodes that stop come back without their state, and whether they leave gracefully. */
@@ -204,10 +206,10 @@ export function createTimedFaults(
       );
     },
     *list() {
-      for (const stops of outages) {
+      for (const [outage, stops] of outages.entries()) {
         const { forgets, grace } = stops;
         for (const group of groupStops(stops))
-          yield { ...group, forgets, leaves: grace !== undefined };
+          yield { ...group, outage, forgets, leaves: grace !== undefined };
       }
       const begins = ({ from }: Span) => from < end;
       for (const { side, otherSide, peers, ...partition } of partitions.filter(begins)) {

@@ -1,20 +1,15 @@
 /** Simulates a timed run, and checks its final state. */
-import {
-  GossipError,
-  inputError,
-  msg,
-  render,
-  setting,
-  spellOption,
-  withPlace,
-} from '../../base/errors/index.ts';
-import { durationText } from '../../base/schema/units.ts';
+import { GossipError, render, spellOption, withPlace } from '../../base/errors/index.ts';
 import type { TimedRun } from '../../engine/events/measurements.ts';
-import type { TraceEvent } from '../../engine/events/tracing/trace.ts';
 import type { HostConfiguration } from '../../model/index.ts';
-import { hasFullViews } from '../../model/protocols/timed-protocol.ts';
-import type { Broadcast } from '../../model/time/settings.ts';
-import { executeTimedRun } from '../run/executors/execute-run.ts';
+import { hasFullViews, isMembership } from '../../model/protocols/timed-protocol.ts';
+import { settingValues } from '../../model/setting-values.ts';
+import type { Observation, ObservedRun } from '../evidence/evidence.ts';
+import { readFaults } from '../evidence/faults.ts';
+import { readWorkload, type Scenario } from '../evidence/timeline.ts';
+import type { SimulationPlan } from '../plan/plan.ts';
+import { executeTimedRun, type TimedListeners } from '../run/executors/execute-run.ts';
+import { HANDLER_LIMIT_MS, StuckHandler } from '../run/executors/watchdog.ts';
 import { reliesOnEngineMemory } from './engine-memory.ts';
 import { findFates, type NodeFates } from './fates.ts';
 import { createItemCheck } from './items.ts';
@@ -27,6 +22,7 @@ export interface CheckedRun {
   /** Counted from 1. */
   readonly repetition: number;
   readonly property: Property;
+  readonly scenario: Scenario;
   /** Returns the name of a node, for messages. */
   nameOf(node: number): string;
 }
@@ -34,23 +30,60 @@ export interface CheckedRun {
 /** The most violations that a run reports. A split network of 10,000 nodes would have millions. */
 export const MAX_VIOLATIONS = 1000;
 
+/** The result of checking a run. */
+export interface RunCheck {
+  /** Up to `MAX_VIOLATIONS`. An error of the protocol is a violation too. */
+  readonly violations: readonly Violation[];
+  /** What the run has tested. */
+  readonly observed: ObservedRun;
+  /** Whether the violation is a handler that did not return. */
+  readonly isStuck?: boolean;
+}
+
+/** Returns what the runs of a plan on a graph have in common. */
+export function toScenario({ spec, timedKind }: SimulationPlan, nodes: number): Scenario {
+  return { settings: settingValues(spec), timedKind, conditions: { nodes } };
+}
+
+/** Returns what checked runs of one execution have tested. */
+export function observeChecks(
+  { scenario, property }: CheckedRun,
+  checks: readonly RunCheck[],
+): Observation {
+  return {
+    ...scenario,
+    runs: checks.map(({ observed }) => observed),
+    isAfterFaults: property === 'recovery',
+  };
+}
+
 /**
- * Returns the violations of a run, up to `MAX_VIOLATIONS`. An error of the protocol is a violation too.
+ * Simulates and checks a run.
  *
- * @throws GossipError `input` if the run has no item for `recovery`; the signal's reason if it aborts
+ * @throws the signal's reason if it aborts
  */
 export async function checkRun(
-  { host, repetition, property, nameOf }: CheckedRun,
-  { signal, onEvent }: { signal?: AbortSignal; onEvent?(event: TraceEvent): void } = {},
-): Promise<Violation[]> {
+  { host, repetition, property, scenario, nameOf }: CheckedRun,
+  {
+    signal,
+    onEvent,
+    handlerLimit = HANDLER_LIMIT_MS,
+  }: Pick<TimedListeners, 'signal' | 'onEvent' | 'handlerLimit'> = {},
+): Promise<RunCheck> {
+  const {
+    timedProtocol: protocol,
+    graph: { nodeCount },
+  } = host;
   const fates = findFates(host, repetition);
-  const since = property === 'recovery' ? findRecoveryStart(host, fates) : 0;
-  const items = createItemCheck(fates, nameOf);
+  const supersedes = isMembership(protocol) && protocol.membership.supersedes === true;
+  const items = createItemCheck(fates, supersedes, nameOf);
+  const faults = { end: host.time!.duration / 1000, stops: assignStops(scenario, fates) };
   let run: TimedRun;
   let failure: Pick<Violation, 'node'> = {};
   try {
     await executeTimedRun(host, repetition, {
       signal,
+      handlerLimit,
       onEvent(event) {
         if (event.event === 'fail') failure = { node: event.node };
         items.add(event);
@@ -62,16 +95,39 @@ export async function checkRun(
     });
   } catch (error) {
     if (!(error instanceof GossipError) || signal?.aborted) throw error;
-    return [{ kind: 'error', text: render(withPlace(error), spellOption), ...failure }];
+    return {
+      violations: [{ kind: 'error', text: render(withPlace(error), spellOption), ...failure }],
+      observed: { ...faults, deliveries: 0 },
+      isStuck: error.cause instanceof StuckHandler,
+    };
   }
   if (property === 'views') {
-    const check = hasFullViews(host.timedProtocol) ? checkFullViews : checkPartialViews;
-    return take(items.listUnpublished(), check(run!, host.graph.nodeCount, nameOf));
+    const check = hasFullViews(protocol) ? checkFullViews : checkPartialViews;
+    const { length } = fates.survivors;
+    return {
+      violations: take(items.listUnpublished(), check(run!, nodeCount, nameOf)),
+      observed: { ...faults, views: length > 1 ? length : 0 },
+    };
   }
-  const violations = take(items.listUnpublished(), items.listLost(since, false));
-  const isDurable =
-    violations.some(({ kind }) => kind === 'forgotten') && reliesOnEngineMemory(host, repetition);
-  return isDurable ? take(items.listUnpublished(), items.listLost(since, true)) : violations;
+  let isDurable: boolean | undefined;
+  const since = property === 'recovery' ? findRecoveryStart(scenario, fates) : 0;
+  const { lost, spreadsUntil, ...counts } = items.judge(
+    since,
+    () => (isDurable ??= reliesOnEngineMemory(host, repetition)),
+  );
+  return {
+    violations: take(items.listUnpublished(), lost),
+    // `recovery` is about what faults leave behind, so no item has to meet them.
+    observed: { ...faults, ...counts, ...(property === 'delivery' && { spreadsUntil }) },
+  };
+}
+
+/** A configuration lists its outages in the order of the faults that cause them. */
+function assignStops(scenario: Scenario, { stops }: NodeFates): ObservedRun['stops'] {
+  let outage = 0;
+  return readFaults(scenario).map(({ kind }) =>
+    ['partition', 'slow', 'loss', 'join'].includes(kind) ? undefined : stops[outage++],
+  );
 }
 
 function take(...lists: Iterable<Violation>[]): Violation[] {
@@ -85,11 +141,6 @@ function take(...lists: Iterable<Violation>[]): Violation[] {
  * Returns the time from which items must arrive, in milliseconds: halfway between the last change of a fault and the last
  * item. The first half lets the protocol recover.
  */
-function findRecoveryStart({ time }: HostConfiguration, { lastChange }: NodeFates): number {
-  const { items, interval } = time!.workload as Broadcast;
-  const lastItem = ((items - 1) * interval) / 1000;
-  if (lastItem >= lastChange) return lastChange === 0 ? 0 : (lastChange + lastItem) / 2;
-  throw inputError(
-    msg`${setting({ check: 'recovery' })} needs items after the faults, but a fault begins or ends at ${durationText(1000 * lastChange)}, and the last item is published at ${durationText(1000 * lastItem)}: raise ${setting('items')} or ${setting('itemInterval')}`,
-  );
+function findRecoveryStart(scenario: Scenario, { lastChange }: NodeFates): number {
+  return lastChange === 0 ? 0 : (lastChange + readWorkload(scenario).lastItem) / 2;
 }

@@ -1,5 +1,7 @@
+import { listRecipients } from '../../engine/events/owed.ts';
 import type { HostConfiguration } from '../../model/index.ts';
 import { createTimedFaults } from '../../model/time/faults.ts';
+import type { Occurrence } from '../evidence/timeline.ts';
 
 /** What the faults of a run do to its nodes. Times are in milliseconds since the end of the warm-up. */
 export interface NodeFates {
@@ -9,6 +11,8 @@ export interface NodeFates {
   readonly resetAt: Float64Array;
   /** The last time in the run at which a fault begins or ends; 0 without faults. */
   readonly lastChange: number;
+  /** For each outage of the configuration, when it stops nodes that have not gone permanently. */
+  readonly stops: readonly (readonly Occurrence[])[];
 }
 
 /** Draws the faults of a repetition (counted from 1), without simulating it. */
@@ -21,10 +25,11 @@ export function findFates(host: HostConfiguration, repetition: number): NodeFate
     if (forgets) resetAt[node] = Math.max(resetAt[node], ms(time));
   });
   let lastChange = 0;
-  for (const { from, until } of faults.list())
+  const stops = (host.faults?.outages ?? []).map((): Occurrence[] => []);
+  for (const { from, until, nodes, outage = -1 } of faults.list()) {
     lastChange = Math.max(lastChange, ms(until < warmUp + duration ? until : from));
-  const survivors = [...resetAt.keys()].filter(
-    (node) => !faults.isAbsent(node, warmUp + duration - 1),
-  );
-  return { survivors, resetAt, lastChange };
+    const count = nodes.filter((node) => faults.goneAt[node] >= from).length;
+    if (count > 0) stops[outage]?.push({ from: ms(from), until: ms(until), count });
+  }
+  return { survivors: listRecipients(faults, host.time!), resetAt, lastChange, stops };
 }

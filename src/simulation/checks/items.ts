@@ -1,8 +1,13 @@
 /**
- * Checks which items the surviving nodes have at the end of a run. An item is owed to all of them if its source survives
- * and keeps its state from the publication on. Otherwise it is owed to all of them or to none.
+ * Checks whether the surviving nodes have the items that they are owed at the end of a run. An item whose source stops or
+ * loses its state may vanish with it, so such an item is excused if no surviving node has it.
  */
+
+import { findFirst } from '../../base/statistics/bisection.ts';
+import { listOwed, type Publication } from '../../engine/events/owed.ts';
 import type { TraceEvent } from '../../engine/events/tracing/trace.ts';
+import type { ObservedRun } from '../evidence/evidence.ts';
+import { losesState } from '../evidence/faults.ts';
 import type { NodeFates } from './fates.ts';
 import type { Violation } from './properties.ts';
 
@@ -12,28 +17,45 @@ export interface ItemCheck {
   /** Lists the deliveries of items whose source was down. */
   listUnpublished(): Iterable<Violation>;
   /**
-   * Lists the owed items that surviving nodes lack, among those published at `since` or later.
+   * Judges the items that were published at `since` or later.
    *
-   * @param isDurable whether a node keeps its items when it loses its state
+   * @param isDurable returns whether a node keeps its items when it loses its state. It is called only if that matters
    */
-  listLost(since: number, isDurable: boolean): Iterable<Violation>;
+  judge(since: number, isDurable: () => boolean): JudgedItems;
+}
+
+/** The deliveries that a run was checked for, and those that it lacks. */
+export interface JudgedItems extends Pick<ObservedRun, 'deliveries' | 'excused' | 'spreadsUntil'> {
+  readonly lost: Iterable<Violation>;
+}
+
+interface Published extends Publication {
+  readonly time: number;
+  /** When a node last got its first copy, and the latest restart after which a node got it. */
+  spreadUntil: number;
+  restoredAt: number;
 }
 
 /** What a node has of an item: nothing, a copy from before it last lost its state, or a copy that it still holds. */
 const [NEVER, FORMER, HELD] = [0, 1, 2];
 
-/** Creates the check of one run. */
+/** Creates the check of one run. `supersedes` says whether an item replaces earlier ones from its source. */
 export function createItemCheck(
   { survivors, resetAt }: NodeFates,
+  supersedes: boolean,
   nameOf: (node: number) => string,
 ): ItemCheck {
-  const publications = new Map<number, { readonly source: number; readonly time: number }>();
+  const publications = new Map<number, Published>();
   /** For each item, its copy at each node. */
   const copies = new Map<number, Uint8Array>();
 
   function addCopy(node: number, item: number, time: number): void {
     if (!copies.has(item)) copies.set(item, new Uint8Array(resetAt.length));
-    copies.get(item)![node] = time >= resetAt[node] ? HELD : FORMER;
+    const [ofItem, published] = [copies.get(item)!, publications.get(item)];
+    if (published && ofItem[node] === NEVER) published.spreadUntil = time;
+    ofItem[node] = time >= resetAt[node] ? HELD : FORMER;
+    if (published && ofItem[node] === HELD)
+      published.restoredAt = Math.max(published.restoredAt, resetAt[node]);
   }
 
   function describeLoss(node: number, item: number, copy: number): Violation {
@@ -49,8 +71,10 @@ export function createItemCheck(
 
   return {
     add(event) {
-      if (event.event === 'publish')
-        publications.set(event.item, { source: event.node, time: event.time });
+      if (event.event === 'publish') {
+        const { item, node: source, time } = event;
+        publications.set(item, { item, source, time, spreadUntil: time, restoredAt: time });
+      }
       if (event.event === 'publish' || event.event === 'deliver')
         addCopy(event.node, event.item, event.time);
       if (event.event !== 'read') return;
@@ -67,17 +91,52 @@ export function createItemCheck(
         yield { kind: 'unpublished', text, node, item };
       }
     },
-    *listLost(since, isDurable) {
-      for (const [item, { source, time }] of publications) {
-        const ofItem = copies.get(item)!;
-        const isOwed = (node: number) =>
-          ofItem[node] === HELD || (node === source && resetAt[node] <= time);
-        if (time < since || !survivors.some(isOwed)) continue;
-        for (const node of survivors) {
-          if (ofItem[node] === NEVER || (ofItem[node] === FORMER && !isDurable))
-            yield describeLoss(node, item, ofItem[node]);
-        }
+    judge(since, isDurable) {
+      const isKept = (copy: number) => copy === HELD || (copy === FORMER && isDurable());
+      const due = [...publications.values()].filter(({ time }) => time >= since);
+      const { owed = [], vanished = [] } = Object.groupBy(
+        [...listOwed(due, supersedes, (item) => copies.get(item)!)].sort(
+          ([a], [b]) => a.item - b.item,
+        ),
+        ([{ source, time }, ofItem]) => {
+          const keeps = (node: number) =>
+            node === source ? ofItem[node] === HELD || resetAt[node] <= time : isKept(ofItem[node]);
+          return survivors.some(keeps) ? 'owed' : 'vanished';
+        },
+      );
+      const countPairs = (items: typeof owed) =>
+        items.reduce(
+          (sum, [{ source }]) => sum + survivors.length - +survivors.includes(source),
+          0,
+        );
+
+      function* listLost(): Iterable<Violation> {
+        for (const [{ item }, ofItem] of owed)
+          for (const node of survivors)
+            if (!isKept(ofItem[node])) yield describeLoss(node, item, ofItem[node]);
       }
+
+      return {
+        lost: listLost(),
+        deliveries: countPairs(owed),
+        excused: countPairs(vanished),
+        spreadsUntil: indexSpreading(owed.map(([published]) => published)),
+      };
     },
+  };
+}
+
+/** Implements `spreadsUntil` for items in the order of their publication. */
+function indexSpreading(items: readonly Published[]): ObservedRun['spreadsUntil'] {
+  const times = Float64Array.from(items, ({ time }) => time);
+  const ends = Float64Array.from(items, ({ spreadUntil }) => spreadUntil);
+  for (let at = 1; at < ends.length; at++) ends[at] = Math.max(ends[at], ends[at - 1]);
+  const restored = items.reduce(
+    (latest, { restoredAt }) => Math.max(latest, restoredAt),
+    -Infinity,
+  );
+  return (time, fault) => {
+    const end = ends[findFirst(times.length, (at) => times[at] >= time) - 1] ?? -Infinity;
+    return losesState(fault) ? Math.max(end, restored) : end;
   };
 }

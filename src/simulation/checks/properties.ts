@@ -18,7 +18,7 @@ export interface Violation {
    * - `unpublished`: `node` delivered `item`, whose source was down.
    * - `stale`, `unlisted`: `node` lists `peer`, which is down, or does not list it although it is up.
    * - `split`: no path of views joins `node` and `peer`.
-   * - `error`: a handler threw, or a program exited.
+   * - `error`: a handler threw or did not return, or a program exited.
    */
   readonly kind: 'missing' | 'forgotten' | 'unpublished' | 'stale' | 'unlisted' | 'split' | 'error';
   /** A clause that names the nodes and the item, such as "node 2 never got item 0". */

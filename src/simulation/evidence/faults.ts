@@ -88,6 +88,11 @@ export function hasAnyFault(simulation: WithSettings): boolean {
 /** The faults that stop a node's process. */
 export const STOPS: readonly Fault['kind'][] = ['crash', 'churn', 'restart', 'join', 'leave'];
 
+/** Checks whether the nodes of a fault come back without their state. */
+export function losesState({ kind, values }: Fault): boolean {
+  return kind === 'restart' || kind === 'leave' || values.amnesia === 'true';
+}
+
 /** Lists the unhealthy states that the faults can put nodes in, such as "slow" and "cut off". */
 export function listUnhealthyStates(simulation: WithSettings): string[] {
   return [
@@ -124,6 +129,11 @@ export function isRecovering(fault: Fault): boolean {
 /** Checks whether nodes that have crashed or left come back. */
 export function hasRecoveries(simulation: WithSettings): boolean {
   return readFaults(simulation).some(isRecovering);
+}
+
+/** Checks whether nodes come back or join, so that they are owed items that were published without them. */
+export function hasReturns(simulation: WithSettings): boolean {
+  return hasRecoveries(simulation) || hasFault(simulation, 'join');
 }
 
 function isEndRandom({ values }: Fault): boolean {

@@ -7,7 +7,7 @@ import { type Message, msg, setting } from '../../base/errors/index.ts';
 import { durationText } from '../../base/schema/units.ts';
 import type { SettingValues } from '../../model/setting-values.ts';
 import type { TimedKind } from '../record/timed-outcomes.ts';
-import { countSelected, endOf, type Fault, readFaults, SCHEDULE } from './faults.ts';
+import { countSelected, endOf, type Fault, readFaults, SCHEDULE, STOPS } from './faults.ts';
 
 /** What all runs of an execution have in common. Both a plan and stored results provide it. */
 export interface Scenario {
@@ -53,7 +53,9 @@ export function faultWindows(scenario: Scenario): FaultWindow[] {
       const value = values[name] ?? values[`${name}_ms`];
       return typeof value === 'number' ? value : undefined;
     };
-    const nodes = countSelected(fault) ?? (field('share') ?? 1) * (conditions.nodes ?? 1);
+    const nodes =
+      countSelected(fault) ??
+      Math.max(1, Math.round((field('share') ?? 1) * (conditions.nodes ?? 1)));
     const rate = field('rate');
     const upTime = rate ? (timedKind ? 1000 : 1) / rate : (field('session_mean') ?? field('every'));
     return {
@@ -64,6 +66,35 @@ export function faultWindows(scenario: Scenario): FaultWindow[] {
       meanWait: upTime && upTime / nodes,
     };
   });
+}
+
+/** One time that a fault strikes. */
+export interface Occurrence extends Pick<FaultWindow, 'from' | 'until'> {
+  /** How many nodes it stops or starts; 1 for any other fault. */
+  readonly count: number;
+}
+
+/** Returns when a fault with fixed times strikes: once, or once for each batch of a rollout and each node that joins. */
+export function listOccurrences(window: FaultWindow): Occurrence[] {
+  const { kind, from, until, nodes, values, isRolling } = window;
+  if (!isRolling && !values.over_ms)
+    return [{ from, until, count: kind === 'pause' || STOPS.includes(kind) ? nodes : 1 }];
+  const batch = Number(values.batch ?? 1);
+  const firstEnd = endOf(window);
+  const step = isRolling
+    ? firstEnd - from + Number(values.wait_ms)
+    : Number(values.over_ms) / Math.max(1, nodes - 1);
+  return Array.from({ length: Math.ceil(nodes / batch) }, (_, index) => ({
+    from: from + index * step,
+    until: firstEnd + index * step,
+    count: Math.min(batch, nodes - index * batch),
+  }));
+}
+
+/** Returns the last fixed time at which a fault begins or ends; 0 without faults. */
+export function findLastChange(scenario: Scenario): number {
+  const lasts = faultWindows(scenario).map((window) => listOccurrences(window).at(-1)!);
+  return Math.max(0, ...lasts.map(({ from, until }) => (until < Infinity ? until : from)));
 }
 
 /** Formats milliseconds as the value of a setting: "57s". */

@@ -2,6 +2,7 @@
 import type { Settings } from '../../base/errors/index.ts';
 import type { SettingName } from '../../model/settings.ts';
 import type { Property, Violation } from '../checks/properties.ts';
+import type { Evidence, Objection, Verdict } from '../evidence/verdict.ts';
 import type { FuzzedFault } from './case.ts';
 
 /** The settings that a user can keep fixed, besides faults. */
@@ -33,6 +34,12 @@ export type FuzzSetting = (typeof FUZZ_SETTINGS)[number];
 
 /** What a search has tried and found. */
 export interface FuzzResult {
+  /** `meets` only if no run broke the property, all runs finished, and some had evidence. */
+  readonly verdict: Verdict;
+  /** What the runs with evidence have tested. In such a run, something was owed, and every fault was applied. */
+  readonly evidence: Evidence;
+  /** Why the verdict is `undecided`; otherwise null. */
+  readonly objection: (Omit<Objection, 'fix'> & { readonly fix: string }) | null;
   /** The property that was checked. */
   readonly check: Property;
   /** The kinds of faults that were drawn. */

@@ -6,6 +6,9 @@
 import { inputError, msg, setting } from '../../base/errors/index.ts';
 import { deriveKey, seedWords, sequence } from '../../base/random/index.ts';
 import type { TraceEvent } from '../../engine/events/tracing/trace.ts';
+import { observeChecks } from '../checks/check-run.ts';
+import { countEvidence, findMissingEvidence } from '../evidence/evidence.ts';
+import { type Evidence, type Objection, sumEvidence } from '../evidence/verdict.ts';
 import type { Case } from './case.ts';
 import { type Aim, drawCase, redrawFaults } from './draw.ts';
 import type { Target } from './target.ts';
@@ -24,6 +27,8 @@ export interface Series {
   readonly index: number;
   /** The most runs that it may have. */
   readonly runs: number;
+  /** No run begins after this time, in milliseconds since the epoch. */
+  readonly deadline: number;
 }
 
 /** What a search, or one series of it, has tried. */
@@ -35,17 +40,38 @@ export interface Tried {
   readonly most: Readonly<Record<'nodes' | 'items' | 'faults', number>>;
   /** The case of the last run, if it breaks the property. */
   readonly failing: Case | null;
+  /** The total of the runs that would pass a check on their own. */
+  readonly evidence: Evidence;
+  /** Why the first of the other runs would not. */
+  readonly objection: Objection | null;
+  /** Whether the deadline prevented a run. */
+  readonly isOutOfTime: boolean;
+  /** How many runs were abandoned. */
+  readonly unfinished: number;
 }
 
-const NOTHING: Tried = { runs: 0, slow: 0, most: { nodes: 0, items: 0, faults: 0 }, failing: null };
+const NOTHING: Tried = {
+  runs: 0,
+  slow: 0,
+  most: { nodes: 0, items: 0, faults: 0 },
+  failing: null,
+  evidence: sumEvidence([]),
+  objection: null,
+  isOutOfTime: false,
+  unfinished: 0,
+};
 
-function add(before: Tried, { runs, slow, most, failing }: Tried): Tried {
-  const max = (name: keyof Tried['most']) => Math.max(before.most[name], most[name]);
+function add(before: Tried, next: Tried): Tried {
+  const max = (name: keyof Tried['most']) => Math.max(before.most[name], next.most[name]);
   return {
-    runs: before.runs + runs,
-    slow: before.slow + slow,
+    runs: before.runs + next.runs,
+    slow: before.slow + next.slow,
     most: { nodes: max('nodes'), items: max('items'), faults: max('faults') },
-    failing,
+    failing: next.failing,
+    evidence: sumEvidence([before.evidence, next.evidence]),
+    objection: before.objection ?? next.objection,
+    isOutOfTime: before.isOutOfTime || next.isOutOfTime,
+    unfinished: before.unfinished + next.unfinished,
   };
 }
 
@@ -56,7 +82,7 @@ function add(before: Tried, { runs, slow, most, failing }: Tried): Tried {
  */
 export async function runSeries(
   target: Target,
-  { seed, index, runs }: Series,
+  { seed, index, runs, deadline }: Series,
   signal?: AbortSignal,
 ): Promise<Tried> {
   const random = sequence(deriveKey([...seedWords(seed), index]));
@@ -64,6 +90,7 @@ export async function runSeries(
   let messages: Aim[] = [];
   let tried = NOTHING;
   for (let draws = 0; draws < SERIES_DRAWS && tried.runs < runs && !tried.failing; draws++) {
+    if (Date.now() > deadline) return { ...tried, isOutOfTime: true };
     // The network itself may not fit the user's settings.
     if (tried.runs === 0 && draws > 0) ({ drawn, kinds } = drawCase(random, target));
     const next = redrawFaults(random, drawn, kinds, messages, target.hasViews);
@@ -74,13 +101,16 @@ export async function runSeries(
     const trial = await runCase(target, next, { signal, onEvent });
     if (trial === null) continue;
     const isSuspect = trial.violations.length > 0;
-    const isFailing = isSuspect && (await confirm(target, trial, signal));
+    const final = isSuspect && !trial.isStuck ? await runLonger(target, trial, signal) : trial;
+    const isFailing = final.violations.length > 0;
     const most = {
       nodes: next.nodes,
       items: Number(trial.settings.items),
       faults: next.faults.length,
     };
     tried = add(tried, {
+      ...NOTHING,
+      ...(!isFailing && weigh(final)),
       runs: 1,
       slow: +(isSuspect && !isFailing),
       most,
@@ -92,10 +122,16 @@ export async function runSeries(
   return tried;
 }
 
-/** Whether a case still fails after a longer quiet period. */
-async function confirm(target: Target, suspect: Trial, signal?: AbortSignal): Promise<boolean> {
+function weigh(trial: Trial): Partial<Tried> {
+  const observation = observeChecks(trial.run, [trial]);
+  const objection = findMissingEvidence(observation);
+  return objection ? { objection } : { evidence: countEvidence(observation) };
+}
+
+/** Runs a failing case again with a longer quiet period. */
+async function runLonger(target: Target, suspect: Trial, signal?: AbortSignal): Promise<Trial> {
   const longer = await runCase(target, suspect.case, { signal, periods: CONFIRMATION });
-  if (longer !== null) return longer.violations.length > 0;
+  if (longer !== null) return longer;
   throw inputError(
     msg`in one case, ${suspect.violations[0].text}, but this cannot be confirmed, because a longer run would exceed the limits on items or time: lower ${setting('quiet')}, or raise ${setting('itemInterval')}`,
   );
@@ -105,10 +141,8 @@ async function confirm(target: Target, suspect: Trial, signal?: AbortSignal): Pr
 export type Worker = (series: Series) => Promise<Tried>;
 
 /** The size of a search. */
-export interface SearchOptions {
-  readonly seed: number;
-  readonly runs: number;
-  /** Ends the search early, with what it has tried so far. */
+export interface SearchOptions extends Omit<Series, 'index'> {
+  /** Abandons the runs that are in progress. */
   readonly signal: AbortSignal;
   /** Called with the number of runs that a series has added. */
   onProgress?(runs: number): void;
@@ -117,7 +151,7 @@ export interface SearchOptions {
 /** Runs series until the first of them that finds a violation is known, and returns what was tried up to there. */
 export async function search(
   workers: readonly Worker[],
-  { seed, runs, signal, onProgress }: SearchOptions,
+  { seed, runs, deadline, signal, onProgress }: SearchOptions,
 ): Promise<Tried> {
   const finished = new Map<number, Tried>();
   let [next, end] = [0, Math.ceil(runs / SERIES_RUNS)];
@@ -129,19 +163,18 @@ export async function search(
         seed,
         index,
         runs: Math.min(SERIES_RUNS, runs - index * SERIES_RUNS),
-      });
+        deadline,
+      }).catch((error) =>
+        signal.aborted ? { ...NOTHING, isOutOfTime: true, unfinished: 1 } : Promise.reject(error),
+      );
       finished.set(index, tried);
       if (tried.failing) end = Math.min(end, index + 1);
       onProgress?.(tried.runs);
+      if (tried.isOutOfTime) return;
     }
   }
 
-  try {
-    await Promise.all(workers.map(work));
-  } catch (error) {
-    end = next = Math.min(end, next);
-    if (!signal.aborted) throw error;
-  }
+  await Promise.all(workers.map(work));
   const counted = [...finished].filter(([index]) => index < end).sort(([a], [b]) => a - b);
   return counted.map(([, tried]) => tried).reduce(add, NOTHING);
 }

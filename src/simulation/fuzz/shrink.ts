@@ -7,6 +7,8 @@ import { CONFIRMATION, runCase, type Trial } from './trial.ts';
 const MAX_RUNS = 1000;
 /** Another graph or latency draws other times, so such a step is tried with these seeds too. */
 const SEEDS = [1, 2, 3];
+/** While shrinking a case whose handler is stuck, each step waits only this many milliseconds for it. */
+const BRIEF_HANDLER_LIMIT_MS = 200;
 
 /**
  * Returns the simplest failing case that it finds.
@@ -16,25 +18,30 @@ const SEEDS = [1, 2, 3];
 export async function shrink(target: Target, failing: Trial, signal: AbortSignal): Promise<Trial> {
   const tried = new Set([JSON.stringify(failing.case)]);
   const symptom = describeSymptom(failing.violations[0]);
+  const handlerLimit = failing.isStuck ? BRIEF_HANDLER_LIMIT_MS : undefined;
 
   async function simplify(best: Trial): Promise<Trial | null> {
     for (const simpler of listSimpler(best.case, target)) {
       if (tried.size > MAX_RUNS) return null;
       if (tried.size === tried.add(JSON.stringify(simpler)).size) continue;
-      const trial = await runCase(target, simpler, { periods: CONFIRMATION, signal });
+      const trial = await runCase(target, simpler, { periods: CONFIRMATION, signal, handlerLimit });
       const [violation] = trial?.violations ?? [];
       if (violation !== undefined && describeSymptom(violation) === symptom) return trial;
     }
     return null;
   }
 
-  for (let best = failing; ; ) {
+  let best = failing;
+  for (;;) {
     const simpler = await simplify(best).catch((error) =>
       signal.aborted ? null : Promise.reject(error),
     );
-    if (simpler === null) return best;
+    if (simpler === null) break;
     best = simpler;
   }
+  if (!failing.isStuck || best === failing) return best;
+  const confirmed = await runCase(target, best.case, { periods: CONFIRMATION });
+  return confirmed?.isStuck ? confirmed : failing;
 }
 
 /** Two errors count as the same if their first lines differ only in numbers. */

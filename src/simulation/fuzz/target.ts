@@ -7,7 +7,7 @@ import type { LoadedProtocol } from '../../model/protocols/index.ts';
 import { isMembership } from '../../model/protocols/timed-protocol.ts';
 import { TIMED_PROTOCOLS } from '../../model/protocols/timed-protocols.ts';
 import { createCodeFromPlan, loadSetup } from '../../model/setup.ts';
-import type { CheckedRun } from '../checks/check-run.ts';
+import { type CheckedRun, toScenario } from '../checks/check-run.ts';
 import { requireCheckable } from '../checks/checkable.ts';
 import { findFates } from '../checks/fates.ts';
 import type { Property } from '../checks/properties.ts';
@@ -116,5 +116,11 @@ function chooseProperty({ name, protocol, sha256 }: LoadedProtocol): Property {
 async function toRun(plan: SimulationPlan, property: Property): Promise<CheckedRun> {
   const [planned] = plan.graphs;
   const host = await loadSetup(plannedSetup(plan, planned), createCodeFromPlan(plan));
-  return { host, repetition: 1, property, nameOf: (node) => labelOf(planned.source.graph, node) };
+  return {
+    host,
+    repetition: 1,
+    property,
+    scenario: toScenario(plan, host.graph.nodeCount),
+    nameOf: (node) => labelOf(planned.source.graph, node),
+  };
 }

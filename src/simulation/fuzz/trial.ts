@@ -3,10 +3,10 @@ import { GossipError, type Settings } from '../../base/errors/index.ts';
 import { microseconds } from '../../base/schema/units.ts';
 import type { TraceEvent } from '../../engine/events/tracing/trace.ts';
 import { isMembership } from '../../model/protocols/timed-protocol.ts';
-import { type CheckedRun, checkRun } from '../checks/check-run.ts';
+import { type CheckedRun, checkRun, type RunCheck } from '../checks/check-run.ts';
 import { findCutOff } from '../checks/connected.ts';
 import { findFates } from '../checks/fates.ts';
-import type { Violation } from '../checks/properties.ts';
+import { readWorkload } from '../evidence/timeline.ts';
 import { type Case, formatTime, listChanges, toEntry } from './case.ts';
 import type { Target } from './target.ts';
 
@@ -14,12 +14,11 @@ import type { Target } from './target.ts';
 export const CONFIRMATION = 5;
 
 /** A case that has run. */
-export interface Trial {
+export interface Trial extends RunCheck {
   readonly case: Case;
   /** The request of the simulation. */
   readonly settings: Settings;
   readonly run: CheckedRun;
-  readonly violations: readonly Violation[];
 }
 
 /** How to run a case. */
@@ -27,6 +26,8 @@ export interface TrialOptions {
   /** How many quiet periods follow the faults. Default: 1. */
   readonly periods?: number;
   readonly signal?: AbortSignal;
+  /** See `TimedListeners`. */
+  readonly handlerLimit?: number;
   onEvent?(event: TraceEvent): void;
 }
 
@@ -45,7 +46,7 @@ export async function runCase(
   try {
     const run = await target.plan(settings);
     if (!isFair(run, drawn)) return null;
-    return { case: drawn, settings, run, violations: await checkRun(run, options) };
+    return { case: drawn, settings, run, ...(await checkRun(run, options)) };
   } catch (error) {
     if (error instanceof GossipError && error.code === 'input') return null;
     throw error;
@@ -116,11 +117,12 @@ function groupFaults(entries: readonly Settings[], loss: unknown): Settings {
  * Checks that a correct protocol can pass: at least two nodes survive, and they stay connected in the graph. With
  * membership, some node must keep its state throughout, or else there is no cluster to return to.
  */
-function isFair({ host, repetition }: CheckedRun, drawn: Case): boolean {
+function isFair({ host, repetition, property, scenario }: CheckedRun, drawn: Case): boolean {
   const { survivors, resetAt, lastChange } = findFates(host, repetition);
   // Only a duration that the user has given can be this short. `lastChange` omits the end of a fault that outlasts the run.
   const faultsEnd = Math.max(lastChange, ...listChanges(drawn));
   if (survivors.length < 2 || 2000 * faultsEnd > host.time!.duration) return false;
+  if (property === 'recovery' && readWorkload(scenario).lastItem < lastChange) return false;
   if (isMembership(host.timedProtocol))
     return survivors.some((node) => resetAt[node] === -Infinity);
   const { offsets, neighbors } = host.graph;

@@ -11,9 +11,9 @@ import { capitalized, listText, percentText, settingAmount } from '../../answer/
 import { ranWithFormerWindows } from '../kinds/timed-levels.ts';
 import { readResolution } from '../pooled.ts';
 import type { Sample } from '../samples.ts';
-import type { RunsSummary } from '../summarize.ts';
+import { knownMean, type RunsSummary } from '../summarize.ts';
 
-type Row = Pick<RunsSummary, 'outcomes' | 'runs' | 'unpublished'> &
+type Row = Pick<RunsSummary, 'estimates' | 'outcomes' | 'runs' | 'unpublished'> &
   Pick<Sample, 'name' | 'timedKind' | 'settings' | 'parameterValues'>;
 
 /** Returns the caveats of these rows, one sentence each. */
@@ -22,11 +22,41 @@ export function caveatSentences(rows: readonly Row[]): Message[] {
     ...forgottenSentences(rows),
     ...resolutionSentences(rows),
     ...unpublishedSentences(rows),
-    ...supersededSentences(rows),
     ...counterSentences(rows),
     ...timeoutSentences(rows),
     ...stalledSentences(rows),
   ];
+}
+
+/** Returns by how much `delivered` exceeds `delivered_to_survivors`; 0 if a row lacks either. */
+export function findSurvivorGap(row: Row): number {
+  const [expected, owed] = [
+    knownMean(row, 'delivered').value,
+    knownMean(row, 'delivered_to_survivors').value,
+  ];
+  return expected === null || owed === null ? 0 : expected - owed;
+}
+
+/** Gives both delivered shares of the row in which they differ most. Null if they differ in no row. */
+export function describeSurvivors(rows: readonly Row[]): string | null {
+  const [worst, ...others] = rows
+    .filter(findSurvivorGap)
+    .sort((a, b) => findSurvivorGap(b) - findSurvivorGap(a));
+  if (worst === undefined) return null;
+  const share = (name: OutcomeName) => percentText(knownMean(worst, name).value!);
+  const where =
+    rows.length === 1
+      ? 'Surviving'
+      : `With ${worst.name}${others.length > 0 ? ', for example' : ''}, surviving`;
+  const owed = knownMean(worst, 'owed_deliveries');
+  const got = Number((owed.value! * knownMean(worst, 'delivered_to_survivors').value!).toFixed(2));
+  // A mean of shares is the share of the totals only if all runs were owed the same.
+  const count =
+    owed.isAlike || owed.runs === 1
+      ? ` (${got.toLocaleString('en-US')} of ${formatCount(owed.value!, 'delivery', 'deliveries')} per run)`
+      : '';
+  const absence = hasFault(worst, 'join') ? 'was down or had not joined' : 'was down';
+  return `${where} nodes got ${share('delivered_to_survivors')} of all published items${count}; "delivered" is ${share('delivered')}, and leaves out those published while a node ${absence}.`;
 }
 
 /** Warns that delivered items were lost again. The number comes from the row that lost the most. */
@@ -74,17 +104,18 @@ function unpublishedSentences(rows: readonly Row[]): string[] {
  * Explains that some updates were never delivered because newer updates superseded them. The numbers come from the row
  * with the highest share of superseded updates. Returns an empty list if no update was superseded.
  */
-function supersededSentences(rows: readonly Row[]): string[] {
+export function supersededSentences(rows: readonly Row[]): string[] {
   const share = (row: Row) => (row.timedKind?.hasUpdates && row.outcomes?.superseded?.mean) || 0;
   const [worst, ...others] = rows
     .filter((row) => share(row) > 0)
     .sort((a, b) => share(b) - share(a));
   if (worst === undefined) return [];
   const newest = worst.outcomes!.newest_delivered!.mean!;
+  const { itemLabel = 'updates' } = worst.timedKind!.description ?? {};
   const where =
-    rows.length === 1 ? 'In' : `With ${worst.name}${others.length > 0 ? ', at worst' : ''}, in`;
+    rows.length === 1 ? 'The' : `With ${worst.name}${others.length > 0 ? ', at worst' : ''}, the`;
   return [
-    `${where} ${Number((100 * share(worst)).toPrecision(3))} % of the (update, node) pairs, the node missed the update but received a newer one that superseded it; the newest update of each source reached ${newest === 1 ? 'all nodes' : `${percentText(newest)} of the nodes`} (newest_delivered).`,
+    `${where} items are ${itemLabel}: in ${Number((100 * share(worst)).toPrecision(3))} % of the (update, node) pairs, the node missed the update but received a newer one that superseded it; the newest update of each source reached ${newest === 1 ? 'all nodes' : `${percentText(newest)} of the nodes`} (newest_delivered).`,
   ];
 }
 

@@ -5,6 +5,12 @@
 
 import { type Message, messageKey, msg, setting } from '../../../base/errors/index.ts';
 import {
+  describeEvidence,
+  sumEvidence,
+  type Verdict,
+} from '../../../simulation/evidence/verdict.ts';
+import { OUTCOME, type RunOutcome } from '../../../simulation/record/outcomes.ts';
+import {
   type ColumnSpec,
   context,
   createTable,
@@ -27,9 +33,10 @@ import {
 } from '../../answer/format.ts';
 import type { Alternative, Candidate, Choice } from '../choice/choice.ts';
 import { describeExceeding } from '../choice/deadline.ts';
-import { assumesNoOutliers, type Verdict } from '../choice/requirement.ts';
+import { assumesNoOutliers } from '../choice/requirement.ts';
 import { nameText, placeText, variableColumn } from '../distinguish/variables.ts';
 import { type Estimate, estimateCell, estimateText } from '../estimate.ts';
+import { isDeliveredShare } from '../pooled.ts';
 import { isDetection, parseStatistic, type Statistic } from '../statistic.ts';
 import { objectionSentences } from '../support/texts.ts';
 import { MAX_LISTED } from '../trend/findings.ts';
@@ -49,7 +56,7 @@ export function choiceParts(choice: Choice): AnswerParts {
     conclusions: [...decisions(choice), ...warnings('proviso', ...provisoTexts(choice))],
     tables: [choiceTable(choice)],
     statistics: listStatistics(choice),
-    notes: choiceNotes(choice),
+    notes: [...context('evidence', ...evidenceTexts(choice)), ...choiceNotes(choice)],
   };
 }
 
@@ -71,6 +78,25 @@ function choiceObjections({ cases, ofCandidates, ofCases }: Choice): Message[] {
     ...objectionSentences('No verdict', named('undecided')),
     ...objectionSentences('No comparable cost', named('meets')),
   ];
+}
+
+/** States what the runs of the combinations that meet the limits have tested, over the cases in which they do. */
+function evidenceTexts(choice: Choice): string[] {
+  const meeting = choice.cases
+    .flatMap(({ candidates }) => candidates)
+    .filter(({ verdict, checks }) => verdict === 'meets' && checks[0]?.evidence);
+  const readEvidence = ({ checks }: Candidate) =>
+    (checks.find(({ evidence }) => evidence!.deliveries > 0) ?? checks[0]).evidence!;
+  const byName = Map.groupBy(meeting, (candidate) => formatCandidateName(choice, candidate));
+  const byText = Map.groupBy(byName.keys(), (name) =>
+    describeEvidence(sumEvidence(byName.get(name)!.map(readEvidence))),
+  );
+  return [...byText]
+    .slice(0, MAX_LISTED)
+    .map(
+      ([text, names]) =>
+        `Evidence for ${names.length > 1 ? 'each of ' : ''}${listText(names)}: ${text}.`,
+    );
 }
 
 function provisoTexts(choice: Choice): Message[] {
@@ -420,10 +446,6 @@ function isShortened({ cases, isDetailed }: Choice): boolean {
 function choiceTable(choice: Choice): Table {
   const { requirements, cost, outcome, ofCases, ofCandidates, cases, overall } = choice;
   const hasOutcome = requirements.every(({ statistic }) => statistic.name !== outcome.name);
-  const hasDelivered =
-    [outcome, ...requirements.map(({ statistic }) => statistic)].every(
-      ({ name }) => name !== 'delivered',
-    ) && cases.some(({ candidates }) => candidates.some(({ delivered = 1 }) => delivered < 1));
   const overallChoiceName = overall.find(({ isChosen }) => isChosen)?.name;
   const shown = (all: readonly Candidate[]) => {
     const named = all.find(({ isChosen }) => isChosen) ?? findClosest(all) ?? all[0];
@@ -453,7 +475,7 @@ function choiceTable(choice: Choice): Table {
   });
   const columns: ColumnSpec<Candidate>[] = [
     ...[...ofCases, ...ofCandidates].map(variableColumn),
-    ...(hasDelivered ? [DELIVERED] : []),
+    ...shareColumns(choice),
     values(cost, cost.label, (row) => row.cost),
     ...(hasOutcome ? [values(outcome, outcome.label, (row) => row.outcome)] : []),
     ...requirements.map(({ statistic, text }, at) => ({
@@ -465,14 +487,33 @@ function choiceTable(choice: Choice): Table {
   return createTable(`Combinations by ${cost.label} (95 % CI)`, columns, rows);
 }
 
-const DELIVERED: ColumnSpec<Candidate> = {
-  id: 'delivered',
-  label: 'delivered',
-  type: 'number',
-  priority: 1,
-  cell: ({ delivered }) =>
-    delivered === undefined ? EMPTY_CELL : numberCell(delivered, { dimension: 'share' }),
-};
+/** Returns the columns of the delivered shares that show a loss or differ, unless the question has put them there. */
+function shareColumns({ cases, outcome, requirements }: Choice): ColumnSpec<Candidate>[] {
+  const candidates = cases.flatMap((choiceCase) => choiceCase.candidates);
+  const asked = [outcome, ...requirements.map(({ statistic }) => statistic)].map(
+    ({ name }) => name,
+  );
+  const differ = candidates.some(
+    ({ delivered, deliveredToSurvivors = delivered }) => deliveredToSurvivors !== delivered,
+  );
+  const column = (
+    { name, heading }: RunOutcome,
+    field: 'delivered' | 'deliveredToSurvivors',
+  ): ColumnSpec<Candidate> => ({
+    id: name,
+    label: heading,
+    type: 'number',
+    priority: 1,
+    cell: (row) =>
+      row[field] === undefined ? EMPTY_CELL : numberCell(row[field], { dimension: 'share' }),
+  });
+  return [
+    ...(differ || candidates.some(({ delivered = 1 }) => delivered < 1)
+      ? [column(OUTCOME.delivered, 'delivered')]
+      : []),
+    ...(differ ? [column(OUTCOME.delivered_to_survivors, 'deliveredToSurvivors')] : []),
+  ].filter(({ id }) => !asked.includes(id));
+}
 
 const VERDICT: ColumnSpec<Candidate> = {
   id: 'verdict',
@@ -512,7 +553,7 @@ function choiceNotes(choice: Choice): DraftNote[] {
         `A maximum has no confidence interval: the chance that one more run exceeds the maximum of ${minRuns} is up to 1 in ${minRuns + 1}.`,
       assuming.length > 0 &&
         `Verdicts on ${listText(assuming.map(({ text }) => text))} assume no rare outliers far beyond the observed values.`,
-      assuming.some(({ statistic }) => statistic.outcome === 'delivered') &&
+      assuming.some(({ statistic }) => isDeliveredShare(statistic)) &&
         `Verdicts do not cover rare failures to deliver: if 1 run in ${10 * minRuns} delivered nothing, ${minRuns} run${minRuns === 1 ? '' : 's'} would have a 90 % chance of showing no such failure. To cover such failures, set a limit on the outcome "converged".`,
     ),
     ...warnings(

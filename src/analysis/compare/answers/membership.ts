@@ -33,6 +33,7 @@ import {
 import type { Estimate } from '../estimate.ts';
 import { absenceCaveats, isMeaningful } from '../protocol-descriptions.ts';
 import { knownMean } from '../summarize.ts';
+import { findSurvivorGap } from './caveats.ts';
 import { differsFromFalseDeaths, type OutcomeRow } from './columns.ts';
 import { hasSuperseded } from './reading-aids.ts';
 
@@ -205,7 +206,7 @@ function deliveryText(row: OutcomeRow): string | null {
   const { itemLabel = 'items' } = row.timedKind!.description ?? {};
   if (row.unpublished?.delivered === null) return null;
   const subject = row.unpublished ? `Published ${itemLabel}` : capitalized(itemLabel);
-  return `${subject} reach ${percentText(row.unpublished?.delivered ?? delivered)} of the surviving nodes${time ? `, in a mean time of ${time}` : ''}.`;
+  return `${subject} reach ${percentText(row.unpublished?.delivered ?? delivered)} of the ${findSurvivorGap(row) === 0 ? 'surviving nodes' : 'nodes that are up'}${time ? `, in a mean time of ${time}` : ''}.`;
 }
 
 function trafficTexts(row: OutcomeRow): [total: string, byKind: string | false] {

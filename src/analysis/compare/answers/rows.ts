@@ -50,7 +50,7 @@ export interface AnswerParts {
 
 /**
  * Assembles the answer for the given rows. The headline is filled in this order: the first objection, the first
- * conclusion, the warnings, and the remaining conclusions.
+ * conclusion, its restrictions, the warnings, and the remaining conclusions.
  *
  * @param design the variables in which the rows differ
  */
@@ -67,6 +67,7 @@ export function assembleAnswer(
   const conclusions = [
     ...objections.slice(0, 1),
     ...parts.conclusions.slice(0, 1),
+    ...(wording.restrictions?.(rows) ?? []),
     ...further.filter(isWarning),
     ...further.filter((note) => !isWarning(note)),
   ];

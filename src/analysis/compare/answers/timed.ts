@@ -26,7 +26,12 @@ import { poolsRuns } from '../pooled.ts';
 import { generalCaveats, outcomeCaveats } from '../protocol-descriptions.ts';
 import { defaultStatistic, isDetection, type Statistic } from '../statistic.ts';
 import { deliveredShare, estimateIn, knownMean } from '../summarize.ts';
-import { caveatSentences } from './caveats.ts';
+import {
+  caveatSentences,
+  describeSurvivors,
+  findSurvivorGap,
+  supersededSentences,
+} from './caveats.ts';
 import {
   type ColumnRules,
   differsFromFalseDeaths,
@@ -63,6 +68,7 @@ const hasFullViews = ({ timedKind }: Pick<OutcomeRow, 'timedKind'>) => timedKind
 const hasVaryingTimes = (rows: Rows) => !rows.every(({ timedKind }) => timedKind!.isMean);
 
 const RULES: ColumnRules = {
+  delivered_to_survivors: (rows) => rows.some(findSurvivorGap),
   p50_ms: hasVaryingTimes,
   p99_ms: hasVaryingTimes,
   max_ms: hasVaryingTimes,
@@ -124,6 +130,7 @@ export const TIMED_WORDING: Wording = {
     ...warnings('overlay', brokenOverlay(table, names)),
     ...findings('bytes', table.rankedBy === 'mean_ms' && describeLowestTraffic(table, names)),
   ],
+  restrictions: (rows) => warnings('caveat', describeSurvivors(rows), ...supersededSentences(rows)),
   caveats: (rows) => [...warnings('caveat', ...caveatSentences(rows)), ...wrongMeans(rows)],
   notes(rows, statistics) {
     const outcomes = statistics.map(({ outcome }) => outcome as OutcomeName);
@@ -264,7 +271,7 @@ function deliveryText(row: OutcomeRow): string {
     delivered === null
       ? percentText(deliveredShare(row))
       : `${percentText(delivered)} of what was published,`;
-  return `delivers ${row.estimates.delivered!.isLowerBound ? 'at least ' : ''}${share} in a mean time of ${estimateText(time, defaultStatistic(OUTCOME.mean_ms))}, with ${bytes} per node and item${row.unpublished ? ' that was due' : ''}`;
+  return `delivers ${row.estimates.delivered!.isLowerBound ? 'at least ' : ''}${share}${findSurvivorGap(row) === 0 ? '' : ' to the nodes that are up,'} in a mean time of ${estimateText(time, defaultStatistic(OUTCOME.mean_ms))}, with ${bytes} per node and item${row.unpublished ? ' that was due' : ''}`;
 }
 
 /**

@@ -36,6 +36,8 @@ export interface Wording {
   tradeOffs(table: RankedTable, leaders: readonly RankedRow[], names: Names): Note[];
   /** Returns the warnings about these rows that belong in the headline if there is room. */
   caveats(rows: readonly OutcomeRow[]): DraftNote[];
+  /** Returns the caveats without which the first conclusion would mislead. They follow it at once. */
+  restrictions?(rows: readonly OutcomeRow[]): Note[];
   /** Returns the notes needed by any table that shows these statistics for these rows. */
   notes(rows: readonly OutcomeRow[], statistics: readonly Statistic[]): DraftNote[];
   /** Returns the notes that are specific to a table with these outcome columns. */

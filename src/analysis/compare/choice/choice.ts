@@ -2,6 +2,7 @@
 
 import { inputError, msg, setting } from '../../../base/errors/index.ts';
 import { mean } from '../../../base/statistics/index.ts';
+import type { Verdict } from '../../../simulation/evidence/verdict.ts';
 import { bonferroniLevel } from '../contrast.ts';
 import { distinguish, withoutContained } from '../distinguish/distinguish.ts';
 import { settingSentences } from '../distinguish/settings.ts';
@@ -32,13 +33,12 @@ import {
 import type { Objection } from '../support/claim.ts';
 import { findObjections } from '../support/support.ts';
 import {
-  type Evidence,
   type Exposure,
   evaluateRequirement,
   isUpper,
+  type Judgment,
   parseRequirement,
   type Requirement,
-  type Verdict,
 } from './requirement.ts';
 
 /** The user's criteria for choosing a combination. Setting either field requests a choice. */
@@ -130,7 +130,7 @@ export interface Candidate extends Alternative, CandidateFacts {
   readonly cost: Estimate;
   readonly outcome: Estimate;
   /** One entry per requirement. */
-  readonly checks: readonly (Estimate & Evidence)[];
+  readonly checks: readonly (Estimate & Judgment)[];
   /**
    * Whether the candidate is Pareto-optimal: no other candidate has estimates that are at least as good in both cost
    * and outcome, and better in one of them.
@@ -230,6 +230,19 @@ export function computeChoice(
   };
 }
 
+/** Returns `meets` if some combination meets the requirements in all cases, and `fails` if each fails in some case. */
+export function judgeChoice({ cases, overall }: Choice): Verdict {
+  const alternatives = cases.length > 1 ? overall : cases[0].candidates;
+  if (alternatives.some(({ verdict }) => verdict === 'meets')) return 'meets';
+  const combinations = Map.groupBy(
+    cases.flatMap(({ candidates }) => candidates),
+    ({ name }) => name,
+  );
+  const fails = (perCase: readonly Candidate[]) =>
+    perCase.some(({ verdict }) => verdict === 'fails');
+  return [...combinations.values()].every(fails) ? 'fails' : 'undecided';
+}
+
 function evaluateCandidates(
   parts: readonly Split[],
   question: Pick<Choice, 'requirements' | 'cost' | 'outcome' | 'ofCandidates'>,
@@ -249,7 +262,7 @@ function evaluateCandidates(
       ...estimate(samples, requirement.statistic),
       ...evaluateRequirement(samples, requirement, level, acceptsMisses),
     }));
-    const { runsToDecide: runs, ...evidence } = combineEvidence(checks);
+    const { runsToDecide: runs, ...judgment } = combineJudgment(checks);
     return {
       name: levelsText(part.levels, ofCandidates),
       levels: part.levels,
@@ -257,7 +270,7 @@ function evaluateCandidates(
       cost: estimate(samples, cost),
       outcome: estimate(samples, outcome),
       checks,
-      ...evidence,
+      ...judgment,
       runsToDecide: runs && Math.ceil(runs / samples.length),
       shortfall: largest(checks.map((check, at) => computeShortfall(check, requirements[at]))),
       incomplete: valuesIn(samples, parseStatistic('reached_all')).filter(
@@ -302,7 +315,7 @@ function evaluateCandidates(
 }
 
 function computeShortfall(
-  { value, isPromising, verdict }: Estimate & Evidence,
+  { value, isPromising, verdict }: Estimate & Judgment,
   requirement: Requirement,
 ): number | null {
   if (isPromising) return 0;
@@ -318,8 +331,8 @@ function largest(numbers: readonly (number | null)[]): number | null {
   return numbers.includes(null) ? null : Math.max(0, ...(numbers as number[]));
 }
 
-/** Combines the evidence on several requirements into one verdict. If any requirement fails, the result is `fails`. */
-function combineEvidence(parts: readonly Evidence[]): Omit<Evidence, 'isPromising'> {
+/** Combines the judgments on several requirements into one verdict. If any requirement fails, the result is `fails`. */
+function combineJudgment(parts: readonly Judgment[]): Omit<Judgment, 'isPromising'> {
   if (parts.some(({ verdict }) => verdict === 'fails'))
     return { verdict: 'fails', runsToDecide: null };
   const undecided = parts.filter(({ verdict }) => verdict === 'undecided');
@@ -329,17 +342,17 @@ function combineEvidence(parts: readonly Evidence[]): Omit<Evidence, 'isPromisin
   if (undecided.length === 0)
     return { verdict: 'meets', runsToDecide: null, ...(objection && { objection }) };
   if (objection) return { verdict: 'undecided', runsToDecide: null, objection };
-  const failing = undecided.flatMap((evidence) =>
-    evidence.isPromising ? [] : (evidence.runsToDecide ?? []),
+  const failing = undecided.flatMap((judgment) =>
+    judgment.isPromising ? [] : (judgment.runsToDecide ?? []),
   );
   const runsToDecide =
     failing.length > 0
       ? Math.min(...failing)
-      : largest(undecided.map((evidence) => evidence.runsToDecide));
+      : largest(undecided.map((judgment) => judgment.runsToDecide));
   // Longer runs help to decide only limits on rates, so report `exposure` only if no other requirement is undecided.
   const exposure =
-    undecided.every((evidence) => evidence.exposure) &&
-    undecided.find((evidence) => evidence.runsToDecide === runsToDecide)?.exposure;
+    undecided.every((judgment) => judgment.exposure) &&
+    undecided.find((judgment) => judgment.runsToDecide === runsToDecide)?.exposure;
   return { verdict: 'undecided', runsToDecide, ...(exposure && { exposure }) };
 }
 
@@ -389,7 +402,7 @@ function combineCases(cases: readonly ChoiceCase[], statistic: Statistic): Alter
           name: perCase[0].name,
           levels: perCase[0].levels,
           cost: { value: Number.isNaN(value) ? null : value },
-          ...combineEvidence(
+          ...combineJudgment(
             perCase.map((candidate) => ({
               ...candidate,
               isPromising: candidate.checks.every((of) => of.isPromising),

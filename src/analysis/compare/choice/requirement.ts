@@ -1,6 +1,12 @@
 /** Parses requirements, and tests whether a set of runs meets them. */
 
-import { distinctMessages, type Message, msg, setting } from '../../../base/errors/index.ts';
+import {
+  distinctMessages,
+  formatCount,
+  type Message,
+  msg,
+  setting,
+} from '../../../base/errors/index.ts';
 import { parseAmount } from '../../../base/schema/units.ts';
 import {
   binomialTail,
@@ -10,12 +16,20 @@ import {
   surroundingEdges,
 } from '../../../base/statistics/index.ts';
 import { MAX_TIME_MICROS } from '../../../model/time/settings.ts';
+import { countEvidence } from '../../../simulation/evidence/evidence.ts';
 import { isSteady, readFaults } from '../../../simulation/evidence/faults.ts';
+import { type Evidence, sumEvidence, type Verdict } from '../../../simulation/evidence/verdict.ts';
 import type { OutcomeDimension } from '../../../simulation/record/outcome-declaration.ts';
 import { hasOutcome, OUTCOME, type OutcomeName } from '../../../simulation/record/outcomes.ts';
 import { settingAmount } from '../../answer/format.ts';
 import { estimate, estimateText, eventsIn } from '../estimate.ts';
-import { poolsRuns, readResolution, withDeadline } from '../pooled.ts';
+import {
+  isDeliveredShare,
+  outlierShare,
+  poolsRuns,
+  readResolution,
+  withDeadline,
+} from '../pooled.ts';
 import type { Sample } from '../samples.ts';
 import {
   defaultStatistic,
@@ -29,6 +43,7 @@ import {
   valuesIn,
 } from '../statistic.ts';
 import type { Objection } from '../support/claim.ts';
+import { isVacuous, observe } from '../support/observe.ts';
 import { findProvisos } from '../support/scope.ts';
 import { findObjection } from '../support/support.ts';
 import { checkDeadline, describeExceeding, type Limit } from './deadline.ts';
@@ -44,11 +59,8 @@ export interface Requirement extends Limit {
   readonly counterpart?: string;
 }
 
-/** The result of testing one or more requirements. */
-export type Verdict = 'meets' | 'undecided' | 'fails';
-
 /** The result of testing one requirement, with the details behind the verdict. */
-export interface Evidence {
+export interface Judgment {
   readonly verdict: Verdict;
   /** Whether the point estimate satisfies the limit, regardless of statistical significance. */
   readonly isPromising: boolean;
@@ -71,6 +83,8 @@ export interface Evidence {
    * depends. Absent if there are none.
    */
   readonly provisos?: readonly Message[];
+  /** What the runs have tested. Set only if timed runs meet the requirement. */
+  readonly evidence?: Evidence;
 }
 
 /** The node-hours over which a rate was observed, and the node-hours needed for a verdict on its limit. */
@@ -136,7 +150,7 @@ export function parseRequirement(given: string, kinds: Kinds = []): Requirement 
     );
   if (limit === best && (statistic.kind !== 'quantile' || !relation.endsWith('='))) {
     throw reject(
-      `no number of runs can prove this requirement, since a further run could still violate it; allow a margin, as in '${achievableExample(statistic)}'`,
+      msg`no number of runs can prove this requirement, since a further run could still violate it; allow a margin, as in '${achievableExample(statistic)}'${suggestCheck(statistic)}`,
     );
   }
   return requirement;
@@ -146,6 +160,20 @@ function achievableExample({ outcome, kind, subject, lessIsBetter, dimension }: 
   if (kind === 'rate') return `${outcome}<0.001`;
   if (subject === 'reach') return 'reached_all>=0.99';
   return lessIsBetter ? `${outcome}<${dimension === 'share' ? 0.1 : 1}` : `${outcome}>=0.999`;
+}
+
+/** Names the check that demands perfection of the runs at hand. Only timed protocols have checks. */
+function suggestCheck({ outcome, subject }: Statistic): Message {
+  const isAboutItems =
+    subject.startsWith('delivery') || ['converged', 'forgotten'].includes(outcome);
+  const isAboutViews =
+    ['detection', 'leaves', 'agreement', 'alarms', 'overlay'].includes(subject) ||
+    outcome === 'wrong_views';
+  if (!isAboutItems && !isAboutViews) return '';
+  const [check, state] = isAboutItems
+    ? ['delivery', 'every item delivered']
+    : ['views', 'the right views'];
+  return `, or use "gossip run --check ${check}" to test that each run of a timed protocol ends with ${state}`;
 }
 
 const UNIT_PARSERS: Partial<
@@ -174,10 +202,9 @@ export function isUpper({ relation }: Requirement): boolean {
  * deliveries and of some means need this assumption. All other tests are either exact or test a rate.
  */
 export function assumesNoOutliers({ statistic }: Requirement): boolean {
-  // `delivered` lies between 0 and 1, but is treated as unbounded here. Without the assumption about outliers, showing
-  // 99.9 % delivery would take thousands of runs that all deliver everything.
-  const isUnbounded =
-    outcomeBounds(statistic).max === Infinity || statistic.outcome === 'delivered';
+  // A delivered share lies between 0 and 1, but is treated as unbounded here. Without the assumption about outliers,
+  // showing 99.9 % delivery would take thousands of runs that all deliver everything.
+  const isUnbounded = outcomeBounds(statistic).max === Infinity || isDeliveredShare(statistic);
   return statistic.kind === 'pooled' || (statistic.kind === 'mean' && isUnbounded);
 }
 
@@ -194,26 +221,56 @@ export function evaluateRequirement(
   requirement: Requirement,
   level: number,
   acceptsMisses = false,
-): Evidence {
-  const evidence = testRequirement(samples, requirement, level);
-  const { isPromising } = evidence;
+): Judgment {
+  const judgment = testRequirement(samples, requirement, level);
+  const { isPromising } = judgment;
   const { statistic, limit } = requirement;
   const side = isPromising === isUpper(requirement) ? { below: limit } : { above: limit };
-  const found = findObjection(samples, { ...statistic, ...side, acceptsMisses });
+  // A value that is unknown shows no failure either, so look for the evidence that it lacks.
+  const isPass = isPromising || valuesIn(samples, statistic).every(Number.isNaN);
+  const claim = { ...statistic, ...side, acceptsMisses, isPass };
+  const found = findObjection(samples, claim);
   // If the runs suit the question but a mean flatters them, the counterpart's number says more than a reason does.
   const isFlattered = isPromising && (found === null || MEANS_ONLY.includes(found.reason));
   const objection =
     (isFlattered ? checkCounterpart(samples, requirement, level) : null) ??
     found ??
-    evidence.objection ??
-    checkResolution(samples, requirement, level, evidence);
+    judgment.objection ??
+    checkVacuousRuns(samples, requirement, level, judgment) ??
+    checkResolution(samples, requirement, level, judgment);
   if (objection) return { verdict: 'undecided', isPromising, runsToDecide: null, objection };
+  if (judgment.verdict !== 'meets' || !samples[0].timedKind) return judgment;
   const isMean = statistic.kind === 'mean' && requirement.counterpart === undefined;
-  const provisos =
-    evidence.verdict === 'meets'
-      ? samples.flatMap((sample) => findProvisos(sample, statistic, isMean))
-      : [];
-  return provisos.length === 0 ? evidence : { ...evidence, provisos: distinctMessages(provisos) };
+  const provisos = distinctMessages(
+    samples.flatMap((sample) => findProvisos(sample, statistic, isMean)),
+  );
+  const evidence = sumEvidence(samples.map((sample) => countEvidence(observe(sample, claim))));
+  return { ...judgment, evidence, ...(provisos.length > 0 && { provisos }) };
+}
+
+/** Objects if a limit is met only thanks to runs that count as complete because no delivery was expected. */
+function checkVacuousRuns(
+  samples: readonly Sample[],
+  requirement: Requirement,
+  level: number,
+  { verdict }: Judgment,
+): Objection | null {
+  if (
+    verdict !== 'meets' ||
+    !['delivered', 'newest_delivered', 'converged'].includes(requirement.statistic.outcome)
+  )
+    return null;
+  const vacuous = samples.flatMap(({ runs }) => runs.filter(isVacuous)).length;
+  const others = samples.map((sample) => ({
+    ...sample,
+    runs: sample.runs.filter((run) => !isVacuous(run)),
+  }));
+  if (vacuous === 0 || testRequirement(others, requirement, level).verdict === 'meets') return null;
+  return {
+    reason: 'nothing-owed',
+    problem: `nothing was owed in ${formatCount(vacuous, 'run')}, and the others alone do not show that the limit is met`,
+    fix: 'let a node other than the source stay up in every run',
+  };
 }
 
 /** Objects if a verdict would not hold with every delivery time off by the resolution of sparse reads. */
@@ -221,13 +278,13 @@ function checkResolution(
   samples: readonly Sample[],
   requirement: Requirement,
   level: number,
-  { verdict, isPromising }: Evidence,
+  { verdict, isPromising }: Judgment,
 ): Objection | null {
   const resolution = Math.max(...samples.map(readResolution));
   if (resolution === 0) return null;
   const { statistic, limit } = requirement;
   const isBelow = isPromising === isUpper(requirement);
-  let worst: Evidence;
+  let worst: Judgment;
   if (statistic.subject === 'delivery time') {
     const moved = { ...requirement, limit: isBelow ? limit - resolution : limit + resolution };
     worst = testRequirement(samples, moved, level);
@@ -274,9 +331,9 @@ function checkCounterpart(
     return { reason: 'averaged', problem, fix: msg`${RUN_AGAIN}, ${orMean}` };
   }
   const statistic = defaultStatistic(OUTCOME[counterpart as OutcomeName]);
-  const evidence = evaluateRequirement(samples, { ...limit, statistic }, level, true);
-  if (evidence.isPromising) return evidence.objection ?? null;
-  const { exceeding } = evidence;
+  const judgment = evaluateRequirement(samples, { ...limit, statistic }, level, true);
+  if (judgment.isPromising) return judgment.objection ?? null;
+  const { exceeding } = judgment;
   const runs = valuesIn(samples, statistic).length;
   const count = exceeding ? `, and ${describeExceeding(exceeding, runs)} the limit` : '';
   return {
@@ -290,7 +347,7 @@ function testRequirement(
   samples: readonly Sample[],
   requirement: Requirement,
   level: number,
-): Evidence {
+): Judgment {
   const values = valuesIn(samples, requirement.statistic);
   const isMean = requirement.statistic.kind === 'mean';
   const hasInfiniteValue = isMean && values.includes(Infinity);
@@ -313,7 +370,7 @@ function testDeliveries(
   samples: readonly Sample[],
   requirement: Requirement,
   level: number,
-): Evidence {
+): Judgment {
   const { kind, lessIsBetter } = requirement.statistic;
   const { counts, isWithin, objection, test } = checkDeadline(samples, requirement);
   const isPromising = isWithin === (isUpper(requirement) === lessIsBetter);
@@ -339,7 +396,7 @@ function decide(
   samples: readonly Sample[],
   level: number,
   isRate = false,
-): Evidence {
+): Judgment {
   if (isDecided(count, level))
     return { verdict: isPromising ? 'meets' : 'fails', isPromising, runsToDecide: null };
   let [low, high] = [count, MAX_RUNS + 1];
@@ -497,7 +554,7 @@ function estimateOutlierMargin(
   sign: number,
 ): number {
   const wait = sign === 1 ? Math.max(...samples.map(maxFaultDelay)) : 1;
-  if (statistic.outcome === 'delivered') return 1 - limit;
+  if (isDeliveredShare(statistic)) return Math.max(1 - limit, outlierShare(samples));
   const rounds = samples.flatMap(({ runs }) => runs.flatMap((run) => run.num_rounds ?? []));
   if (rounds.length > 0) return (wait * Math.abs(center)) / Math.max(1, mean(rounds));
   // Assume that an outlier needs one extra hop, which adds about a tenth to the value.

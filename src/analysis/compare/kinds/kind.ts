@@ -71,6 +71,8 @@ export interface CandidateFacts {
    * `isExchange` says whether the protocol is an exchange protocol, whose runs end when the nodes agree.
    */
   readonly delivered?: number;
+  /** The mean of `delivered_to_survivors`. Set only if the runs record it. */
+  readonly deliveredToSurvivors?: number;
   readonly isExchange?: boolean;
   /**
    * Both fields are set only for membership protocols. `detected` is the mean share of crashes that were detected.

@@ -34,8 +34,12 @@ export const TIMED: Kind = {
   testDifference: differenceProbability,
   describeCandidate(samples) {
     const { isWithoutItems, isBroadcast, views } = samples[0].timedKind!;
+    const toSurvivors = hasOutcome(samples[0], 'delivered_to_survivors')
+      ? estimate(samples, defaultStatistic(OUTCOME.delivered_to_survivors)).value
+      : null;
     return {
       ...(!isWithoutItems && { delivered: deliveredIn(samples) }),
+      ...(toSurvivors !== null && { deliveredToSurvivors: toSurvivors }),
       isExchange: !isBroadcast,
       ...(views && { detected: detectedIn(samples) }),
       ...(views === 'full' && {

@@ -3,13 +3,15 @@
  * claim).
  */
 
-import type { Message } from '../../../base/errors/index.ts';
 import type { Scenario } from '../../../simulation/evidence/timeline.ts';
 import type { OutcomeDimension, Subject } from '../../../simulation/record/outcome-declaration.ts';
 import type { ComparedRun } from '../samples.ts';
 
 /** The fields of a sample that determine which claims it supports. */
 export interface Experiment extends Scenario {
+  /** See the same fields of `Sample`. */
+  readonly planned?: number | null;
+  readonly lateRuns?: number;
   readonly runs: readonly ComparedRun[];
 }
 
@@ -45,32 +47,14 @@ export interface Claim {
    * objection.
    */
   readonly acceptsMisses?: boolean;
+  /** Whether the claim is that a requirement is met, which needs more evidence than a rank or a failure. */
+  readonly isPass?: boolean;
 }
 
 /** The subjects of the claims that are about items. */
 export const ITEM_SUBJECTS: readonly Subject[] = ['delivery time', 'delivery share', 'item cost'];
 
-/** A reason why runs do not support a claim. Plain JSON. */
-export interface Objection {
-  readonly reason:
-    | 'late'
-    | 'not-applicable'
-    | 'no-payload'
-    | 'missed-fault'
-    | 'cut-short'
-    | 'incomplete'
-    | 'averaged'
-    | 'sparse-reads'
-    | 'idle'
-    | 'diluted';
-  /** A clause that says what went wrong in the runs. */
-  readonly problem: string;
-  /** A clause that says which settings to change in order to fix the problem. */
-  readonly fix: Message;
-}
-
-/** An objection before its reason is attached. */
-export type Problem = Omit<Objection, 'reason'>;
+export type { Objection, Problem } from '../../../simulation/evidence/verdict.ts';
 
 /**
  * Two delivered shares are comparable if they differ by at most this amount. The value is 1 %, because even the 99th

@@ -17,14 +17,16 @@ import {
 import {
   faultName,
   faultWindows,
+  findLastChange,
   minutesText,
   readWorkload,
   timeText,
 } from '../../../simulation/evidence/timeline.ts';
-import type { OutcomeName } from '../../../simulation/record/outcomes.ts';
+import { hasOutcome, type OutcomeName } from '../../../simulation/record/outcomes.ts';
 import { formatValue, percentText } from '../../answer/format.ts';
 import {
   countMissedDeadline,
+  isDeliveredShare,
   type LateDeliveries,
   poolsRuns,
   readDeliveries,
@@ -75,10 +77,14 @@ function findUnsettledItems(experiment: Experiment, claim: Claim): Problem | nul
   if (poolsRuns(claim)) return findUnwatched(experiment, claim);
   if (claim.outcome === 'published') return null;
   const { runs } = experiment;
-  const incomplete = runs.filter((run) => missingShare(experiment, run) > 0);
+  const isOwedShare =
+    claim.outcome === 'delivered_to_survivors' && hasOutcome(experiment, claim.outcome);
+  const missingIn = (run: ComparedRun) =>
+    isOwedShare ? 1 - (run.delivered_to_survivors ?? 1) : missingShare(experiment, run);
+  const incomplete = runs.filter((run) => missingIn(run) > 0);
   if ((isTraffic ? runs : incomplete).some((run) => isOverloaded(experiment, run)))
     return describeOverload(experiment, subject === 'traffic rate');
-  const missing = mean(runs.map((run) => missingShare(experiment, run)));
+  const missing = mean(runs.map(missingIn));
   const isNegligible = claim.below === undefined && missing <= MISS_TOLERANCE;
   if (subject === 'traffic rate') return findBurst(experiment, claim);
   if (isNegligible) return null;
@@ -97,16 +103,21 @@ function findUnsettledItems(experiment: Experiment, claim: Claim): Problem | nul
   }
   // A run does not count as cut short if it would miss the limit on the delivered share even after all pending items
   // arrived.
-  const allowed = claim.outcome === 'delivered' ? 1 - (claim.below ?? 1) : 0;
+  const allowed = isDeliveredShare(claim) ? 1 - (claim.below ?? 1) : 0;
+  // A node that has just come back or joined may still fetch any item.
+  const lastChange = isOwedShare ? findLastChange(experiment) : 0;
+  const isCatchingUp =
+    isOwedShare && lastChange < duration && lastChange + DEFAULT_TAIL_MS > duration;
   const unsettled = stopped.filter((run) => {
-    const pending = pendingShare(experiment, settlingTime(experiment, run));
-    return (
-      pending > 0 &&
-      (subject !== 'delivery share' || missingShare(experiment, run) - pending <= allowed)
-    );
+    const pending = isCatchingUp ? 1 : pendingShare(experiment, settlingTime(experiment, run));
+    return pending > 0 && (subject !== 'delivery share' || missingIn(run) - pending <= allowed);
   });
   if (unsettled.length === 0) return null;
-  const release = Math.max(lastItem, ...holdingFaults(experiment).map(({ until }) => until));
+  const release = Math.max(
+    lastItem,
+    lastChange,
+    ...holdingFaults(experiment).map(({ until }) => until),
+  );
   const settling = unsettled.reduce((max, run) => Math.max(max, settlingTime(experiment, run)), 0);
   return {
     problem: `runs ended at ${timeText(duration)} with ${percentText(1 - missing)} ${deliveredWord(experiment)}, while more items may still have been in transit`,
@@ -249,11 +260,14 @@ function settlingTime(experiment: Experiment, run: ComparedRun): number {
     Math.max(0, ...windows.map(({ values }) => Number(values[name] ?? 0)));
   const delays = longest('delay_ms') + longest('length_ms');
   // Until its timeout, a stream resends what was lost, or blocked by a fault that has just ended.
-  const retrying = readWorkload(experiment).duration - readMs('stream_timeout');
-  const endsLate = windows.some(
-    ({ kind, from, until }) =>
-      (kind === 'join' ? from : until < Infinity ? until : -1) > Math.max(0, retrying),
-  );
+  const { duration } = readWorkload(experiment);
+  const retrying = duration - readMs('stream_timeout');
+  const endsLate = windows.some(({ kind, from, until }) => {
+    const [begin, end] = kind === 'join' ? [-readMs('warm_up'), from] : [from, until];
+    // The waits between attempts double, so the next attempt after a fault comes within the fault's own length.
+    const isRepaired = end + (end - begin) + DEFAULT_TAIL_MS < duration;
+    return end < Infinity && end > Math.max(0, retrying) && !isRepaired;
+  });
   const isRetrying =
     Boolean(settings.loss) ||
     endsLate ||

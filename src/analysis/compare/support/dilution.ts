@@ -13,7 +13,7 @@ import {
   timeText,
 } from '../../../simulation/evidence/timeline.ts';
 import type { OutcomeName } from '../../../simulation/record/outcomes.ts';
-import { poolsRuns } from '../pooled.ts';
+import { isDeliveredShare, poolsRuns } from '../pooled.ts';
 import type { Claim, Experiment, Objection } from './claim.ts';
 
 /**
@@ -125,7 +125,7 @@ export function findDilutedFault(experiment: Experiment, claim: Claim): Objectio
   const { outcome, below = Infinity, above = -Infinity, standard } = claim;
   const { subject } = claim;
   const isAboutAlarms = subject === 'alarms';
-  const isShare = outcome === 'delivered' || outcome === 'delivered_in_time';
+  const isShare = isDeliveredShare(claim) || outcome === 'delivered_in_time';
   const isMeanOverRun =
     isAboutAlarms || isShare || (subject === 'delivery time' && !poolsRuns(claim));
   const exposure =

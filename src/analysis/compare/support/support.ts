@@ -6,6 +6,8 @@
 
 import { msg, setting } from '../../../base/errors/index.ts';
 import { mean } from '../../../base/statistics/index.ts';
+import { findMissedFault, findMissingEvidence } from '../../../simulation/evidence/evidence.ts';
+import { hasFaultOnAllNodes } from '../../../simulation/evidence/faults.ts';
 import { percentText } from '../../answer/format.ts';
 import { poolsRuns } from '../pooled.ts';
 import { explainInapplicable } from '../protocol-descriptions.ts';
@@ -13,7 +15,7 @@ import { type Claim, type Experiment, MISS_TOLERANCE, type Objection } from './c
 import { deliveredWord, findCutShort, missingShare } from './cut-short.ts';
 import { activeShare, findDilutedFault, findIdleTail } from './dilution.ts';
 import { findEarlyEnd, informedShare, LIMIT_REACH } from './early-end.ts';
-import { findMissedFault } from './missed-fault.ts';
+import { observe } from './observe.ts';
 import { findMissingPayload } from './payload.ts';
 
 /**
@@ -28,7 +30,10 @@ export function findObjection(experiments: readonly Experiment[], claim: Claim):
     inAny(findLateness) ??
     inAny(findInapplicable) ??
     inAny(findMissingPayload) ??
-    inAny(findMissedFault) ??
+    inAny(findNoHealthyNode) ??
+    inAny((experiment) =>
+      (claim.isPass ? findMissingEvidence : findMissedFault)(observe(experiment, claim)),
+    ) ??
     inAny(findCutShort) ??
     inAny(findEarlyEnd) ??
     findIncomplete(experiments, claim) ??
@@ -81,6 +86,17 @@ function findLateness({ timedKind, runs }: Experiment): Objection | null {
 function findInapplicable(experiment: Experiment, { outcome }: Claim): Objection | null {
   const explanation = explainInapplicable(experiment, outcome);
   return explanation && { reason: 'not-applicable', ...explanation };
+}
+
+/** Without healthy nodes, their false deaths are 0 by definition. */
+function findNoHealthyNode(experiment: Experiment, { outcome, subject }: Claim): Objection | null {
+  const isAboutHealthy = subject === 'alarms' && outcome.includes('healthy');
+  if (!isAboutHealthy || !hasFaultOnAllNodes(experiment, experiment.conditions.nodes)) return null;
+  return {
+    reason: 'not-applicable',
+    problem: 'a fault selects all nodes, so none counts as healthy',
+    fix: 'use the outcome false_deaths',
+  };
 }
 
 /**

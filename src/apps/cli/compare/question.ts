@@ -1,4 +1,5 @@
 import type { Command } from 'commander';
+import { judgeComparison } from '../../../analysis/compare/comparison.ts';
 import {
   buildPlannedSamples,
   type Comparison,
@@ -16,10 +17,12 @@ import {
   computeStoredMeasure,
   findMeasureByName,
 } from '../../../analysis/report/stored-measures.ts';
+import { inputError } from '../../../base/errors/index.ts';
 import type { SimulationPlan } from '../../../simulation/plan/index.ts';
 import { listRunOutcomes } from '../../../simulation/record/create-record.ts';
 import { OUTCOME, type OutcomeName } from '../../../simulation/record/outcomes.ts';
 import type { Storage } from '../../../simulation/storage/index.ts';
+import { EXIT_CODES } from '../flags/check-flags.ts';
 import { listFlag } from '../flags/flags.ts';
 import { notice } from '../terminal/print.ts';
 
@@ -34,7 +37,9 @@ export const QUESTION_FLAGS = [
 ] as const;
 
 /** The flags that define the question that a comparison answers. */
-export type QuestionFlags = Pick<ComparisonRequest, (typeof QUESTION_FLAGS)[number]>;
+export type QuestionFlags = Pick<ComparisonRequest, (typeof QUESTION_FLAGS)[number]> & {
+  readonly exitCode?: boolean;
+};
 
 /** Adds the options of QuestionFlags. */
 export function questionOptions(command: Command): Command {
@@ -55,8 +60,12 @@ export function questionOptions(command: Command): Command {
     )
     .option(
       '--require <limit,…>',
-      "find the cheapest combination that meets this limit with 95 % confidence; for example, 'rounds<=20' or 'false_deaths<0.001' (upper limit), 'reached_all>=0.99' (lower limit), 'rounds:p99<=30' (quantile) or 'delivery_p99_ms<=0.5s' (with a unit); repeat the flag for several limits. The exit code is 0 even if none meets it, so scripts should read the verdict in the JSON",
+      "find the cheapest combination that meets this limit with 95 % confidence; for example, 'rounds<=20' or 'false_deaths<0.001' (upper limit), 'reached_all>=0.99' (lower limit), 'rounds:p99<=30' (quantile) or 'delivery_p99_ms<=0.5s' (with a unit); repeat the flag for several limits",
       listFlag,
+    )
+    .option(
+      '--exit-code',
+      'exit with 0 if a combination meets the limits of --require, with 1 if all fail, and with 3 if that is undecided (default: exit with 0 in each case)',
     )
     .option(
       '--minimize <outcome>',
@@ -78,6 +87,7 @@ export function checkQuestion(
   { outcome, ...flags }: QuestionFlags,
   plans: readonly SimulationPlan[] = [],
 ): void {
+  checkExitCode(flags);
   parseCriteria(flags, plans);
   if (outcome !== undefined) parseStatistic(outcome, 'outcome', plans);
 }
@@ -90,6 +100,7 @@ export function checkAnswerable(plans: readonly SimulationPlan[], flags: Questio
   const { by, panels, outcome, minimize, require = [] } = flags;
   checkQuestion(flags, plans);
   const available = new Set(plans.flatMap(listRunOutcomes).map(({ name }) => name));
+  if (plans.some(({ spec }) => spec.items)) available.add('delivered_to_survivors');
   const hasRounds = available.has('num_rounds');
   for (const [field, text] of [
     ['outcome', outcome],
@@ -113,6 +124,19 @@ export function checkAnswerable(plans: readonly SimulationPlan[], flags: Questio
   // The graphs have not been measured yet, so give each graph a distinct placeholder value.
   const values = new Map(samples.map(({ conditions }, index) => [conditions.sha256, index]));
   computeTrendLayout(samples, { by, panels, measured: findMeasureByName(by ?? '') && values });
+}
+
+/** Throws GossipError `input` if --exit-code has no verdict to report. */
+export function checkExitCode({ exitCode, require = [] }: QuestionFlags): void {
+  if (exitCode && require.length === 0)
+    throw inputError(
+      "--exit-code reports whether limits are met, but there are none: add one, such as --require 'converged>=0.9'",
+    );
+}
+
+/** Returns the exit code of a command that has printed a comparison. */
+export function toExitCode(comparison: Comparison | null, { exitCode }: QuestionFlags): number {
+  return exitCode ? EXIT_CODES[judgeComparison(comparison)] : 0;
 }
 
 /** Compares samples as the flags specify. If --by names a measure, the graphs are read from `storages`. */

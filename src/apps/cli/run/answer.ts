@@ -16,7 +16,7 @@ import { measureNames } from '../flags/measure-names.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
 import { renderAnswers } from '../terminal/answer.ts';
 import { forReader, notice } from '../terminal/print.ts';
-import type { Verdict } from './check.ts';
+import type { CheckResult } from './check.ts';
 import { checkSaveLatency } from './live.ts';
 import { errorsText, getMeasureValues, measureGraphs, measuresAnswer } from './measured-graphs.ts';
 
@@ -30,7 +30,7 @@ export interface AnswerSettings
   /** The measures to print for each graph. */
   readonly measures: readonly MeasureName[];
   /** The result of --check, for JSON output. */
-  readonly check?: Verdict;
+  readonly check?: CheckResult;
 }
 
 /**
@@ -86,6 +86,9 @@ function rejectDifferingComponents(plans: readonly SimulationPlan[]): void {
   }
 }
 
+/** Prints results in the place of `printAnswer`, and may return the exit code of its verdict. */
+export type Printer = (...results: Parameters<typeof printAnswer>) => Promise<number | undefined>;
+
 /**
  * Prints the results of simulations and the measures of their graphs.
  *
@@ -97,7 +100,7 @@ export async function printAnswer(
   settings: AnswerSettings,
   storage: Storage,
   signal?: AbortSignal,
-): Promise<void> {
+): Promise<undefined> {
   const { format, explain = false, jobs, baseline, isBaselineNamed, measures } = settings;
   // Import the prediction code only if there are live runs.
   const live = simulations.some(({ plan }) => plan.spec.live)

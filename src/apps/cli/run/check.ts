@@ -2,23 +2,40 @@
 import { drawDiagram } from '../../../analysis/explain/diagram.ts';
 import { explain } from '../../../analysis/explain/explanation.ts';
 import { formatSteps } from '../../../analysis/explain/steps.ts';
-import { formatCount } from '../../../base/errors/index.ts';
+import { formatCount, render } from '../../../base/errors/index.ts';
 import { labelOf } from '../../../graph/index.ts';
-import { type CheckedRun, checkRun } from '../../../simulation/checks/check-run.ts';
+import {
+  type CheckedRun,
+  checkRun,
+  observeChecks,
+  type RunCheck,
+  toScenario,
+} from '../../../simulation/checks/check-run.ts';
 import {
   PROPERTIES,
   type Property,
   type Violation,
 } from '../../../simulation/checks/properties.ts';
+import { countEvidence, findMissingEvidence } from '../../../simulation/evidence/evidence.ts';
+import {
+  describeEvidence,
+  type Evidence,
+  judge,
+  type Objection,
+  sumEvidence,
+  type Verdict,
+} from '../../../simulation/evidence/verdict.ts';
+import { spellFlag } from '../../../simulation/requests/to-flags.ts';
 import { createInterruptibleSetup } from '../../../simulation/run/interruptible-setup.ts';
 import { runKillably } from '../../../simulation/run/may-block.ts';
 import type { RunOptions } from '../../../simulation/run/run-options.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
 import { formatViolations, writeDiagram } from '../fuzz/report.ts';
-import { describeRun, type SelectedRun } from './select-run.ts';
+import { describeExecution, describeRun, type SelectedRun } from './select-run.ts';
 
 /** The result of a check. It is the field `check` of JSON output. */
-export interface Verdict {
+export interface CheckResult {
+  readonly verdict: Verdict;
   readonly property: Property;
   /** How many runs were checked. The check stops at the first run that breaks the property. */
   readonly runs: number;
@@ -26,61 +43,109 @@ export interface Verdict {
   readonly failed: string | null;
   readonly violations: readonly Violation[];
   readonly explanation: readonly string[] | null;
+  /** What the checked runs have tested. */
+  readonly evidence: Evidence;
+  /** Why the verdict is `undecided`; otherwise null. */
+  readonly objection: Objection | null;
 }
 
+type Options = Pick<RunOptions, 'measurer' | 'notice' | 'signal'>;
+
 /**
- * Checks runs until one breaks the property.
+ * Checks runs until one breaks the property. For a pass, each execution needs evidence of its own.
  *
- * @returns the verdict, and a function that prints it and writes the diagram
- * @throws GossipError `input` if a run has no item for `recovery`
+ * @returns the result, and a function that prints it and writes the diagram
  */
 export async function checkRuns(
   selection: Iterable<SelectedRun>,
   { check, format, diagram }: RunFlags,
-  options: Pick<RunOptions, 'measurer' | 'notice' | 'signal'>,
-): Promise<{ verdict: Verdict; print(): void }> {
+  options: Options,
+): Promise<{ result: CheckResult; print(): void }> {
   const property = check!;
   // Other formats keep standard output for their data.
   const print = format === 'table' ? console.log : console.error;
-  let runs = 0;
-  let host: CheckedRun['host'];
-  for (const selected of selection) {
-    const { plan, graph, execution, run: repetition } = selected;
-    if (runs++ === 0 || repetition === 1)
-      ({ host } = await createInterruptibleSetup(
-        plan,
-        { history: 'none' },
-        graph,
-        execution,
-        options,
-        false,
-      ));
-    const nameOf = (node: number) => labelOf(plan.graphs[graph].source.graph, node);
-    const run = { host: host!, repetition, property, nameOf };
-    const violations = await runKillably(plan, () => checkRun(run, options));
-    if (violations.length === 0) continue;
+  const executions = Map.groupBy(
+    selection,
+    ({ plan, graph, execution }) => `${plan.folder} ${graph} ${execution}`,
+  );
+  const tested = { property, runs: 0, evidence: sumEvidence([]) };
+  let objection: Objection | null = null;
+  for (const runs of executions.values()) {
+    const { selected, run, checks } = await checkExecution(runs, property, options);
+    const observation = observeChecks(run, checks);
+    tested.runs += checks.length;
+    tested.evidence = sumEvidence([tested.evidence, countEvidence(observation)]);
+    const { violations } = checks.at(-1)!;
+    if (violations.length === 0) {
+      const missing = findMissingEvidence(observation);
+      const place = executions.size > 1 ? `in ${describeExecution(selected)}, ` : '';
+      objection ??= missing && { ...missing, problem: `${place}${missing.problem}` };
+      continue;
+    }
     const [explanation] = await explain(run, [violations[0]], options.signal);
-    const verdict = {
-      property,
-      runs,
-      failed: describeRun(selected),
-      violations,
-      explanation: formatSteps(explanation),
-    };
+    const [failed, steps] = [describeRun(selected), formatSteps(explanation)];
     return {
-      verdict,
+      result: {
+        verdict: 'fails',
+        ...tested,
+        failed,
+        violations,
+        explanation: steps,
+        objection: null,
+      },
       print() {
-        const head = `${plan.protocol.name} breaks "${property}" in ${verdict.failed}, with seed ${plan.seed}:`;
-        print([head, ...formatViolations(violations, verdict.explanation)].join('\n'));
+        const { protocol, seed } = selected.plan;
+        const head = `${protocol.name} breaks "${property}" in ${failed}, with seed ${seed}:`;
+        print([head, ...formatViolations(violations, steps)].join('\n'));
         writeDiagram(drawDiagram(explanation), diagram);
       },
     };
   }
-  return {
-    verdict: { property, runs, failed: null, violations: [], explanation: null },
-    print: () =>
-      print(
-        `"${property}" holds in ${runs === 1 ? 'this run' : `all ${formatCount(runs, 'run')}`}: ${PROPERTIES[property]}.`,
-      ),
+  const result = {
+    verdict: judge(false, objection),
+    ...tested,
+    failed: null,
+    violations: [],
+    explanation: null,
+    objection,
   };
+  return { result, print: () => print(describeUnbroken(result)) };
+}
+
+/** Checks the runs of one execution, and returns all checks with the last run. Only that one can have violations. */
+async function checkExecution(
+  runs: readonly SelectedRun[],
+  property: Property,
+  options: Options,
+): Promise<{ selected: SelectedRun; run: CheckedRun; checks: RunCheck[] }> {
+  const [{ plan, graph, execution }] = runs;
+  const { host } = await createInterruptibleSetup(
+    plan,
+    { history: 'none' },
+    graph,
+    execution,
+    options,
+    false,
+  );
+  const scenario = toScenario(plan, host.graph.nodeCount);
+  const nameOf = (node: number) => labelOf(plan.graphs[graph].source.graph, node);
+  for (const checks: RunCheck[] = []; ; ) {
+    const selected = runs[checks.length];
+    const run = { host, repetition: selected.run, property, scenario, nameOf };
+    const check = await runKillably(plan, () => checkRun(run, options));
+    checks.push(check);
+    if (check.violations.length > 0 || checks.length === runs.length)
+      return { selected, run, checks };
+  }
+}
+
+function describeUnbroken({ property, runs, evidence, objection }: CheckResult): string {
+  if (objection !== null)
+    return `"${property}" is undecided: ${objection.problem}; to fix this, ${render(objection.fix, spellFlag)}.`;
+  const all = runs === 1 ? 'this run' : `all ${formatCount(runs, 'run')}`;
+  const scope =
+    evidence.runs < runs
+      ? `the ${evidence.runs} of ${formatCount(runs, 'run')} that had something to check`
+      : all;
+  return `"${property}" holds in ${scope}: ${PROPERTIES[property]}.\n${describeEvidence(evidence)}.`;
 }

@@ -48,7 +48,7 @@ import {
 import type { RunFlags } from '../flags/run-flags.ts';
 import { exitCodeOf, onSignals } from '../terminal/interruption.ts';
 import { createProgress } from '../terminal/progress.ts';
-import { answerSettings, printAnswer, printResults } from './answer.ts';
+import { answerSettings, type Printer, printAnswer, printResults } from './answer.ts';
 
 /** The name under which Kubernetes records this command's changes to objects (the field manager). */
 const FIELD_MANAGER = 'gossip-run';
@@ -62,7 +62,7 @@ const FIELD_MANAGER = 'gossip-run';
 export async function runOnKubernetes(
   requested: readonly PlannedSimulation[],
   flags: RunFlags & KubernetesFlags,
-  print: typeof printAnswer = printAnswer,
+  print: Printer = printAnswer,
   spell = spellFlag,
 ): Promise<number> {
   const deployment = deploymentFlags(flags);
@@ -103,6 +103,7 @@ export async function runOnKubernetes(
     const complete = submitted.flatMap(({ name }) =>
       ended.filter((result) => result.name === name && result.problem === null),
     );
+    let verdictCode = 0;
     if (complete.length > 0) {
       const fetching = { connection, cluster, namespace, signal, notice };
       await fetchResults(complete.map(toStoredInCluster), storage, fetching);
@@ -110,7 +111,7 @@ export async function runOnKubernetes(
       for (const result of complete) finished.push(await readFinished(result, storage));
       progress.stop();
       interruption.stop();
-      await print(finished, answer, storage);
+      verdictCode = (await print(finished, answer, storage)) ?? 0;
       if (complete.some(({ status }) => status.lateRuns))
         console.error(`gossip: to avoid late runs in a cluster, ${LATE_FIX}`);
       printResults(
@@ -120,7 +121,7 @@ export async function runOnKubernetes(
       for (const result of complete) printKept(result, namespace, flags.context);
     }
     progress.stop();
-    return exitCode(ended);
+    return exitCode(ended) || verdictCode;
   } catch (error) {
     progress.stop();
     if (!signal.aborted) throw error;

@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { formatResultJson } from '../../../analysis/compare/json.ts';
 import {
   inputError,
   type Message,
@@ -26,12 +27,13 @@ import {
   openStorageToWrite,
   type Storage,
 } from '../../../simulation/storage/index.ts';
+import { EXIT_CODES } from '../flags/check-flags.ts';
 import { DEFAULT_RESULTS } from '../flags/flags.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
 import { withInterruption } from '../terminal/interruption.ts';
 import { notice } from '../terminal/print.ts';
 import { type WatchedRuns, watchRuns } from '../terminal/progress.ts';
-import { answerSettings, printAnswer, printResults } from './answer.ts';
+import { answerSettings, type Printer, printAnswer, printResults } from './answer.ts';
 import { openCountdown } from './live.ts';
 import { planFromFlags } from './plan-from-flags.ts';
 import { isNewMeasurement, resumePlans, type SimulationRequest } from './resume.ts';
@@ -63,7 +65,7 @@ export interface RunPlannedRequest {
   /** The manifests of the simulations that are being repeated. Empty for new simulations. */
   readonly manifests: readonly Manifest[];
   readonly resolveExecutors: ExecutorsResolver;
-  readonly print: typeof printAnswer;
+  readonly print: Printer;
   /** The timestamp for the manifests of new simulations, as YYYY-MM-DD-HH-MM-SS. Default: now. */
   readonly timestamp?: string;
   /** A sentence that tells the user how to continue after an interruption. The default suggests --seed or --resume. */
@@ -84,7 +86,7 @@ export async function runFromFlags(
   paths: readonly string[],
   flags: RunFlags,
   resolveExecutors: ExecutorsResolver,
-  print: typeof printAnswer = printAnswer,
+  print: Printer = printAnswer,
   check: (plans: readonly SimulationPlan[]) => void = () => {},
 ): Promise<number> {
   if (flags.from !== undefined && flags.resume)
@@ -124,7 +126,7 @@ export async function runPlanned(
   rejectTooLarge(plans);
   validateCheck(plans, flags);
   const exact = flags.exact === true || isRepeated;
-  let isViolated = false;
+  let verdictCode = 0;
   let processes = null as CommandExecutors | null;
   if (flags.only !== undefined) {
     resolveExecutors(asked, notice)?.refuse(plans);
@@ -162,11 +164,11 @@ export async function runPlanned(
     const failure = selected && (await observeRun(selected, flags, { measurer, notice, signal }));
     const checked =
       flags.check && (await checkRuns(listRuns(plans), flags, { measurer, notice, signal }));
-    isViolated = Boolean(checked?.verdict.failed);
+    if (checked) verdictCode = EXIT_CODES[checked.result.verdict];
     // A run that fails has no results to store.
-    if (checked?.verdict.violations[0]?.kind === 'error') {
+    if (checked?.result.violations[0]?.kind === 'error') {
       end();
-      if (flags.format === 'json') console.log(JSON.stringify({ check: checked.verdict }, null, 2));
+      if (flags.format === 'json') console.log(JSON.stringify({ check: checked.result }, null, 2));
       return checked.print();
     }
     const simulations = await runSimulations(plans, {
@@ -198,8 +200,10 @@ export async function runPlanned(
         `gossip: skipped ${skipped} of ${countRuns(plans)} runs, which were already finished`,
       );
     // The advice that comes with the table is about measuring, and would mislead the reader of a check.
-    if (!checked || flags.format !== 'table' || flags.explain)
-      await print(simulations, { ...answer, check: checked?.verdict }, storage, signal);
+    if (!checked || flags.format !== 'table' || flags.explain) {
+      const code = await print(simulations, { ...answer, check: checked?.result }, storage, signal);
+      verdictCode ||= code ?? 0;
+    }
     checked?.print();
     printResults(storage, plans);
   }
@@ -208,7 +212,7 @@ export async function runPlanned(
     `. ${options.resumeHint ?? (asked.some(isNewMeasurement) ? liveResumeHint(plans, finished, flags) : defaultResumeHint(plans, flags))}`;
   try {
     const code = await watchRuns(countRuns(plans), results, runAll, describeResume);
-    return code || (await processes?.finish?.()) || +isViolated;
+    return code || (await processes?.finish?.()) || verdictCode;
   } finally {
     await processes?.close?.();
   }
@@ -260,10 +264,10 @@ async function runOnly(
     const measurer = createMeasurer({ ...betweenness, jobs: flags.jobs, signal, notice });
     const failure = await observeRun(selected, flags, { measurer, notice, signal });
     if (flags.check !== undefined) {
-      const { verdict, print } = await checkRuns([selected], flags, { measurer, notice, signal });
-      if (flags.format === 'json') console.log(JSON.stringify({ check: verdict }, null, 2));
+      const { result, print } = await checkRuns([selected], flags, { measurer, notice, signal });
+      if (flags.format === 'json') console.log(formatResultJson({ check: result }, spellFlag));
       print();
-      return verdict.failed === null ? 0 : 1;
+      return EXIT_CODES[result.verdict];
     }
     if (failure !== null) throw failure;
     notice(`${describeRun(selected)} ended without an error; its seed is ${selected.plan.seed}`);

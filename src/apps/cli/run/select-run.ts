@@ -32,10 +32,15 @@ export function* listRuns(plans: readonly SimulationPlan[]): Iterable<SelectedRu
 }
 
 /** Describes a run, for messages. */
-export function describeRun({ plan, graph, execution, run }: SelectedRun): string {
+export function describeRun(selected: SelectedRun): string {
+  return `run ${selected.run} of ${describeExecution(selected)}`;
+}
+
+/** Describes the execution of a run, for messages. */
+export function describeExecution({ plan, graph, execution }: SelectedRun): string {
   const { folder, graphs, executions } = plan;
   const parameters = executions.length > 1 ? ` with ${parametersText(executions[execution])}` : '';
-  return `run ${run} of ${folder} on ${graphs[graph].source.name}${parameters}`;
+  return `${folder} on ${graphs[graph].source.name}${parameters}`;
 }
 
 /**

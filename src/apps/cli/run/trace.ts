@@ -10,6 +10,7 @@ import type { LogEntry } from '../../../engine/events/measurements.ts';
 import type { TraceEvent } from '../../../engine/events/tracing/trace.ts';
 import { type Graph, numberOf } from '../../../graph/index.ts';
 import { executeTimedRun } from '../../../simulation/run/executors/execute-run.ts';
+import { HANDLER_LIMIT_MS } from '../../../simulation/run/executors/watchdog.ts';
 import { createInterruptibleSetup } from '../../../simulation/run/interruptible-setup.ts';
 import { runKillably } from '../../../simulation/run/may-block.ts';
 import type { RunOptions } from '../../../simulation/run/run-options.ts';
@@ -76,6 +77,7 @@ export async function observeRun(
     await runKillably(plan, () =>
       executeTimedRun(host, run, {
         signal: AbortSignal.any([options.signal, failed.signal]),
+        handlerLimit: files.check && HANDLER_LIMIT_MS,
         onEvent: trace && addEvent,
         onLog: log && ((entry) => formatLogLines(entry).forEach(log!.add)),
       }),

@@ -24,6 +24,7 @@ import {
   checkAnswerable,
   checkQuestion,
   type QuestionFlags,
+  toExitCode,
 } from '../compare/question.ts';
 import { DEFAULT_RESULTS } from '../flags/flags.ts';
 import { measureGraphs, measuresAnswer } from '../run/measured-graphs.ts';
@@ -102,8 +103,8 @@ export async function runStudy(
       settingsWithFlags,
     );
     await writeOutputFiles(comparison, settingsWithFlags, [storage], spell);
-    if (until === undefined) return;
-    notice(describeAccuracy(until, repetitions, comparison));
+    if (until !== undefined) notice(describeAccuracy(until, repetitions, comparison));
+    return toExitCode(comparison, flags);
   };
   const settings = { ...flags, format: 'table', history, baseline } as const;
   if (flags.on === 'kubernetes') {
@@ -143,13 +144,11 @@ export async function repeatStudy(
     ...sharedRequestFields(flags, spell),
     asked: simulations.map(({ plan }) => ({ plan, drawn: false })),
     manifests: simulations.map((repetition) => repetition.manifest),
-    print: async (completed, { baseline }) =>
-      writeOutputFiles(
-        await printStudy(completed, { baseline, measures, storage, spell }, flags),
-        flags,
-        [storage],
-        spell,
-      ),
+    async print(completed, { baseline }) {
+      const comparison = await printStudy(completed, { baseline, measures, storage, spell }, flags);
+      await writeOutputFiles(comparison, flags, [storage], spell);
+      return toExitCode(comparison, flags);
+    },
   };
   const baseline = manifest.baseline ?? undefined;
   return runPlanned(request, { ...flags, format: 'table', baseline });

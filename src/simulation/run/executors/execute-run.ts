@@ -1,3 +1,4 @@
+import { isModuleFile } from '../../../base/plugins/index.ts';
 import { collectGarbage } from '../../../base/runtime/memory.ts';
 import { nextTurn } from '../../../base/runtime/next-turn.ts';
 import type {
@@ -21,6 +22,7 @@ import { addCounts, type Counts, ZERO_COUNTS } from '../../../model/node/counter
 import type { CutOff } from '../../../model/node/cut-off.ts';
 import { hasFullViews } from '../../../model/protocols/timed-protocol.ts';
 import { createTally, type RunResult, type RunTally } from './tally.ts';
+import { watchRun } from './watchdog.ts';
 
 /** Settings that all runs of an execution share, in addition to the host's configuration. */
 export interface RunSettings {
@@ -210,6 +212,8 @@ export interface TimedListeners {
    */
   readonly onProgress?: (share: number, live?: { run: number; soFar(): TraceSoFar }) => void;
   readonly onEnd?: (run: TimedRun) => void;
+  /** The real time in milliseconds after which a handler of a custom script fails the run. Default: no limit. */
+  readonly handlerLimit?: number;
 }
 
 /**
@@ -257,21 +261,36 @@ async function runToEnd(
   repetition: number,
   listeners: TimedListeners,
 ): Promise<TimedMeasurements> {
-  const { signal, onProgress, onEnd } = listeners;
+  const { signal, onProgress, onEnd, handlerLimit } = listeners;
+  const { workload } = host.time!;
+  const file = workload.kind === 'broadcast' ? workload.protocol.file : null;
+  // A module needs no watchdog, because its fuel runs out.
+  const isWatched = handlerLimit !== undefined && file !== null && !isModuleFile(file);
   const run = await startTimedRun(host, repetition, listeners);
+  let slice = 1;
+
+  function advanceUntilYield(): TimedMeasurements | null {
+    for (;;) {
+      const begin = performance.now();
+      // In a long slice, many slow handlers would look like one that is stuck.
+      const measured = run.advance(isWatched ? 1 : slice);
+      const factor = performance.now() - begin < SLICE_MS ? 2 : 0.5;
+      slice = Math.min(Math.ceil(slice * factor), MAX_SLICE_EVENTS);
+      if (measured !== null || isYieldDue()) return measured;
+    }
+  }
+
   try {
-    for (let slice = 1; ; ) {
+    for (;;) {
       if (isYieldDue()) {
         onProgress?.(run.progress());
         await yieldNow(signal);
       }
-      const begin = performance.now();
-      const measured = run.advance(slice);
-      const factor = performance.now() - begin < SLICE_MS ? 2 : 0.5;
-      slice = Math.min(Math.ceil(slice * factor), MAX_SLICE_EVENTS);
+      const measured = isWatched
+        ? watchRun(run, handlerLimit, advanceUntilYield)
+        : advanceUntilYield();
       if (measured === null) continue;
-      const { workload } = host.time!;
-      if (workload.kind === 'broadcast' && workload.protocol.file !== null) await nextTurn();
+      if (file !== null) await nextTurn();
       run.checkLate();
       onEnd?.(run);
       return measured;

@@ -1,0 +1,73 @@
+/** Reads from stored rows what their runs have tested. */
+import type { Observation, ObservedRun } from '../../../simulation/evidence/evidence.ts';
+import { STOPS } from '../../../simulation/evidence/faults.ts';
+import { faultWindows, readWorkload } from '../../../simulation/evidence/timeline.ts';
+import { hasOutcome } from '../../../simulation/record/outcomes.ts';
+import { countExpected } from '../pooled.ts';
+import type { ComparedRun } from '../samples.ts';
+import { type Claim, type Experiment, ITEM_SUBJECTS } from './claim.ts';
+
+/** Returns what the runs of an experiment have tested of a claim. */
+export function observe(experiment: Experiment, claim: Claim): Observation {
+  const { runs, timedKind, planned, lateRuns = 0 } = experiment;
+  const { isBroadcast, isWithoutItems, views } = timedKind ?? {};
+  // A membership protocol sends messages and updates its views even without items.
+  const isAboutItems =
+    timedKind && !isWithoutItems && (!views || ITEM_SUBJECTS.includes(claim.subject));
+  const observeItems =
+    isAboutItems && isBroadcast ? createItemObserver(experiment, claim) : undefined;
+  return {
+    ...experiment,
+    unfinished: (planned ?? 0) - runs.length - lateRuns,
+    runs: runs.map((run) => ({
+      end: run.duration_ms ?? run.num_rounds!,
+      deliveries:
+        isAboutItems && claim.isPass ? countDeliveries(experiment, run, claim) : undefined,
+      spreadsUntil: observeItems?.(run),
+    })),
+  };
+}
+
+/** Whether a run's delivered share is 1 only because no delivery was expected. */
+export function isVacuous({ delivered, mean_ms }: ComparedRun): boolean {
+  return delivered === 1 && mean_ms === null;
+}
+
+function countDeliveries(
+  experiment: Experiment,
+  run: ComparedRun,
+  { outcome }: Claim,
+): number | undefined {
+  if (outcome === 'delivered_to_survivors' && hasOutcome(experiment, 'owed_deliveries'))
+    return run.owed_deliveries;
+  return isVacuous(run) ? 0 : countExpected(experiment, run)?.total;
+}
+
+/** A row has no times of single items, so each is taken to spread for the run's `max_ms`. */
+function createItemObserver(
+  experiment: Experiment,
+  { outcome, isPass }: Claim,
+): (run: ComparedRun) => ObservedRun['spreadsUntil'] {
+  const { items, interval } = readWorkload(experiment);
+  const countBefore = (time: number) => Math.min(items, Math.ceil(time / interval) || 0);
+  const stops = faultWindows(experiment)
+    .filter(({ kind }) => STOPS.includes(kind))
+    .map(({ kind, from, until }) => (kind === 'join' ? [0, from] : [from, until]).map(countBefore));
+  // `delivered` and `published` count an item that was never published, so they feel the fault that prevented it.
+  const skipsUnpublished =
+    isPass &&
+    hasOutcome(experiment, 'published') &&
+    outcome !== 'delivered' &&
+    outcome !== 'published';
+  return (run) => {
+    // A row says only how many items were never published. They are ascribed to a stop that lasts for just as many.
+    const unpublished = skipsUnpublished ? Math.round((1 - run.published!) * items) : 0;
+    const [first, end] = stops.find(([from, until]) => until - from === unpublished) ?? [0, 0];
+    return (time, { kind }) => {
+      if (kind === 'join' && outcome === 'delivered_to_survivors') return run.duration_ms!;
+      const due = countBefore(time);
+      const count = due <= end ? Math.min(due, first) : due;
+      return count === 0 ? -Infinity : (count - 1) * interval + (run.max_ms ?? 0);
+    };
+  };
+}

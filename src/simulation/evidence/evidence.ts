@@ -1,0 +1,177 @@
+/**
+ * Decides whether runs have tested enough for a pass. Limits, checks and the search for faults all ask here, and differ
+ * only in how they observe a run: from its stored row, or from its trace. Times are as in timeline.ts.
+ */
+import { formatCount, msg, setting } from '../../base/errors/index.ts';
+import { gamma } from '../../base/random/index.ts';
+import { isRecovering, losesState, SCHEDULE } from './faults.ts';
+import {
+  describeMiss,
+  describeNothingOwed,
+  describeRarity,
+  describeUnreturned,
+} from './problems.ts';
+import {
+  type FaultWindow,
+  faultWindows,
+  listOccurrences,
+  type Occurrence,
+  readWorkload,
+  type Scenario,
+} from './timeline.ts';
+import {
+  type Evidence,
+  type FaultCount,
+  type Objection,
+  type Problem,
+  sumEvidence,
+} from './verdict.ts';
+
+/** What is known of a finished run. A count is absent if it is unknown, or no part of the question. */
+export interface ObservedRun extends Partial<Pick<Evidence, 'deliveries' | 'excused' | 'views'>> {
+  /** When the run ended, or its last round. */
+  readonly end: number;
+  /**
+   * Returns until when the owed items that were published before `time` were on their way; -Infinity if there are none.
+   * Absent if a fault only has to happen, as for a question about views.
+   */
+  spreadsUntil?(time: number, fault: FaultWindow): number;
+  /** When each of `faultWindows` stopped nodes. A stored row does not tell. */
+  readonly stops?: readonly (readonly Occurrence[] | undefined)[];
+}
+
+/** The runs of one execution. */
+export interface Observation extends Scenario {
+  readonly runs: readonly ObservedRun[];
+  /** How many further runs did not finish. */
+  readonly unfinished?: number;
+  /** Whether only the items after the faults are owed. */
+  readonly isAfterFaults?: boolean;
+}
+
+/** A random fault that is expected this many times in total occurs at least once with a probability of 95 %. */
+const MIN_EXPECTED_STRIKES = 3;
+
+/** Whether a run had anything to check. */
+export function isOwedAnything({ deliveries, views }: ObservedRun): boolean {
+  return (deliveries ?? views) !== 0;
+}
+
+/** Returns why runs in which nothing failed are still no pass, or null if they are one. */
+export function findMissingEvidence(observation: Observation): Objection | null {
+  const { unfinished = 0, runs: finished } = observation;
+  if (unfinished > 0) {
+    return {
+      reason: 'unfinished',
+      problem: `${unfinished} of ${formatCount(finished.length + unfinished, 'run')} did not finish`,
+      fix: msg`repeat the command that started them, with ${setting('resume')}`,
+    };
+  }
+  const runs = finished.filter(isOwedAnything);
+  if (runs.length === 0) return { reason: 'nothing-owed', ...describeNothingOwed(observation) };
+  return findMissedFault({ ...observation, runs }, true) ?? findUnreturned(observation);
+}
+
+/**
+ * Objects if most runs missed a fault, or if a random fault is too rare. Steady loss is never missed.
+ *
+ * @param isForPass if false, as for a rank, brief faults of a schedule may fall between items, as long as items meet others
+ */
+export function findMissedFault(observation: Observation, isForPass = false): Objection | null {
+  const windows = faultWindows(observation);
+  const misses = windows.map((window) => countMisses(observation, window));
+  // If only the fastest runs finish before the fault begins, that is part of the fault's effect.
+  const isMissed = (index: number) => 2 * misses[index] > observation.runs.length;
+  const isScheduleMet =
+    !isForPass && windows.some(({ path }, index) => path === SCHEDULE && !isMissed(index));
+  const { lastItem } = readWorkload(observation);
+  for (const [index, window] of windows.entries()) {
+    const isExcused = isScheduleMet && window.path === SCHEDULE && window.until <= lastItem;
+    const problem =
+      isMissed(index) && !isExcused
+        ? describeMiss(observation, window, misses[index])
+        : findRarity(observation, window, index);
+    if (problem !== null) return { reason: 'missed-fault', ...problem };
+  }
+  return null;
+}
+
+/** Counts what runs have tested. */
+export function countEvidence(observation: Observation): Evidence {
+  const runs = observation.runs.filter(isOwedAnything);
+  const uncounted = observation.settings.loss ? ['loss'] : [];
+  const faults: FaultCount[] = [];
+  for (const [index, window] of faultWindows(observation).entries()) {
+    const fixed = window.meanWait === undefined ? listOccurrences(window) : undefined;
+    if (!fixed && !runs[0]?.stops) {
+      uncounted.push(window.kind);
+      continue;
+    }
+    const counted = { kind: window.kind, scheduled: 0, applied: 0 };
+    for (const run of runs) {
+      for (const { count } of fixed ?? run.stops![index]!) counted.scheduled += count;
+      for (const occurrence of run.stops?.[index] ?? fixed!)
+        if (isApplied(observation, run, window, occurrence)) counted.applied += occurrence.count;
+    }
+    faults.push(counted);
+  }
+  return sumEvidence([...runs, { runs: runs.length, faults, uncounted }]);
+}
+
+/** Whether a fault began during a run and, if the question is about items, whether one of them could have felt it. */
+function isApplied(
+  { timedKind, settings }: Scenario,
+  run: ObservedRun,
+  window: FaultWindow,
+  { from, until }: Occurrence,
+): boolean {
+  if (!timedKind) return from <= Math.max(1, run.end);
+  if (from >= Number(settings.max_duration_ms)) return false;
+  // A node that has lost its state affects later items too.
+  return from <= (run.spreadsUntil?.(losesState(window) ? Infinity : until, window) ?? run.end);
+}
+
+/** Counts the runs that did not apply a fault, or its last batch. */
+function countMisses(observation: Observation, window: FaultWindow): number {
+  const last = listOccurrences(window).at(-1)!;
+  return observation.runs.filter((run) => !isApplied(observation, run, window, last)).length;
+}
+
+/** Objects if a fault that depends on draws never struck or, where the draws are unknown, may well not have. */
+function findRarity(observation: Observation, window: FaultWindow, index: number): Problem | null {
+  const { runs } = observation;
+  if (runs[0]?.stops?.[index]) {
+    const hasStruck = runs.some((run) =>
+      run.stops![index]!.some((stop) => isApplied(observation, run, window, stop)),
+    );
+    return hasStruck ? null : describeRarity(observation, window);
+  }
+  if (window.meanWait === undefined) return null;
+  let strikes = 0;
+  for (const run of runs) {
+    const end = Math.min(window.until, run.spreadsUntil?.(Infinity, window) ?? run.end);
+    strikes += cumulativeHazard(window, Math.max(0, end - window.from));
+  }
+  if (strikes >= MIN_EXPECTED_STRIKES) return null;
+  return describeRarity(observation, window, { strikes, factor: MIN_EXPECTED_STRIKES / strikes });
+}
+
+/** Returns H, such that a random fault spares all its nodes for `time` with the probability exp(-H). */
+function cumulativeHazard({ meanWait, nodes, values }: FaultWindow, time: number): number {
+  const shape = Number(values.session_shape ?? 1);
+  const sessions = time / (meanWait! * nodes);
+  return values.session_distribution === 'pareto'
+    ? nodes * shape * Math.log(Math.max(1, (sessions * shape) / (shape - 1)))
+    : nodes * (shape === 1 ? sessions : (sessions * gamma(1 + 1 / shape)) ** shape);
+}
+
+/** A node that is still down is owed nothing, so a run that ends before its return has not tested that return. */
+function findUnreturned(observation: Observation): Objection | null {
+  const [{ deliveries, views }] = observation.runs;
+  if (!observation.timedKind?.isBroadcast || (deliveries ?? views) === undefined) return null;
+  const { duration } = readWorkload(observation);
+  const window = faultWindows(observation).find(
+    (fault) => isRecovering(fault) && fault.until >= duration && fault.until < Infinity,
+  );
+  return window ? { reason: 'cut-short', ...describeUnreturned(observation, window) } : null;
+}
