@@ -22,9 +22,10 @@ export function withDirectCalls(opened: OpenedNode, next: AdmittedHandler): Admi
   );
   return (request, response, message) => {
     const method = methods.get(request.url!);
+    if (method === undefined || !isEmptyCall(request, message))
+      return next(request, response, message);
     const timeout = parseTimeout(request.headers['grpc-timeout']?.toString() ?? null, Infinity);
-    const isPlain = isEmptyCall(request, message) && timeout.error === undefined;
-    if (method === undefined || !isPlain || (token !== undefined && !hasToken(request, token)))
+    if (timeout.error !== undefined || (token !== undefined && !hasToken(request, token)))
       return next(request, response, message);
     return answer(opened, method, response as Http2ServerResponse, timeout.timeoutMs);
   };
