@@ -26,19 +26,13 @@ const HOST_PORT = 50051;
 const HOST_PEER_PORT = 50052;
 /** Maximum time for a graceful shutdown, in milliseconds. */
 const STOP_DEADLINE_MS = 1500;
-/** The flags that override options of a node service. */
-const NODE_FLAGS: Readonly<Record<string, string>> = {
-  port: '--port',
-  peerPort: '--peer-port',
-  peerHost: '--host',
-};
-/** The variable that each flag replaces. */
-const FLAG_VARIABLES: Partial<Record<keyof NodeFlags, string>> = {
-  port: 'GRPC_PORT',
-  peerPort: 'PEER_PORT',
-  host: 'PEER_HOST',
-  allowOrigin: 'ALLOW_ORIGINS',
-};
+/** The flags that set an option of a node service in place of its variable. */
+const NODE_FLAGS = [
+  { flag: '--port', key: 'port', option: 'port', variable: 'GRPC_PORT' },
+  { flag: '--peer-port', key: 'peerPort', option: 'peerPort', variable: 'PEER_PORT' },
+  { flag: '--host', key: 'host', option: 'peerHost', variable: 'PEER_HOST' },
+  { flag: '--allow-origin', key: 'allowOrigin', option: 'allowOrigins', variable: 'ALLOW_ORIGINS' },
+] as const;
 
 interface NodeFlags extends TlsFlags, CodeFlags {
   readonly withParent?: boolean;
@@ -175,23 +169,15 @@ async function nodeService(flags: NodeFlags, signal: AbortSignal): Promise<Serve
     variables = await readVariables(flags.variables, flags, signal, credentials);
   }
   if (flags.insecure) variables = { ...variables, PEER_INSECURE: 'True' };
-  const overridden = Object.entries(FLAG_VARIABLES)
-    .filter(([flag]) => flag in flags)
-    .map(([, variable]) => variable);
-  const options = readNodeOptions(variables, jsonLog, overridden);
-  return serveNode(
-    {
-      ...options,
-      port: flags.port ?? options.port,
-      peerPort: flags.peerPort ?? options.peerPort,
-      peerHost: flags.host ?? options.peerHost,
-      allowOrigins: flags.allowOrigin ?? options.allowOrigins,
-      nameOption: (option) =>
-        [options.nameOption!(option), NODE_FLAGS[option] ?? []].flat().join(' or '),
-    },
-    flags.host,
-    credentials,
-  );
+  const given = NODE_FLAGS.filter(({ key }) => flags[key] !== undefined);
+  const ignored = given.map(({ variable }) => variable);
+  const options = readNodeOptions(variables, jsonLog, ignored);
+  const overrides = Object.fromEntries(given.map(({ key, option }) => [option, flags[key]]));
+  const nameOption = (name: string): string => {
+    const row = NODE_FLAGS.find(({ option }) => option === name);
+    return row ? `${row.variable} or ${row.flag}` : options.nameOption!(name);
+  };
+  return serveNode({ ...options, ...overrides, nameOption }, flags.host, credentials);
 }
 
 async function host(flags: NodeFlags): Promise<Server> {
