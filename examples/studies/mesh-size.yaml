@@ -12,6 +12,6 @@ latency: regions
 itemSize: 16KiB
 items: 40
 faults: {crash: {share: [0, 0.3], at: 0s}}
-repetitions: 150
+repetitions: 200
 require: [delivery_p99_ms<=500ms, delivered>=0.999]
 minimize: bytes_per_item

@@ -14,7 +14,7 @@ export async function cliPage(): Promise<string[]> {
   return [
     '# Command line',
     'This page lists every command and flag of `gossip`. To get the command, see [Install](../start/install.md). In a terminal, `-h`\nprints examples and the common flags, and `--help` prints all flags. `gossip help TOPIC` prints one group of flags, such as\n`faults`.',
-    'Commands exit with 0 on success, 1 if a run, a write or a check failed, 2 for invalid input, and 130 after Ctrl-C.',
+    'Commands exit with 0 on success, 1 if a run, a write or a check failed, 2 for invalid input, 3 if a check is undecided, and 130 after Ctrl-C.',
     table(
       ['command', 'purpose'],
       commands.map((command) => [

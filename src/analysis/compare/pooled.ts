@@ -18,8 +18,10 @@ import { readWorkload } from '../../simulation/evidence/timeline.ts';
 import { hasOutcome } from '../../simulation/record/outcomes.ts';
 import { settingAmount } from '../answer/format.ts';
 import type { ComparedRun, Sample } from './samples.ts';
-import type { Statistic } from './statistic.ts';
-import type { Experiment } from './support/claim.ts';
+import type { Claim, Experiment } from './support/claim.ts';
+
+/** The fields of a `Statistic` that pooling needs. */
+type Pooled = Claim & { readonly probability: number | null };
 
 /** The deliveries of a run in which at least one was expected. */
 export interface RunDeliveries {
@@ -43,7 +45,7 @@ function delaysOf(run: ComparedRun): Delays {
 }
 
 /** Checks whether a statistic is computed from the deliveries of all runs together, and not from a value per run. */
-export function poolsRuns({ kind }: Partial<Pick<Statistic, 'kind'>>): boolean {
+export function poolsRuns({ kind }: Partial<Pick<Claim, 'kind'>>): boolean {
   return kind === 'pooled' || kind === 'maximum';
 }
 
@@ -51,7 +53,7 @@ export function poolsRuns({ kind }: Partial<Pick<Statistic, 'kind'>>): boolean {
 export function isDeliveredShare({
   outcome,
   subject,
-}: Pick<Statistic, 'outcome' | 'subject'>): boolean {
+}: Pick<Claim, 'outcome' | 'subject'>): boolean {
   return (
     subject === 'delivery share' &&
     (outcome === 'delivered' || outcome === 'delivered_to_survivors')
@@ -61,7 +63,7 @@ export function isDeliveredShare({
 /** Returns the runs in which a delivery was expected. The list is empty unless all runs record the outcome. */
 export function readDeliveries(
   experiments: readonly Experiment[],
-  { outcome }: Pick<Statistic, 'outcome'>,
+  { outcome }: Pick<Claim, 'outcome'>,
 ): RunDeliveries[] {
   if (!experiments.every((experiment) => hasOutcome(experiment, outcome))) return [];
   return experiments.flatMap(({ runs, settings }) =>
@@ -123,7 +125,7 @@ export function shareInTime(counts: readonly LateCount[]): number {
 /** Returns the value of a pooled statistic. Null if there are no runs, or if it falls on a missing delivery. */
 export function pooledValue(
   runs: readonly RunDeliveries[],
-  { probability }: Statistic,
+  { probability }: Pooled,
 ): number | null {
   if (runs.length === 0) return null;
   if (probability !== null)
@@ -134,7 +136,7 @@ export function pooledValue(
 /** Returns the confidence interval of a pooled quantile or share. An end of a quantile's interval can be infinite. */
 export function pooledInterval(
   experiments: readonly Experiment[],
-  statistic: Statistic,
+  statistic: Pooled,
   level: number,
 ): Interval {
   const [runs, jump] = [readDeliveries(experiments, statistic), outlierShare(experiments)];

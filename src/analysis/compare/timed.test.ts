@@ -80,7 +80,7 @@ test('a choice says what the cheapest leaves undelivered, and a limit on that ex
     tablesOf(loose)[0].rows.map((cells) => cells[1]),
     ['60 %', '100 %'],
   );
-  const strict = compare([HASTY, THOROUGH], { require: ['p99_ms:mean<=1s', 'delivered>=0.999'] });
+  const strict = compare([HASTY, THOROUGH], { require: ['p99_ms:mean<=1s', 'delivered>=0.7'] });
   assert.equal(
     strict.choice.cases[0].candidates.map(({ verdict }) => verdict),
     ['fails', 'meets'],

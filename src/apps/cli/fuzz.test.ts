@@ -114,7 +114,7 @@ test('views and recovery are checked in every run', () =>
     const codes = [];
     for (const more of ['20 --check delivery', '20 --check recovery', '5 --check recovery'])
       codes.push((await inside(folder, 'run', `${flood} ${more}`)).code);
-    assert.equal([early.code, ...codes], [1, 1, 0, 2]);
+    assert.equal([early.code, ...codes], [1, 1, 0, 3]);
   }));
 
 test("a diagram never replaces another kind of file, and users' names stay text in it", () =>

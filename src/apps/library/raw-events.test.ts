@@ -86,7 +86,9 @@ function measureItems(events, { nodes, items, interval, duration, fault }, super
     const expected = survivors.filter(
       (node) => node !== sources.get(item) && !isDown(node, item * interval),
     );
+    const owed = survivors.filter((node) => sources.has(item) && node !== sources.get(item));
     return {
+      owed: owed.map((node) => +[item, ...newer].some((copy) => copies(node, copy).length > 0)),
       own: expected.map((node) => delay(node, item)),
       times: sources.has(item)
         ? expected.map((node) => Math.min(...[item, ...newer].map((copy) => delay(node, copy))))
@@ -107,6 +109,7 @@ function measureItems(events, { nodes, items, interval, duration, fault }, super
     times: perItem.flatMap(({ times }) => times),
     published: sources.size / items,
     delivered: own.filter(Number.isFinite).length / own.length,
+    delivered_to_survivors: mean(perItem.flatMap(({ owed }) => owed)),
     mean_ms: mean(perItem.flatMap((item) => mean(item.own.filter(Number.isFinite)) ?? [])),
     duplicates: sum(perItem.map(({ duplicates }) => duplicates)) / survivors.length / items,
     bytes_per_item: bytes(() => true) / items,

@@ -7,10 +7,11 @@ import { inputError, nearest } from '../errors/index.ts';
 import { withDefaultSignals } from '../runtime/default-signals.ts';
 import { toRecord } from '../schema/record.ts';
 import { type ExpectedCode, findMismatch, fingerprint } from './hashes.ts';
-import { checkSameFile, findProgramFiles, isModuleFile } from './named-programs.ts';
+import { checkSameFile, findProgramFiles } from './named-programs.ts';
 import {
   type BuiltinCode,
   createRegistry,
+  isModuleFile,
   type Plugin,
   type PluginKind,
   type PluginSource,

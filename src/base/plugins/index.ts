@@ -1,5 +1,5 @@
 export { answerCheck, CHECK_TIMEOUT_SECONDS, checkPluginFile } from './check.ts';
 export { describeThrown, findPluginFiles, loadPluginFile, openRegistry } from './files.ts';
-export { isModuleFile } from './named-programs.ts';
 export type { PluginKind } from './registry.ts';
+export { isModuleFile } from './registry.ts';
 export { readSources } from './sources.ts';

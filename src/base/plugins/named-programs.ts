@@ -12,11 +12,7 @@ import {
 import { parse, resolve } from 'node:path';
 import { inputError, msg, quoted, setting, shellWord } from '../errors/index.ts';
 import type { PluginKind } from './registry.ts';
-
-/** Checks whether a path names a WebAssembly module. Any other program is an executable. */
-export function isModuleFile(path: string): boolean {
-  return path.endsWith('.wasm');
-}
+import { isModuleFile } from './registry.ts';
 
 /**
  * Returns the absolute paths of programs, keyed by base name.

@@ -66,6 +66,11 @@ export interface CodeOrigin {
   readonly sha256: string | null;
 }
 
+/** Checks whether a path names a WebAssembly module. Any other program is an executable. */
+export function isModuleFile(path: string): boolean {
+  return path.endsWith('.wasm');
+}
+
 /** Custom code that may not have been loaded yet. */
 export interface PluginSource<Code> {
   readonly file: string;

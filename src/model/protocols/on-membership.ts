@@ -175,11 +175,13 @@ export function onMembership(
     ...(lower.reachable && {
       reachable: (node, peer) => callLower(node, (layer) => lower.reachable!(layer, peer)),
     }),
-    leave(node) {
-      // The upper protocol goes first, while it still has neighbors.
-      upper.leave?.(enter(node, 'upper'));
-      callLower(node, (layer) => lower.leave?.(layer));
-    },
+    ...((upper.leave || lower.leave) && {
+      leave(node) {
+        // The upper protocol goes first, while it still has neighbors.
+        upper.leave?.(enter(node, 'upper'));
+        callLower(node, (layer) => lower.leave?.(layer));
+      },
+    }),
     end(node) {
       lower.end?.(enter(node, 'lower'));
       upper.end?.(enter(node, 'upper'));

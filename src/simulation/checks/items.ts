@@ -6,8 +6,8 @@
 import { findFirst } from '../../base/statistics/bisection.ts';
 import { listOwed, type Publication } from '../../engine/events/owed.ts';
 import type { TraceEvent } from '../../engine/events/tracing/trace.ts';
-import type { ObservedRun } from '../evidence/evidence.ts';
 import { losesState } from '../evidence/faults.ts';
+import type { ObservedRun } from '../evidence/observation.ts';
 import type { NodeFates } from './fates.ts';
 import type { Violation } from './properties.ts';
 

@@ -5,6 +5,7 @@
 import { formatCount, msg, setting } from '../../base/errors/index.ts';
 import { gamma } from '../../base/random/index.ts';
 import { isRecovering, losesState, SCHEDULE } from './faults.ts';
+import type { Observation, ObservedRun } from './observation.ts';
 import {
   describeMiss,
   describeNothingOwed,
@@ -13,6 +14,7 @@ import {
 } from './problems.ts';
 import {
   type FaultWindow,
+  fallsBetweenItems,
   faultWindows,
   listOccurrences,
   type Occurrence,
@@ -27,33 +29,11 @@ import {
   sumEvidence,
 } from './verdict.ts';
 
-/** What is known of a finished run. A count is absent if it is unknown, or no part of the question. */
-export interface ObservedRun extends Partial<Pick<Evidence, 'deliveries' | 'excused' | 'views'>> {
-  /** When the run ended, or its last round. */
-  readonly end: number;
-  /**
-   * Returns until when the owed items that were published before `time` were on their way; -Infinity if there are none.
-   * Absent if a fault only has to happen, as for a question about views.
-   */
-  spreadsUntil?(time: number, fault: FaultWindow): number;
-  /** When each of `faultWindows` stopped nodes. A stored row does not tell. */
-  readonly stops?: readonly (readonly Occurrence[] | undefined)[];
-}
-
-/** The runs of one execution. */
-export interface Observation extends Scenario {
-  readonly runs: readonly ObservedRun[];
-  /** How many further runs did not finish. */
-  readonly unfinished?: number;
-  /** Whether only the items after the faults are owed. */
-  readonly isAfterFaults?: boolean;
-}
-
 /** A random fault that is expected this many times in total occurs at least once with a probability of 95 %. */
 const MIN_EXPECTED_STRIKES = 3;
 
 /** Whether a run had anything to check. */
-export function isOwedAnything({ deliveries, views }: ObservedRun): boolean {
+function isOwedAnything({ deliveries, views }: ObservedRun): boolean {
   return (deliveries ?? views) !== 0;
 }
 
@@ -79,16 +59,14 @@ export function findMissingEvidence(observation: Observation): Objection | null 
  */
 export function findMissedFault(observation: Observation, isForPass = false): Objection | null {
   const windows = faultWindows(observation);
-  const misses = windows.map((window) => countMisses(observation, window));
-  // If only the fastest runs finish before the fault begins, that is part of the fault's effect.
-  const isMissed = (index: number) => 2 * misses[index] > observation.runs.length;
+  const misses = windows.map((window) => findMisses(observation, window));
   const isScheduleMet =
-    !isForPass && windows.some(({ path }, index) => path === SCHEDULE && !isMissed(index));
+    !isForPass && windows.some(({ path }, index) => path === SCHEDULE && misses[index] === 0);
   const { lastItem } = readWorkload(observation);
   for (const [index, window] of windows.entries()) {
     const isExcused = isScheduleMet && window.path === SCHEDULE && window.until <= lastItem;
     const problem =
-      isMissed(index) && !isExcused
+      misses[index] > 0 && !isExcused
         ? describeMiss(observation, window, misses[index])
         : findRarity(observation, window, index);
     if (problem !== null) return { reason: 'missed-fault', ...problem };
@@ -131,10 +109,16 @@ function isApplied(
   return from <= (run.spreadsUntil?.(losesState(window) ? Infinity : until, window) ?? run.end);
 }
 
-/** Counts the runs that did not apply a fault, or its last batch. */
-function countMisses(observation: Observation, window: FaultWindow): number {
+/** Returns how many runs did not apply a fault or its last batch; 0 if enough others did. */
+function findMisses(observation: Observation, window: FaultWindow): number {
+  const { runs } = observation;
+  const { interval, lastItem } = readWorkload(observation);
   const last = listOccurrences(window).at(-1)!;
-  return observation.runs.filter((run) => !isApplied(observation, run, window, last)).length;
+  const missed = runs.filter((run) => !isApplied(observation, run, window, last)).length;
+  // It is part of a fault's effect if it stops the source in some runs, or if only the fastest runs end before it.
+  const areItemsDue =
+    runs[0]?.spreadsUntil && last.from <= lastItem && !fallsBetweenItems(window, interval);
+  return missed > (areItemsDue ? runs.length - 1 : runs.length / 2) ? missed : 0;
 }
 
 /** Objects if a fault that depends on draws never struck or, where the draws are unknown, may well not have. */

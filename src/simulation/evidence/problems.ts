@@ -1,10 +1,11 @@
 /** Says what runs have failed to test, and which settings would test it. */
 import { type Message, msg, setting } from '../../base/errors/index.ts';
 import { DEFAULT_TAIL_MS, MAX_ITEMS, MAX_TIME_MICROS } from '../../model/time/settings.ts';
-import type { Observation } from './evidence.ts';
 import { endsAtRandom, losesState } from './faults.ts';
+import type { Observation } from './observation.ts';
 import {
   type FaultWindow,
+  fallsBetweenItems,
   faultName,
   faultWindows,
   findLastChange,
@@ -128,10 +129,6 @@ export function describeUnreturned(observation: Observation, window: FaultWindow
     problem: `runs ended at ${timeText(readWorkload(observation).duration)}, but the ${faultName(window)} lasts until ${timeText(window.until)}`,
     fix: outlastFaults(observation),
   };
-}
-
-function fallsBetweenItems(window: FaultWindow, interval: number): boolean {
-  return !losesState(window) && Math.ceil(window.from / interval) * interval >= window.until;
 }
 
 /** Suggests runs that outlast all faults and, if the question is about items, publish during each and after the last. */

@@ -7,7 +7,15 @@ import { type Message, msg, setting } from '../../base/errors/index.ts';
 import { durationText } from '../../base/schema/units.ts';
 import type { SettingValues } from '../../model/setting-values.ts';
 import type { TimedKind } from '../record/timed-outcomes.ts';
-import { countSelected, endOf, type Fault, readFaults, SCHEDULE, STOPS } from './faults.ts';
+import {
+  countSelected,
+  endOf,
+  type Fault,
+  losesState,
+  readFaults,
+  SCHEDULE,
+  STOPS,
+} from './faults.ts';
 
 /** What all runs of an execution have in common. Both a plan and stored results provide it. */
 export interface Scenario {
@@ -89,6 +97,11 @@ export function listOccurrences(window: FaultWindow): Occurrence[] {
     until: firstEnd + index * step,
     count: Math.min(batch, nodes - index * batch),
   }));
+}
+
+/** Whether no item is due while a fault lasts, and it leaves nothing behind that a later item could feel. */
+export function fallsBetweenItems(window: FaultWindow, interval: number): boolean {
+  return !losesState(window) && Math.ceil(window.from / interval) * interval >= window.until;
 }
 
 /** Returns the last fixed time at which a fault begins or ends; 0 without faults. */

@@ -554,7 +554,7 @@ function choiceNotes(choice: Choice): DraftNote[] {
       assuming.length > 0 &&
         `Verdicts on ${listText(assuming.map(({ text }) => text))} assume no rare outliers far beyond the observed values.`,
       assuming.some(({ statistic }) => isDeliveredShare(statistic)) &&
-        `Verdicts do not cover rare failures to deliver: if 1 run in ${10 * minRuns} delivered nothing, ${minRuns} run${minRuns === 1 ? '' : 's'} would have a 90 % chance of showing no such failure. To cover such failures, set a limit on the outcome "converged".`,
+        `Verdicts do not cover rare failures to deliver: if 1 run in ${10 * minRuns} delivered nothing, ${minRuns} run${minRuns === 1 ? '' : 's'} would have a 90 % chance of showing no such failure. To cover such failures, set a limit on ${assuming.some(({ statistic }) => statistic.outcome === 'delivered') ? 'the outcome "converged"' : 'delivered_to_survivors:p1'}.`,
     ),
     ...warnings(
       'partial',

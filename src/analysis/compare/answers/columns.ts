@@ -128,10 +128,10 @@ export function outcomeColumn(outcome: RunOutcome): OutcomeColumn {
       ...cellEstimate
     } = isPerNode ? divideByNodes(given, nodes!) : given;
     const whole = estimateCell(cellEstimate, statistic);
-    const { value, interval } = measuredPart(cellEstimate);
+    const { value, interval, isAlike } = measuredPart(cellEstimate);
     const isWide =
       interval !== null && interval.high - interval.low > 2 * WIDE_INTERVAL_FRACTION * value!;
-    if (kind !== 'mean' && (isMain || isWide)) return whole;
+    if (kind !== 'mean' && (isMain || (isWide && !isAlike))) return whole;
     const bare = { interval: null, isAlike: false };
     const partial = cellEstimate.partial && { ...cellEstimate.partial, ...bare };
     const { text, lines } = estimateCell({ ...cellEstimate, ...bare, partial }, statistic);

@@ -271,7 +271,11 @@ function deliveryText(row: OutcomeRow): string {
     delivered === null
       ? percentText(deliveredShare(row))
       : `${percentText(delivered)} of what was published,`;
-  return `delivers ${row.estimates.delivered!.isLowerBound ? 'at least ' : ''}${share}${findSurvivorGap(row) === 0 ? '' : ' to the nodes that are up,'} in a mean time of ${estimateText(time, defaultStatistic(OUTCOME.mean_ms))}, with ${bytes} per node and item${row.unpublished ? ' that was due' : ''}`;
+  const recipients =
+    findSurvivorGap(row) === 0
+      ? ''
+      : ` to the nodes that are up (${percentText(knownMean(row, 'delivered_to_survivors').value!)} to all survivors),`;
+  return `delivers ${row.estimates.delivered!.isLowerBound ? 'at least ' : ''}${share}${recipients} in a mean time of ${estimateText(time, defaultStatistic(OUTCOME.mean_ms))}, with ${bytes} per node and item${row.unpublished ? ' that was due' : ''}`;
 }
 
 /**

@@ -331,6 +331,10 @@ function checkCounterpart(
     return { reason: 'averaged', problem, fix: msg`${RUN_AGAIN}, ${orMean}` };
   }
   const statistic = defaultStatistic(OUTCOME[counterpart as OutcomeName]);
+  if (isRate && valuesIn(samples, statistic).every(Number.isNaN)) {
+    const problem = `${lead}, in which all items are published at once`;
+    return { reason: 'averaged', problem, fix: `limit bytes_per_item instead, ${orMean}` };
+  }
   const judgment = evaluateRequirement(samples, { ...limit, statistic }, level, true);
   if (judgment.isPromising) return judgment.objection ?? null;
   const { exceeding } = judgment;

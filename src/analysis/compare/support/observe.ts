@@ -1,6 +1,7 @@
 /** Reads from stored rows what their runs have tested. */
-import type { Observation, ObservedRun } from '../../../simulation/evidence/evidence.ts';
+
 import { STOPS } from '../../../simulation/evidence/faults.ts';
+import type { Observation, ObservedRun } from '../../../simulation/evidence/observation.ts';
 import { faultWindows, readWorkload } from '../../../simulation/evidence/timeline.ts';
 import { hasOutcome } from '../../../simulation/record/outcomes.ts';
 import { countExpected } from '../pooled.ts';

@@ -230,7 +230,7 @@ test('outages that are shorter than a limit on their detection do not fail it', 
 
 test('a run that a crash ends has met it', async () => {
   const [{ objection }] = await candidates(
-    '--nodes 10 --latency 50ms --crash 9@10ms --require converged>=0.9',
+    '--nodes 10 --latency 50ms --source 0 --crash name=0@10ms --require converged>=0.9',
   );
   assert.is(objection, undefined);
 });

@@ -1,4 +1,4 @@
-import { isModuleFile } from '../../../base/plugins/index.ts';
+import { isModuleFile } from '../../../base/plugins/registry.ts';
 import { collectGarbage } from '../../../base/runtime/memory.ts';
 import { nextTurn } from '../../../base/runtime/next-turn.ts';
 import type {

@@ -1,0 +1,25 @@
+/** What `evidence.ts` needs to know of runs, whether from their rows or from their traces. Times are as in timeline.ts. */
+import type { FaultWindow, Occurrence, Scenario } from './timeline.ts';
+import type { Evidence } from './verdict.ts';
+
+/** What is known of a finished run. A count is absent if it is unknown, or no part of the question. */
+export interface ObservedRun extends Partial<Pick<Evidence, 'deliveries' | 'excused' | 'views'>> {
+  /** When the run ended, or its last round. */
+  readonly end: number;
+  /**
+   * Returns until when the owed items that were published before `time` were on their way; -Infinity if there are none.
+   * Absent if a fault only has to happen, as for a question about views.
+   */
+  spreadsUntil?(time: number, fault: FaultWindow): number;
+  /** When each of `faultWindows` stopped nodes. A stored row does not tell. */
+  readonly stops?: readonly (readonly Occurrence[] | undefined)[];
+}
+
+/** The runs of one execution. */
+export interface Observation extends Scenario {
+  readonly runs: readonly ObservedRun[];
+  /** How many further runs did not finish. */
+  readonly unfinished?: number;
+  /** Whether only the items after the faults are owed. */
+  readonly isAfterFaults?: boolean;
+}
