@@ -80,7 +80,11 @@ test('a choice says what the cheapest leaves undelivered, and a limit on that ex
     tablesOf(loose)[0].rows.map((cells) => cells[1]),
     ['60 %', '100 %'],
   );
-  const strict = compare([HASTY, THOROUGH], { require: ['p99_ms:mean<=1s', 'delivered>=0.7'] });
+  const often = [HASTY, THOROUGH].map((sample) => ({
+    ...sample,
+    runs: Array(10).fill(sample.runs).flat(),
+  }));
+  const strict = compare(often, { require: ['p99_ms:mean<=1s', 'delivered>=0.9'] });
   assert.equal(
     strict.choice.cases[0].candidates.map(({ verdict }) => verdict),
     ['fails', 'meets'],

@@ -4,8 +4,10 @@ import { strategiesWith } from '../../apps/library/plugins.ts';
 import { resolveTarget } from '../fuzz/target.ts';
 import { checkRun } from './check-run.ts';
 
+const SPIN = new URL('../../../testing/protocols/spin.ts', import.meta.url).href;
+
 test('a handler that does not return is a violation at its node', async () => {
-  const { default: spin } = await import('../../../testing/protocols/spin.ts');
+  const { default: spin } = await import(SPIN);
   const settings = { protocol: 'spin', nodes: 2, source: 0, seed: 1 };
   const { plan } = await resolveTarget({ settings }, strategiesWith({ protocols: { spin } }));
   const { violations, isStuck } = await checkRun(await plan(settings), { handlerLimit: 1000 });

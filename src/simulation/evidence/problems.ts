@@ -114,7 +114,11 @@ export function describeRarity(
   const longer = timedKind?.isBroadcast
     ? msg`${setting(isAboutItems ? 'items' : 'duration')} or `
     : '';
-  const factor = expected?.strikes ? ` by a factor of at least ${Math.ceil(expected.factor)}` : '';
+  // Runs that end when their nodes agree vary in length, so further ones may be shorter.
+  const margin = timedKind?.isBroadcast ? 1 : 2;
+  const factor = expected?.strikes
+    ? ` by a factor of at least ${Math.ceil(margin * expected.factor)}`
+    : '';
   return {
     problem: expected
       ? `the expected number of times that the ${window.kind} occurs is only ${Number(expected.strikes.toPrecision(2))}, in all runs together`

@@ -150,7 +150,7 @@ latency: 10ms..150ms
 items: 3
 baseline: plumtree
 until: {ratioCI: 10 %, atLeast: 20, atMost: 80}
-require: [p99_ms<=2s, delivered>=99.9%]
+require: [p99_ms<=2s, delivered>=90%]
 `;
 
 test('a study in time finds its repetitions, and the cheapest protocol', () =>
@@ -158,7 +158,7 @@ test('a study in time finds its repetitions, and the cheapest protocol', () =>
     const args = [join(folder, 'study.yaml'), '--results', join(folder, 'results'), '--jobs', '1'];
     const { code, stdout, stderr } = await gossip('study', ...args);
     assert.is(code, 0, stderr);
-    assert.match(stdout, 'plumtree meets p99_ms<=2000 (as a mean over items) and delivered>=0.5');
+    assert.match(stdout, 'plumtree meets p99_ms<=2000 (as a mean over items) and delivered>=0.9');
     assert.match(stderr, /\d+ repetitions: all speed-ups are accurate to ±/);
   }));
 
