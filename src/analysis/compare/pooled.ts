@@ -116,6 +116,11 @@ export function countExpected(experiment: Experiment, run: ComparedRun): LateCou
   return countLate({ run, delays: delaysOf(run), deadline: Infinity }, Infinity);
 }
 
+/** Returns the time of a run's fastest delivery, in milliseconds. Undefined if none is recorded. */
+export function findFastest(experiment: Experiment, run: ComparedRun): number | undefined {
+  return countExpected(experiment, run)?.total ? delaysOf(run).arrived[0]?.[0] : undefined;
+}
+
 /** Returns the share of all these deliveries that were not late. */
 export function shareInTime(counts: readonly LateCount[]): number {
   const sum = (field: keyof LateCount) => counts.reduce((all, count) => all + count[field], 0);

@@ -93,9 +93,9 @@ function createSource(outcome: RunOutcome): Source {
   };
 }
 
-/** If no node comes back or joins, the owed deliveries are the expected ones, so runs do not store their share. */
+/** Runs do not store this share if the owed deliveries are the expected ones: without returns, or in exchanges. */
 function deriveOwedShare(experiment: Experiment, run: ComparedRun): number | null | undefined {
-  if (!experiment.timedKind?.isBroadcast || hasReturns(experiment)) return undefined;
+  if (experiment.timedKind?.isBroadcast && hasReturns(experiment)) return undefined;
   const count = countExpected(experiment, run);
   return count && (count.total === 0 ? null : 1 - count.late / count.total);
 }
@@ -465,9 +465,7 @@ export function explainMissingOutcome(statistic: Statistic, kinds: Kinds): Messa
   const { exists, isAdded } = TIMED_OUTCOME_LIST.find(({ name }) => name === outcome) ?? {};
   const isOwedShare = outcome === 'delivered_to_survivors';
   const applicable = kinds.filter(
-    ({ timedKind }) =>
-      timedKind &&
-      (isOwedShare ? timedKind.isBroadcast && hasItems : (exists?.(timedKind) ?? isAdded)),
+    ({ timedKind }) => timedKind && (isOwedShare ? hasItems : (exists?.(timedKind) ?? isAdded)),
   );
   if (applicable.length > 0) {
     if (!applicable.some((kind) => hasOutcome(kind, outcome)))

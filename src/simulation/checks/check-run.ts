@@ -4,7 +4,7 @@ import type { TimedRun } from '../../engine/events/measurements.ts';
 import type { HostConfiguration } from '../../model/index.ts';
 import { hasFullViews, isMembership } from '../../model/protocols/timed-protocol.ts';
 import { settingValues } from '../../model/setting-values.ts';
-import { readFaults } from '../evidence/faults.ts';
+import { OUTAGES, readFaults } from '../evidence/faults.ts';
 import type { Observation, ObservedRun } from '../evidence/observation.ts';
 import { readWorkload, type Scenario } from '../evidence/timeline.ts';
 import type { SimulationPlan } from '../plan/plan.ts';
@@ -126,7 +126,7 @@ export async function checkRun(
 function assignStops(scenario: Scenario, { stops }: NodeFates): ObservedRun['stops'] {
   let outage = 0;
   return readFaults(scenario).map(({ kind }) =>
-    ['partition', 'slow', 'loss', 'join'].includes(kind) ? undefined : stops[outage++],
+    OUTAGES.includes(kind) ? stops[outage++] : undefined,
   );
 }
 

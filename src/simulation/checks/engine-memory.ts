@@ -13,26 +13,29 @@ import type { Broadcast } from '../../model/time/settings.ts';
 /** A protocol that never hears of its items may forward them forever, so only this many events are compared. */
 const MAX_EVENTS = 100_000;
 
-/** Checks whether a protocol sends other messages if the engine denies that its nodes have any item. */
+/** Checks whether a protocol sends or delivers differently if the engine denies that its nodes have any item. */
 export function reliesOnEngineMemory(host: HostConfiguration, repetition: number): boolean {
   if (isPolled(host.timedProtocol!)) return false;
   // In the run itself, the answers may not matter: with two nodes, there is nobody to forward an item to.
   return [withFourNodes(host), host].some(
-    (variant) => listMessages(variant, repetition) !== listMessages(variant, repetition, denyItems),
+    (variant) => listActions(variant, repetition, false) !== listActions(variant, repetition, true),
   );
 }
 
-const denyItems: Instrument = (run, program) => [
-  run,
-  { ...program, has: () => false, deliver: () => false },
-];
-
-function listMessages(
-  host: HostConfiguration,
-  repetition: number,
-  instrument?: Instrument,
-): string {
+function listActions(host: HostConfiguration, repetition: number, deniesItems: boolean): string {
   const messages: string[] = [];
+  let deliveries = 0;
+  const instrument: Instrument = (run, program) => [
+    run,
+    {
+      ...program,
+      has: (node, item) => !deniesItems && program.has(node, item),
+      deliver(...copy) {
+        deliveries++;
+        return !deniesItems && program.deliver(...copy);
+      },
+    },
+  ];
   const run = createTimedRun(
     host,
     repetition,
@@ -47,7 +50,7 @@ function listMessages(
   } finally {
     run.close();
   }
-  return messages.join();
+  return `${messages} ${deliveries}`;
 }
 
 function withFourNodes({ faults: _, time, ...host }: HostConfiguration): HostConfiguration {

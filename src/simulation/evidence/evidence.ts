@@ -4,9 +4,10 @@
  */
 import { formatCount, msg, setting } from '../../base/errors/index.ts';
 import { gamma } from '../../base/random/index.ts';
-import { isRecovering, losesState, SCHEDULE } from './faults.ts';
+import { isRecovering, losesState, OUTAGES, SCHEDULE } from './faults.ts';
 import type { Observation, ObservedRun } from './observation.ts';
 import {
+  describeIdleFault,
   describeMiss,
   describeNothingOwed,
   describeRarity,
@@ -20,6 +21,7 @@ import {
   type Occurrence,
   readWorkload,
   type Scenario,
+  trackRemovals,
 } from './timeline.ts';
 import {
   type Evidence,
@@ -49,7 +51,11 @@ export function findMissingEvidence(observation: Observation): Objection | null 
   }
   const runs = finished.filter(isOwedAnything);
   if (runs.length === 0) return { reason: 'nothing-owed', ...describeNothingOwed(observation) };
-  return findMissedFault({ ...observation, runs }, true) ?? findUnreturned(observation);
+  return (
+    findMissedFault({ ...observation, runs }, true) ??
+    findIdleFault(observation) ??
+    findUnreturned(observation)
+  );
 }
 
 /**
@@ -79,9 +85,13 @@ export function countEvidence(observation: Observation): Evidence {
   const runs = observation.runs.filter(isOwedAnything);
   const uncounted = observation.settings.loss ? ['loss'] : [];
   const faults: FaultCount[] = [];
-  for (const [index, window] of faultWindows(observation).entries()) {
+  const windows = faultWindows(observation);
+  const countRemoved = trackRemovals(windows);
+  for (const [index, window] of windows.entries()) {
     const fixed = window.meanWait === undefined ? listOccurrences(window) : undefined;
-    if (!fixed && !runs[0]?.stops) {
+    const dependsOnDraws =
+      !fixed || (OUTAGES.includes(window.kind) && countRemoved(window) !== 'none');
+    if (dependsOnDraws && !runs[0]?.stops) {
       uncounted.push(window.kind);
       continue;
     }
@@ -147,6 +157,14 @@ function cumulativeHazard({ meanWait, nodes, values }: FaultWindow, time: number
   return values.session_distribution === 'pareto'
     ? nodes * shape * Math.log(Math.max(1, (sessions * shape) / (shape - 1)))
     : nodes * (shape === 1 ? sessions : (sessions * gamma(1 + 1 / shape)) ** shape);
+}
+
+/** Objects to a fault whose nodes have all stopped permanently before it begins. */
+function findIdleFault(observation: Observation): Objection | null {
+  const windows = observation.timedKind ? faultWindows(observation) : [];
+  const countRemoved = trackRemovals(windows);
+  const idle = windows.find((window) => countRemoved(window) === 'all');
+  return idle ? { reason: 'missed-fault', ...describeIdleFault(idle) } : null;
 }
 
 /** A node that is still down is owed nothing, so a run that ends before its return has not tested that return. */

@@ -88,6 +88,9 @@ export function hasAnyFault(simulation: WithSettings): boolean {
 /** The faults that stop a node's process. */
 export const STOPS: readonly Fault['kind'][] = ['crash', 'churn', 'restart', 'join', 'leave'];
 
+/** The faults that take running nodes down, if only for a while. */
+export const OUTAGES: readonly Fault['kind'][] = ['crash', 'churn', 'pause', 'restart', 'leave'];
+
 /** Checks whether the nodes of a fault come back without their state. */
 export function losesState({ kind, values }: Fault): boolean {
   return kind === 'restart' || kind === 'leave' || values.amnesia === 'true';

@@ -1,7 +1,7 @@
 /** Says what runs have failed to test, and which settings would test it. */
 import { type Message, msg, setting } from '../../base/errors/index.ts';
 import { DEFAULT_TAIL_MS, MAX_ITEMS, MAX_TIME_MICROS } from '../../model/time/settings.ts';
-import { endsAtRandom, losesState } from './faults.ts';
+import { endsAtRandom, losesState, STOPS } from './faults.ts';
 import type { Observation } from './observation.ts';
 import {
   type FaultWindow,
@@ -19,8 +19,6 @@ import type { Problem } from './verdict.ts';
 
 /** A suggested run continues for this many milliseconds after its last fault, or for this many items. */
 const [AFTER_FAULT_MS, ITEMS_AFTER_FAULT] = [60_000, 20];
-
-const KEEP_SOURCE = msg`choose a ${setting('source')} that stays up`;
 
 /** Describes runs that had nothing to check. */
 export function describeNothingOwed(observation: Observation): Problem {
@@ -51,7 +49,7 @@ export function describeNothingOwed(observation: Observation): Problem {
   }
   return {
     problem: `nothing was owed, because no item${observation.isAfterFaults ? ' after the faults' : ''} had both a source and a receiver that survived`,
-    fix: msg`${KEEP_SOURCE}, and let another node survive`,
+    fix: msg`choose a ${setting('source')} that stays up, and let another node survive`,
   };
 }
 
@@ -80,13 +78,13 @@ export function describeMiss(
       problem: `publishing stopped at ${timeText(lastItem)}, before ${fault}`,
       // More items would end the comparison with an exchange protocol, which always spreads one.
       fix:
-        items === 1 && !isStaged ? startEarlyText(observation, window) : outlastFaults(observation),
+        items === 1 && !isStaged ? meetOnlyItem(observation, window) : outlastFaults(observation),
     };
   }
   if (!fallsBetweenItems(window, interval))
     return {
       problem: `no item could have felt ${fault}, because the source of the items at that time was down, or lost them`,
-      fix: KEEP_SOURCE,
+      fix: msg`add a node that stays up to ${setting('source')}`,
     };
   return {
     problem: `the ${faultName(window)} from ${timeText(from)} to ${timeText(until)} began and ended between two consecutive items`,
@@ -127,12 +125,27 @@ export function describeRarity(
   };
 }
 
+/** Describes a fault whose nodes are gone before it begins. */
+export function describeIdleFault(window: FaultWindow): Problem {
+  return {
+    problem: `the ${faultName(window)} at ${timeText(window.from)} selects only nodes that have stopped permanently by then`,
+    fix: 'select other nodes, or remove that fault',
+  };
+}
+
 /** Describes a fault whose nodes would only come back after the runs. */
 export function describeUnreturned(observation: Observation, window: FaultWindow): Problem {
   return {
     problem: `runs ended at ${timeText(readWorkload(observation).duration)}, but the ${faultName(window)} lasts until ${timeText(window.until)}`,
     fix: outlastFaults(observation),
   };
+}
+
+/** A source that is down from the start would never publish its item. */
+function meetOnlyItem(observation: Observation, window: FaultWindow): Message {
+  return STOPS.includes(window.kind) && observation.settings.source !== 'random'
+    ? msg`let the fault begin while the item spreads, by changing its start in ${setting(window.path)} to 1ms`
+    : startEarlyText(observation, window);
 }
 
 /** Suggests runs that outlast all faults and, if the question is about items, publish during each and after the last. */

@@ -11,6 +11,7 @@ import {
   countSelected,
   endOf,
   type Fault,
+  isRecovering,
   losesState,
   readFaults,
   SCHEDULE,
@@ -102,6 +103,33 @@ export function listOccurrences(window: FaultWindow): Occurrence[] {
 /** Whether no item is due while a fault lasts, and it leaves nothing behind that a later item could feel. */
 export function fallsBetweenItems(window: FaultWindow, interval: number): boolean {
   return !losesState(window) && Math.ceil(window.from / interval) * interval >= window.until;
+}
+
+/** Returns a function that tells how many of a fault's nodes earlier faults have stopped permanently. */
+export function trackRemovals(
+  windows: readonly FaultWindow[],
+): (window: FaultWindow) => 'none' | 'unknown' | 'all' {
+  const listNames = ({ values: { nodes, where } }: Fault) =>
+    nodes?.toString().split(' ') ?? /^name=([^=:,]+)$/.exec(`${where}`)?.[1].split('+');
+  const removedAt = new Map<string, number>();
+  let [first, firstUnnamed] = [Infinity, Infinity];
+  for (const window of windows) {
+    if (!['crash', 'leave'].includes(window.kind) || isRecovering(window)) continue;
+    const names = window.meanWait === undefined ? listNames(window) : undefined;
+    for (const name of names ?? [])
+      removedAt.set(name, Math.min(window.from, removedAt.get(name) ?? Infinity));
+    first = Math.min(first, window.from);
+    if (!names) firstUnnamed = Math.min(firstUnnamed, window.from);
+  }
+  return (window) => {
+    const names = listNames(window);
+    if (names?.every((name) => removedAt.get(name)! < window.from)) return 'all';
+    const { from } = listOccurrences(window).at(-1)!;
+    const mayOverlap = names
+      ? firstUnnamed < from || names.some((name) => removedAt.get(name)! < from)
+      : first < from;
+    return mayOverlap ? 'unknown' : 'none';
+  };
 }
 
 /** Returns the last fixed time at which a fault begins or ends; 0 without faults. */

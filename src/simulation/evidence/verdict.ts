@@ -45,7 +45,7 @@ export interface Evidence {
   /** The nodes whose views were checked. */
   readonly views: number;
   readonly faults: readonly FaultCount[];
-  /** The faults that were applied at random without being counted, such as steady `loss`. */
+  /** Further kinds of faults: steady `loss`, and those whose number depends on draws that stored runs do not record. */
   readonly uncounted: readonly string[];
 }
 
@@ -105,7 +105,9 @@ export function describeEvidence({
       ({ kind, applied, scheduled }) =>
         `${applied.toLocaleString('en-US')} of ${formatCount(scheduled, ...(NOUNS[kind] ?? [kind]))}`,
     ),
-    ...uncounted.map((kind) => `random ${{ crash: 'crashes', pause: 'pauses' }[kind] ?? kind}`),
+    ...uncounted.map((kind) =>
+      kind === 'loss' ? 'random loss' : `an unknown number of ${NOUNS[kind]?.[1] ?? `${kind}s`}`,
+    ),
   ];
   const conditions =
     through.length > 0 ? `through ${new Intl.ListFormat('en').format(through)}` : 'without faults';

@@ -791,7 +791,7 @@ export const TIMED_OUTCOMES = {
     definition:
       'share of the owed deliveries that happened; each published item is owed to each node, except its source, that is up when the run ends, even if the node was down or had not yet joined when the item was published. A superseded item counts as delivered when a newer one arrives',
     lessIsBetter: false,
-    existsWith: msg`${WITH_BROADCASTS.existsWith}; it is stored only if nodes come back or join`,
+    existsWith: msg`${WITH_ITEMS.existsWith}; it is stored only if the nodes of a timed protocol come back or join`,
     isNullable: true,
     of: ({ spread: { owed } }) => (owed!.pairs === 0 ? null : owed!.delivered / owed!.pairs),
     summary: interval(1),

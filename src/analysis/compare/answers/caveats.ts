@@ -48,6 +48,7 @@ export function describeSurvivors(rows: readonly Row[]): string | null {
     rows.length === 1
       ? 'Surviving'
       : `With ${worst.name}${others.length > 0 ? ', for example' : ''}, surviving`;
+  const absence = hasFault(worst, 'join') ? 'was down or had not joined' : 'was down';
   const owed = knownMean(worst, 'owed_deliveries');
   const got = Number((owed.value! * knownMean(worst, 'delivered_to_survivors').value!).toFixed(2));
   // A mean of shares is the share of the totals only if all runs were owed the same.
@@ -55,8 +56,14 @@ export function describeSurvivors(rows: readonly Row[]): string | null {
     owed.isAlike || owed.runs === 1
       ? ` (${got.toLocaleString('en-US')} of ${formatCount(owed.value!, 'delivery', 'deliveries')} per run)`
       : '';
-  const absence = hasFault(worst, 'join') ? 'was down or had not joined' : 'was down';
-  return `${where} nodes got ${share('delivered_to_survivors')} of all published items${count}; "delivered" is ${share('delivered')}, and leaves out those published while a node ${absence}.`;
+  const unowed = worst.unpublished
+    ? 'unpublished'
+    : knownMean(worst, 'superseded').value && 'superseded';
+  const difference =
+    unowed && findSurvivorGap(worst) < 0
+      ? `counts ${unowed} items as missing`
+      : `leaves out those published while a node ${absence}`;
+  return `${where} nodes got ${share('delivered_to_survivors')} of all published items${count}; "delivered" is ${share('delivered')}, and ${difference}.`;
 }
 
 /** Warns that delivered items were lost again. The number comes from the row that lost the most. */

@@ -153,9 +153,13 @@ export function withNames(stored: readonly Sample[]): readonly Sample[] {
     (variable) => !given.includes(variable) && variable.name !== kind.rowSubject,
   );
   const missing = findMissingConditions(design, given);
+  // Item sizes that follow the protocols must not put those in separate tables.
+  const sizes = design.following.find(({ name }) => name === 'item_bytes');
   return design.placed.map(({ sample, levels, allLevels }) => {
     const fields = { ...sample.conditions.fields };
     if ('rules' in fields) fields.rules = String(allLevels.rules);
+    if (sizes)
+      fields[sizes.label] = sizes.levels.map((size) => levelValue(size, sizes)).join(' or ');
     for (const variable of missing) fields[variable.label] = fieldValue(allLevels, variable);
     const differences = levelsText(levels, naming);
     return {

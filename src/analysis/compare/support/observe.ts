@@ -4,7 +4,7 @@ import { STOPS } from '../../../simulation/evidence/faults.ts';
 import type { Observation, ObservedRun } from '../../../simulation/evidence/observation.ts';
 import { faultWindows, readWorkload } from '../../../simulation/evidence/timeline.ts';
 import { hasOutcome } from '../../../simulation/record/outcomes.ts';
-import { countExpected } from '../pooled.ts';
+import { countExpected, findFastest } from '../pooled.ts';
 import type { ComparedRun } from '../samples.ts';
 import { type Claim, type Experiment, ITEM_SUBJECTS } from './claim.ts';
 
@@ -44,14 +44,19 @@ function countDeliveries(
   return isVacuous(run) ? 0 : countExpected(experiment, run)?.total;
 }
 
-/** A row has no times of single items, so each is taken to spread for the run's `max_ms`. */
+/**
+ * A row has no times of single items, so each is taken to spread for the run's `max_ms`. But one fault can raise that mean
+ * until it hides that another was missed, so a pass through several faults relies only on the fastest delivery.
+ */
 function createItemObserver(
   experiment: Experiment,
   { outcome, isPass }: Claim,
 ): (run: ComparedRun) => ObservedRun['spreadsUntil'] {
   const { items, interval } = readWorkload(experiment);
   const countBefore = (time: number) => Math.min(items, Math.ceil(time / interval) || 0);
-  const stops = faultWindows(experiment)
+  const windows = faultWindows(experiment);
+  const isMeanSafe = !isPass || windows.length < 2 || items === 1;
+  const stops = windows
     .filter(({ kind }) => STOPS.includes(kind))
     .map(({ kind, from, until }) => (kind === 'join' ? [0, from] : [from, until]).map(countBefore));
   // `delivered` and `published` count an item that was never published, so they feel the fault that prevented it.
@@ -64,11 +69,12 @@ function createItemObserver(
     // A row says only how many items were never published. They are ascribed to a stop that lasts for just as many.
     const unpublished = skipsUnpublished ? Math.round((1 - run.published!) * items) : 0;
     const [first, end] = stops.find(([from, until]) => until - from === unpublished) ?? [0, 0];
+    const spread = isMeanSafe ? run.max_ms : findFastest(experiment, run);
     return (time, { kind }) => {
       if (kind === 'join' && outcome === 'delivered_to_survivors') return run.duration_ms!;
       const due = countBefore(time);
       const count = due <= end ? Math.min(due, first) : due;
-      return count === 0 ? -Infinity : (count - 1) * interval + (run.max_ms ?? 0);
+      return count === 0 ? -Infinity : (count - 1) * interval + (spread ?? 0);
     };
   };
 }

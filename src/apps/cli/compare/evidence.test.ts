@@ -86,11 +86,13 @@ test('a check and a limit object alike to a fault that was not applied, and thei
 test('a fault is not felt by items that were never published, nor applied if it never strikes', async () => {
   for (const [flags, problem] of [
     ['--source 0 --crash name=0@10s', 'no item could have felt the crash'],
+    ['--items 20 --partition 0.5@0s-5s --crash 2@57200ms', 'publishing stopped at 57s'],
+    ['--crash name=1@5s --partition name=1@12s-20s', 'stopped permanently by then'],
     ['--churn 0.5:10s/100h', 'churn'],
   ]) {
     for (const question of [
       'run --check delivery',
-      'compare --require delivery_max_ms<9s --exit-code',
+      'compare --require delivery_max_ms<60s --exit-code',
     ])
       await assertAnswer(`${question} --nodes 4 --protocol flood ${flags}`, 3, problem);
   }
@@ -101,6 +103,34 @@ test('a pass counts its deliveries and faults, and random loss counts as applied
     'run --nodes 4 --protocol reliable --items 20 --rolling-restart all@1s:down=1s:wait=5s --loss 0.1 --repetitions 2 --check delivery',
     0,
     '120 deliveries checked, through 8 of 8 restarts and random loss.',
+  ));
+
+test('a limit counts no restarts that may have met nodes that were gone', () =>
+  assertAnswer(
+    'compare --nodes 4 --protocol flood --crash 2@1s --rolling-restart all@2s:wait=1s --require delivered>=0.5',
+    0,
+    '60 of 60 crashes and an unknown number of restarts',
+  ));
+
+test('the items of a second source feel the crash of the first', () =>
+  assertAnswer(
+    'run --nodes 4 --protocol flood --source 0,1 --crash name=0@10s-20s --check delivery',
+    0,
+    '30 of 30 crashes',
+  ));
+
+test('a protocol that delivers only what the engine calls new keeps its items', () =>
+  assertAnswer(
+    'run --nodes 4 --protocol swim --items 4 --source 0 --restart name=1@5s-8s --repetitions 1 --check delivery',
+    0,
+    '1 of 1 restart',
+  ));
+
+test('without items, protocols with different item sizes are ranked', () =>
+  assertAnswer(
+    'compare --nodes 6 --protocol swim,hyparview --items 0 --crash 1@10s --repetitions 10',
+    0,
+    'swim has the lowest',
   ));
 
 test('one row without evidence makes a check of several undecided', () =>

@@ -100,7 +100,7 @@ export function checkAnswerable(plans: readonly SimulationPlan[], flags: Questio
   const { by, panels, outcome, minimize, require = [] } = flags;
   checkQuestion(flags, plans);
   const available = new Set(plans.flatMap(listRunOutcomes).map(({ name }) => name));
-  if (plans.some(({ spec }) => spec.items)) available.add('delivered_to_survivors');
+  if (available.has('delivered')) available.add('delivered_to_survivors');
   const hasRounds = available.has('num_rounds');
   for (const [field, text] of [
     ['outcome', outcome],
