@@ -90,6 +90,13 @@ suite_long-theory() {
   measure 'numbers of the theory under faults, within 1 to 5 %' env GOSSIP_RUNS=full uvu src 'library/fault-theory\.test\.ts$'
 }
 
+suite long-audit long 15 '' 'verdicts on over 2,000 random requests, and how often many more runs contradict them'
+suite_long-audit() {
+  shown=yes lines 'protocols whose verdict is known' node e2e/audit/run.ts --relations silent,last-fault,reliable --requests 120
+  shown=yes lines 'built-in protocols' node e2e/audit/run.ts --relations agreement,rows,fixes --requests 550 --coverage
+  shown=yes lines 'confidence' node e2e/audit/run.ts --relations confidence --requests 40
+}
+
 suite long-libraries long 20 go 'all measured cases of Linux TCP and real libraries, and the real memberlist on up to 64 nodes'
 suite_long-libraries() {
   measure 'the measured cases are within their tolerances, and docs/appendix/real-libraries.md has their numbers' node e2e/real-libraries/check.ts

@@ -30,11 +30,12 @@ suite_released() {
 }
 
 # It is not part of `all`, whose other suites run these checks in full.
-suite smoke plain 2 'deno chromium minio' 'one short path through the package, the README, Chromium, Deno and MinIO'
+suite smoke plain 2 'deno chromium minio' 'one short path through the package, the README, the audit, Chromium, Deno and MinIO'
 suite_smoke() {
   # This also builds the page.
   alone lines 'the installed package' e2e/package/check short
   lines 'the web UI in Chromium' node e2e/page/check.ts 'first minute' 'first answer' leaving insecure
+  lines 'a sample of the audit' node e2e/audit/run.ts --relations agreement,rows,fixes --requests 12
   check "the README's commands" node e2e/readme.ts README.md
   tests 'Deno: processes, golden results and the library' deno task test run/live-processes golden library/simulate.
   check 'a sweep is killed and resumed, with results in a folder and in MinIO' node e2e/storage/killed-and-resumed.ts 1 'memory, in blocks'
@@ -107,6 +108,13 @@ suite_theory() {
   tests 'properties of recordings, trends, latency tables and steps, on more cases' env GOSSIP_RUNS=full node testing/run.ts time/record.test trend/trend.test latency/read-table.test rounds/steps.test
   check 'SciPy and statsmodels compute the same numbers as gossip compare' e2e/statistics/scipy
   check 'every mark of every figure of 30 random studies is where pandas puts it' python -B e2e/report/figures.py
+}
+
+suite audit all 3 '' 'verdicts on 675 random requests: no pass without evidence, and checks, outcomes and traces agree'
+suite_audit() {
+  # These get fewer requests, because each command with a custom protocol takes a second to start.
+  lines 'protocols whose verdict is known' node e2e/audit/run.ts --relations silent,last-fault,reliable --requests 25
+  lines 'built-in protocols' node e2e/audit/run.ts --relations agreement,rows,fixes --requests 200 --coverage
 }
 
 suite published all 2 'deno python data' 'public networks, and our runs and measures compared with published ones'

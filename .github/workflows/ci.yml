@@ -24,7 +24,7 @@ jobs:
           - processes fuzz
           - slow
           - storage
-          - libraries questions
+          - libraries questions audit
           - programs
           - files theory docs
           - page clients
