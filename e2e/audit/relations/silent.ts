@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { drawRequest, withFlags } from '../request.ts';
 import type { Relation } from './relation.ts';
 
-const SILENT = { protocols: 'e2e/audit/protocols', protocol: 'silent' };
+const SILENT = { protocols: 'testing/protocols', protocol: 'mute' };
 const LIMITS = [
   'delivered>=0.01',
   'delivered_to_survivors>=0.01',
