@@ -183,6 +183,22 @@ test('the budget ends a search, and a signal aborts it', async () => {
   assert.is(await search(reliable, { signal }).catch(({ message }) => message), 'stop');
 });
 
+slow(test)('a search is undecided if a run outlasts it, although others had evidence', async () => {
+  let runs = 0;
+  const stalling = repeating(500, {
+    start(node) {
+      if (node.id === 0 && ++runs > 20) node.setTimer(0, -1);
+    },
+    timeout(node, item) {
+      if (item === -1) node.setTimer(0.001, -1);
+      else repeating(500).timeout(node, item);
+    },
+  });
+  const options = { faults: ['pause'], nodes: 2, items: 1, quiet: '1h', budget: '10s' };
+  const { verdict, evidence, objection } = await search(stalling, options);
+  assert.equal([verdict, objection.reason, evidence.runs > 0], ['undecided', 'unfinished', true]);
+});
+
 test('bad input names the option', async () => {
   for (const [options, expected] of [
     [{ protocol: undefined }, /"protocol" is missing/],
