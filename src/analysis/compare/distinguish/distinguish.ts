@@ -9,6 +9,7 @@ import { haveSameDraws, isSameRun } from '../contrast.ts';
 import { kindOf } from '../kinds/index.ts';
 import type { Sample } from '../samples.ts';
 import { columnName } from '../statistic.ts';
+import { describeDefault } from './defaults.ts';
 import { NETWORK_INPUTS } from './inputs.ts';
 import { completeSchedules } from './schedules.ts';
 import {
@@ -104,6 +105,8 @@ export function distinguish(
     levels.sort(compareLevels);
     const label = name === 'fan_out' ? 'fan-out' : name.replaceAll('_', ' ');
     const named = [...tables, ...schedules].filter(([level]) => levels.includes(level));
+    const unset = describeDefault(name, cells);
+    if (unset !== undefined) named.push(['none', unset]);
     const texts = named.length > 0 && { texts: Object.fromEntries(named) };
     return { name, label, ...role, levels, isNumeric, ...texts, ...kind.describeVariable(name) };
   });
